@@ -75,7 +75,7 @@ export function applyEdit(
   const name = names[file % names.length] ?? '';
   const path = join(folder, name);
   const text = {
-    other: String(other[name]),
+    other: other[name] as string,
     template: `${variableNames[0] ?? ''}: "{{ ${variableNames[1] ?? ''} | default(hostvars.h1.size) }}"\n`,
     broken: `${variableNames.join(': [')}\n`,
     removed: undefined,

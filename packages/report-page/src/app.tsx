@@ -94,7 +94,7 @@ function Navigation({
   const links: readonly (readonly [ViewName, string, number | undefined, readonly ViewName[]])[] = [
     ['overview', 'Overview', undefined, []],
     ['hosts', 'Hosts', data.hosts.length, ['host', 'kind']],
-    ['tags', data.isOrdinary ? 'Groups' : 'Tags', data.tags.length, ['tag']],
+    ['tags', data.isUnconverted ? 'Groups' : 'Tags', data.tags.length, ['tag']],
     ['variables', 'Variables', paths().variables.length, ['variable']],
     ['services', 'Services', data.services.length, ['service']],
     ['matrix', 'Services × hosts', undefined, []],

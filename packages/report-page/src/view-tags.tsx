@@ -24,7 +24,7 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
   return (
     <>
       <h1 tabIndex={-1}>{model.say('Tags')}</h1>
-      <p class="facts">{model.data.isOrdinary ? 'By depth below all.' : orderNote}</p>
+      <p class="facts">{model.data.isUnconverted ? 'By depth below all.' : orderNote}</p>
       <Filter
         items={rows}
         labelOf={({ tag }) => `${tag.name} ${tag.description ?? ''}`}
@@ -108,7 +108,7 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
 
 /** Shows the tags that a tag includes, and the tags that include it. */
 function Includes({
-  data: { tags, isOrdinary },
+  data: { tags, isUnconverted },
   tag: { name, includes },
 }: {
   readonly data: Model['data'];
@@ -119,10 +119,10 @@ function Includes({
   return (
     <dl class="pairs">
       {includes.length > 0 && (
-        <TagPair title={isOrdinary ? 'Parents' : 'Includes'} names={includes} />
+        <TagPair title={isUnconverted ? 'Parents' : 'Includes'} names={includes} />
       )}
       {includedBy.length > 0 && (
-        <TagPair title={isOrdinary ? 'Children' : 'Included by'} names={includedBy} />
+        <TagPair title={isUnconverted ? 'Children' : 'Included by'} names={includedBy} />
       )}
     </dl>
   );
@@ -211,7 +211,7 @@ function SettingRow({ model, setting, tag, hosts, tabIndex }: SettingProps): JSX
           (sum, { leaf, hosts: outcomeHosts }) =>
             sum +
             ([...leaf.winners, ...(leaf.remover === undefined ? [] : [leaf.remover])].some((part) =>
-              model.data.isOrdinary
+              model.data.isUnconverted
                 ? part.location === setting.location
                 : part.kind === (tag === undefined ? 'inventory' : 'tag') && part.name === tag,
             )

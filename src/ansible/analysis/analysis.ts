@@ -11,8 +11,8 @@ import { findEnvironments } from '../environments/find-environments.js';
 import { listUnignored } from '../environments/search-folders.js';
 import { openFiles, type Files } from '../files/files.js';
 import { openTyped, type OpenInventory } from '../layers/open-inventory.js';
-import type { OrdinaryRequest } from '../ordinary/ask-ansible.js';
-import { loadOrdinary } from '../ordinary/load-ordinary.js';
+import type { UnconvertedRequest } from '../unconverted/ask-ansible.js';
+import { loadUnconverted } from '../unconverted/load-unconverted.js';
 
 export interface Analysis {
   readonly files: Files;
@@ -20,7 +20,7 @@ export interface Analysis {
   listEnvironments(folder: string): Promise<readonly Environment[]>;
   /** The diagnostics are those of loading. */
   openTyped(path: string): Promise<Outcome<OpenInventory>>;
-  openOrdinary(request: OrdinaryRequest): Promise<Outcome<OpenInventory>>;
+  openUnconverted(request: UnconvertedRequest): Promise<Outcome<OpenInventory>>;
   /** With `text` in place of what the disk has. Without it, the file is read again, and may be new or gone. */
   change(path: string, text?: string): Analysis;
 }
@@ -43,8 +43,8 @@ function analyse(machine: System, files: Files): Analysis {
         const { value, diagnostics } = await loadApplied(files.system, path, machine, options);
         return { value: openTyped(files, value), diagnostics };
       }),
-    openOrdinary: (request) =>
-      files.keep(loadOrdinary, JSON.stringify(request), () => loadOrdinary(files, request)),
+    openUnconverted: (request) =>
+      files.keep(loadUnconverted, JSON.stringify(request), () => loadUnconverted(files, request)),
     change: (path, text) => analyse(machine, files.change(path, text)),
   };
 }

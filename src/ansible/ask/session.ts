@@ -16,7 +16,7 @@ import { readMessages } from './messages.js';
 import type { AnsibleSettings } from './settings.js';
 import { findAnsible, startDriver, type DriverConnection } from './start-driver.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import type { OrdinaryGroup } from '../../inventory/resolve/ordinary.js';
+import type { UnconvertedGroup } from '../../inventory/resolve/unconverted-group.js';
 
 /** A part of what Ansible printed. */
 export interface LogEntry {
@@ -68,7 +68,7 @@ export type Assignment = readonly [
 ];
 
 export interface DriverReading {
-  readonly groups: readonly OrdinaryGroup[];
+  readonly groups: readonly UnconvertedGroup[];
   /** Each host with the JSON of its final variables; null if they were not asked for. */
   readonly hosts: readonly (readonly [name: string, json: string | null])[];
   /** The names of all final variables. */

@@ -13,7 +13,7 @@ import { type VarsFolder, varsKinds } from '../vars-files/vars-folder.js';
 import { findFileReaders, type FileReader } from './file-readers.js';
 import { findOtherInventories } from './other-inventories.js';
 import { openProjectText, type ProjectText } from './project-text.js';
-import { nameIdlePlugins } from '../ordinary/confine.js';
+import { nameIdlePlugins } from '../unconverted/confine.js';
 import { openProject } from '../playbooks/project.js';
 import { readPlaySettings } from '../vars-files/play-settings.js';
 import type { Files } from '../files/files.js';

@@ -44,17 +44,17 @@ export function addValues(
     const files = shared && showFiles(inventory, listed, shared);
     const composed = files ? overrideOwnValues(files) : listed.composed;
     // A list for one host is not kept, so that memory does not grow with hosts times variables.
-    const isAlone =
+    const sharesNothing =
       listed.isAlone ||
       composed !== listed.composed ||
       listFiles(files).some(({ kind }) => kind === 'host_vars');
     const variables = (): readonly Variable[] => {
       const own = listed.variables();
-      if (isAlone) return combine(own, files);
+      if (sharesNothing) return combine(own, files);
       const byFiles = memo(lists, own, () => new Map<HostFiles, readonly Variable[]>());
       return memo(byFiles, shared, () => combine(own, files));
     };
-    return { ...listed, isAlone, variables, composed, ...(files && { files }) };
+    return { ...listed, isAlone: sharesNothing, variables, composed, ...(files && { files }) };
   });
   return { ...resolved, hosts, names, listed: resolved };
 }

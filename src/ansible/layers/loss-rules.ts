@@ -1,4 +1,4 @@
-/** Names the rule by which Ansible prefers one layer of an ordinary inventory to another. */
+/** Names the rule by which Ansible prefers one layer of an unconverted inventory to another. */
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { decidingIn, type Contribution, type Leaf } from './fold.js';
 

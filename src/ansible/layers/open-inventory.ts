@@ -1,6 +1,6 @@
 /**
  * What a command works on. A typed inventory provides it here, and an inventory in Ansible's own
- * formats in `ordinary/load-ordinary.ts`. `play-view.ts` adds the variables files to either.
+ * formats in `unconverted/load-unconverted.ts`. `play-view.ts` adds the variables files to either.
  */
 import { once } from '../../base/data/memo.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';

@@ -95,8 +95,8 @@ function planPlay(
 ): PlayPlan {
   const { varsFiles, format, loaded } = inventory;
   const { system } = inventory.files;
-  const listed = shown.hosts.map((host) => host.files?.listed ?? host);
-  const resolved = shown.listed === undefined ? shown : { ...shown.listed, hosts: listed };
+  const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
+  const resolved = shown.listed === undefined ? shown : { ...shown.listed, hosts: withoutFiles };
   const settings = inventory.readSettings(playbookDir);
   const folders = openPlayFolders(system, settings);
   const hasLayers =
@@ -104,7 +104,7 @@ function planPlay(
     format === 'ansible' ||
     playLayers !== undefined ||
     (settings.mergesMaps && loaded.inventory.ansible.groupVariables !== undefined);
-  const names = listed.map(({ host }) => host.name);
+  const names = withoutFiles.map(({ host }) => host.name);
   const hosts = hasLayers
     ? folders.planHosts(names, rankGroups(inventory.listGroups(), addedGroups))
     : new Map<string, HostPlan>();
@@ -147,7 +147,7 @@ function finish(
   const arrange = createArranger(inventory, settings, files);
   const { respell, nameInAnsible } = findSpellings(resolved.inventory);
   const isTyped = inventory.format === 'typed';
-  // Any host of an ordinary inventory may set any variable itself, so they share one list of names.
+  // Any host of an unconverted inventory may set any variable itself, so they share one list of names.
   const allNames = new Map(isTyped ? [] : resolved.names.map((name) => [name, name]));
   const describe = (host: string, planned: HostPlan, play?: PlayLayers): HostFiles | undefined => {
     const sources = [

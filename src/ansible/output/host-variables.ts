@@ -251,10 +251,10 @@ function secretSourcesJson(
 }
 
 /** Memoizes `make`, except for keys that belong to a single host. */
-function remember<K, V>(make: (key: K) => V): (key: K, isAlone: boolean) => V {
+function remember<K, V>(make: (key: K) => V): (key: K, sharesNothing: boolean) => V {
   const cache = new Map<K, V>();
-  return (key, isAlone) => {
-    if (isAlone) return make(key);
+  return (key, sharesNothing) => {
+    if (sharesNothing) return make(key);
     let value = cache.get(key);
     if (value === undefined) cache.set(key, (value = make(key)));
     return value;

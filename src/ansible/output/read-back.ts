@@ -9,7 +9,7 @@ import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { buildGroups, groupOfAll } from './groups.js';
 import { renameGroups } from './rename-groups.js';
-import type { OrdinaryGroup } from '../../inventory/resolve/ordinary.js';
+import type { UnconvertedGroup } from '../../inventory/resolve/unconverted-group.js';
 
 /** A group with its direct hosts and child groups. */
 export interface ReadGroup {
@@ -64,8 +64,11 @@ export function readBack(
   return { groups, hosts, membersOf: memberFinder(groups) };
 }
 
-/** The groups that Ansible has read from an ordinary inventory, with only the selected hosts. */
-function selectGroups(read: readonly OrdinaryGroup[], resolved: ResolvedInventory): ReadInventory {
+/** The groups that Ansible has read from an unconverted inventory, with only the selected hosts. */
+function selectGroups(
+  read: readonly UnconvertedGroup[],
+  resolved: ResolvedInventory,
+): ReadInventory {
   const hosts = new Set(resolved.hosts.map(({ host }) => host.name));
   const groups = new Map(
     read.map(({ name, children, hosts: own }) => [

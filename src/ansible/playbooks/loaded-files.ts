@@ -6,7 +6,7 @@ import { listProjectFiles } from './all-files.js';
 import { itemsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listSpellings, locate, locateForTask, type Located, type Place } from './locate-files.js';
-import type { Project, Scope, Play } from './model.js';
+import type { Project, TaskScope, Play } from './model.js';
 import { listDistinctScopes, listTasks, type PlacedTask, keyOfFiles } from './scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 
@@ -70,7 +70,7 @@ export function listLoadedFiles(project: Project): readonly FileReference[] {
   return [...named, ...included, ...lookedUp];
 }
 
-export function listIncludeTasks(project: Project, scope: Scope): readonly PlacedTask[] {
+export function listIncludeTasks(project: Project, scope: TaskScope): readonly PlacedTask[] {
   return listTasks(project, scope, (text) => text.includes('include_vars')).filter(
     ({ action }) => action === 'include_vars',
   );

@@ -70,7 +70,7 @@ export interface RoleUse {
 }
 
 /** The tasks of a play outside its roles, or those of one use of a role. */
-export interface Scope {
+export interface TaskScope {
   readonly play: Play;
   readonly use: RoleUse | undefined;
   /** The uses through which the play reaches `use`, outermost first. */

@@ -15,7 +15,7 @@ import { layersOf } from '../layers/host-layers.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../layers/play-view.js';
 import { warnOfGaps } from './gap-messages.js';
-import type { Scope } from './model.js';
+import type { TaskScope } from './model.js';
 import { openPlays, openProjectOf, type Plays } from './open-plays.js';
 import { findUncertainty } from './possible-values.js';
 import { contentsOf } from './scopes.js';
@@ -28,7 +28,7 @@ export interface PlaybookOptions extends PlayOptions {
 
 /** What the tasks of a play see outside its roles. It has only the hosts that the play can apply to. */
 export interface PlayView extends Outcome<ResolvedInventory> {
-  readonly scope: Scope;
+  readonly scope: TaskScope;
 }
 
 export function openNamedPlays(
@@ -64,8 +64,10 @@ export async function viewAsNamed(
     const each = viewEachPlay(plays, resolved.hosts);
     return { views: each, notes: warnOfUncertainty(plays, each, isUsed) };
   });
-  const played = new Set(views.flatMap(({ value }) => value.hosts.map(({ host }) => host.name)));
-  const others = resolved.hosts.filter(({ host }) => !played.has(host.name));
+  const hostsInPlays = new Set(
+    views.flatMap(({ value }) => value.hosts.map(({ host }) => host.name)),
+  );
+  const others = resolved.hosts.filter(({ host }) => !hostsInPlays.has(host.name));
   const playbookDir = options.playbookDir ?? plays.project.plays[0]?.folder.path;
   const rest = await viewAsPlayDecrypted(
     inventory,

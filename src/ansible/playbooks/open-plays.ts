@@ -21,7 +21,7 @@ import { rankGroups } from '../vars-files/precedence.js';
 import { itemsOf, stringsIn } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { matchPlays, type PlayMatches } from './match-plays.js';
-import type { Play, Project, Scope } from './model.js';
+import type { Play, Project, TaskScope } from './model.js';
 import { isTemplated } from './name-pattern.js';
 import { playVarsReader, type PlayVars } from './play-vars.js';
 import { openProject, type ProjectRequest } from './project.js';
@@ -41,10 +41,10 @@ export interface Plays extends PlayMatches {
   /** The groups of a host in the inventory, without `all`. */
   listGroups(host: string): readonly string[];
   /** Hosts and scopes with the same layers get the same object. */
-  listLayers(scope: Scope, host: ResolvedHost): ScopeLayers;
+  listLayers(scope: TaskScope, host: ResolvedHost): ScopeLayers;
   /** The hosts as the tasks of a scope see them. `request` replaces parts of what the play says. */
   view(
-    scope: Scope,
+    scope: TaskScope,
     hosts: readonly ResolvedHost[],
     request?: PlayRequest,
   ): Outcome<ResolvedInventory>;
@@ -185,8 +185,8 @@ function layerLister(
   }));
   const numbers = new Map<PlayVars, number>();
   const byKey = new Map<string, ScopeLayers>();
-  const byScope = new Map<Scope, ScopeLayers>();
-  const list = (scope: Scope, host: ResolvedHost): ScopeLayers => {
+  const byScope = new Map<TaskScope, ScopeLayers>();
+  const list = (scope: TaskScope, host: ResolvedHost): ScopeLayers => {
     const { below, above } = readVars(scope, describeHost(scope.play, host));
     const key = [below, above]
       .map((side) => side.map((vars) => memo(numbers, vars, () => numbers.size)).join())

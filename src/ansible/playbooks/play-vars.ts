@@ -7,7 +7,7 @@ import { startOf } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Play, Project, Scope } from './model.js';
+import type { Play, Project, TaskScope } from './model.js';
 import { noteWrongKind, type Gap, type ProjectFiles, type TextTest } from './project-files.js';
 import {
   dropRepeats,
@@ -45,7 +45,7 @@ export function mentions(names: readonly string[] | undefined): TextTest | undef
 export function playVarsReader(
   project: Project,
   names?: readonly string[],
-): (scope: Scope, host: PlayHost) => ScopeVars {
+): (scope: TaskScope, host: PlayHost) => ScopeVars {
   const load = sourceLoader(project.files, names);
   const plays = new Map<Play, { exposed: RoleSources; own: readonly VarsSource[] } & ScopeVars>();
   return (scope, host) => {

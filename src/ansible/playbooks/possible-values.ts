@@ -8,7 +8,7 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { foldValue } from '../layers/fold.js';
 import { describeLayer, layersOf } from '../layers/host-layers.js';
 import { openPlayFolders } from '../vars-files/precedence.js';
-import { lineOf, type Play, type PlaybookFolder, type Scope, type Project } from './model.js';
+import { lineOf, type Play, type PlaybookFolder, type TaskScope, type Project } from './model.js';
 import type { Plays } from './open-plays.js';
 import type { Gap } from './project-files.js';
 import { findSetters, listCreated, runsBefore, type Setter } from './run-time.js';
@@ -36,7 +36,7 @@ export interface Uncertainty {
 /** `host` is the host as the scope sees it. */
 export function findUncertainty(
   plays: Plays,
-  scope: Scope,
+  scope: TaskScope,
   host: ResolvedHost,
   name: string,
 ): Uncertainty {
@@ -156,7 +156,7 @@ const groupsWithFiles = oncePerObject(({ inventory }: Plays) =>
 /** The layers of the groups that the host may join, as far as they are above the last that sets `name`. */
 function listJoinedLayers(
   plays: Plays,
-  scope: Scope,
+  scope: TaskScope,
   host: ResolvedHost,
   name: string | undefined,
 ): readonly (Layer & { readonly condition: string })[] {

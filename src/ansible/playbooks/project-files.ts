@@ -98,8 +98,6 @@ export function openProjectFiles(all: Files, roots: readonly string[]): ProjectF
   const encrypted = new Map<string, boolean>();
   const read = (path: string): Content => describeContent(all.read(path, maxLength));
   const contentOf = (path: string): Content => memo(contents, path, read);
-  const keyOf = (kind: Gap['kind'], name: string, path: string, start = 0): string =>
-    `${kind} ${name}\n${path}:${start}`;
   const note: ProjectFiles['note'] = (kind, name, span, message) =>
     memo(gaps, keyOf(kind, name, span.source.path, span.start), () =>
       withShortName({ kind, name, span, message }),
@@ -149,6 +147,10 @@ export function openProjectFiles(all: Files, roots: readonly string[]): ProjectF
       return hasOpened;
     },
   };
+}
+
+function keyOf(kind: Gap['kind'], name: string, path: string, start = 0): string {
+  return `${kind} ${name}\n${path}:${start}`;
 }
 
 /** The first gap of each kind and name. */

@@ -10,7 +10,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { scanJinja, type JinjaForm, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
 import { itemsOf } from './fields.js';
-import type { Project, Scope } from './model.js';
+import type { Project, TaskScope } from './model.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
 import { keyOfFiles, listPlayFiles } from './scope-files.js';
@@ -110,7 +110,7 @@ function readsInFile({ files }: Project, path: string, name: string): readonly S
 
 const filesOfScopes = oncePerObject((_project: Project) => new Map<unknown, readonly string[]>());
 
-function listScannedFiles(project: Project, scope: Scope): readonly string[] {
+function listScannedFiles(project: Project, scope: TaskScope): readonly string[] {
   const { use, taskFiles } = scope;
   return memo(filesOfScopes(project), keyOfFiles(scope), () => [
     ...taskFiles,
@@ -130,7 +130,7 @@ function listScannedFiles(project: Project, scope: Scope): readonly string[] {
 }
 
 /** The reads in the order of the files. Files are parsed only as far as the caller iterates. */
-export function* iterateReads(project: Project, scope: Scope, name: string): Generator<Span> {
+export function* iterateReads(project: Project, scope: TaskScope, name: string): Generator<Span> {
   const { play, use } = scope;
   for (const node of use === undefined ? [play.node, ...play.importVars] : [])
     if (node.source.text.includes(name)) yield* readsIn(node).get(name) ?? [];
@@ -139,6 +139,6 @@ export function* iterateReads(project: Project, scope: Scope, name: string): Gen
     if (project.files.readIf(path, test)) yield* readsInFile(project, path, name);
 }
 
-export function findReads(project: Project, scope: Scope, name: string): readonly Span[] {
+export function findReads(project: Project, scope: TaskScope, name: string): readonly Span[] {
   return [...iterateReads(project, scope, name)];
 }

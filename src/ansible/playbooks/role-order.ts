@@ -8,7 +8,7 @@ import { flagOf, mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate } from './locate-files.js';
 import { privateRoleVars } from './locations.js';
-import { lineOf, type Play, type Project, type RoleUse, type Scope } from './model.js';
+import { lineOf, type Play, type Project, type RoleUse, type TaskScope } from './model.js';
 import { isTemplated } from './name-pattern.js';
 import { maxDepth } from './project.js';
 import { findRoleFiles } from './roles.js';
@@ -62,7 +62,7 @@ export function listExposed(project: Project, play: Play): RoleSources {
 }
 
 /** What the tasks of a role see on top of what is exposed. Its parameters come last in `vars`. */
-export function listInside(project: Project, { play, use, parents }: Scope): RoleSources {
+export function listInside(project: Project, { play, use, parents }: TaskScope): RoleSources {
   if (use === undefined) return { defaults: [], vars: [] };
   const own = (part: 'defaults' | 'vars', user: RoleUse): readonly VarsSource[] =>
     ownSources(project, play, user, part);

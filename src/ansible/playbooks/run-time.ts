@@ -7,7 +7,7 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { includedName, listIncludeTasks, locateIncluded } from './loaded-files.js';
-import type { Play, Project, Scope } from './model.js';
+import type { Play, Project, TaskScope } from './model.js';
 import {
   fitsPattern,
   hasFixedText,
@@ -62,8 +62,8 @@ export function listCreated(project: Project, plays?: readonly Play[]): readonly
 
 /** Returns a function that computes something once for all scopes with the same files. */
 function oncePerFiles<T>(
-  compute: (project: Project, scope: Scope) => T,
-): (project: Project, scope: Scope) => T {
+  compute: (project: Project, scope: TaskScope) => T,
+): (project: Project, scope: TaskScope) => T {
   const results = oncePerObject((_project: Project) => new Map<unknown, T>());
   return (project, scope) =>
     memo(results(project), keyOfFiles(scope), () => compute(project, scope));
@@ -147,7 +147,7 @@ function collectSetters(project: Project, play: Play, name: string): readonly Se
 }
 
 /** The task files whose text may set the variable, but which have an error or are outside the project. */
-function listUnparsed(project: Project, scope: Scope, name: string): readonly Setter[] {
+function listUnparsed(project: Project, scope: TaskScope, name: string): readonly Setter[] {
   const test = (text: string): boolean => maySet(name)(text) || text.includes('include_vars');
   return listTaskFiles(project, scope)
     .filter(isTaskFile)
@@ -161,7 +161,7 @@ function listUnparsed(project: Project, scope: Scope, name: string): readonly Se
  * The `vars` of blocks and tasks in a scope, which apply only to those tasks, and of the
  * `include_tasks` and `import_tasks` that may lead to its role.
  */
-export function findTaskVars(project: Project, scope: Scope, name: string): readonly Setter[] {
+export function findTaskVars(project: Project, scope: TaskScope, name: string): readonly Setter[] {
   const { play, use, parents } = scope;
   const test = (text: string): boolean =>
     ['', '"', "'", ' '].some((end) => text.includes(`${name}${end}:`));

@@ -3,7 +3,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { itemsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, locateForTask, type Place } from './locate-files.js';
-import type { Play, Project, Scope } from './model.js';
+import type { Play, Project, TaskScope } from './model.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
@@ -13,14 +13,21 @@ export interface PlacedTask extends Task {
   readonly place: Place;
 }
 
-export function listTaskFiles({ files }: Project, { use, taskFiles }: Scope): readonly string[] {
+export function listTaskFiles(
+  { files }: Project,
+  { use, taskFiles }: TaskScope,
+): readonly string[] {
   return use === undefined
     ? taskFiles
     : [...listPart(files, use.role, 'tasks', 'handlers'), ...taskFiles];
 }
 
 /** The tasks of a scope, from the files whose text passes the test. */
-export function listTasks(project: Project, scope: Scope, test: TextTest): readonly PlacedTask[] {
+export function listTasks(
+  project: Project,
+  scope: TaskScope,
+  test: TextTest,
+): readonly PlacedTask[] {
   const { play, use } = scope;
   const isInPlay = use === undefined && test(play.node.source.text);
   const paths = listTaskFiles(project, scope).filter((path) => project.files.readIf(path, test));
@@ -36,8 +43,8 @@ export function listTasks(project: Project, scope: Scope, test: TextTest): reado
 }
 
 /** The scopes of the plays, without those that have the same files as an earlier one. */
-export function listDistinctScopes(project: Project, plays = project.plays): readonly Scope[] {
-  const scopes = new Map<unknown, Scope>();
+export function listDistinctScopes(project: Project, plays = project.plays): readonly TaskScope[] {
+  const scopes = new Map<unknown, TaskScope>();
   for (const play of plays)
     for (const scope of contentsOf(project, play).scopes)
       memo(scopes, keyOfFiles(scope), () => scope);
@@ -45,12 +52,12 @@ export function listDistinctScopes(project: Project, plays = project.plays): rea
 }
 
 /** Equal for scopes with the same files. */
-export const keyOfFiles = oncePerObject(({ play, use, taskFiles }: Scope): unknown => {
+export const keyOfFiles = oncePerObject(({ play, use, taskFiles }: TaskScope): unknown => {
   return use === undefined ? play.node : [play.folder.path, use.role.path, ...taskFiles].join('\n');
 });
 
 /** The templates that the tasks outside roles render, and the files of the play's `vars_files`. */
-export function listPlayFiles(project: Project, scope: Scope): readonly string[] {
+export function listPlayFiles(project: Project, scope: TaskScope): readonly string[] {
   const templates = listTasks(project, scope, (text) => text.includes('template'))
     .filter(({ action }) => action === 'template')
     .flatMap(

@@ -8,7 +8,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { itemsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, locateForTask, type Place } from './locate-files.js';
-import type { Play, PlaybookFolder, Project, Role, RoleUse, Scope } from './model.js';
+import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './model.js';
 import { isTemplated } from './name-pattern.js';
 import type { Gap } from './project-files.js';
 import { maxDepth } from './project.js';
@@ -34,7 +34,7 @@ export interface Links {
 
 export interface PlayContents {
   /** The tasks outside roles come first. */
-  readonly scopes: readonly Scope[];
+  readonly scopes: readonly TaskScope[];
   readonly gaps: readonly Gap[];
 }
 
@@ -42,7 +42,7 @@ const contents = new WeakMap<Play, PlayContents>();
 
 export function contentsOf(project: Project, play: Play): PlayContents {
   return memo(contents, play, () => {
-    const scopes: Scope[] = [];
+    const scopes: TaskScope[] = [];
     const gaps = new Set<Gap>();
     const [hasNewValues, hasNewFiles] = [wayCounter(), wayCounter()];
     const enter = (use: RoleUse | undefined, parents: readonly RoleUse[]): void => {

@@ -8,7 +8,7 @@ import { textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findRoot } from './find-playbooks.js';
 import { locateForTask } from './locate-files.js';
-import type { Project, Role, Scope } from './model.js';
+import type { Project, Role, TaskScope } from './model.js';
 import { openProject } from './project.js';
 import { listTasks } from './scope-files.js';
 import { contentsOf } from './scopes.js';
@@ -60,7 +60,7 @@ export function findServiceCode(
 }
 
 /** The files of a scope that are not part of a role. */
-export function listOwnFiles(project: Project, scope: Scope): readonly string[] {
+export function listOwnFiles(project: Project, scope: TaskScope): readonly string[] {
   if (scope.use !== undefined) return scope.taskFiles;
   const sources = listTasks(project, scope, (text) => text.includes('src')).flatMap((task) => {
     const name = textOf(nodeAt(task.args, 'src'));

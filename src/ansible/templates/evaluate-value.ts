@@ -8,7 +8,7 @@ import type { Node, UnknownNode } from '../../formats/yaml/node.js';
 import { withValue } from '../../inventory/resolve/overlay.js';
 import { containsTemplate, isTemplate, type Path } from './convert-value.js';
 import type { Evaluator } from './evaluator.js';
-import { isAssumption, type Scope } from './scopes.js';
+import { isAssumption, type TemplateScope } from './scopes.js';
 import type { Evaluation, Obstacle } from './template-inventory.js';
 
 export interface EvaluatedValue {
@@ -25,7 +25,7 @@ export interface EvaluatedValue {
  */
 export function evaluateValue(
   evaluator: Evaluator,
-  scope: Scope,
+  scope: TemplateScope,
   start: { readonly node: Node; readonly path: Path },
   reveals = false,
 ): EvaluatedValue {

@@ -37,7 +37,7 @@ import {
 } from './obstacles.js';
 import type { Span } from '../../base/source/source.js';
 import { createSecretReader, type SecretOptions } from './read-secret.js';
-import { createScopes, type Scope, type Scopes, type Trial } from './scopes.js';
+import { createScopes, type TemplateScope, type Scopes, type Trial } from './scopes.js';
 import { createTemplateReader, type NamedPaths, type ParsedTemplate } from './parse-template.js';
 import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
@@ -45,11 +45,15 @@ import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
   readonly inventory: TemplateInventory;
   /** Evaluates a value of a host with all its templates. `path` names it in the chain of a cycle. */
-  readonly evaluate: (scope: Scope, node: Node, path: Path) => Evaluation;
+  readonly evaluate: (scope: TemplateScope, node: Node, path: Path) => Evaluation;
   /** Evaluates an expression, such as a condition. Its result gets the position `span`. */
-  readonly evaluateExpression: (scope: Scope, expression: Expression, span: Span) => Evaluation;
+  readonly evaluateExpression: (
+    scope: TemplateScope,
+    expression: Expression,
+    span: Span,
+  ) => Evaluation;
   /** What a template has looked up when it was evaluated in this scope, in order. */
-  readonly listLookups: (scope: Scope, node: StringNode) => readonly Lookup[];
+  readonly listLookups: (scope: TemplateScope, node: StringNode) => readonly Lookup[];
   readonly listPaths: (text: string) => NamedPaths;
   /** Whether a name is written in a template that was evaluated, and so not computed from a value. */
   readonly isWritten: (name: string) => boolean;
@@ -144,7 +148,11 @@ function openEvaluator(
 function complete(
   { oldCore, trial }: State,
   evaluation: Evaluation,
-  { scope, node, path }: { readonly scope: Scope; readonly node: Node; readonly path: Path },
+  {
+    scope,
+    node,
+    path,
+  }: { readonly scope: TemplateScope; readonly node: Node; readonly path: Path },
 ): Evaluation {
   if (evaluation.kind === 'unknown')
     return evaluation.obstacle === tooDeep
@@ -155,7 +163,12 @@ function complete(
     : evaluation;
 }
 
-function evaluateTemplate(state: State, scope: Scope, node: StringNode, path: Path): Evaluation {
+function evaluateTemplate(
+  state: State,
+  scope: TemplateScope,
+  node: StringNode,
+  path: Path,
+): Evaluation {
   let frame: Frame | undefined;
   const evaluation = finish(state, node, () =>
     deferred(() => {
@@ -192,7 +205,7 @@ function finish(
 }
 
 /** Evaluates a template for the innermost frame. Templates inside its value stay placeholders. */
-function resolve(state: State, scope: Scope, node: StringNode, path: Path): Value {
+function resolve(state: State, scope: TemplateScope, node: StringNode, path: Path): Value {
   const { stack } = state;
   const reader = stack.at(-1) ?? createFrame([], undefined);
   let frame = scope.frames.get(node);
@@ -216,7 +229,7 @@ function resolve(state: State, scope: Scope, node: StringNode, path: Path): Valu
 /** After an exceeded limit the frame has no value, and is evaluated again when it is next read. */
 function evaluateFrame(
   state: State,
-  scope: Scope,
+  scope: TemplateScope,
   node: StringNode,
   { path, reader }: { readonly path: Path; readonly reader: Frame },
 ): Frame {
@@ -249,7 +262,7 @@ function evaluateFrame(
 /** Repeats the lookups of an earlier evaluation, until one gives another value. */
 function hasSameInput(
   { scopes, oldCore }: State,
-  scope: Scope,
+  scope: TemplateScope,
   frame: Frame,
   earlier: Frame,
 ): boolean {
@@ -270,7 +283,7 @@ function hasSameInput(
 
 const setOrder = ['Ansible may put the result of a set filter, such as `union`, in another order'];
 
-function render(state: State, scope: Scope, node: StringNode, frame: Frame): Value {
+function render(state: State, scope: TemplateScope, node: StringNode, frame: Frame): Value {
   const parsed = state.parse(node.value);
   if (parsed.obstacle !== undefined) return stopAt(unknownBecause(parsed.obstacle));
   if (parsed.usesSets) addNotes(frame, setOrder);

@@ -5,7 +5,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { EvalResult } from '../../inventory/expr/expressions.js';
 import { listTemplates, type Path } from './convert-value.js';
 import type { Frame } from './frames.js';
-import type { Scope } from './scopes.js';
+import type { TemplateScope } from './scopes.js';
 import type { Obstacle } from './template-inventory.js';
 
 export const encrypted: Obstacle = {
@@ -89,7 +89,11 @@ const maxChain = 100;
  * Finds the cycle behind a value that contains itself, such as `a: {b: "{{ a }}"}`. Each of its
  * templates has a result, so the cycle only shows when the whole is too deep.
  */
-export function findEndlessValue(scope: Scope, start: Node, startPath: Path): Obstacle | undefined {
+export function findEndlessValue(
+  scope: TemplateScope,
+  start: Node,
+  startPath: Path,
+): Obstacle | undefined {
   const chain: (Link & { readonly node: Node })[] = [];
   const seen = new Set<Node>();
   const visit = (value: Node | undefined, from: Path): Obstacle | undefined => {

@@ -16,7 +16,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { OldCore } from './controller.js';
 import { isTemplate } from './convert-value.js';
 import type { Frame } from './frames.js';
-import type { Scope } from './scopes.js';
+import type { TemplateScope } from './scopes.js';
 
 const lead = 'results are those of ansible-core 2.19 and later';
 
@@ -35,7 +35,7 @@ export function isOldCoreNote(note: string): boolean {
 }
 
 export interface Rendered {
-  readonly scope: Scope;
+  readonly scope: TemplateScope;
   readonly node: StringNode;
   readonly template: TemplateText;
   readonly value: Value;

@@ -5,7 +5,7 @@ import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { findPlaySetters } from '../playbooks/all-setters.js';
 import { describeGaps, gapLead } from '../playbooks/gap-messages.js';
-import { lineOf, type Play, type Scope } from '../playbooks/model.js';
+import { lineOf, type Play, type TaskScope } from '../playbooks/model.js';
 import type { Plays } from '../playbooks/open-plays.js';
 import { findUncertainty } from '../playbooks/possible-values.js';
 import type { Gap } from '../playbooks/project-files.js';
@@ -18,7 +18,7 @@ export interface PlayNotes {
   /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
   readonly inAnyPlay: ListPlayNotes;
   /** For the values of one play: what only a run decides. */
-  readonly inPlay: (scope: Scope, host: ResolvedHost) => ListPlayNotes;
+  readonly inPlay: (scope: TaskScope, host: ResolvedHost) => ListPlayNotes;
   readonly inHostvars: ListPlayNotes;
 }
 

@@ -8,12 +8,12 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { listTemplates, type FoundTemplate, type Path } from './convert-value.js';
 import type { Evaluator } from './evaluator.js';
 import { findMagicValue } from './magic-variables.js';
-import { describeUnset, globalNames, type Scope } from './scopes.js';
+import { describeUnset, globalNames, type TemplateScope } from './scopes.js';
 import type { Obstacle } from './template-inventory.js';
 
 export type Read = {
   /** The host whose variable it is. */
-  readonly scope: Scope;
+  readonly scope: TemplateScope;
   /** The variable, and the keys below it that the template names. */
   readonly path: Path;
 } & (
@@ -29,7 +29,7 @@ export type Read = {
 /** Each variable once, in the order in which it is first read. */
 export function listReads(
   evaluator: Evaluator,
-  scope: Scope,
+  scope: TemplateScope,
   value: { readonly node: Node; readonly path: Path },
 ): readonly Read[] {
   const reads = new Map<string, Read>();
@@ -41,7 +41,11 @@ export function listReads(
   return [...reads.values()];
 }
 
-function readsOf(evaluator: Evaluator, scope: Scope, { node, path }: FoundTemplate): Read[] {
+function readsOf(
+  evaluator: Evaluator,
+  scope: TemplateScope,
+  { node, path }: FoundTemplate,
+): Read[] {
   const { kind, isSecret } = evaluator.evaluate(scope, node, path);
   const lookups = isSecret ? [] : evaluator.listLookups(scope, node);
   const paths = evaluator.listPaths(node.value);
@@ -73,7 +77,7 @@ function isEntryOf({ path }: Read, container: string): boolean {
 /** An entry of `groups` or `hostvars` that the text of a template names. */
 function readEntry(
   evaluator: Evaluator,
-  scope: Scope,
+  scope: TemplateScope,
   [name, key, ...keys]: readonly string[],
 ): Read | undefined {
   if (key === undefined) return undefined;
@@ -84,7 +88,7 @@ function readEntry(
     : undefined;
 }
 
-function readGroup({ inventory }: Evaluator, scope: Scope, group: string): Read {
+function readGroup({ inventory }: Evaluator, scope: TemplateScope, group: string): Read {
   const [read, path] = [inventory.read(), ['groups', group]];
   return read.groups.has(group)
     ? { kind: 'magic', scope, path, value: read.membersOf(group) }
@@ -94,7 +98,7 @@ function readGroup({ inventory }: Evaluator, scope: Scope, group: string): Read 
 /** Follows the keys as far as the value is written as a public map or list. */
 function readPath(
   { inventory }: Evaluator,
-  scope: Scope,
+  scope: TemplateScope,
   [name = '', ...keys]: readonly string[],
 ): Read {
   const path: (string | number)[] = [name];

@@ -19,7 +19,7 @@ import type { HostVariables, Lookup, Obstacle, TemplateInventory } from './templ
 import { controllerNames } from '../../base/text/ansible-names.js';
 
 /** One host, as a task or `hostvars` sees it. */
-export interface Scope extends Templates {
+export interface TemplateScope extends Templates {
   readonly host: string;
   readonly variables: HostVariables;
   /** False in `hostvars`, where a template can read neither `hostvars` nor the variables of a play. */
@@ -33,17 +33,17 @@ export interface Scope extends Templates {
 
 export interface Scopes {
   /** The scope of a task. */
-  readonly openScope: (host: string, variables: HostVariables) => Scope;
-  readonly scopeInHostvars: (host: string) => Scope;
+  readonly openScope: (host: string, variables: HostVariables) => TemplateScope;
+  readonly scopeInHostvars: (host: string) => TemplateScope;
   /** Only during an evaluation. `embedded` takes the place of the host's variable. */
-  readonly lookUp: (scope: Scope, name: string, embedded?: Node) => Raw | undefined;
+  readonly lookUp: (scope: TemplateScope, name: string, embedded?: Node) => Raw | undefined;
 }
 
 /** Answers that leave no trace in the evaluation that asks. They are false if they are not known. */
 export interface Trial {
-  readonly fails: (scope: Scope, node: Node, path: Path) => boolean;
+  readonly fails: (scope: TemplateScope, node: Node, path: Path) => boolean;
   /** Whether a variable is a list or map that reads itself, or of which any template fails. */
-  readonly failsAsWhole: (scope: Scope, name: string) => boolean;
+  readonly failsAsWhole: (scope: TemplateScope, name: string) => boolean;
 }
 
 /** What the evaluator provides. */
@@ -51,7 +51,7 @@ interface Machinery {
   readonly current: () => Frame;
   readonly convert: Converter;
   readonly spend: (steps: number) => void;
-  readonly resolve: (scope: Scope, node: StringNode, path: Path) => Value;
+  readonly resolve: (scope: TemplateScope, node: StringNode, path: Path) => Value;
   /** Undefined in the evaluator that makes the trials. */
   readonly trial: Trial | undefined;
 }
@@ -68,8 +68,8 @@ export const globalNames: ReadonlySet<string> = new Set(
 );
 
 export function createScopes(inventory: TemplateInventory, machinery: Machinery): Scopes {
-  const open = (host: string, variables: HostVariables, isTask: boolean): Scope => {
-    const scope: Scope = {
+  const open = (host: string, variables: HostVariables, isTask: boolean): TemplateScope => {
+    const scope: TemplateScope = {
       host,
       variables,
       isTask,
@@ -81,8 +81,8 @@ export function createScopes(inventory: TemplateInventory, machinery: Machinery)
     };
     return scope;
   };
-  const inHostvars = new Map<string, Scope>();
-  const scopeInHostvars = (host: string): Scope =>
+  const inHostvars = new Map<string, TemplateScope>();
+  const scopeInHostvars = (host: string): TemplateScope =>
     memo(inHostvars, host, () => open(host, inventory.variablesOf(host), false));
   const context: Context = {
     ...machinery,
@@ -113,7 +113,7 @@ function record({ current }: Machinery, lookup: Lookup): void {
 }
 
 /** The variables that Ansible adds, which no variable of the user can replace. */
-function findMagic(context: Context, scope: Scope, name: string): Raw | undefined {
+function findMagic(context: Context, scope: TemplateScope, name: string): Raw | undefined {
   if (name === 'groups' || name === 'group_names')
     addNotes(context.current(), scope.variables.listNotes?.(name) ?? []);
   if (name === 'groups') return context.groups;
@@ -126,7 +126,12 @@ function findMagic(context: Context, scope: Scope, name: string): Raw | undefine
 }
 
 /** With `isEager`, a variable that is a template is evaluated at once. */
-function find(context: Context, scope: Scope, name: string, isEager: boolean): Raw | undefined {
+function find(
+  context: Context,
+  scope: TemplateScope,
+  name: string,
+  isEager: boolean,
+): Raw | undefined {
   const magic = findMagic(context, scope, name);
   if (magic !== undefined) return magic;
   const frame = context.current();
@@ -145,7 +150,7 @@ function find(context: Context, scope: Scope, name: string, isEager: boolean): R
   );
 }
 
-function findUnset(scope: Scope, name: string, frame: Frame): string | undefined {
+function findUnset(scope: TemplateScope, name: string, frame: Frame): string | undefined {
   const value = describeUnset(scope, name);
   if (typeof value === 'object') stopAt(unknownBecause(value));
   addNotes(frame, scope.variables.listNotes?.(name) ?? []);
@@ -155,7 +160,7 @@ function findUnset(scope: Scope, name: string, frame: Frame): string | undefined
 
 /** What a name that is not among a host's variables gives: a default of Ansible, an obstacle, or nothing. */
 export function describeUnset(
-  { host, variables, isTask, fromSettings }: Scope,
+  { host, variables, isTask, fromSettings }: TemplateScope,
   name: string,
 ): string | Obstacle | undefined {
   const key = fromSettings?.get(name);
@@ -181,7 +186,7 @@ export function isAssumption(note: string): boolean {
 }
 
 /** `vars`, or the entry of a host in `hostvars`. Its keys include facts, so it cannot be listed. */
-function allVariables(context: Context, scope: Scope): Raw {
+function allVariables(context: Context, scope: TemplateScope): Raw {
   const host = scope.isTask ? undefined : scope.host;
   return memo((scope.converted ??= new Map<string, Raw>()), '', () =>
     lazyDict(

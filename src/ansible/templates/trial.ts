@@ -5,12 +5,12 @@
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { containsTemplate, listTemplates, type Path } from './convert-value.js';
-import type { Scope, Scopes, Trial } from './scopes.js';
+import type { TemplateScope, Scopes, Trial } from './scopes.js';
 import type { Evaluation, Lookup, Obstacle, TemplateInventory } from './template-inventory.js';
 
 interface SecondEvaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
-  readonly evaluate: (scope: Scope, node: Node, path: Path) => Evaluation;
-  readonly listLookups: (scope: Scope, node: StringNode) => readonly Lookup[];
+  readonly evaluate: (scope: TemplateScope, node: Node, path: Path) => Evaluation;
+  readonly listLookups: (scope: TemplateScope, node: StringNode) => readonly Lookup[];
 }
 
 const failures: ReadonlySet<Obstacle['kind']> = new Set(['undefined', 'error', 'cycle']);
@@ -29,14 +29,14 @@ export function createTrial(
       variablesOf: (host) => ({ get: inventory.variablesOf(host).get }),
     }),
   );
-  const mirror = oncePerObject(({ host, isTask, variables: { get } }: Scope) =>
+  const mirror = oncePerObject(({ host, isTask, variables: { get } }: TemplateScope) =>
     isTask ? evaluator().openScope(host, { get }) : evaluator().scopeInHostvars(host),
   );
   const fails: Trial['fails'] = (scope, node, path) => {
     const result = evaluator().evaluate(mirror(scope), node, path);
     return result.kind === 'unknown' && !result.isSecret && failures.has(result.obstacle.kind);
   };
-  const failsAsWhole = (scope: Scope, name: string): boolean => {
+  const failsAsWhole = (scope: TemplateScope, name: string): boolean => {
     const names = new Set([name]);
     let followed = 0;
     for (const next of names) {
@@ -53,7 +53,7 @@ export function createTrial(
     }
     return false;
   };
-  const answers = oncePerObject((_scope: Scope) => new Map<string, boolean>());
+  const answers = oncePerObject((_scope: TemplateScope) => new Map<string, boolean>());
   return {
     fails,
     failsAsWhole(scope, name) {

@@ -10,7 +10,7 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay, viewAsPlayDecrypted } from '../layers/play-view.js';
-import type { Scope as PlayScope } from '../playbooks/model.js';
+import type { TaskScope } from '../playbooks/model.js';
 import { viewEachPlay, type PlaybookOptions } from '../playbooks/named-plays.js';
 import { openPlays, openProjectOf } from '../playbooks/open-plays.js';
 import { readController } from './controller.js';
@@ -18,15 +18,15 @@ import { createEvaluator, type Evaluator, type EvaluatorOptions } from './evalua
 import { withVault } from './open-vault.js';
 import { createPlayNotes } from './play-notes.js';
 import { toTemplateInventory, variablesOfHost, type WholeInventory } from './resolved-variables.js';
-import type { Scope } from './scopes.js';
+import type { TemplateScope } from './scopes.js';
 
 /** A task outside any role, on one host. */
 export interface Task {
   /** Undefined if the task has only the values of the inventory. */
-  readonly play: PlayScope | undefined;
+  readonly play: TaskScope | undefined;
   readonly host: ResolvedHost;
   readonly evaluator: Evaluator;
-  readonly scope: Scope;
+  readonly scope: TemplateScope;
 }
 
 /** Gives at least one task. A host to which no play applies has the values of the inventory. */
@@ -51,13 +51,13 @@ export async function withTasks<T>(
       shown,
     ),
   );
-  const listed = shown.hosts.map((host) => host.files?.listed ?? host);
+  const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
   const views = isNamed
-    ? await plays().withDecrypted(openKeyring, () => viewEachPlay(plays(), listed))
+    ? await plays().withDecrypted(openKeyring, () => viewEachPlay(plays(), withoutFiles))
     : [];
   const inPlays = new Map<
     string,
-    { play: PlayScope; view: ResolvedInventory; host: ResolvedHost }[]
+    { play: TaskScope; view: ResolvedInventory; host: ResolvedHost }[]
   >();
   for (const { scope: play, value: view } of views)
     for (const host of view.hosts)
@@ -69,7 +69,7 @@ export async function withTasks<T>(
       const interpreter = createInterpreter();
       const evaluators = new Map<string | undefined, Evaluator>();
       const open = (
-        play: PlayScope | undefined,
+        play: TaskScope | undefined,
         view: ResolvedInventory,
         host: ResolvedHost,
       ): Task => {

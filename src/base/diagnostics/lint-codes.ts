@@ -19,7 +19,7 @@ export function isLintCode(code: Code): boolean {
 }
 
 /** The warnings of other commands that `lint` reports for an inventory in Ansible's own formats. */
-const adoptedForOrdinary: ReadonlySet<Code> = new Set<Code>([
+const adoptedForUnconverted: ReadonlySet<Code> = new Set<Code>([
   'ansible/unread-vars-file',
   'import/alphabetical-order',
   'import/ansible-warning',
@@ -33,7 +33,7 @@ const adoptedForOrdinary: ReadonlySet<Code> = new Set<Code>([
 
 /** Whether `lint` reports a code for either kind of inventory. `ansible.cfg` can change its severity. */
 export function isAnyLintCode(code: Code): boolean {
-  return isLintCode(code) || adoptedForOrdinary.has(code);
+  return isLintCode(code) || adoptedForUnconverted.has(code);
 }
 
 /** The codes of `ansible.lint`, in the order of the table. */

@@ -1,7 +1,7 @@
 /** The part of the command line that is common to all commands. */
 import type { System } from '../../base/platform/system.js';
-import type { OrdinarySources } from '../../tools/discover/ordinary-sources.js';
-import type { OrdinaryRequest } from '../../ansible/ordinary/ask-ansible.js';
+import type { UnconvertedSources } from '../../tools/discover/unconverted-sources.js';
+import type { UnconvertedRequest } from '../../ansible/unconverted/ask-ansible.js';
 
 /** Options common to all commands: the inventory, and the format of messages. */
 export interface CommandRequest {
@@ -15,8 +15,8 @@ export interface CommandRequest {
   readonly commandNames: readonly string[];
   /** True if the command selects hosts with `--host`. */
   readonly takesHosts?: boolean;
-  /** Set by `detectOrdinary` for an inventory in Ansible's own formats. */
-  readonly ordinary?: OrdinaryRequest & OrdinarySources;
+  /** Set by `detectUnconverted` for an inventory in Ansible's own formats. */
+  readonly unconverted?: UnconvertedRequest & UnconvertedSources;
 }
 
 /** The context that a command runs in. */

@@ -5,10 +5,10 @@
 import { defineCommand } from '../arguments/define-command.js';
 import { runDiff } from '../diff/run-diff.js';
 import { flags, formatFlag, printsByJson } from '../flags.js';
-import { filesOperand, scopeFlags } from '../several/scope.js';
+import { filesOperand, targetFlags } from '../several/targets.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
-import { ordinaryFlags } from '../inventory/ordinary-flags.js';
-import { findOrdinarySides } from '../diff/ordinary-sides.js';
+import { unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { findUnconvertedSides } from '../diff/unconverted-sides.js';
 
 export const diffCommand = defineCommand({
   name: 'diff',
@@ -30,7 +30,7 @@ export const diffCommand = defineCommand({
   },
   flags: {
     recursive: {
-      ...scopeFlags.recursive,
+      ...targetFlags.recursive,
       description:
         'compare every inventory below a folder or the working directory, and list the changed files that affect each',
     },
@@ -46,7 +46,7 @@ export const diffCommand = defineCommand({
       offers: 'folders',
     },
     ...playbooksFlag,
-    ...ordinaryFlags,
+    ...unconvertedFlags,
     format: formatFlag('text', 'json', 'markdown'),
     json: flags.json,
     markdown: {
@@ -65,10 +65,10 @@ export const diffCommand = defineCommand({
   run(context, options) {
     const { OLD, NEW, PATH, git, recursive, consumers, format } = options;
     const operands = [OLD, NEW, ...PATH].filter((operand) => operand !== undefined);
-    const scope = { operands, files: context.files, git, recursive };
+    const targets = { operands, files: context.files, git, recursive };
     return runDiff(context.system, context, {
-      ...scope,
-      ordinary: findOrdinarySides(context, scope, options),
+      ...targets,
+      unconverted: findUnconvertedSides(context, targets, options),
       format,
       play: readPlayFlags(context.system, options),
       consumers: consumers.length === 0 ? undefined : consumers,

@@ -17,8 +17,8 @@ import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../tools/discover/scope.js';
-import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
+import type { Targets } from '../../tools/discover/targets.js';
+import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import { totalOf } from '../terminal/check-result.js';
 import { nodeVersion } from '../../base/platform/version.js';
 import { counted } from '../../base/text/counted.js';
@@ -29,7 +29,7 @@ export const doctorCommand = defineCommand({
   summary: 'check that Ansible can use the inventory, and show how to fix any problems',
   operands: { FILE: filesOperand },
   flags: {
-    ...scopeFlags,
+    ...targetFlags,
     ...playbookFlag,
     'with-inventory': {
       kind: 'names',
@@ -49,10 +49,10 @@ export const doctorCommand = defineCommand({
       playbookFolder: options['playbook-dir'],
       otherInventories: options['with-inventory'],
     };
-    const scope = scopeOf(context, options);
-    return scope === undefined
+    const targets = targetsOf(context, options);
+    return targets === undefined
       ? runDoctor(context.system, request)
-      : examineSeveral(context.system, scope, request);
+      : examineSeveral(context.system, targets, request);
   },
 });
 
@@ -93,10 +93,10 @@ async function runDoctor(system: System, request: DoctorCommandRequest): Promise
  */
 async function examineSeveral(
   system: System,
-  scope: Scope,
+  targets: Targets,
   request: DoctorCommandRequest,
 ): Promise<CommandResult> {
-  const chosen = await chooseInventories(system, scope);
+  const chosen = await chooseInventories(system, targets);
   const general = bySubject([
     ...chosen.errors.map(({ message, help }): CheckResult => ({
       subject: 'inventory',

@@ -42,7 +42,11 @@ import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import { recordOriginFinder } from '../../tools/query/explain/record-origins.js';
-import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import {
+  detectUnconverted,
+  narrowToHost,
+  unconvertedFlags,
+} from '../inventory/unconverted-flags.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -84,7 +88,7 @@ export const explainCommand = defineCommand({
       offers: 'files',
     },
     ...playbooksFlag,
-    ...ordinaryFlags,
+    ...unconvertedFlags,
     json: flags.json,
   },
   examples: [
@@ -96,7 +100,7 @@ export const explainCommand = defineCommand({
   ],
   prints: printsByJson,
   run(given, options) {
-    const context = detectOrdinary(given, options);
+    const context = detectUnconverted(given, options);
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
     const play = readPlayFlags(context.system, options);
     if ((group ?? position) !== undefined) rejectPlaybooks(play);
@@ -160,9 +164,14 @@ async function runExplain(
   const { loaded } = inventory;
   const isKnown = loaded.inventory.hosts.some((candidate) => candidate.name === host);
   if (!isKnown) rejectPath(system, request);
-  const { value: listed, diagnostics } = inventory.select({ ...everything, hosts: [host] });
-  const inPlays = await explainInPlays(inventory, listed, findAskedKeys(listed, path), play);
-  const { value: resolved, diagnostics: unread } = inPlays.played;
+  const { value: withoutFiles, diagnostics } = inventory.select({ ...everything, hosts: [host] });
+  const inPlays = await explainInPlays(
+    inventory,
+    withoutFiles,
+    findAskedKeys(withoutFiles, path),
+    play,
+  );
+  const { value: resolved, diagnostics: unread } = inPlays.answerView;
   if (!isKnown) rejectVariable(host, resolved.names);
   const [resolvedHost] = resolved.hosts;
   const faults = inReadingOrder(loaded, [...early, ...diagnostics]).filter(
@@ -170,7 +179,7 @@ async function runExplain(
   );
   if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
   const layers = layersOf(resolvedHost, resolved.inventory);
-  const asked = request.ordinary && path === 'group_names' ? 'tags' : path;
+  const asked = request.unconverted && path === 'group_names' ? 'tags' : path;
   const kind = membershipKinds.find(
     (kind) => kind === asked && !spelledKeys(layers, []).includes(path ?? ''),
   );

@@ -2,7 +2,7 @@
 import { defineCommand } from '../arguments/define-command.js';
 import { formatFlag, printsByFormat } from '../flags.js';
 import { runFormat } from '../format/run-format.js';
-import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
+import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 
 export const formatCommand = defineCommand({
   name: 'format',
@@ -13,7 +13,7 @@ export const formatCommand = defineCommand({
       kind: 'switch',
       description: 'write nothing, and exit with code 1 if a file is not formatted',
     },
-    ...scopeFlags,
+    ...targetFlags,
     format: formatFlag('text', 'json', 'sarif', 'github'),
   },
   examples: ['inventory-script format --check --recursive'],
@@ -22,6 +22,6 @@ export const formatCommand = defineCommand({
     runFormat(context, {
       isCheck: options.check,
       format: options.format,
-      scope: scopeOf(context, options),
+      targets: targetsOf(context, options),
     }),
 });

@@ -15,7 +15,11 @@ import { failure, besideValuesText } from '../terminal/report-failure.js';
 import { withResolvedInventory, type OpenResolution } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
-import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import {
+  detectUnconverted,
+  narrowToHost,
+  unconvertedFlags,
+} from '../inventory/unconverted-flags.js';
 import { type PlaybookOptions, openNamedPlays } from '../../ansible/playbooks/named-plays.js';
 import type { Result } from '../../base/data/result.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -36,7 +40,7 @@ export const getCommand = defineCommand({
     reveal: { kind: 'switch', description: 'print the value even if it is sensitive' },
     ...evaluateFlag,
     ...playbooksFlag,
-    ...ordinaryFlags,
+    ...unconvertedFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,
   },
@@ -47,7 +51,7 @@ export const getCommand = defineCommand({
   ],
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
-    const context = narrowToHost(detectOrdinary(given, options), options.HOST);
+    const context = narrowToHost(detectUnconverted(given, options), options.HOST);
     const { HOST: name, PATH: path, reveal, json } = options;
     const { system, colour } = context;
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);
@@ -55,13 +59,13 @@ export const getCommand = defineCommand({
     const selection = { ...everything, hosts: [name] };
     return await withResolvedInventory(system, context, selection, async (resolution) => {
       if (!resolution.valid) return failure(system, resolution.diagnostics, colour);
-      const [listed] = resolution.resolved.hosts;
-      if (listed === undefined) return failure(system, resolution.diagnostics, colour);
+      const [withoutFiles] = resolution.resolved.hosts;
+      if (withoutFiles === undefined) return failure(system, resolution.diagnostics, colour);
       const {
         value,
         warnings,
         notes = '',
-      } = await (options.evaluate ? findResult : findAnswer)(resolution, listed, {
+      } = await (options.evaluate ? findResult : findAnswer)(resolution, withoutFiles, {
         path,
         play,
         reveal,
@@ -96,12 +100,12 @@ interface Answer {
 /** The value is looked up without evaluating it too, for the warnings about what may override it. */
 async function findResult(
   resolution: OpenResolution,
-  listed: ResolvedHost,
+  withoutFiles: ResolvedHost,
   question: Question,
 ): Promise<Answer> {
   const { inventory, resolved } = resolution;
   const { path, play, reveal } = question;
-  const written = await findAnswer(resolution, listed, question);
+  const written = await findAnswer(resolution, withoutFiles, question);
   const { value: shown } = await viewAsPlayDecrypted(inventory, resolved, play);
   return {
     ...written,
@@ -112,20 +116,25 @@ async function findResult(
 /** With `--playbook`, the value is looked up in each play that applies to the host. */
 async function findAnswer(
   { inventory, resolved }: OpenResolution,
-  listed: ResolvedHost,
+  withoutFiles: ResolvedHost,
   { path, play, reveal }: Question,
 ): Promise<Answer> {
   const lookUp = (view: ResolvedInventory): Result<Node, NoValue> =>
-    lookUpValue(view.hosts[0] ?? listed, view.inventory, path, reveal);
+    lookUpValue(view.hosts[0] ?? withoutFiles, view.inventory, path, reveal);
   if (play.playbooks.length === 0) {
     const { value: view, diagnostics } = await viewAsPlayDecrypted(inventory, resolved, play);
-    const warnings = dropOutranked(diagnostics, view.hosts[0] ?? listed, view.inventory, path);
+    const warnings = dropOutranked(
+      diagnostics,
+      view.hosts[0] ?? withoutFiles,
+      view.inventory,
+      path,
+    );
     return { value: lookUp(view), warnings };
   }
   const plays = openNamedPlays(inventory, resolved, play);
   const { views, warnings } = await plays.withDecrypted(play.openKeyring, () =>
-    lookUpInPlays(plays, listed, path),
+    lookUpInPlays(plays, withoutFiles, path),
   );
   const values = views.map((view) => lookUp(view.value));
-  return { value: agreeOn(views, values, { host: listed.host.name, path }), warnings };
+  return { value: agreeOn(views, values, { host: withoutFiles.host.name, path }), warnings };
 }

@@ -33,7 +33,7 @@ import { flags, formatFlag, printsByFormat, selected, selection } from '../flags
 import type { Selection } from '../../inventory/resolve/select.js';
 import { originOf } from '../files/derived-file.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
-import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 
 export const graphCommand = defineCommand({
@@ -57,7 +57,7 @@ export const graphCommand = defineCommand({
       offers: 'members',
     },
     ...selection,
-    ...ordinaryFlags,
+    ...unconvertedFlags,
     format: formatFlag('text', 'mermaid', 'dot', 'svg', 'json'),
     output: flags.output,
     force: flags.force,
@@ -71,7 +71,7 @@ export const graphCommand = defineCommand({
     json: 'json',
   }),
   run(given, options) {
-    const context = detectOrdinary(given, options);
+    const context = detectUnconverted(given, options);
     return runGraph(
       context.system,
       { ...context, ...selected(options), format: options.format },

@@ -39,7 +39,7 @@ import { flags, formatFlag, printsByFormat, selected, selection } from '../flags
 import { originOf } from '../files/derived-file.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
-import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
 import { once } from '../../base/data/memo.js';
@@ -98,7 +98,7 @@ export const hostsCommand = defineCommand({
     },
     ...evaluateFlag,
     ...playbooksFlag,
-    ...ordinaryFlags,
+    ...unconvertedFlags,
     output: flags.output,
     force: flags.force,
   },
@@ -114,7 +114,7 @@ export const hostsCommand = defineCommand({
     'hosts-file': 'verbatim',
   }),
   run(given, options) {
-    const context = detectOrdinary(given, options);
+    const context = detectUnconverted(given, options);
     return runHosts(
       context.system,
       {
@@ -334,7 +334,7 @@ function limitPatterns(
 
 function render(
   { resolved, read, resolveAll, hosts }: FilteredHosts,
-  { format, ordinary }: HostsRequest,
+  { format, unconverted }: HostsRequest,
   { columns, port, variables, output }: HostsOptions,
 ): HostList {
   if (format === 'names')
@@ -348,7 +348,7 @@ function render(
     read,
     resolveAll,
     hosts,
-    columns: ordinary && columns.length === 0 ? ['host', 'address', 'groups'] : columns,
+    columns: unconverted && columns.length === 0 ? ['host', 'address', 'groups'] : columns,
     port: port === undefined ? undefined : Number(port),
     variables,
     width: output === undefined ? terminalWidth('stdout') : undefined,

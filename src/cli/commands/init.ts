@@ -105,7 +105,7 @@ function combine(...results: readonly TextResult[]): TextResult {
 }
 
 /** The plugin skips an inventory without the key `plugin`. */
-function adviseOnExisting(system: System, { paths, areOrdinary }: Existing): TextResult {
+function adviseOnExisting(system: System, { paths, areUnconverted }: Existing): TextResult {
   const skipped = paths.find((path) => {
     const read = system.readFile(path);
     return !('bytes' in read && hasPluginKey(decodeLeniently(read.bytes)));
@@ -113,7 +113,7 @@ function adviseOnExisting(system: System, { paths, areOrdinary }: Existing): Tex
   if (skipped === undefined) return { exitCode: 0, stdout: '', stderr: '' };
   const name = escapeControls(displayName(system.cwd, skipped));
   return failureMessage(
-    areOrdinary
+    areUnconverted
       ? `the plugin skips \`${name}\`, which is in one of Ansible's own formats; convert it with \`inventory-script import\``
       : `the plugin skips \`${name}\`; add \`plugin: inventory-script\` as its first key`,
   );

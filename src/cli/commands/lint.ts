@@ -8,9 +8,9 @@ import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
 import { runLint, type LintOptions } from '../lint/run-lint.js';
-import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
+import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
-import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 
 export const lintCommand = defineCommand({
@@ -18,7 +18,7 @@ export const lintCommand = defineCommand({
   summary: 'report unused, redundant and questionable configuration in a valid inventory',
   operands: { FILE: filesOperand },
   flags: {
-    ...scopeFlags,
+    ...targetFlags,
     fix: {
       kind: 'switch',
       description: 'remove unused and redundant configuration, and write the files',
@@ -39,7 +39,7 @@ export const lintCommand = defineCommand({
       description:
         'check the values that this playbook overrides; by default, all playbooks of the project',
     },
-    ...ordinaryFlags,
+    ...unconvertedFlags,
     strict: flags.strict,
     watch: flags.watch,
     format: formatFlag('text', 'json', 'sarif', 'github'),
@@ -51,12 +51,12 @@ export const lintCommand = defineCommand({
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   run(given, options) {
     const recursive = options.recursive || options.affected !== undefined;
-    const context = options.changed ? given : detectOrdinary(given, { ...options, recursive });
-    if (options.fix && context.ordinary !== undefined)
+    const context = options.changed ? given : detectUnconverted(given, { ...options, recursive });
+    if (options.fix && context.unconverted !== undefined)
       throw new Misuse("--fix requires an inventory in inventory-script's format");
     const { playbooks, playbookDir } = readPlayFlags(context.system, options);
     const lintOptions: LintOptions = {
-      scope: scopeOf(context, options),
+      targets: targetsOf(context, options),
       playbooks,
       playbookDir,
       fix: options.fix,

@@ -29,8 +29,8 @@ import { flags, selected, selection } from '../flags.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../tools/discover/scope.js';
-import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
+import type { Targets } from '../../tools/discover/targets.js';
+import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import { combineReports } from '../terminal/check-result.js';
 import { originOf, type FileOrigin } from '../files/derived-file.js';
 import { counted } from '../../base/text/counted.js';
@@ -43,7 +43,7 @@ import {
 import { readPlayFlags } from '../inventory/play-flags.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
-import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 
 export const reportCommand = defineCommand({
   name: 'report',
@@ -62,8 +62,8 @@ export const reportCommand = defineCommand({
         'write a page for each inventory to this folder, and an index.html that searches all of them',
       offers: 'folders',
     },
-    recursive: scopeFlags.recursive,
-    ...ordinaryFlags,
+    recursive: targetFlags.recursive,
+    ...unconvertedFlags,
     force: { kind: 'switch', description: 'replace a file even if it is not a report' },
   },
   examples: [
@@ -73,13 +73,13 @@ export const reportCommand = defineCommand({
   prints: [{ flag: 'output', is: '-', kind: 'verbatim' }],
   run(given, options) {
     const { index, output, force, host, tag, service } = options;
-    const context = detectOrdinary(given, {
+    const context = detectUnconverted(given, {
       ...options,
       recursive: options.recursive || (index !== undefined && given.files.length === 0),
     });
     const play = readPlayFlags(context.system, options);
     if (index === undefined) {
-      if (context.ordinary === undefined && scopeOf(context, options) !== undefined)
+      if (context.unconverted === undefined && targetsOf(context, options) !== undefined)
         throw new Misuse('a report of several inventories requires --index DIR');
       return runReport(
         context.system,
@@ -90,7 +90,7 @@ export const reportCommand = defineCommand({
     if (output !== undefined || [...host, ...tag, ...service].length > 0)
       throw new Misuse('--index cannot be combined with --output, --host, --tag or --service');
     if (index === '' || index === '-') throw new Misuse('--index requires the name of a folder');
-    if (context.ordinary !== undefined) {
+    if (context.unconverted !== undefined) {
       const page = join(index, 'index.html');
       const fault = context.system.makeFolder(resolve(context.system.cwd, index));
       return fault === undefined
@@ -98,11 +98,11 @@ export const reportCommand = defineCommand({
         : failure(context.system, [notWritten(context.system, page, fault.detail)], context.colour);
     }
     const { files } = context;
-    const scope =
+    const targets =
       files.length === 0
         ? { operands: ['.'], isRecursive: true }
         : { operands: files, isRecursive: options.recursive };
-    return writeIndex(context, scope, index, { force, play });
+    return writeIndex(context, targets, index, { force, play });
   },
 });
 
@@ -145,7 +145,7 @@ async function runReport(
       stderr,
     };
   };
-  return request.ordinary === undefined
+  return request.unconverted === undefined
     ? await withInventoryPath(system, request, async (path) =>
         write(openResolution(system, await validateApplied(system, path, request))),
       )
@@ -155,11 +155,11 @@ async function runReport(
 /** Writes nothing if an inventory is missing, or if a file that is not a report is in the way. */
 async function writeIndex(
   { system, colour }: Context,
-  scope: Scope,
+  targets: Targets,
   folder: string,
   { force, play }: Omit<ReportOptions, 'output'>,
 ): Promise<CommandResult> {
-  const inventories = await chooseInventories(system, scope);
+  const inventories = await chooseInventories(system, targets);
   const { paths, store, errors } = inventories;
   if (errors.length > 0) return failure(system, errors, colour);
   const root =

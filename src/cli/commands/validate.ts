@@ -12,8 +12,8 @@ import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../tools/discover/scope.js';
-import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
+import type { Targets } from '../../tools/discover/targets.js';
+import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import {
   checkResult,
   combineReports,
@@ -31,7 +31,7 @@ export const validateCommand = defineCommand({
   summary: 'check the inventory, its included files and its service files',
   operands: { FILE: filesOperand },
   flags: {
-    ...scopeFlags,
+    ...targetFlags,
     together: {
       kind: 'switch',
       description:
@@ -59,11 +59,11 @@ export const validateCommand = defineCommand({
   ],
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   run(context, options) {
-    const scope = scopeOf(context, options);
-    if (scope === undefined && options.together)
+    const targets = targetsOf(context, options);
+    if (targets === undefined && options.together)
       throw new Misuse('--together requires several inventories, or --recursive');
     const hasSelection = [...options.host, ...options.tag, ...options.service].length > 0;
-    if (scope !== undefined && hasSelection)
+    if (targets !== undefined && hasSelection)
       throw new Misuse('--host, --tag and --service only work for a single inventory');
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');
     if (options.fix && (options.watch || hasSelection))
@@ -71,11 +71,15 @@ export const validateCommand = defineCommand({
     const { playbookDir } = readPlayFlags(context.system, options);
     const request = { ...context, ...selected(options), ...options, playbookDir };
     const validate = async (system: System): Promise<CheckReport> =>
-      scope === undefined
+      targets === undefined
         ? validateOne(system, request)
-        : await validateSeveral(system, scope, request);
+        : await validateSeveral(system, targets, request);
     if (options.fix)
-      return runFix(context.system, { ...request, scope, isDryRun: options['dry-run'] }, validate);
+      return runFix(
+        context.system,
+        { ...request, targets, isDryRun: options['dry-run'] },
+        validate,
+      );
     return watchedOrOnce(context.system, options.watch, async (system) =>
       checkResult(system, request, await validate(system)),
     );
@@ -101,10 +105,10 @@ function validateOne(system: System, request: ValidateRequest): CheckReport {
 
 async function validateSeveral(
   system: System,
-  scope: Scope,
+  targets: Targets,
   { strict, together, playbookDir }: ValidateRequest,
 ): Promise<CheckReport> {
-  const inventories = await chooseInventories(system, scope);
+  const inventories = await chooseInventories(system, targets);
   const { store, paths, allPaths } = inventories;
   const validate = (path: string): Resolution =>
     withFileWarnings(

@@ -54,7 +54,7 @@ import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import type { OrdinarySides } from './ordinary-sides.js';
+import type { UnconvertedSides } from './unconverted-sides.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { displayName } from '../../base/source/display-name.js';
 import { openFiles } from '../../ansible/files/files.js';
@@ -65,7 +65,7 @@ export interface DiffOptions extends PairOptions {
   readonly consumers: readonly string[] | undefined;
   readonly play: PlaybookOptions;
   /** Set for an inventory in Ansible's own formats. */
-  readonly ordinary?: OrdinarySides | undefined;
+  readonly unconverted?: UnconvertedSides | undefined;
 }
 
 export async function runDiff(
@@ -73,30 +73,30 @@ export async function runDiff(
   request: CommandRequest,
   options: DiffOptions,
 ): Promise<CommandResult> {
-  const { ordinary } = options;
+  const { unconverted } = options;
   const machine = openFiles(system);
   const settings = {
     machine,
     consumers: options.consumers,
     play: options.play,
     colour: request.colour,
-    load: ordinary?.load,
+    load: unconverted?.load,
     workTrees: new Map(),
   };
-  const pairs = ordinary
+  const pairs = unconverted
     ? undefined
     : await pairInventories(machine, { ...options, playbooks: options.play.playbooks });
   if (pairs !== undefined)
     return pairs.ok
       ? await diffSeveral(system, pairs.value, options, settings)
       : failureResult(pairs.error);
-  const comparison = comparisonOf(system, (ordinary ?? options).operands, options.git);
-  const pathErrors = ordinary ? [] : missingPathErrors(system, request, comparison);
+  const comparison = comparisonOf(system, (unconverted ?? options).operands, options.git);
+  const pathErrors = unconverted ? [] : missingPathErrors(system, request, comparison);
   if (pathErrors.length > 0)
     return { exitCode: 2, stdout: '', stderr: diagnosticsText(system, pathErrors, request.colour) };
   const origins = await originsOf(
     system,
-    { ...request, file: (ordinary ?? request).file },
+    { ...request, file: (unconverted ?? request).file },
     comparison,
   );
   if (!origins.ok) return failureResult(origins.error);
@@ -200,7 +200,7 @@ function textCommandLine(options: DiffOptions): string {
     ...operands.map(fileWord),
     ...otherFiles.flatMap((otherFile) => ['-i', fileWord(otherFile)]),
     ...consumers.flatMap((folder) => ['--consumers', shellWord(folder)]),
-    ...(options.ordinary?.runsSources === true ? ['--run-sources'] : []),
+    ...(options.unconverted?.runsSources === true ? ['--run-sources'] : []),
     ...play.playbooks.flatMap((playbook) => ['--playbook', shellWord(playbook)]),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];

@@ -75,12 +75,12 @@ async function explainInventory(
 ): Promise<CommandResult> {
   const { system, colour } = context;
   return await withResolvedInventory(system, context, everything, async (resolution) => {
-    const played =
+    const view =
       play && (await viewAsNamed(resolution.inventory, resolution.resolved, play, play.isUsed));
     const { valid } = resolution;
-    const unread = played?.diagnostics ?? [];
+    const unread = view?.diagnostics ?? [];
     const diagnostics = [...resolution.diagnostics, ...unread];
-    const stdout = explain({ ...resolution, resolved: played?.value ?? resolution.resolved });
+    const stdout = explain({ ...resolution, resolved: view?.value ?? resolution.resolved });
     if (typeof stdout !== 'string')
       return valid
         ? { exitCode: 1, stdout: '', stderr: besideValuesText(system, [...unread, stdout], colour) }

@@ -48,8 +48,8 @@ export async function runExplainAt(
   const path = resolve(system.cwd, position.file);
   const isInventory =
     request.file === undefined && (inventoryNames as readonly string[]).includes(basename(path));
-  const { ordinary, ...own } = request;
-  if (ordinary !== undefined && !isInventory)
+  const { unconverted, ...own } = request;
+  if (unconverted !== undefined && !isInventory)
     throw new Misuse(
       "--at requires inventory-script's format; use `explain PATH --all` to see which hosts get a value",
     );

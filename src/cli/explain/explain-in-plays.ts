@@ -34,36 +34,36 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 
 export interface PlayAddition {
   /** The host whose values are the answer. */
-  readonly played: Outcome<ResolvedInventory>;
+  readonly answerView: Outcome<ResolvedInventory>;
   readonly text: string;
   readonly data: object;
   /** True if the named plays disagree, so that `text` is the whole answer. */
   readonly isDisputed?: boolean;
 }
 
-/** `listed` has one host. `keys` are empty to explain all its variables, and undefined if they are not about one. */
+/** `withoutFiles` has one host. `keys` are empty to explain all its variables, and undefined if they are not about one. */
 export async function explainInPlays(
   inventory: OpenInventory,
-  listed: ResolvedInventory,
+  withoutFiles: ResolvedInventory,
   keys: readonly string[] | undefined,
   options: PlaybookOptions,
 ): Promise<PlayAddition> {
   const { playbooks, openKeyring } = options;
-  const [[host], [key] = []] = [listed.hosts, keys];
+  const [[host], [key] = []] = [withoutFiles.hosts, keys];
   const isNamed = playbooks.length > 0;
   if (host === undefined || keys === undefined || (isNamed && key === undefined))
-    return { played: await viewAsNamed(inventory, listed, options), text: '', data: {} };
+    return { answerView: await viewAsNamed(inventory, withoutFiles, options), text: '', data: {} };
   const project = openProjectOf(inventory, isNamed ? { playbooks, services: [] } : {});
-  const own = isNamed ? undefined : await viewAsPlayDecrypted(inventory, listed, options);
+  const own = isNamed ? undefined : await viewAsPlayDecrypted(inventory, withoutFiles, options);
   if (key === undefined && own !== undefined) {
-    const plays = openPlays(project, inventory, listed);
+    const plays = openPlays(project, inventory, withoutFiles);
     return {
-      played: own,
+      answerView: own,
       ...(await plays.withDecrypted(openKeyring, () => summarizePlays(plays, own.value))),
     };
   }
-  const name = variableName(key ?? '', listed.inventory.ansible);
-  const plays = openPlays(project, inventory, listed, [name]);
+  const name = variableName(key ?? '', withoutFiles.inventory.ansible);
+  const plays = openPlays(project, inventory, withoutFiles, [name]);
   const explanation = await plays.withDecrypted(openKeyring, () =>
     explainPlays(plays, { host, keys, name }),
   );
@@ -73,8 +73,9 @@ export async function explainInPlays(
   const [first] = answers;
   const isDisputed =
     isNamed && answers.some(({ leaves }) => !haveSameValue(leaves, first?.leaves ?? []));
-  const played = own ?? (await viewAnswer(inventory, listed, { project, answer: first }, options));
-  const layers = played.value.hosts.flatMap((seen) => layersOf(seen, listed.inventory));
+  const answerView =
+    own ?? (await viewAnswer(inventory, withoutFiles, { project, answer: first }, options));
+  const layers = answerView.value.hosts.flatMap((seen) => layersOf(seen, withoutFiles.inventory));
   const shown = isDisputed ? [] : explainLeaves(layers, keys);
   const report: PlaysReport = {
     ...(shown.length > 0 ? explanation : withUnreadValues(explanation)),
@@ -88,7 +89,7 @@ export async function explainInPlays(
     isCertain: (play) => plays.appliesTo(play, host.host.name) === 'yes',
   };
   const head = isDisputed ? `${escapeControls(pathText(keys))} differs between the plays\n` : '';
-  return { played, text: head + playsText(report), data: playsData(report), isDisputed };
+  return { answerView, text: head + playsText(report), data: playsData(report), isDisputed };
 }
 
 function hasValue(leaves: readonly Leaf[]): boolean {
@@ -112,14 +113,14 @@ function omitListed(
   { results, others }: PlaysExplanation,
   layers: readonly Layer[],
 ): readonly Span[] {
-  const listed = [...results, ...others].flatMap(({ view, possible }) => [
+  const shown = [...results, ...others].flatMap(({ view, possible }) => [
     ...view.value.hosts
       .flatMap((host) => layersOf(host, view.value.inventory))
       .map(({ vars }) => vars),
     ...possible.keys(),
   ]);
   const texts = new Set(
-    [...listed, ...layers.map(({ vars }) => vars)].map(({ source }) => source.text),
+    [...shown, ...layers.map(({ vars }) => vars)].map(({ source }) => source.text),
   );
   return spans.filter(({ source }) => !texts.has(source.text));
 }
@@ -127,13 +128,13 @@ function omitListed(
 /** The other variables of the play are read only if the answer may need them. */
 async function viewAnswer(
   inventory: OpenInventory,
-  listed: ResolvedInventory,
+  withoutFiles: ResolvedInventory,
   { project, answer }: { readonly project: Project; readonly answer: PlayResult | undefined },
   options: PlaybookOptions,
 ): Promise<Outcome<ResolvedInventory>> {
   const scope = answer?.scopes.find(({ use }) => use === undefined);
   if (answer === undefined || scope === undefined) {
-    const { value, diagnostics } = await viewAsNamed(inventory, listed, options, () => false);
+    const { value, diagnostics } = await viewAsNamed(inventory, withoutFiles, options, () => false);
     return {
       value,
       diagnostics: diagnostics.filter(({ span }) => !isNowhere(span)),
@@ -143,6 +144,8 @@ async function viewAnswer(
     ({ value }) => value !== undefined && /\{[{%]/.test(nodeText(value)),
   );
   if (!isTemplate && answer.scopes[0] === scope) return answer.view;
-  const plays = openPlays(project, inventory, listed);
-  return await plays.withDecrypted(options.openKeyring, () => plays.view(scope, listed.hosts));
+  const plays = openPlays(project, inventory, withoutFiles);
+  return await plays.withDecrypted(options.openKeyring, () =>
+    plays.view(scope, withoutFiles.hosts),
+  );
 }

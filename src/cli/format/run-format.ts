@@ -18,7 +18,7 @@ import type { Context } from '../arguments/context.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../tools/discover/scope.js';
+import type { Targets } from '../../tools/discover/targets.js';
 import {
   checkResult,
   combineReports,
@@ -44,7 +44,7 @@ interface FormatPlan {
 export interface FormatOptions extends Pick<CheckFormat, 'format'> {
   readonly isCheck: boolean;
   /** Undefined for a single inventory. */
-  readonly scope: Scope | undefined;
+  readonly targets: Targets | undefined;
 }
 
 /** The exit code is 1 if a file cannot be formatted or, with `isCheck`, is not formatted. */
@@ -77,11 +77,11 @@ export async function runFormat(context: Context, options: FormatOptions): Promi
 /** Returns a plan for each inventory, and the report to print after carrying out the plans. */
 async function planAll(
   context: Context,
-  { scope, isCheck }: FormatOptions,
+  { targets, isCheck }: FormatOptions,
 ): Promise<{ readonly report: CheckReport; readonly plans: readonly FormatPlan[] }> {
   const { system } = context;
-  if (scope !== undefined) {
-    const inventories = await chooseInventories(system, scope);
+  if (targets !== undefined) {
+    const inventories = await chooseInventories(system, targets);
     const plans = inventories.paths.map((path) => planFormat(inventories.store, path));
     return {
       plans,

@@ -4,13 +4,13 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { findInventory } from '../../tools/discover/find-inventory.js';
 import { foldersWithInventory } from '../../tools/discover/inventories-below.js';
-import { findOrdinarySources } from '../../tools/discover/ordinary-sources.js';
+import { findUnconvertedSources } from '../../tools/discover/unconverted-sources.js';
 
 export interface Existing {
   /** The absolute paths of the inventories. */
   readonly paths: readonly string[];
   /** True if they are in Ansible's own formats. */
-  readonly areOrdinary: boolean;
+  readonly areUnconverted: boolean;
 }
 
 /** Looks as commands in `folder` do, and then below it. An empty folder is a new project. */
@@ -18,14 +18,19 @@ export function findExistingInventories(system: System, folder: string): Existin
   if ((system.listFolder(folder) ?? []).every((name) => name.startsWith('.'))) return undefined;
   const inFolder = overlay(system, { cwd: folder });
   const scriptPath = join(folder, 'inventory-script');
-  const ordinary = findOrdinarySources(inFolder, { files: [], scriptPath, isRecursive: false });
-  if (ordinary !== undefined) return { paths: ordinary.sources, areOrdinary: true };
+  const unconverted = findUnconvertedSources(inFolder, {
+    files: [],
+    scriptPath,
+    isRecursive: false,
+  });
+  if (unconverted !== undefined) return { paths: unconverted.sources, areUnconverted: true };
   const located = findInventory(inFolder, { scriptPath });
-  if ('path' in located) return { paths: [located.path], areOrdinary: false };
-  if (located.cause === 'several-configured') return { paths: located.paths, areOrdinary: false };
+  if ('path' in located) return { paths: [located.path], areUnconverted: false };
+  if (located.cause === 'several-configured')
+    return { paths: located.paths, areUnconverted: false };
   const paths = foldersWithInventory(system, folder).map(
     (path) =>
       inventoryNames.map((name) => join(path, name)).find((file) => system.kindOf(file)) ?? path,
   );
-  return paths.length === 0 ? undefined : { paths, areOrdinary: false };
+  return paths.length === 0 ? undefined : { paths, areUnconverted: false };
 }

@@ -31,8 +31,8 @@ export async function withOpenInventory(
   request: CommandRequest,
   run: Run<Outcome<OpenInventory>>,
 ): Promise<CommandResult> {
-  if (request.ordinary !== undefined) {
-    const opened = await openAnalysis(system).openOrdinary(request.ordinary);
+  if (request.unconverted !== undefined) {
+    const opened = await openAnalysis(system).openUnconverted(request.unconverted);
     return opened.value.loaded.sound
       ? await run(opened)
       : failure(system, opened.diagnostics, request.colour);
@@ -53,9 +53,9 @@ export async function withResolvedInventory(
   selection: Selection,
   run: Run<OpenResolution>,
 ): Promise<CommandResult> {
-  if (request.ordinary !== undefined)
+  if (request.unconverted !== undefined)
     return await withOpenInventory(system, request, (opened) =>
-      run(resolveOrdinary(opened, selection)),
+      run(resolveUnconverted(opened, selection)),
     );
   return await withInventoryPath(system, request, async (path) =>
     run(openResolution(system, await resolveApplied(system, path, selection))),
@@ -66,7 +66,7 @@ export function openResolution(system: System, resolution: Resolution): OpenReso
   return { ...resolution, inventory: openTyped(openFiles(system), resolution.loaded) };
 }
 
-export function resolveOrdinary(
+export function resolveUnconverted(
   { value: inventory, diagnostics: earlier }: Outcome<OpenInventory>,
   selection: Selection = everything,
 ): OpenResolution {

@@ -27,7 +27,7 @@ import type { CommandRequest } from '../arguments/context.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../tools/discover/scope.js';
+import type { Targets } from '../../tools/discover/targets.js';
 import {
   checkResult,
   combineReports,
@@ -36,10 +36,10 @@ import {
   type InventoryReport,
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
-import type { OrdinaryRequest } from '../../ansible/ordinary/ask-ansible.js';
-import { lintOrdinary } from '../../tools/lint/lint-ordinary.js';
-import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
-import { resolveOrdinary } from '../inventory/with-inventory.js';
+import type { UnconvertedRequest } from '../../ansible/unconverted/ask-ansible.js';
+import { lintUnconverted } from '../../tools/lint/lint-unconverted.js';
+import { loadUnconverted } from '../../ansible/unconverted/load-unconverted.js';
+import { resolveUnconverted } from '../inventory/with-inventory.js';
 import {
   type PlaybookChoice,
   openProjectRules,
@@ -58,7 +58,7 @@ export interface LintRequest extends CommandRequest {
 /** The options of `lint` in addition to the inventory. */
 export interface LintOptions extends PlaybookChoice {
   /** Undefined for a single inventory. */
-  readonly scope: Scope | undefined;
+  readonly targets: Targets | undefined;
   readonly fix: boolean;
   readonly dryRun: boolean;
   /** Absolute paths of folders with inventories that use exports or files of this one. */
@@ -83,11 +83,11 @@ export async function runLint(
   options: LintOptions,
 ): Promise<CommandResult> {
   const settings = { ...request, ...options };
-  const { scope } = options;
+  const { targets } = options;
   const report =
-    scope === undefined || request.ordinary !== undefined
+    targets === undefined || request.unconverted !== undefined
       ? await lintOne(system, settings)
-      : await lintSeveral(system, scope, settings);
+      : await lintSeveral(system, targets, settings);
   const sorted = mostSeriousFirst(report.diagnostics);
   const fields = { hints: withSeverity(report.diagnostics, 'hint').length, ...report.fields };
   return checkResult(
@@ -98,8 +98,8 @@ export async function runLint(
 }
 
 async function lintOne(system: System, settings: LintRunOptions): Promise<CheckReport> {
-  if (settings.ordinary !== undefined)
-    return await lintSources(system, settings.ordinary, settings);
+  if (settings.unconverted !== undefined)
+    return await lintSources(system, settings.unconverted, settings);
   const located = locateInventory(system, settings);
   if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
   const path = located.value;
@@ -112,7 +112,7 @@ async function lintOne(system: System, settings: LintRunOptions): Promise<CheckR
 
 async function lintSources(
   system: System,
-  request: OrdinaryRequest,
+  request: UnconvertedRequest,
   settings: LintRunOptions,
 ): Promise<CheckReport> {
   const files = openFiles(system);
@@ -122,11 +122,16 @@ async function lintSources(
     resolved,
     valid,
     diagnostics: read,
-  } = resolveOrdinary(await loadOrdinary(files, request));
+  } = resolveUnconverted(await loadUnconverted(files, request));
   const findings = inReadingOrder(
     loaded,
     valid
-      ? lintOrdinary(inventory, resolved, openLintedProject(files, request.sources, settings), read)
+      ? lintUnconverted(
+          inventory,
+          resolved,
+          openLintedProject(files, request.sources, settings),
+          read,
+        )
       : read,
   );
   const diagnostics = settings.strict ? findings.map(asStrict) : findings;
@@ -142,10 +147,10 @@ async function lintSources(
  */
 async function lintSeveral(
   system: System,
-  scope: Scope,
+  targets: Targets,
   settings: LintRunOptions,
 ): Promise<CheckReport> {
-  const inventories = await chooseInventories(system, scope);
+  const inventories = await chooseInventories(system, targets);
   const { store, paths, allPaths } = inventories;
   const peers = peersOf(store, allPaths);
   const projects = openProjectsOf(inventories.files, paths, settings);

@@ -8,25 +8,25 @@ import {
   chooseInventories as choose,
   type Inventories,
 } from '../../tools/discover/choose-inventories.js';
-import type { Scope } from '../../tools/discover/scope.js';
+import type { Targets } from '../../tools/discover/targets.js';
 import { removedFiles } from '../../base/git/changed-files.js';
 import type { System } from '../../base/platform/system.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';
 
 /** Throws a `Misuse` if Git cannot compare the revisions. */
-export async function chooseInventories(system: System, scope: Scope): Promise<Inventories> {
+export async function chooseInventories(system: System, targets: Targets): Promise<Inventories> {
   return await choose(system, {
-    ...scope,
-    changedPaths: await listChanges(system, scope),
+    ...targets,
+    changedPaths: await listChanges(system, targets),
     locate: (file) => locateInventory(system, { file, scriptPath: '', canRecurse: true }),
   });
 }
 
-/** The absolute paths of the changed files; undefined unless the scope is limited to a change. */
+/** The absolute paths of the changed files; undefined unless the choice is limited to a change. */
 async function listChanges(
   system: System,
-  { operands, revisions, changed }: Scope,
+  { operands, revisions, changed }: Targets,
 ): Promise<readonly string[] | undefined> {
   // Git hooks do not pass removed files as arguments.
   if (changed !== undefined)

@@ -20,7 +20,7 @@ import type { CommandRequest } from '../arguments/context.js';
 import { byteOrderMarkOf, writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../tools/discover/scope.js';
+import type { Targets } from '../../tools/discover/targets.js';
 import { checkResult, type CheckFormat, type CheckReport } from '../terminal/check-result.js';
 import { decideColour } from '../terminal/colour.js';
 import { isTerminal, type CommandResult } from '../terminal/output.js';
@@ -28,7 +28,7 @@ import { painter } from '../terminal/painter.js';
 
 export interface FixRequest extends CommandRequest, CheckFormat {
   /** Undefined for a single inventory. */
-  readonly scope: Scope | undefined;
+  readonly targets: Targets | undefined;
   readonly isDryRun: boolean;
 }
 
@@ -110,7 +110,7 @@ async function inventoriesOf(
   request: FixRequest,
 ): Promise<Record<'paths' | 'neighbours', readonly string[]> & { readonly isCutShort: boolean }> {
   const { paths, allPaths } = await chosenPaths(system, request);
-  if (request.scope?.isRecursive === true)
+  if (request.targets?.isRecursive === true)
     return { paths, neighbours: allPaths, isCutShort: false };
   const searches = paths.map(
     (path) => lintOptionsFor(system, resolvePath(system, path), []).neighbours,
@@ -130,7 +130,7 @@ async function chosenPaths(
   system: System,
   request: FixRequest,
 ): Promise<Record<'paths' | 'allPaths', readonly string[]>> {
-  if (request.scope !== undefined) return await chooseInventories(system, request.scope);
+  if (request.targets !== undefined) return await chooseInventories(system, request.targets);
   const located = locateInventory(system, request);
   const paths = located.ok ? [located.value] : [];
   return { paths, allPaths: paths };

@@ -186,14 +186,14 @@ function resolveHosts(
       selectedServices.size === 0
         ? assigned
         : assigned.filter((assignment) => selectedServices.has(assignment.service.name));
-    const isAlone = hosts.length === 1;
-    const variablesOf = variablesOfSet(set, isAlone, merger);
+    const sharesNothing = hosts.length === 1;
+    const variablesOf = variablesOfSet(set, sharesNothing, merger);
     for (const [index, host] of hosts.entries()) {
       resolved[positions[index] ?? 0] = {
         host,
         tags: set.tags,
         services,
-        isAlone,
+        isAlone: sharesNothing,
         variables: variablesOf(host),
         composed: noVariables,
         constructedGroups: noGroups,
@@ -210,11 +210,11 @@ function resolveHosts(
  */
 function variablesOfSet(
   set: TagSet,
-  isAlone: boolean,
+  sharesNothing: boolean,
   merger: VariableMerger,
 ): (host: Host) => () => readonly Variable[] {
-  const tagVariables = cacheIf(!isAlone, () => merger.ofTags(set.tags));
-  const shared = cacheIf(!isAlone, () => merger.settled(tagVariables()));
+  const tagVariables = cacheIf(!sharesNothing, () => merger.ofTags(set.tags));
+  const shared = cacheIf(!sharesNothing, () => merger.settled(tagVariables()));
   // Defined here and not for each host, so that a host retains only one closure.
   const mergeWith = (definition: HostDefinition) => (): readonly Variable[] =>
     merger.settled(merger.withOwn(tagVariables(), definition.vars));

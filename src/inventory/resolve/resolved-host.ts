@@ -6,7 +6,7 @@ import type { HostFiles } from './host-files.js';
 import type { Assignment } from './services.js';
 import type { Variable } from './variables.js';
 import type { Layer } from './layer.js';
-import type { OrdinaryGroup } from './ordinary.js';
+import type { UnconvertedGroup } from './unconverted-group.js';
 
 /** A variable that `compose` created. */
 export interface ComposedVariable {
@@ -64,5 +64,5 @@ export interface ResolvedInventory {
   /** True if a setting of Ansible replaces characters in the names of the groups that it receives. */
   readonly hasRenamedGroups?: boolean;
   /** Set for an inventory in Ansible's own formats: its groups in Ansible's order, which the tags stand for. */
-  readonly ordinaryGroups?: readonly OrdinaryGroup[];
+  readonly ordinaryGroups?: readonly UnconvertedGroup[];
 }

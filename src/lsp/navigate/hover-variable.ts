@@ -48,7 +48,7 @@ export function aboutVariable(
   const sourceName = assignedKeys(analysis, []).find((key) => safeName(key) === name) ?? name;
   const values = builtInVariables.has(name)
     ? undefined
-    : (valuesText(analysis, valuesAt([sourceName, ...exactKeys], analysis.playedHosts())) ??
+    : (valuesText(analysis, valuesAt([sourceName, ...exactKeys], analysis.hostsInPlay())) ??
       'not set by the inventory');
   return paragraphs(
     `**variable** \`${pathText(keys.map((key) => key ?? '*'))}\``,
@@ -95,7 +95,7 @@ export function aboutValue(
   const [subject] = subjects;
   if (subject?.kind !== 'variable') return undefined;
   return (
-    valuesText(analysis, usesOf(subject, analysis.playedHosts())) ??
+    valuesText(analysis, usesOf(subject, analysis.hostsInPlay())) ??
     `no host gets ${subject.keys.length === 0 ? 'a value from here' : `\`${pathText(subject.keys)}\` from here`}`
   );
 }

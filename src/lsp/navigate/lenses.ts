@@ -58,7 +58,7 @@ export function hostsLens(
 ): LensContent {
   const contents = locatedFiles.map(({ analysis, draft }) => {
     const { loaded } = analysis.bestResolution();
-    const resolved = analysis.playedHosts();
+    const resolved = analysis.hostsInPlay();
     const uses = useTargetsAt(loaded.inventory, pathAt(draft.root, offsetIn(draft.source))).flatMap(
       (subject) => usesOf(subject, resolved),
     );

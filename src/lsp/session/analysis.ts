@@ -60,7 +60,7 @@ export interface Analysis extends InventoryIndex {
    */
   bestResolution(): Resolution;
   /** The hosts of `bestResolution` with their `group_vars` and `host_vars`, which are read on demand. */
-  playedHosts(): ResolvedInventory;
+  hostsInPlay(): ResolvedInventory;
   /** The declarations, or the last valid ones if a file does not parse. */
   readonly declarations: Declarations | undefined;
   readonly exports: readonly OwnExport[];
@@ -84,7 +84,7 @@ export function* analyse(input: AnalysisInput, before?: Analysis): Steps<Analysi
   const names = indexInventory(input, resolution.loaded.workspace);
   const { declarations, exports } = resolution.loaded;
   if (!names.drafts.some((draft) => draft.isBroken))
-    return withPlayedHosts(input, {
+    return withHostsInPlay(input, {
       ...names,
       resolution,
       bestResolution: () => resolution,
@@ -96,7 +96,7 @@ export function* analyse(input: AnalysisInput, before?: Analysis): Steps<Analysi
     (sketched ??= resolvePath(system, path, everything, { store: withSketches(store) }));
   // A file that has never parsed has no previous analysis to fall back on.
   const past = before ?? bestResolution().loaded;
-  return withPlayedHosts(input, {
+  return withHostsInPlay(input, {
     ...names,
     resolution,
     bestResolution,
@@ -106,11 +106,11 @@ export function* analyse(input: AnalysisInput, before?: Analysis): Steps<Analysi
 }
 
 /** An editor has no working directory, so plays are assumed to run beside the nearest `ansible.cfg`. */
-function withPlayedHosts(
+function withHostsInPlay(
   { system, path }: AnalysisInput,
-  analysis: Omit<Analysis, 'playedHosts'>,
+  analysis: Omit<Analysis, 'hostsInPlay'>,
 ): Analysis {
-  let played: ResolvedInventory | undefined;
+  let inPlay: ResolvedInventory | undefined;
   const view = (): ResolvedInventory => {
     const cwd = dirname(findNearestConfig(system, path) ?? path);
     const settings = readPlaySettings(overlay(system, { cwd }), [path]);
@@ -118,7 +118,7 @@ function withPlayedHosts(
     return viewAsPlay(openTyped(openFiles(system), loaded, { whole: resolved, settings }), resolved)
       .value;
   };
-  return { ...analysis, playedHosts: () => (played ??= view()) };
+  return { ...analysis, hostsInPlay: () => (inPlay ??= view()) };
 }
 
 /** Wraps `store` so that a file that does not parse yields a sketch and no diagnostics. */

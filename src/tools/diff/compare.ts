@@ -28,11 +28,13 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const { pairs } = matches;
   const variables = compareVariables(old, current, pairs, renames);
   const tags = compareTags(old, current, pairs, renames);
-  const isOrdinary = [old, current].some(({ resolved }) => resolved.ordinaryGroups !== undefined);
+  const isUnconverted = [old, current].some(
+    ({ resolved }) => resolved.ordinaryGroups !== undefined,
+  );
   let changes: readonly Change[] = [
     ...compareOptions(old, current),
     ...compareHosts(matches, old),
-    ...(isOrdinary ? tags.flatMap(asGroupChange) : tags),
+    ...(isUnconverted ? tags.flatMap(asGroupChange) : tags),
     ...compareGroups(old, current, pairs, renames),
     ...compareChildOrder(old, current, renames),
     ...compareGroupVariables(old, current, renames, variables.changes),
@@ -55,7 +57,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   return {
     changes: withRecordPlaces(changes, old, current),
     hiddenSides,
-    ...(isOrdinary && { isOrdinary }),
+    ...(isUnconverted && { isUnconverted }),
     hosts: {
       touched: touched.size,
       old: old.resolved.hosts.length,

@@ -40,7 +40,7 @@ const titles: Readonly<Record<Subject, string>> = {
 };
 
 /** Returns the sections that have changes, in the order of `titles`. */
-export function sectionsOf({ changes, hosts, isOrdinary }: Diff): readonly DiffSection[] {
+export function sectionsOf({ changes, hosts, isUnconverted }: Diff): readonly DiffSection[] {
   return (Object.keys(titles) as Subject[]).flatMap((subject): DiffSection[] => {
     const subjectChanges = changes.filter((change) => change.subject === subject);
     if (subjectChanges.length === 0) return [];
@@ -63,7 +63,7 @@ export function sectionsOf({ changes, hosts, isOrdinary }: Diff): readonly DiffS
         count: subjectChanges.length,
         blocks:
           subject === 'host'
-            ? hostBlocks(subjectChanges, isOrdinary ? 'groups' : 'tags')
+            ? hostBlocks(subjectChanges, isUnconverted ? 'groups' : 'tags')
             : connectionsFirst(subjectChanges, (change) => [change]).map((change) => [
                 ...blockOf(change),
                 ...derivedLines([change]),

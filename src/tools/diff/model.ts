@@ -220,7 +220,7 @@ export function addedOrRemoved(
 export interface Diff {
   readonly changes: readonly Change[];
   /** True for an inventory in Ansible's own formats, which has groups in place of tags. */
-  readonly isOrdinary?: boolean;
+  readonly isUnconverted?: boolean;
   /** The sides on which values are hidden because the other side has a secret of its own. */
   readonly hiddenSides: readonly SideKey[];
   /** The number of affected hosts on the newer side, and the number of hosts on each side. */

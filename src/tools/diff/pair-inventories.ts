@@ -16,7 +16,7 @@ import { pushAll } from '../../base/data/arrays.js';
 import { displayName } from '../../base/source/display-name.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { affectedInventories, type AffectingFile } from '../discover/affected-inventories.js';
-import type { Scope } from '../discover/scope.js';
+import type { Targets } from '../discover/targets.js';
 import { searchFolders, searchUnignored } from '../../ansible/environments/search-folders.js';
 import { resolveRange } from './revision-range.js';
 import { findEntry, type SideOrigin } from './side.js';
@@ -124,7 +124,7 @@ type Snapshot = Omit<SideOrigin, 'target'>;
 
 async function pairRevisions(
   machine: Files,
-  { operands, isRecursive, revisions = [] }: Scope,
+  { operands, isRecursive, revisions = [] }: Targets,
   playbooks: readonly string[] = [],
 ): Promise<Result<readonly InventoryPair[], GitFailure>> {
   const { system } = machine;

@@ -4,7 +4,7 @@
  */
 import { dirname, join } from 'node:path';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Side } from './model.js';
 import type { SideName } from './render-text.js';
 import { type RevisionTree, readFully } from '../../base/git/revision-tree.js';
@@ -30,6 +30,7 @@ import { openTyped, type OpenInventory } from '../../ansible/layers/open-invento
 import { readServiceTasks } from './service-tasks.js';
 import type { Files } from '../../ansible/files/files.js';
 import { openRevisionFiles, readFetching } from '../../ansible/files/revision-files.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 
 /** The origin of a side. */
 export interface SideOrigin {
@@ -89,13 +90,8 @@ export async function loadSide(
 ): Promise<LoadedSide> {
   const { system } = machine;
   const { kind, name, commit, target, tree } = origin;
-  const sideName: SideName = {
-    kind,
-    name,
-    commit,
-    path: displayName(system.cwd, path ?? target),
-    exists: path !== undefined,
-  };
+  const shown = displayName(system.cwd, path ?? target);
+  const sideName: SideName = { kind, name, commit, path: shown, exists: path !== undefined };
   if (path === undefined)
     return { name: sideName, side: emptySide(target), diagnostics: [], valid: true, path };
   const files = tree?.system ?? system;
@@ -111,30 +107,27 @@ export async function loadSide(
     });
     return { loaded: outcome, applied: await withApplied(states, outcome.value) };
   });
-  const { value: listed, diagnostics } = resolveHosts(loaded.value, everything);
+  const { value: whole, diagnostics } = resolveHosts(loaded.value, everything);
   // An `ansible.cfg` that Git does not track applies to both sides.
   const settings = await readFully(tree, () => readPlaySettings(states, [path], play.playbookDir));
   const { inventory, view, serviceTasks } = await readFetching(
     tree,
     openRevisionFiles(machine, tree),
-    async (own) => {
-      const open = openTyped(own, loaded.value, { whole: listed, settings });
-      return {
-        inventory: open,
-        view: await viewAsPlayDecrypted(open, open.select(everything).value, play),
-        serviceTasks: readServiceTasks(own, listed.inventory),
-      };
-    },
+    (own) => readAround(openTyped(own, loaded.value, { whole, settings }), play),
   );
-  const { value: resolved, diagnostics: unread } = view;
-  const unsorted = [...loaded.diagnostics, ...diagnostics, ...applied.diagnostics, ...unread];
+  const unsorted = [
+    ...loaded.diagnostics,
+    ...diagnostics,
+    ...applied.diagnostics,
+    ...view.diagnostics,
+  ];
   const allDiagnostics = inReadingOrder(loaded.value, unsorted);
   const { documents, upstreams } = loaded.value.workspace;
   return {
     name: sideName,
     inventory,
     side: {
-      resolved,
+      resolved: view.value,
       documents,
       exports: applied.exports,
       uses: upstreams?.uses ?? [],
@@ -142,7 +135,7 @@ export async function loadSide(
       controller: readController(system, settings),
       serviceTasks,
       templates: await readFully(tree, () =>
-        readTemplates(files, listed.inventory, settings.playbookFolder),
+        readTemplates(files, whole.inventory, settings.playbookFolder),
       ),
     },
     diagnostics:
@@ -151,6 +144,23 @@ export async function loadSide(
         : allDiagnostics.map((diagnostic) => withRevision(diagnostic, name, tree)),
     valid: allDiagnostics.every(({ severity }) => severity !== 'error'),
     path,
+  };
+}
+
+/** The variables files of an inventory, and the roles and tasks of its services. */
+async function readAround(
+  inventory: OpenInventory,
+  play: PlayOptions,
+): Promise<
+  { inventory: OpenInventory; view: Outcome<ResolvedInventory> } & Required<
+    Pick<Side, 'serviceTasks'>
+  >
+> {
+  const view = await viewAsPlayDecrypted(inventory, inventory.select(everything).value, play);
+  return {
+    inventory,
+    view,
+    serviceTasks: readServiceTasks(inventory.files, inventory.loaded.inventory),
   };
 }
 

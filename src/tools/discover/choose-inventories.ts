@@ -7,7 +7,7 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { nowhere } from '../../base/source/source.js';
 import { affectedInventories, type AffectingFile } from './affected-inventories.js';
-import type { Scope } from './scope.js';
+import type { Targets } from './targets.js';
 import { searchUnignored } from '../../ansible/environments/search-folders.js';
 import { openFiles, type Files } from '../../ansible/files/files.js';
 
@@ -18,7 +18,7 @@ export interface Inventories {
   readonly paths: readonly string[];
   /** Like `paths`, but including the inventories that the change does not affect. */
   readonly allPaths: readonly string[];
-  /** Why each inventory is affected; undefined unless the scope is limited to a change. */
+  /** Why each inventory is affected; undefined unless the choice is limited to a change. */
   readonly causes: ReadonlyMap<string, readonly AffectingFile[]> | undefined;
   /** One error for each operand that does not lead to an inventory. */
   readonly errors: readonly Diagnostic[];
@@ -26,7 +26,7 @@ export interface Inventories {
   readonly store: FileStore;
 }
 
-export interface Choice extends Pick<Scope, 'operands' | 'isRecursive'> {
+export interface Choice extends Pick<Targets, 'operands' | 'isRecursive'> {
   /** Absolute paths. If set, only the inventories that depend on them are chosen. */
   readonly changedPaths: readonly string[] | undefined;
   /** Finds the one inventory of an operand that is not searched. */

@@ -111,7 +111,7 @@ export async function examineInventory(
   const resolution = validatePath(system, path, everything, { store });
   const { loaded, resolved, valid } = resolution;
   const inventory = openTyped(openFiles(system), loaded, { whole: resolved, settings });
-  const played = valid ? { inventory, view: viewAsPlay(inventory, resolved).value } : undefined;
+  const inPlay = valid ? { inventory, view: viewAsPlay(inventory, resolved).value } : undefined;
   return [
     inspectValidity(
       displayName(system.cwd, path),
@@ -129,8 +129,8 @@ export async function examineInventory(
         })),
     ...inspectInventoryFolders(system, namedFolder, loaded),
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
-    ...inspectVarsFiles(system, settings, played),
-    ...(played ? inspectConnections(resolution.resolved, played.view) : []),
+    ...inspectVarsFiles(system, settings, inPlay),
+    ...(inPlay ? inspectConnections(resolution.resolved, inPlay.view) : []),
     ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
     ...inspectHostSources(resolution),
     ...(await inspectUpstreams(store, path)),

@@ -36,14 +36,14 @@ const executableSetting = {
   ini: ['inventory_script.executable'],
 } as const;
 
-interface PlayedFile extends Source {
+interface InventoryFile extends Source {
   readonly playbookFolder: string | undefined;
 }
 
 /** Adds to the findings about the script, which alone needs a shebang and an executable bit. */
 export function withPluginFindings(
   system: System,
-  file: PlayedFile,
+  file: InventoryFile,
   ofScript: readonly CheckResult[],
 ): readonly CheckResult[] {
   const config = readAnsibleConfig(system);
@@ -113,7 +113,7 @@ interface Copies {
 }
 
 /** Ansible first looks next to the playbooks, but never next to the inventory. */
-function findCopies(system: System, config: AnsibleConfig, file: PlayedFile): Copies {
+function findCopies(system: System, config: AnsibleConfig, file: InventoryFile): Copies {
   const nearby = join(file.playbookFolder ?? system.cwd, 'collections');
   const ofPip = findInstalled(system, listPackageFolders(system, config));
   const used = findInstalled(system, [nearby, ...listCollectionsPaths(system, config)]) ?? ofPip;

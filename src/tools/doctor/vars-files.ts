@@ -23,28 +23,28 @@ import { relateGroups, hasOtherUse } from '../../ansible/file-use/other-uses.js'
 import { findUnusedVarsFiles } from '../../ansible/file-use/unused-vars-files.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 
-/** Without `played`, the inventory is not valid, and only unreadable files are reported. */
+/** Without `inPlay`, the inventory is not valid, and only unreadable files are reported. */
 export function inspectVarsFiles(
   system: System,
   settings: PlaySettings,
-  played: { readonly inventory: OpenInventory; readonly view: ResolvedInventory } | undefined,
+  inPlay: { readonly inventory: OpenInventory; readonly view: ResolvedInventory } | undefined,
 ): readonly CheckResult[] {
   const folders = openPlayFolders(system, settings).all;
   const unreadable = folders.flatMap((folder) => inspectReadable(system, folder));
-  if (played === undefined) return unreadable;
-  const { hosts, path: inventoryPath } = played.inventory.loaded.inventory;
-  const { files } = played.inventory;
+  if (inPlay === undefined) return unreadable;
+  const { hosts, path: inventoryPath } = inPlay.inventory.loaded.inventory;
+  const { files } = inPlay.inventory;
   const use = once(() =>
     openFileUse(files, [inventoryPath], { importedHosts: hosts.map(({ name }) => name) }),
   );
-  const groups = once(() => relateGroups(played.inventory.listGroups(), use()));
+  const groups = once(() => relateGroups(inPlay.inventory.listGroups(), use()));
   const values = compareFileValues(
     system,
-    played.view,
+    inPlay.view,
     oncePerObject((file) => hasOtherUse(file, use(), groups())),
   );
   const byPath = [
-    ...(folders.length === 0 ? [] : inspectUnused(played.inventory, folders, use())),
+    ...(folders.length === 0 ? [] : inspectUnused(inPlay.inventory, folders, use())),
     ...values.flatMap((value) =>
       inspectValue(value).map((finding) => ({ path: value.entry.source.path, finding })),
     ),

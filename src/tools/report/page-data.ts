@@ -74,7 +74,7 @@ export function pageData({
     carriers: errors.length === 0 ? pageCarriers(resolved) : [],
     tags: pageTags(inventory, numbers, context),
     services: pageServices(inventory, numbers, context),
-    ...(resolved.ordinaryGroups && { isOrdinary: true }),
+    ...(resolved.ordinaryGroups && { isUnconverted: true }),
     everywhere: [...inventory.vars, ...(groupVars.get('all') ?? [])].flatMap((vars) =>
       settingsOf(vars, ledger),
     ),

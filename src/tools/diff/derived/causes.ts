@@ -3,7 +3,7 @@ import type { Path } from '../../../ansible/templates/convert-value.js';
 import type { Evaluator } from '../../../ansible/templates/evaluator.js';
 import { groupsByHost } from '../../../ansible/templates/magic-variables.js';
 import { listReads, type Read } from '../../../ansible/templates/reads.js';
-import type { Scope } from '../../../ansible/templates/scopes.js';
+import type { TemplateScope } from '../../../ansible/templates/scopes.js';
 import type { TemplateInventory } from '../../../ansible/templates/template-inventory.js';
 import { memo, once } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -66,7 +66,7 @@ export function findChangeAt(
 /** A value of a host on one side. */
 export interface Start {
   readonly evaluator: Evaluator;
-  readonly scope: Scope;
+  readonly scope: TemplateScope;
   readonly node: Node;
   readonly path: Path;
 }
@@ -83,7 +83,7 @@ interface CauseContext {
 export function createCauseFinder(context: CauseContext): (start: Start) => Change | undefined {
   const causeOfRead = createReadComparer(context);
   // Many hosts read the same value through `hostvars`, and many values the same variable.
-  const causes = new WeakMap<Scope, Map<Node, Change | undefined>>();
+  const causes = new WeakMap<TemplateScope, Map<Node, Change | undefined>>();
   const find = ({ evaluator, scope, node, path }: Start, depth: number): Change | undefined => {
     const ofScope = memo(causes, scope, () => new Map<Node, Change | undefined>());
     if (ofScope.has(node) || depth > maxDepth) return ofScope.get(node);

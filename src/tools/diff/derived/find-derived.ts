@@ -10,7 +10,7 @@ import {
   toTemplateInventory,
   variablesOfHost,
 } from '../../../ansible/templates/resolved-variables.js';
-import type { Scope } from '../../../ansible/templates/scopes.js';
+import type { TemplateScope } from '../../../ansible/templates/scopes.js';
 import type { Evaluation } from '../../../ansible/templates/template-inventory.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
@@ -160,7 +160,7 @@ interface Run {
 interface HostRun {
   readonly run: Run;
   readonly pair: HostPair;
-  readonly scopes: Readonly<Record<SideKey, Scope>>;
+  readonly scopes: Readonly<Record<SideKey, TemplateScope>>;
   /** Set if no other change can reach the variable on this host. */
   readonly onlyCause: Change | undefined;
 }

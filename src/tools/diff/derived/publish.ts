@@ -7,7 +7,7 @@
 import { isTemplate, type Path } from '../../../ansible/templates/convert-value.js';
 import { createEvaluator, type Evaluator } from '../../../ansible/templates/evaluator.js';
 import { hideValues } from '../../../ansible/templates/obstacles.js';
-import type { Scope } from '../../../ansible/templates/scopes.js';
+import type { TemplateScope } from '../../../ansible/templates/scopes.js';
 import type { Evaluation, Obstacle } from '../../../ansible/templates/template-inventory.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { asSensitive, isSensitive } from '../../../base/secrecy/secrecy.js';
@@ -27,7 +27,7 @@ import { isLimited, markUntouched, type HostSide } from './mark-untouched.js';
 
 export interface EvaluatedSide {
   readonly evaluator: Evaluator;
-  readonly openScope: (host: ResolvedHost) => Scope;
+  readonly openScope: (host: ResolvedHost) => TemplateScope;
 }
 
 /** A value of a host as it is written. */
@@ -50,7 +50,7 @@ export function createPublisher(
   index: ChangeIndex,
 ): Publisher {
   const [own, other] = [sides[key], sides[key === 'old' ? 'new' : 'old']];
-  const markHost = (host: string, scope: Scope, otherScope: Scope | undefined) =>
+  const markHost = (host: string, scope: TemplateScope, otherScope: TemplateScope | undefined) =>
     markUntouched({
       own: sideOf(own, scope),
       other: otherScope && sideOf(other, otherScope),
@@ -85,14 +85,14 @@ export function createPublisher(
   };
 }
 
-function sideOf({ evaluator }: EvaluatedSide, scope: Scope): HostSide {
+function sideOf({ evaluator }: EvaluatedSide, scope: TemplateScope): HostSide {
   return {
     variables: scope.variables,
     evaluate: (node, path) => evaluator.evaluate(scope, node, path),
   };
 }
 
-function findMarked({ variables }: Scope, [name, ...keys]: Path): Node | undefined {
+function findMarked({ variables }: TemplateScope, [name, ...keys]: Path): Node | undefined {
   let node = variables.get(String(name));
   for (const key of keys)
     node = node?.kind === 'map' ? findEntry(node, String(key))?.value : undefined;

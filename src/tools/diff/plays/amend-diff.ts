@@ -14,12 +14,12 @@ interface Additions {
   /** What only the files show. */
   readonly inFiles: readonly Change[];
   /** The hosts for which `seen` replaces the changes of the inventory's variables. */
-  readonly played: ReadonlySet<string>;
+  readonly hostsInPlays: ReadonlySet<string>;
 }
 
 export function amendDiff(
   diff: Diff,
-  { seen, inFiles, played }: Additions,
+  { seen, inFiles, hostsInPlays }: Additions,
   sides: Both<Side>,
   differences: readonly Difference[],
 ): Diff {
@@ -40,9 +40,11 @@ export function amendDiff(
       if (shown.some((change, index) => change !== hidden[index])) hiddenSides.add(key);
       return hidden;
     }, changes);
-  const remaining = diff.changes.flatMap((change) => withoutHosts(change, played));
+  const remaining = diff.changes.flatMap((change) => withoutHosts(change, hostsInPlays));
   const kept = hide(
-    played.size === 0 ? remaining : withoutPlayedResults(remaining, { seen, played }, sides.new),
+    hostsInPlays.size === 0
+      ? remaining
+      : withoutResultsOfPlays(remaining, { seen, hostsInPlays }, sides.new),
   );
   const changes = [...kept, ...omitListed(kept, hide(seen))];
   const places = new Set(changes.flatMap(placesOf));
@@ -64,9 +66,9 @@ export function amendDiff(
 }
 
 /** With `--playbook`, the plays say what changes for their hosts. */
-function withoutHosts(change: Change, played: ReadonlySet<string>): Change | [] {
-  if (change.subject !== 'variable' || played.size === 0) return change;
-  const hosts = change.hosts?.filter((host) => !played.has(host)) ?? [];
+function withoutHosts(change: Change, hostsInPlays: ReadonlySet<string>): Change | [] {
+  if (change.subject !== 'variable' || hostsInPlays.size === 0) return change;
+  const hosts = change.hosts?.filter((host) => !hostsInPlays.has(host)) ?? [];
   return hosts.length === 0 ? [] : { ...change, hosts };
 }
 
@@ -74,9 +76,9 @@ function withoutHosts(change: Change, played: ReadonlySet<string>): Change | [] 
  * Drops the results of templates that the plays answer for. A play does not follow a change of its
  * groups, or one that it reads from another host, so these results stay unless it lists them.
  */
-function withoutPlayedResults(
+function withoutResultsOfPlays(
   changes: readonly Change[],
-  { seen, played }: Pick<Additions, 'seen' | 'played'>,
+  { seen, hostsInPlays }: Pick<Additions, 'seen' | 'hostsInPlays'>,
   { resolved }: Side,
 ): readonly Change[] {
   const inPlays = groupedBy(
@@ -90,7 +92,7 @@ function withoutPlayedResults(
     const derived = all.flatMap((value) => {
       const isOwn = change.subject === 'variable' && !readsOthers().has(value.keys[0] ?? '');
       const listed = inPlays.get(value.name)?.flatMap(({ results }) => results);
-      const covered = isOwn ? played : new Set(listed?.flatMap(({ hosts }) => hosts));
+      const covered = isOwn ? hostsInPlays : new Set(listed?.flatMap(({ hosts }) => hosts));
       const results = value.results
         .map((result) => ({ ...result, hosts: result.hosts.filter((host) => !covered.has(host)) }))
         .filter(({ hosts }) => hosts.length > 0);

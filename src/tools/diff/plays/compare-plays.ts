@@ -2,7 +2,7 @@
  * What `diff` learns from the playbooks. Without `--playbook`, they are read only if a variables
  * folder has changed, to find out whom that reaches. With it, all layers of its plays are compared.
  */
-import type { Scope } from '../../../ansible/playbooks/model.js';
+import type { TaskScope } from '../../../ansible/playbooks/model.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
 import type { PlaybookOptions } from '../../../ansible/playbooks/named-plays.js';
@@ -85,7 +85,7 @@ function compareSides(
   const changedFolders = new Set(owners.map(({ side, parent }) => relativePath(side.root, parent)));
   const isBesideChange = ({ folder }: Play): boolean =>
     [sides.old, sides.new].some(({ root }) => changedFolders.has(relativePath(root, folder.path)));
-  const outsideRoles = (pair: Both<Scope | undefined>): boolean =>
+  const outsideRoles = (pair: Both<TaskScope | undefined>): boolean =>
     (pair.old?.use ?? pair.new?.use) === undefined;
   const whole = compareViews(
     comparison,
@@ -117,7 +117,7 @@ function compareSides(
   const changes = {
     seen: mergeSeen([...whole.changes, ...inFolders.changes], current),
     inFiles: inFiles.flatMap((result) => result.changes),
-    played: isNamed ? whole.hosts : new Set<string>(),
+    hostsInPlays: isNamed ? whole.hosts : new Set<string>(),
   };
   return {
     amend: (diff) => amendDiff(diff, changes, withVars, differences),
@@ -150,12 +150,12 @@ function keyOf({ name, old, new: current, cause }: Change): string {
 
 /** Joins what several plays see alike. */
 function mergeSeen(seen: readonly SeenChange[], { hosts }: ResolvedInventory): readonly Change[] {
-  const merged = new Map<string, { change: Change; hosts: Set<string>; scopes: Set<Scope> }>();
+  const merged = new Map<string, { change: Change; hosts: Set<string>; scopes: Set<TaskScope> }>();
   for (const { change, seenBy } of seen) {
     const entry = memo(merged, keyOf(change), () => ({
       change,
       hosts: new Set<string>(),
-      scopes: new Set<Scope>(),
+      scopes: new Set<TaskScope>(),
     }));
     for (const host of change.hosts ?? []) entry.hosts.add(host);
     if (change.derived !== undefined && change !== entry.change)

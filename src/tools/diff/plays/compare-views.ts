@@ -4,7 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { viewAsPlay, type PlayLayers } from '../../../ansible/layers/play-view.js';
-import { describePlay, type Scope } from '../../../ansible/playbooks/model.js';
+import { describePlay, type TaskScope } from '../../../ansible/playbooks/model.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { asSensitive } from '../../../base/secrecy/secrecy.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
@@ -34,7 +34,7 @@ export interface Comparison {
 /** A change of some hosts, as a play or role sees it. */
 export interface SeenChange {
   readonly change: Change;
-  readonly seenBy: readonly Scope[];
+  readonly seenBy: readonly TaskScope[];
 }
 
 export interface ViewChanges {
@@ -56,13 +56,13 @@ interface Context {
 interface Case {
   readonly contexts: Both<Context>;
   /** The scopes that see each host in this way. */
-  readonly hosts: Map<HostPair, Scope[]>;
+  readonly hosts: Map<HostPair, TaskScope[]>;
 }
 
 /** Without `withLayers`, only the variables folders beside the playbooks count. */
 export function compareViews(
   comparison: Comparison,
-  scopes: readonly Both<Scope | undefined>[],
+  scopes: readonly Both<TaskScope | undefined>[],
   withLayers: boolean,
 ): ViewChanges {
   const entries = scopes.flatMap((pair) =>
@@ -128,7 +128,7 @@ function followTemplates(comparison: Comparison, entries: readonly Entry[]): rea
 interface Entry {
   readonly contexts: Both<Context>;
   readonly hosts: HostPair;
-  readonly scope: Scope;
+  readonly scope: TaskScope;
 }
 
 function collectCases(
@@ -162,7 +162,7 @@ function listLayers({ below, above }: PlayLayers): readonly Layer[] {
 /** A side on which the play does not apply to the host has only the variables folders. */
 function findContexts(
   sides: Both<PlaySide>,
-  scopes: Both<Scope | undefined>,
+  scopes: Both<TaskScope | undefined>,
   hosts: HostPair,
   withLayers: boolean,
 ): Both<Context> | undefined {
@@ -303,7 +303,7 @@ function joinResults(results: readonly CaseResult[]): CaseResult {
 }
 
 /** A role is named only if the rest of its play does not see the change. */
-export function describeScopes(scopes: Iterable<Scope>): readonly string[] {
+export function describeScopes(scopes: Iterable<TaskScope>): readonly string[] {
   const whole = new Set<string>(
     [...scopes].flatMap(({ play, use }) => (use ? [] : describePlay(play))),
   );

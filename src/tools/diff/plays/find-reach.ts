@@ -50,9 +50,9 @@ export function findReach(
   const read = readInventory(side);
   const members =
     kind === 'group_vars' ? read.membersOf(owner) : [owner].filter((host) => read.hosts.has(host));
-  const isPlayed = (host: string): boolean =>
+  const isInAPlay = (host: string): boolean =>
     isOwn || readers.some((play) => plays.appliesTo(play, host) !== 'no');
-  const addedHosts = members.filter((host) => added.has(host) && isPlayed(host));
+  const addedHosts = members.filter((host) => added.has(host) && isInAPlay(host));
   if (addedHosts.length > 0)
     return reach(addedHosts, `for ${addedHosts.length === 1 ? 'an added host' : 'added hosts'}`);
   const created =
@@ -214,17 +214,17 @@ export function findLoaded(
         (host) => sides[key].plays().appliesTo(play, host) !== 'no',
       );
     const users = [...new Set(uses.flatMap(({ plays }) => plays))];
-    const played = users.filter((play) => hostsOf(play).length > 0 || targetsLocalhost(play));
-    if (played.length === 0 && users.length > 0) return [];
+    const applying = users.filter((play) => hostsOf(play).length > 0 || targetsLocalhost(play));
+    if (applying.length === 0 && users.length > 0) return [];
     return {
       paths,
-      hosts: [...new Set(played.flatMap(hostsOf))],
+      hosts: [...new Set(applying.flatMap(hostsOf))],
       cause: {
         ...cause,
         order: undefined,
         reason: 'edited',
         over: undefined,
-        plays: played.map(describePlay),
+        plays: applying.map(describePlay),
       },
     };
   });

@@ -1,7 +1,7 @@
 /** Pairs the plays of both sides, and the uses of roles within them. */
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import type { Play, Scope } from '../../../ansible/playbooks/model.js';
+import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { mapBoth, type Both, type PlaySide } from './play-side.js';
@@ -35,7 +35,7 @@ function pairBy<T>(
 export function pairScopes(
   sides: Both<PlaySide>,
   isCompared: (play: Play) => boolean,
-): readonly Pair<Scope>[] {
+): readonly Pair<TaskScope>[] {
   const fileOf = (play: Play, side: 'old' | 'new'): string =>
     play.service ? 'service' : sides[side].identify(play.node.source.path);
   const hostsOf = ({ node }: Play): string => stringsIn(itemsOf(nodeAt(node, 'hosts'))).join();

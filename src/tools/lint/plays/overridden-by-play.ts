@@ -11,7 +11,7 @@ import {
   describePlay,
   type Play,
   type Project,
-  type Scope,
+  type TaskScope,
 } from '../../../ansible/playbooks/model.js';
 import { playVarsReader, type PlayVars } from '../../../ansible/playbooks/play-vars.js';
 import { findReads } from '../../../ansible/playbooks/reads.js';
@@ -45,11 +45,11 @@ interface Loss {
 }
 
 /** What the plays that read a value do with it. */
-interface Fate {
+interface ValueInPlays {
   readonly variable: Variable;
   loss: Loss | undefined;
   readonly hosts: Set<string>;
-  isSeen: boolean;
+  isUsedByAPlay: boolean;
 }
 
 const winningKinds: Readonly<Partial<Record<PlayVars['kind'], string>>> = {
@@ -73,16 +73,16 @@ export function findOverriddenByPlay(
     .flatMap(([name, places]) => followVariable(context, name, places))
     .filter(({ loss, variable }) => loss !== undefined && !isLoadedAgain(use, variable));
   const uses = use.text.findUses(new Set(lost.map(({ variable }) => variable.name)));
-  return lost.flatMap((fate) => {
+  return lost.flatMap((inPlays) => {
     const isReadElsewhere = uses
-      .get(fate.variable.name)
+      .get(inPlays.variable.name)
       ?.some(({ line }) => textAt(line).includes('hostvars'));
-    return fate.loss === undefined
+    return inPlays.loss === undefined
       ? []
       : report(
-          fate,
-          fate.loss,
-          fate.isSeen || isReadElsewhere === true || isLinked(use, fate.variable),
+          inPlays,
+          inPlays.loss,
+          inPlays.isUsedByAPlay || isReadElsewhere === true || isLinked(use, inPlays.variable),
         );
   });
 }
@@ -116,12 +116,12 @@ function followVariable(
   context: PlayContext,
   name: string,
   places: readonly Variable[],
-): readonly Fate[] {
+): readonly ValueInPlays[] {
   const { project, views, matches, listGroups } = context;
   const readVars = playVarsReader(project, [name]);
   const byEntry = new Map(places.map((variable) => [identifyEntry(variable.entry), variable]));
   const keys = new Set(places.map(({ entry }) => entry.key));
-  const fates = new Map<Variable, Fate>();
+  const followed = new Map<Variable, ValueInPlays>();
   const findWinning = ({ layers }: HostLayers): Variable | undefined => {
     const entry = layers
       .flatMap(({ vars }) => [...keys].flatMap((key) => findEntry(vars, key) ?? []))
@@ -140,29 +140,29 @@ function followVariable(
       });
     for (const { scope, read } of hosts.length === 0 ? [] : listReaders(project, play, name))
       for (const { name: host, layers, variable, isCertain } of hosts) {
-        const fate = memo(fates, variable, () => ({
+        const inPlays = memo(followed, variable, () => ({
           variable,
           loss: undefined,
           hosts: new Set<string>(),
-          isSeen: false,
+          isUsedByAPlay: false,
         }));
         const lookUp = (key: string): Node | undefined => foldValue(layers, key);
         const { above } = readVars(scope, { name: host, groups: listGroups(host), lookUp });
         const winner = findWinner(above, variable, context.mergesMaps);
-        if (winner === undefined) fate.isSeen = true;
+        if (winner === undefined) inPlays.isUsedByAPlay = true;
         if (winner === undefined || !isCertain) continue;
-        fate.loss ??= { ...winner, play, read };
-        if (fate.loss.play === play) fate.hosts.add(host);
+        inPlays.loss ??= { ...winner, play, read };
+        if (inPlays.loss.play === play) inPlays.hosts.add(host);
       }
   }
-  return [...fates.values()];
+  return [...followed.values()];
 }
 
 function listReaders(
   project: Project,
   play: Play,
   name: string,
-): readonly { scope: Scope; read: Span }[] {
+): readonly { scope: TaskScope; read: Span }[] {
   return contentsOf(project, play).scopes.flatMap((scope) => {
     const [read] = findReads(project, scope, name);
     return read === undefined ? [] : { scope, read };
@@ -214,9 +214,9 @@ function mayBeEqual(left: Node, right: Node | undefined): boolean {
 }
 
 function report(
-  { variable, hosts }: Fate,
+  { variable, hosts }: ValueInPlays,
   { play, winner, source, read }: Loss,
-  isSeen: boolean,
+  isUsedByAPlay: boolean,
 ): Foldable {
   const { name, layer, entry } = variable;
   const describe = (names: readonly string[], on: readonly string[]): string =>
@@ -240,7 +240,7 @@ function report(
     describePlay(play),
   ].join('\n');
   return {
-    diagnostic: isSeen ? asHint(finding) : finding,
+    diagnostic: isUsedByAPlay ? asHint(finding) : finding,
     fold: { key, name, hosts: [...hosts], describe },
   };
 }

@@ -2,7 +2,12 @@
 import type { Leaf } from '../../../ansible/layers/fold.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
 import { describeGaps } from '../../../ansible/playbooks/gap-messages.js';
-import { describePlay, lineOf, type Play, type Scope } from '../../../ansible/playbooks/model.js';
+import {
+  describePlay,
+  lineOf,
+  type Play,
+  type TaskScope,
+} from '../../../ansible/playbooks/model.js';
 import type { PossibleValue } from '../../../ansible/playbooks/possible-values.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { formatLocation } from '../../../base/source/position.js';
@@ -99,7 +104,7 @@ function otherLines(report: PlaysReport, result: PlayResult): readonly string[] 
 
 function describeScopes(
   { isCertain, host }: PlaysReport,
-  scopes: readonly Scope[],
+  scopes: readonly TaskScope[],
 ): { subject: string; condition: string; s: string } {
   const sorted = [
     ...scopes.filter(({ play }) => isCertain(play)),
@@ -209,7 +214,7 @@ function countLines({ results, others, shown }: PlaysReport): readonly string[] 
 /** Empty if there is nothing to report. */
 export function playsData(report: PlaysReport): object {
   const { results, others, gaps, elsewhere, host, keys } = report;
-  const scopeData = ({ play, use }: Scope): object => ({
+  const scopeData = ({ play, use }: TaskScope): object => ({
     name: play.name ?? null,
     place: locationData(play.node),
     ...(play.service && { service: play.name }),

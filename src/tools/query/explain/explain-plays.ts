@@ -4,7 +4,7 @@
  */
 import { explainLeaves, type Leaf } from '../../../ansible/layers/fold.js';
 import { layersOf } from '../../../ansible/layers/host-layers.js';
-import type { Play, Scope } from '../../../ansible/playbooks/model.js';
+import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
 import type { Plays, ScopeLayers } from '../../../ansible/playbooks/open-plays.js';
 import {
   findUncertainty,
@@ -31,7 +31,7 @@ export interface VariableRead {
 
 export interface PlayResult {
   /** A role is listed only if it sees another value than the rest of its play. */
-  readonly scopes: Scope[];
+  readonly scopes: TaskScope[];
   /** As the first scope sees the host. */
   readonly view: Outcome<ResolvedInventory>;
   readonly leaves: readonly Leaf[];
@@ -62,7 +62,7 @@ const maxAliases = 20;
 interface Run {
   readonly plays: Plays;
   readonly question: Question;
-  readonly see: (scope: Scope) => ScopeView;
+  readonly see: (scope: TaskScope) => ScopeView;
   readonly results: Map<string, PlayResult>;
   readonly gaps: Set<Gap>;
 }
@@ -92,7 +92,7 @@ export function explainPlays(plays: Plays, question: Question): PlaysExplanation
   return { results: [...run.results.values()], others: [...others.values()], gaps: [...run.gaps] };
 }
 
-function addScope({ plays, question, see, results, gaps }: Run, scope: Scope): PlayResult {
+function addScope({ plays, question, see, results, gaps }: Run, scope: TaskScope): PlayResult {
   const { key, view, leaves, host } = see(scope);
   const result = memo(results, key, (): PlayResult => ({
     scopes: [],
@@ -116,7 +116,7 @@ function addScope({ plays, question, see, results, gaps }: Run, scope: Scope): P
 }
 
 /** Adds the scopes of a play that read a name. Once enough reads are listed, no more files are parsed. */
-function addReaders(run: Run, scopes: readonly Scope[], name: string): boolean {
+function addReaders(run: Run, scopes: readonly TaskScope[], name: string): boolean {
   const { plays, question, see, results } = run;
   let isRead = false;
   for (const scope of scopes) {
@@ -162,10 +162,13 @@ interface ScopeView extends Pick<PlayResult, 'view' | 'leaves'> {
   readonly listAliases: () => readonly string[];
 }
 
-function scopeViewer(plays: Plays, { host, keys, name }: Question): (scope: Scope) => ScopeView {
+function scopeViewer(
+  plays: Plays,
+  { host, keys, name }: Question,
+): (scope: TaskScope) => ScopeView {
   const views = new Map<string, Map<ScopeLayers, ScopeView>>();
-  const byScope = new Map<Scope, ScopeView>();
-  const compute = (scope: Scope): ScopeView => {
+  const byScope = new Map<TaskScope, ScopeView>();
+  const compute = (scope: TaskScope): ScopeView => {
     const view = plays.view(scope, [host]);
     const [seen = host] = view.value.hosts;
     const layers = layersOf(seen, view.value.inventory);

@@ -12,7 +12,7 @@ import { containsTemplate, type Path } from '../../../ansible/templates/convert-
 import { evaluateValue, type EvaluatedValue } from '../../../ansible/templates/evaluate-value.js';
 import type { Evaluator } from '../../../ansible/templates/evaluator.js';
 import { listReads, type Read } from '../../../ansible/templates/reads.js';
-import type { Scope } from '../../../ansible/templates/scopes.js';
+import type { TemplateScope } from '../../../ansible/templates/scopes.js';
 import { memo } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
@@ -54,10 +54,10 @@ export function explainResults(
 ): ReadonlyMap<Leaf, readonly TaskResult[]> {
   const results = new Map<Leaf, readonly TaskResult[]>();
   // What a value reads is listed once, so that the output does not grow with the number of routes to it.
-  const explained = new Map<Scope, Set<Node>>();
+  const explained = new Map<TemplateScope, Set<Node>>();
   const explain = (
     evaluator: Evaluator,
-    value: { readonly scope: Scope; readonly node: Node; readonly path: Path },
+    value: { readonly scope: TemplateScope; readonly node: Node; readonly path: Path },
     depth: number,
   ): ExplainedResult => {
     const result = evaluateValue(evaluator, value.scope, value);

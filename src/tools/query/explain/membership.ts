@@ -45,12 +45,14 @@ export function membershipText(
   { inventory, ordinaryGroups }: ResolvedInventory,
 ): string {
   const memberships = membershipsOf(kind, resolved, inventory);
-  const isOrdinary = ordinaryGroups !== undefined;
-  if (memberships.length === 0) return `no ${isOrdinary && kind === 'tags' ? 'groups' : kind}\n`;
+  const isUnconverted = ordinaryGroups !== undefined;
+  if (memberships.length === 0) return `no ${isUnconverted && kind === 'tags' ? 'groups' : kind}\n`;
   return memberships
     .map(({ name, order, state, span, through, isDefault, records }) => {
-      const source = isOrdinary ? describeListing(through) : describeAssigner(through, isDefault);
-      const line = `${name} (${isOrdinary ? 'depth' : 'order'} ${order}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
+      const source = isUnconverted
+        ? describeListing(through)
+        : describeAssigner(through, isDefault);
+      const line = `${name} (${isUnconverted ? 'depth' : 'order'} ${order}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
       const lines = [line, ...records.map((origin) => `  ${recordOriginText(origin)}`)];
       return lines.map((text) => `${escapeControls(text)}\n`).join('');
     })
@@ -64,7 +66,7 @@ export function describeAssigner(through: readonly string[], isDefault: boolean)
   return isDefault ? `${tags} of host_defaults` : tags;
 }
 
-/** Describes why a host is in a group of an ordinary inventory. */
+/** Describes why a host is in a group of an unconverted inventory. */
 export function describeListing(through: readonly string[]): string {
   return through.length === 0
     ? 'listed in the group'

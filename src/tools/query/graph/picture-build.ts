@@ -104,14 +104,14 @@ function tagParts({ resolved }: PictureSource, uses: UpstreamUses): Subgraph {
   const { inventory, hosts } = resolved;
   const counts = countBy(hosts, (host) => host.tags.map((tag) => tag.name));
   const tags = [...inventory.tags.values()];
-  const isOrdinary = resolved.ordinaryGroups !== undefined;
+  const isUnconverted = resolved.ordinaryGroups !== undefined;
   return {
     nodes: tags.map(({ name, order }) => ({
       id: `tag:${name}`,
-      kind: isOrdinary ? 'group' : 'tag',
+      kind: isUnconverted ? 'group' : 'tag',
       names: [name],
       hosts: counts.get(name) ?? 0,
-      order: isOrdinary ? undefined : order,
+      order: isUnconverted ? undefined : order,
       notes: [],
     })),
     arrows: tags.flatMap(({ name, includes, services }) => {

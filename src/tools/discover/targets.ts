@@ -1,10 +1,10 @@
 /** Which inventories a command works on. */
-export interface Scope {
+export interface Targets {
   /** Files and folders from the command line; at least one. */
   readonly operands: readonly string[];
   readonly isRecursive: boolean;
   /**
-   * Limits the scope to the inventories affected by a change, specified by `revisions` (as for
+   * Limits the choice to the inventories affected by a change, specified by `revisions` (as for
    * `diff`) or by `changed` files.
    */
   readonly revisions?: readonly string[] | undefined;

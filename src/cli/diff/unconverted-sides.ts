@@ -9,17 +9,17 @@ import { hasErrors } from '../../base/diagnostics/diagnostic.js';
 import { revisionOf } from '../../tools/diff/operands.js';
 import type { PairOptions } from '../../tools/diff/pair-inventories.js';
 import type { LoadedSide, SideOrigin } from '../../tools/diff/side.js';
-import { readConfig } from '../../ansible/ordinary/ask-ansible.js';
-import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
+import { readConfig } from '../../ansible/unconverted/ask-ansible.js';
+import { loadUnconverted } from '../../ansible/unconverted/load-unconverted.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { Context } from '../arguments/context.js';
-import { detectOrdinary, type OrdinaryFlagValues } from '../inventory/ordinary-flags.js';
-import { resolveOrdinary } from '../inventory/with-inventory.js';
+import { detectUnconverted, type UnconvertedFlagValues } from '../inventory/unconverted-flags.js';
+import { resolveUnconverted } from '../inventory/with-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import type { Files } from '../../ansible/files/files.js';
 
-export interface OrdinarySides {
+export interface UnconvertedSides {
   /** The operands that name the two sides. */
   readonly operands: readonly string[];
   /** A path in the repository; undefined if two paths are compared. */
@@ -29,11 +29,11 @@ export interface OrdinarySides {
 }
 
 /** Undefined if the inventory is in our format. */
-export function findOrdinarySides(
+export function findUnconvertedSides(
   context: Context,
   { operands, git }: PairOptions,
-  flags: OrdinaryFlagValues,
-): OrdinarySides | undefined {
+  flags: UnconvertedFlagValues,
+): UnconvertedSides | undefined {
   const { system } = context;
   const paths = operands.filter(
     (word, index) =>
@@ -42,16 +42,16 @@ export function findOrdinarySides(
   const revisions = operands.filter((word) => !paths.includes(word));
   const inRevisions = revisions.flatMap((word) => revisionOf(word).path ?? []);
   const files = [...context.files, ...paths, ...inRevisions];
-  const { ordinary } = detectOrdinary({ ...context, files }, flags);
-  if (ordinary === undefined || revisions.length > 2) return undefined;
+  const { unconverted } = detectUnconverted({ ...context, files }, flags);
+  if (unconverted === undefined || revisions.length > 2) return undefined;
   const areTwoPaths = paths.length === 2 && operands.length + context.files.length === 2;
   const namesEachSide = areTwoPaths || inRevisions.length > 0;
   const load = async (origin: SideOrigin, machine: Files): Promise<LoadedSide> => {
     const { tree, target } = origin;
-    const configured = ordinary.areConfigured
+    const configured = unconverted.areConfigured
       ? (await readConfig(system, tree)).get(settings.DEFAULT_HOST_LIST)?.value
       : undefined;
-    const listed = namesEachSide ? [target] : (configured ?? ordinary.sources);
+    const listed = namesEachSide ? [target] : (configured ?? unconverted.sources);
     const exists = (source: string): boolean =>
       (tree?.system ?? system).kindOf(source) !== undefined;
     const sources = listed
@@ -61,17 +61,17 @@ export function findOrdinarySides(
       system,
       origin,
       sources,
-      await loadOrdinary(machine, { ...ordinary, sources, tree }),
+      await loadUnconverted(machine, { ...unconverted, sources, tree }),
     );
   };
   const isMisspelt = (source: string): boolean =>
-    !namesEachSide && !ordinary.areConfigured && system.kindOf(source) === undefined;
-  const { runsSources } = ordinary;
+    !namesEachSide && !unconverted.areConfigured && system.kindOf(source) === undefined;
+  const { runsSources } = unconverted;
   return areTwoPaths
     ? { operands, file: undefined, runsSources, load }
     : {
         operands: revisions,
-        file: ordinary.sources.find((source) => isAbsolute(source)),
+        file: unconverted.sources.find((source) => isAbsolute(source)),
         runsSources,
         load,
       };
@@ -86,9 +86,9 @@ function describeSide(
   system: System,
   { kind, name, commit, target }: SideOrigin,
   [path]: readonly string[],
-  loaded: Awaited<ReturnType<typeof loadOrdinary>>,
+  loaded: Awaited<ReturnType<typeof loadUnconverted>>,
 ): LoadedSide {
-  const { inventory, resolved, diagnostics } = resolveOrdinary(loaded);
+  const { inventory, resolved, diagnostics } = resolveUnconverted(loaded);
   const shown = displayName(system.cwd, path ?? target);
   return {
     name: { kind, name, commit, path: shown, exists: path !== undefined },

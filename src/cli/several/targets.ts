@@ -1,5 +1,5 @@
 /** The operands and flags that make a command work on several inventories. */
-import type { Scope } from '../../tools/discover/scope.js';
+import type { Targets } from '../../tools/discover/targets.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags, Operand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -11,7 +11,7 @@ export const filesOperand = {
   offers: 'files',
 } as const satisfies Operand;
 
-export const scopeFlags = {
+export const targetFlags = {
   recursive: {
     kind: 'switch',
     short: 'r',
@@ -32,7 +32,7 @@ export const scopeFlags = {
   },
 } as const satisfies Flags;
 
-interface ScopeOptions {
+interface TargetOptions {
   readonly FILE: readonly string[];
   readonly recursive: boolean;
   readonly affected?: string | undefined;
@@ -40,10 +40,10 @@ interface ScopeOptions {
 }
 
 /** Returns undefined if the command line specifies a single inventory. */
-export function scopeOf(
+export function targetsOf(
   { files }: Context,
-  { FILE, recursive, affected, changed = false }: ScopeOptions,
-): Scope | undefined {
+  { FILE, recursive, affected, changed = false }: TargetOptions,
+): Targets | undefined {
   if (changed && affected !== undefined)
     throw new Misuse('--affected and --changed cannot be used together');
   const isRecursive = recursive || changed || affected !== undefined;

@@ -6,7 +6,7 @@
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
 import { findAnsibleRule } from '../../../ansible/layers/loss-rules.js';
-import { isSameData } from '../../../ansible/ordinary/host-layers.js';
+import { isSameData } from '../../../ansible/unconverted/host-layers.js';
 import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf, type Source } from '../../../base/source/source.js';

@@ -22,7 +22,7 @@ import {
 import { hasShebang } from '../../base/text/shebang.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 
-type Format = 'own' | 'ordinary' | 'unknown';
+type Format = 'own' | 'unconverted' | 'unknown';
 
 interface SourcesRequest extends Pick<FindRequest, 'scriptPath'> {
   readonly files: readonly string[];
@@ -31,7 +31,7 @@ interface SourcesRequest extends Pick<FindRequest, 'scriptPath'> {
   readonly hasPassword?: boolean;
 }
 
-export interface OrdinarySources {
+export interface UnconvertedSources {
   /** Absolute paths, or lists of hosts. */
   readonly sources: readonly string[];
   /** True if they come from Ansible's `inventory` setting. */
@@ -39,10 +39,10 @@ export interface OrdinarySources {
 }
 
 /** Undefined if any source is in our format, or none is in Ansible's. */
-export function findOrdinarySources(
+export function findUnconvertedSources(
   system: System,
   { files, scriptPath, isRecursive, hasPassword = false }: SourcesRequest,
-): OrdinarySources | undefined {
+): UnconvertedSources | undefined {
   const isLocked = (path: string): boolean =>
     !hasPassword && isInventoryName(basename(path)) && isVaultText(readText(system, path));
   const chosen = findSources(system, { files, scriptPath, isRecursive });
@@ -56,7 +56,7 @@ export function findOrdinarySources(
 /** Whether `lint --recursive` would read these files or folders with Ansible. */
 export function isOrdinaryInventory(system: System, files: readonly string[]): boolean {
   return (
-    findOrdinarySources(system, { files, scriptPath: 'inventory-script', isRecursive: true }) !==
+    findUnconvertedSources(system, { files, scriptPath: 'inventory-script', isRecursive: true }) !==
     undefined
   );
 }
@@ -64,7 +64,7 @@ export function isOrdinaryInventory(system: System, files: readonly string[]): b
 function findSources(
   system: System,
   { files, scriptPath, isRecursive }: SourcesRequest,
-): OrdinarySources | undefined {
+): UnconvertedSources | undefined {
   const fromEnvironment = system.env[fileVariable] ?? '';
   const named = files.length > 0 || fromEnvironment === '' ? files : [fromEnvironment];
   const isSearch = isRecursive && named.every((word) => resolve(system.cwd, word) === system.cwd);
@@ -82,16 +82,16 @@ function accept(
   system: System,
   words: readonly string[],
   areConfigured: boolean,
-): OrdinarySources | undefined {
+): UnconvertedSources | undefined {
   const isHostList = (word: string): boolean =>
     word.includes(',') && !word.includes('/') && !system.kindOf(resolve(system.cwd, word));
   const sources = words.map((word) => (isHostList(word) ? word : resolve(system.cwd, word)));
   const formats = new Set(
     words.map((word) =>
-      isHostList(word) ? 'ordinary' : classify(system, resolve(system.cwd, word)),
+      isHostList(word) ? 'unconverted' : classify(system, resolve(system.cwd, word)),
     ),
   );
-  return formats.has('ordinary') && !formats.has('own') ? { sources, areConfigured } : undefined;
+  return formats.has('unconverted') && !formats.has('own') ? { sources, areConfigured } : undefined;
 }
 
 const skippedNames = /^\.|^(?:node_modules|host_vars|group_vars|vars_plugins)$/;
@@ -109,7 +109,7 @@ function classify(system: System, path: string, visited = new Set<string>()): Fo
   for (const name of new Set([...names.filter(isInventoryName), ...names])) {
     const inner = classify(system, join(path, name), visited);
     if (inner === 'own') return inner;
-    if (inner === 'ordinary') format = inner;
+    if (inner === 'unconverted') format = inner;
   }
   return format;
 }
@@ -119,18 +119,18 @@ function classifyFile(system: System, path: string, isNamed: boolean): Format {
   const extension = extname(path);
   if (!isNamed && !/^(?:\.(?:ya?ml|json|ini|toml|py|sh))?$/.test(extension)) return 'unknown';
   const text = readText(system, path);
-  if (isVaultText(text)) return 'ordinary';
+  if (isVaultText(text)) return 'unconverted';
   if (recognize(path, text) !== undefined) return 'own';
   const isYaml = /^\.(?:ya?ml|json)$/.test(extension);
   const isProgram = hasShebang(text) || text.startsWith('\x7fELF');
-  if (extension === '.ini' || (!isYaml && (isProgram || looksLikeIni(text)))) return 'ordinary';
+  if (extension === '.ini' || (!isYaml && (isProgram || looksLikeIni(text)))) return 'unconverted';
   if (isList(text)) return 'unknown';
   const sections = readSections(text);
-  if (sections.has('all')) return 'ordinary';
+  if (sections.has('all')) return 'unconverted';
   if (hasOwnSection(text)) return isNamed ? 'own' : 'unknown';
   const isGroup = ([key, value]: readonly [string, string]): boolean =>
     !ownSections.has(key) && !key.startsWith('x-') && /\b(?:hosts|children)["']?\s*:/.test(value);
-  return sections.has('plugin') || [...sections].some(isGroup) ? 'ordinary' : 'unknown';
+  return sections.has('plugin') || [...sections].some(isGroup) ? 'unconverted' : 'unknown';
 }
 
 function readText(system: System, path: string): string {

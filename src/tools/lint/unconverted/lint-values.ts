@@ -1,4 +1,4 @@
-/** The findings about the values that the hosts of an ordinary inventory get. */
+/** The findings about the values that the hosts of an unconverted inventory get. */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
 import { memo } from '../../../base/data/memo.js';

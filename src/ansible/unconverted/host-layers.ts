@@ -1,5 +1,5 @@
 /**
- * The layers that an ordinary inventory sets inline. Ansible's final value is the truth: wherever all
+ * The layers that an unconverted inventory sets inline. Ansible's final value is the truth: wherever all
  * layers together produce another, a last layer holds it as unattributed.
  */
 import { memo, once } from '../../base/data/memo.js';

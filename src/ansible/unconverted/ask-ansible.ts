@@ -1,5 +1,5 @@
 /**
- * Lets Ansible read an ordinary inventory, and reads the files that it has used. For a revision,
+ * Lets Ansible read an unconverted inventory, and reads the files that it has used. For a revision,
  * Ansible gets a private copy of the files.
  */
 import { isAbsolute, join, resolve } from 'node:path';
@@ -48,7 +48,7 @@ import { checkLimits } from '../ask/check-limits.js';
 import type { Files } from '../files/files.js';
 import { openRevisionFiles } from '../files/revision-files.js';
 
-export interface OrdinaryRequest {
+export interface UnconvertedRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
   readonly sources: readonly string[];
   readonly playbookDir: string | undefined;
@@ -81,7 +81,7 @@ interface Setup {
 /** The value is undefined if there is an error. */
 export async function askAnsible(
   machine: Files,
-  request: OrdinaryRequest,
+  request: UnconvertedRequest,
 ): Promise<Outcome<AnsibleAnswer | undefined>> {
   const { system } = machine;
   const { sources, playbookDir, tree, runsSources } = request;
@@ -135,7 +135,7 @@ export async function readConfig(
 async function ask(
   all: Files,
   session: AnsibleSession,
-  request: OrdinaryRequest,
+  request: UnconvertedRequest,
   { config, play, prefix }: Setup,
 ): Promise<Outcome<AnsibleAnswer | undefined>> {
   const { sources, runsSources, vault } = request;
@@ -179,7 +179,13 @@ async function ask(
     ...[...findComplaints(files, log).map(asWarning), ...messages].filter(isAboutSkipping),
   ];
   return {
-    value: { ...used, files: all, reading, play: { ...play, coreVersion: session.settings.version }, warnings },
+    value: {
+      ...used,
+      files: all,
+      reading,
+      play: { ...play, coreVersion: session.settings.version },
+      warnings,
+    },
     diagnostics: [...messages.filter((message) => !isAboutSkipping(message)), ...ignored],
   };
 }

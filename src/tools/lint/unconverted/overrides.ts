@@ -1,4 +1,4 @@
-/** Collects, over all hosts and playbook folders, which value of an ordinary inventory overrides which. */
+/** Collects, over all hosts and playbook folders, which value of an unconverted inventory overrides which. */
 import { findLostValues, type LostValue } from '../../../ansible/layers/fold.js';
 import { memo } from '../../../base/data/memo.js';
 import { spanOf } from '../../../base/source/source.js';

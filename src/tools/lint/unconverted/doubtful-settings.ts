@@ -1,4 +1,4 @@
-/** Finds unencrypted secrets in an ordinary inventory, and versions that YAML reads as numbers. */
+/** Finds unencrypted secrets in an unconverted inventory, and versions that YAML reads as numbers. */
 import { someNames, agreeing } from '../../../base/text/some-names.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { textAt } from '../../../base/source/source.js';

@@ -1,12 +1,12 @@
 /** Lets a command accept an inventory in Ansible's own formats. */
-import { findOrdinarySources } from '../../tools/discover/ordinary-sources.js';
+import { findUnconvertedSources } from '../../tools/discover/unconverted-sources.js';
 import { overlay, type FileRead } from '../../base/platform/system.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { playFlags, readPlayFlags } from './play-flags.js';
 
-export const ordinaryFlags = {
+export const unconvertedFlags = {
   ...playFlags,
   'run-sources': {
     kind: 'switch',
@@ -15,7 +15,7 @@ export const ordinaryFlags = {
   },
 } as const satisfies Flags;
 
-export interface OrdinaryFlagValues {
+export interface UnconvertedFlagValues {
   readonly 'playbook-dir': string | undefined;
   readonly 'vault-id': readonly string[];
   readonly 'vault-password-file': readonly string[];
@@ -24,8 +24,8 @@ export interface OrdinaryFlagValues {
   readonly recursive?: boolean;
 }
 
-/** Sets `ordinary` if the inventory is one. Only a command with `--recursive` takes several of ours. */
-export function detectOrdinary(context: Context, options: OrdinaryFlagValues): Context {
+/** Sets `unconverted` if the inventory is one. Only a command with `--recursive` takes several of ours. */
+export function detectUnconverted(context: Context, options: UnconvertedFlagValues): Context {
   const { system, files, canRecurse } = context;
   const vault = listVaultOptions(options);
   let last: readonly [path: string, read: FileRead] | undefined;
@@ -35,7 +35,7 @@ export function detectOrdinary(context: Context, options: OrdinaryFlagValues): C
       return last[1];
     },
   });
-  const detected = findOrdinarySources(recording, {
+  const detected = findUnconvertedSources(recording, {
     ...context,
     isRecursive: options.recursive === true,
     hasPassword: vault.length > 0 || options['run-sources'],
@@ -43,7 +43,7 @@ export function detectOrdinary(context: Context, options: OrdinaryFlagValues): C
   if (detected !== undefined) {
     const { playbookDir } = readPlayFlags(system, options);
     const runsSources = options['run-sources'];
-    return { ...context, ordinary: { ...detected, playbookDir, runsSources, vault } };
+    return { ...context, unconverted: { ...detected, playbookDir, runsSources, vault } };
   }
   if (files.length > 1 && !canRecurse)
     throw new Misuse(`expected one inventory, got ${files.join(' and ')}`);
@@ -62,13 +62,13 @@ export function detectOrdinary(context: Context, options: OrdinaryFlagValues): C
  * hosts values that only Ansible knows, and a prompt must not be repeated, so all are read at once.
  */
 export function narrowToHost(context: Context, host: string): Context {
-  const { ordinary } = context;
-  if (ordinary === undefined || ordinary.runsSources) return context;
-  const isAsked = ordinary.vault.some((option) => /^--ask-|[=@]prompt$/.test(option));
-  return isAsked ? context : { ...context, ordinary: { ...ordinary, host } };
+  const { unconverted } = context;
+  if (unconverted === undefined || unconverted.runsSources) return context;
+  const isAsked = unconverted.vault.some((option) => /^--ask-|[=@]prompt$/.test(option));
+  return isAsked ? context : { ...context, unconverted: { ...unconverted, host } };
 }
 
-function listVaultOptions(options: OrdinaryFlagValues): readonly string[] {
+function listVaultOptions(options: UnconvertedFlagValues): readonly string[] {
   return [
     ...options['vault-id'].map((id) => `--vault-id=${id}`),
     ...options['vault-password-file'].map((file) => `--vault-password-file=${file}`),

@@ -1,7 +1,7 @@
 /**
  * Opens an inventory in Ansible's own formats for the commands. Its groups become tags whose order is
  * their depth; neither they nor the hosts have `vars`, because all values are layers.
- * Loads late: only ordinary inventories need it.
+ * Loads late: only unconverted inventories need it.
  */
 import { memo, once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -12,7 +12,7 @@ import type { Host, Inventory, Name, Tag } from '../../inventory/model/inventory
 import type { LoadedInventory } from '../../pipeline.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { Span } from '../../base/source/source.js';
-import { askAnsible, type AnsibleAnswer, type OrdinaryRequest } from './ask-ansible.js';
+import { askAnsible, type AnsibleAnswer, type UnconvertedRequest } from './ask-ansible.js';
 import { createInlineLister, findUnattributed } from './host-layers.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { resolveInventory, type ResolveOptions } from '../../inventory/resolve/resolve.js';
@@ -24,9 +24,9 @@ import type { Files } from '../files/files.js';
 import { openRevisionFiles } from '../files/revision-files.js';
 
 /** Without sources, or after an error, the inventory is empty. */
-export async function loadOrdinary(
+export async function loadUnconverted(
   machine: Files,
-  request: OrdinaryRequest,
+  request: UnconvertedRequest,
 ): Promise<Outcome<OpenInventory>> {
   const { system } = machine;
   const [first] = request.sources;
@@ -61,7 +61,7 @@ export async function loadOrdinary(
   const rest = { declarations: undefined, exports: [], sound, lacksLayer: () => false };
   const loaded = { workspace, inventory, ...rest };
   const loadWhole = once(
-    async () => (await loadOrdinary(machine, { ...request, host: undefined })).value,
+    async () => (await loadUnconverted(machine, { ...request, host: undefined })).value,
   );
   const value = answer
     ? open(loaded, answer, loadWhole)

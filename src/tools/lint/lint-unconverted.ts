@@ -1,7 +1,7 @@
 /**
  * Lints an inventory in Ansible's own formats: runs all rules, applies ignore comments and the levels
  * in `ansible.cfg`, and folds findings with one cause.
- * Loads late: only `lint` of an ordinary inventory needs it.
+ * Loads late: only `lint` of an unconverted inventory needs it.
  */
 import { findUnusedVarsFiles } from '../../ansible/file-use/unused-vars-files.js';
 import { foldValue } from '../../ansible/layers/fold.js';
@@ -16,15 +16,15 @@ import { counted } from '../../base/text/counted.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { foldFindings, type Foldable } from '../../base/diagnostics/folding.js';
-import { findDuplicateKeys } from './ordinary/duplicate-keys.js';
-import { findIgnoredPorts } from './ordinary/ignored-ports.js';
-import { findMisreadLines } from './ordinary/ini-values.js';
-import { lintValues } from './ordinary/lint-values.js';
-import { collectOverrides } from './ordinary/overrides.js';
-import { findIneffectivePriorities } from './ordinary/priorities.js';
-import { scanFiles } from './ordinary/scanned-file.js';
-import { createSilencer } from './ordinary/silence.js';
-import { findDoubtfulSettings } from './ordinary/doubtful-settings.js';
+import { findDuplicateKeys } from './unconverted/duplicate-keys.js';
+import { findIgnoredPorts } from './unconverted/ignored-ports.js';
+import { findMisreadLines } from './unconverted/ini-values.js';
+import { lintValues } from './unconverted/lint-values.js';
+import { collectOverrides } from './unconverted/overrides.js';
+import { findIneffectivePriorities } from './unconverted/priorities.js';
+import { scanFiles } from './unconverted/scanned-file.js';
+import { createSilencer } from './unconverted/silence.js';
+import { findDoubtfulSettings } from './unconverted/doubtful-settings.js';
 import { openPlayViews, type HostLayers, type PlayViews } from './play-views.js';
 import { lintPlays, type LintedProject } from './plays/lint-plays.js';
 import { asHint } from './seriousness.js';
@@ -34,7 +34,7 @@ import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 
 /** `earlier` are the warnings from reading the inventory. */
-export function lintOrdinary(
+export function lintUnconverted(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
   project: LintedProject,
