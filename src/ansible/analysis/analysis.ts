@@ -18,12 +18,15 @@ export interface Analysis {
   readonly files: Files;
   /** The environments below a folder, without those that Git ignores. */
   listEnvironments(folder: string): Promise<readonly Environment[]>;
-  /** The diagnostics are those of loading. */
+  /** Reads an environment with the settings of its `ansible.cfg`. The diagnostics are those of loading. */
+  open(environment: Environment, options: OpenOptions): Promise<Outcome<OpenInventory>>;
   openTyped(path: string): Promise<Outcome<OpenInventory>>;
   openUnconverted(request: UnconvertedRequest): Promise<Outcome<OpenInventory>>;
   /** With `text` in place of what the disk has. Without it, the file is read again, and may be new or gone. */
   change(path: string, text?: string): Analysis;
 }
+
+export type OpenOptions = Omit<UnconvertedRequest, 'sources' | 'tree'>;
 
 export function openAnalysis(system: System): Analysis {
   return analyse(system, openFiles(system));
@@ -31,8 +34,16 @@ export function openAnalysis(system: System): Analysis {
 
 /** States are read from the `machine`, because another run may be writing them. */
 function analyse(machine: System, files: Files): Analysis {
-  return {
+  const withConfig = (path: string): Analysis =>
+    files.keep(analyse, path, () => analyse(machine, files.withConfig(path)));
+  const analysis: Analysis = {
     files,
+    open({ sources, typed: [typed], config }, options) {
+      const own = config === undefined ? analysis : withConfig(config);
+      return typed === undefined
+        ? own.openUnconverted({ ...options, sources })
+        : own.openTyped(typed);
+    },
     listEnvironments: (folder) =>
       files.keep(findEnvironments, folder, async () =>
         findEnvironments(files, folder, await listUnignored(files, folder)),
@@ -47,4 +58,5 @@ function analyse(machine: System, files: Files): Analysis {
       files.keep(loadUnconverted, JSON.stringify(request), () => loadUnconverted(files, request)),
     change: (path, text) => analyse(machine, files.change(path, text)),
   };
+  return analysis;
 }

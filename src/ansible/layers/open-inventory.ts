@@ -31,6 +31,11 @@ export interface OpenInventory {
   readonly loaded: LoadedInventory;
   /** Warnings about what was not run or read, and may have changed any value. */
   readonly warnings: readonly Diagnostic[];
+  /**
+   * One error for each source that is missing or was not run. The inventory has what is certain
+   * without them.
+   */
+  readonly unreadSources: readonly Diagnostic[];
   /** The variables files that have been read so far, by path. */
   readonly varsFiles: Map<string, VarsFile>;
   /**
@@ -83,6 +88,7 @@ export function openTyped(
     files,
     loaded,
     warnings: [],
+    unreadSources: [],
     varsFiles: new Map(),
     select: (selection) =>
       selection === everything ? resolveAll() : withGroupNames(resolveHosts(loaded, selection)),

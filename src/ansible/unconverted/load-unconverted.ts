@@ -132,6 +132,7 @@ function open(
     files,
     loaded,
     warnings: answer.warnings,
+    unreadSources: [],
     varsFiles: new Map(answer.varsFiles),
     loadWhole: isWhole ? undefined : loadWhole,
     select: list,
