@@ -95,10 +95,8 @@ export async function loadSide(
   if (path === undefined)
     return { name: sideName, side: emptySide(target), diagnostics: [], valid: true, path };
   const files = tree?.system ?? system;
-  await tree?.prefetch(
-    (file) => isWithin(dirname(path), file) && /\.(?:ya?ml|json)$/.test(file),
-    maxPrefetchedFiles,
-  );
+  const isOwn = (file: string): boolean => isWithin(dirname(path), file);
+  await tree?.prefetch((file) => isOwn(file) && /\.(?:ya?ml|json)$/.test(file), maxPrefetchedFiles);
   const states = tree?.withUntracked ?? system;
   const { loaded, applied } = await readFully(tree, async () => {
     const outcome = await loadApplied(files, path, system, {
@@ -110,10 +108,9 @@ export async function loadSide(
   const { value: whole, diagnostics } = resolveHosts(loaded.value, everything);
   // An `ansible.cfg` that Git does not track applies to both sides.
   const settings = await readFully(tree, () => readPlaySettings(states, [path], play.playbookDir));
-  const { inventory, view, serviceTasks } = await readFetching(
-    tree,
-    openRevisionFiles(machine, tree),
-    (own) => readAround(openTyped(own, loaded.value, { whole, settings }), play),
+  const start = openRevisionFiles(machine, tree);
+  const { inventory, view, serviceTasks } = await readFetching(tree, start, (own) =>
+    readAround(openTyped(own, loaded.value, { whole, settings }), play),
   );
   const unsorted = [
     ...loaded.diagnostics,
