@@ -26,14 +26,14 @@ export interface Analysis {
   change(path: string, text?: string): Analysis;
 }
 
-export type OpenOptions = Omit<UnconvertedRequest, 'sources' | 'tree'>;
+export type OpenOptions = Omit<UnconvertedRequest, 'sources'>;
 
 export function openAnalysis(system: System): Analysis {
   return analyse(system, openFiles(system));
 }
 
 /** States are read from the `machine`, because another run may be writing them. */
-function analyse(machine: System, files: Files): Analysis {
+export function analyse(machine: System, files: Files): Analysis {
   const withConfig = (path: string): Analysis =>
     files.keep(analyse, path, () => analyse(machine, files.withConfig(path)));
   const analysis: Analysis = {
@@ -50,7 +50,8 @@ function analyse(machine: System, files: Files): Analysis {
       ),
     openTyped: (path) =>
       files.keep(openTyped, path, async () => {
-        const options = { parse: files.texts.parseTyped, states: machine };
+        const states = files.revision?.withUntracked ?? machine;
+        const options = { parse: files.texts.parseTyped, states };
         const { value, diagnostics } = await loadApplied(files.system, path, machine, options);
         return { value: openTyped(files, value), diagnostics };
       }),

@@ -6,6 +6,7 @@
 import { memo, once } from '../../base/data/memo.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { RevisionTree } from '../../base/git/revision-tree.js';
 import {
   overlay,
   type FileRead,
@@ -29,8 +30,12 @@ export type { WalkOptions };
 export interface Files {
   /** Shows unsaved texts, and remembers what exists. Do not write through it, or ask it about what was written. */
   readonly system: System;
+  /** Set if these are the files of a revision. */
+  readonly revision: RevisionTree | undefined;
+  /** Where programs are found and run: `system`, unless that shows a revision. */
+  readonly machine: System;
   readonly texts: ParsedTexts;
-  /** The settings that Ansible uses in the working directory. */
+  /** The settings that Ansible uses in the working directory. Those that a revision lacks are read from disk. */
   config(): AnsibleConfig;
   /** What the loader of typed inventories reads through. */
   store(): FileStore;
@@ -51,6 +56,8 @@ export interface Files {
   retry(): Files;
   /** As Ansible sees them if it is started with this `ansible.cfg`. */
   withConfig(path: string): Files;
+  /** The files of a revision, which share the syntax trees of equal files with these. */
+  atRevision(tree: RevisionTree): Files;
 }
 
 export type NotRead = Unreadable | { readonly failure: 'not-text'; readonly detail: string };
@@ -63,6 +70,7 @@ export interface Decrypter {
 
 interface State {
   readonly disk: System;
+  readonly revision?: { readonly tree: RevisionTree; readonly machine: System } | undefined;
   readonly texts: ParsedTexts;
   readonly folders: Folders;
   /** What the disk has. */
@@ -76,8 +84,12 @@ interface State {
 
 /** Pass the `texts` of other files to share the syntax trees of those that are equal. */
 export function openFiles(disk: System, texts: ParsedTexts = createParsedTexts()): Files {
+  return present(start(disk, texts));
+}
+
+function start(disk: System, texts: ParsedTexts): State {
   const [folders, decrypted] = [openFolders(disk), new WeakMap<Source, Source>()];
-  return present({ disk, texts, folders, ...unread(), unsaved: new Map(), decrypted });
+  return { disk, texts, folders, ...unread(), unsaved: new Map(), decrypted };
 }
 
 function unread(): Pick<State, 'contents' | 'bytes'> {
@@ -85,7 +97,7 @@ function unread(): Pick<State, 'contents' | 'bytes'> {
 }
 
 function present(state: State): Files {
-  const { disk, texts, folders, contents, bytes, unsaved, decrypted } = state;
+  const { disk, revision, texts, folders, contents, bytes, unsaved, decrypted } = state;
   const { listFolder, kindOf, realPath } = folders;
   const readFile = (path: string): FileRead =>
     /\.ya?ml$/.test(path) ? memo(bytes, path, () => disk.readFile(path)) : disk.readFile(path);
@@ -96,8 +108,10 @@ function present(state: State): Files {
     texts.share({ path, name: displayName(system.cwd, path), text });
   const files: Files = {
     system,
+    revision: revision?.tree,
+    machine: revision?.machine ?? system,
     texts,
-    config: once(() => readAnsibleConfig(system)),
+    config: once(() => readAnsibleConfig(revision?.tree.withUntracked ?? system)),
     store: once(() => createFileStore(system, texts.parseTyped)),
     read(path, maxBytes = Infinity) {
       const text = unsaved.size === 0 ? undefined : unsaved.get(findTarget(saved, path));
@@ -124,19 +138,39 @@ function present(state: State): Files {
       ) as T,
     change: (path, text) => present(applyChange(state, saved, path, text)),
     saved: once(() => (unsaved.size === 0 ? files : present({ ...state, unsaved: new Map() }))),
-    retry: () =>
-      present({
-        ...state,
-        folders: openFolders(disk),
-        contents: new Map([...contents].filter(([, content]) => content.ok)),
-        bytes: new Map([...bytes].filter(([, read]) => 'bytes' in read)),
-      }),
-    withConfig: (path) =>
-      files.keep(present, path, () =>
-        present({ ...state, disk: overlay(disk, { env: { ...disk.env, ANSIBLE_CONFIG: path } }) }),
-      ),
+    retry: () => present(forgetFailures(state)),
+    withConfig: (path) => files.keep(present, path, () => present(nameConfig(state, path))),
+    atRevision: (tree) =>
+      present({ ...start(tree.system, texts), revision: { tree, machine: files.machine } }),
   };
   return files;
+}
+
+function forgetFailures(state: State): State {
+  return {
+    ...state,
+    folders: openFolders(state.disk),
+    contents: new Map([...state.contents].filter(([, content]) => content.ok)),
+    bytes: new Map([...state.bytes].filter(([, read]) => 'bytes' in read)),
+  };
+}
+
+function nameConfig(state: State, path: string): State {
+  const { disk, revision } = state;
+  const configure = (system: System): System =>
+    overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: path } });
+  return {
+    ...state,
+    disk: configure(disk),
+    revision: revision && {
+      machine: configure(revision.machine),
+      tree: {
+        ...revision.tree,
+        system: configure(revision.tree.system),
+        withUntracked: configure(revision.tree.withUntracked),
+      },
+    },
+  };
 }
 
 const tooLarge = fail<NotRead>({ failure: 'too-large', detail: 'it is too large' });

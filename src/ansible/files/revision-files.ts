@@ -1,10 +1,10 @@
 /** The files of a revision, whose contents Git delivers in batches after they were asked for. */
 import type { RevisionTree } from '../../base/git/revision-tree.js';
-import { openFiles, type Files } from './files.js';
+import type { Files } from './files.js';
 
 /** Shares the syntax trees of equal files with `machine`, which stands in if there is no revision. */
 export function openRevisionFiles(machine: Files, tree: RevisionTree | undefined): Files {
-  return tree === undefined ? machine : openFiles(tree.system, machine.texts);
+  return tree === undefined ? machine : machine.atRevision(tree);
 }
 
 /** Repeats `read` until the revision has fetched every file that it asks for. */

@@ -3,7 +3,7 @@
  * Ansible gets a private copy of the files.
  */
 import { isAbsolute, join, resolve } from 'node:path';
-import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings as ansibleSettings } from '../../formats/ansible-config/settings.js';
 import {
   diagnostic,
@@ -11,7 +11,6 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
-import { type RevisionTree, readFully } from '../../base/git/revision-tree.js';
 import {
   temporaryFileFault,
   withAnsible,
@@ -27,7 +26,6 @@ import {
 import { failureDiagnostics } from '../ask/failure-diagnostics.js';
 import { skippedFiles } from '../ask/unused-files.js';
 import { findSourceFiles } from '../ask/source-files.js';
-import type { System } from '../../base/platform/system.js';
 import {
   findSourceFolders,
   readPlaySettings,
@@ -46,7 +44,6 @@ import { checkSettings } from '../vars-files/check-settings.js';
 import { findAnsible } from '../ask/start-driver.js';
 import { checkLimits } from '../ask/check-limits.js';
 import type { Files } from '../files/files.js';
-import { openRevisionFiles } from '../files/revision-files.js';
 
 export interface UnconvertedRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
@@ -58,8 +55,6 @@ export interface UnconvertedRequest {
   readonly runsSources: boolean;
   /** If set, Ansible confirms the values of this host only, which saves most of the time. */
   readonly host?: string | undefined;
-  /** The revision to read; undefined for the files on this machine. */
-  readonly tree?: RevisionTree | undefined;
 }
 
 export interface AnsibleAnswer extends UsedFiles {
@@ -80,12 +75,12 @@ interface Setup {
 
 /** The value is undefined if there is an error. */
 export async function askAnsible(
-  machine: Files,
+  all: Files,
   request: UnconvertedRequest,
 ): Promise<Outcome<AnsibleAnswer | undefined>> {
-  const { system } = machine;
-  const { sources, playbookDir, tree, runsSources } = request;
-  const config = await readConfig(system, tree);
+  const { machine: system, revision: tree } = all;
+  const { sources, playbookDir, runsSources } = request;
+  const config = all.config();
   const refused = checkSettings(system, config);
   if (refused !== undefined) return refuse([refused]);
   const files = tree?.system ?? system;
@@ -107,7 +102,7 @@ export async function askAnsible(
       const failure = tree && (await copyRevision(system, tree, { ...request, play, prefix }));
       return failure
         ? refuse([temporaryFileFault(failure)])
-        : await ask(openRevisionFiles(machine, tree), session, request, { config, play, prefix });
+        : await ask(all, session, request, { config, play, prefix });
     },
     (folder) => ({
       ...(runsSources ? system.env : confineEnvironment(system, config, folder)),
@@ -122,14 +117,6 @@ export async function askAnsible(
 
 function refuse(diagnostics: readonly Diagnostic[]): Outcome<undefined> {
   return { value: undefined, diagnostics };
-}
-
-/** An `ansible.cfg` that Git does not track applies to every revision. */
-export async function readConfig(
-  system: System,
-  tree: RevisionTree | undefined,
-): Promise<AnsibleConfig> {
-  return await readFully(tree, () => readAnsibleConfig(tree?.withUntracked ?? system));
 }
 
 async function ask(

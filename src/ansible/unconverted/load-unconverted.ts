@@ -21,7 +21,6 @@ import { type OpenInventory, openTyped } from '../layers/open-inventory.js';
 import { viewAsPlay } from '../layers/play-view.js';
 import { withPlaybookFolder } from '../vars-files/play-settings.js';
 import type { Files } from '../files/files.js';
-import { openRevisionFiles } from '../files/revision-files.js';
 
 /** Without sources, or after an error, the inventory is empty. */
 export async function loadUnconverted(
@@ -63,9 +62,7 @@ export async function loadUnconverted(
   const loadWhole = once(
     async () => (await loadUnconverted(machine, { ...request, host: undefined })).value,
   );
-  const value = answer
-    ? open(loaded, answer, loadWhole)
-    : openTyped(openRevisionFiles(machine, request.tree), loaded);
+  const value = answer ? open(loaded, answer, loadWhole) : openTyped(machine, loaded);
   return { value, diagnostics };
 }
 

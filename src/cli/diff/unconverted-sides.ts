@@ -9,7 +9,7 @@ import { hasErrors } from '../../base/diagnostics/diagnostic.js';
 import { revisionOf } from '../../tools/diff/operands.js';
 import type { PairOptions } from '../../tools/diff/pair-inventories.js';
 import type { LoadedSide, SideOrigin } from '../../tools/diff/side.js';
-import { readConfig } from '../../ansible/unconverted/ask-ansible.js';
+import { openRevisionFiles, readFetching } from '../../ansible/files/revision-files.js';
 import { loadUnconverted } from '../../ansible/unconverted/load-unconverted.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -48,8 +48,11 @@ export function findUnconvertedSides(
   const namesEachSide = areTwoPaths || inRevisions.length > 0;
   const load = async (origin: SideOrigin, machine: Files): Promise<LoadedSide> => {
     const { tree, target } = origin;
+    const config = await readFetching(tree, openRevisionFiles(machine, tree), (own) =>
+      own.config(),
+    );
     const configured = unconverted.areConfigured
-      ? (await readConfig(system, tree)).get(settings.DEFAULT_HOST_LIST)?.value
+      ? config.get(settings.DEFAULT_HOST_LIST)?.value
       : undefined;
     const listed = namesEachSide ? [target] : (configured ?? unconverted.sources);
     const exists = (source: string): boolean =>
@@ -61,7 +64,7 @@ export function findUnconvertedSides(
       system,
       origin,
       sources,
-      await loadUnconverted(machine, { ...unconverted, sources, tree }),
+      await loadUnconverted(openRevisionFiles(machine, tree), { ...unconverted, sources }),
     );
   };
   const isMisspelt = (source: string): boolean =>
