@@ -87,6 +87,16 @@ export interface LayersRequest {
   readonly only_host: string;
   /** What precedes the absolute path of each file in a copy. The answer names the originals. */
   readonly copy_root: string;
+  /** By the path of the source. */
+  readonly stand_ins?: Readonly<Record<string, StandIn>>;
+}
+
+/** What Ansible gets in place of a source, which it then does not open. */
+export interface StandIn {
+  /** In the order in which Ansible would read them. */
+  readonly groups: readonly Pick<UnconvertedGroup, 'name' | 'hosts' | 'children'>[];
+  /** JSON with the variables of each host. They are not among the assignments. */
+  readonly values?: string;
 }
 
 /** The first request must be one of the three that take the arguments of `ansible-inventory`. */

@@ -4,7 +4,7 @@
  */
 import { once } from '../../base/data/memo.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
-import { spanOf, nowhere } from '../../base/source/source.js';
+import { spanOf, nowhere, type Source } from '../../base/source/source.js';
 import type { VarsFile, HostFiles, HostStages } from '../../inventory/resolve/host-files.js';
 import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -28,12 +28,19 @@ export interface OpenInventory {
   readonly format: 'typed' | 'ansible';
   /** Where its files are: on this machine, or in a revision. */
   readonly files: Files;
+  /** Use it only if `format` is `typed`. The other members answer for any inventory. */
   readonly loaded: LoadedInventory;
+  /** The typed inventory, or else the first source. */
+  readonly path: string;
+  /** The files that define its hosts and groups, in the order in which they were read. */
+  readonly sourceFiles: readonly Source[];
+  /** False if loading has found an error. A source that was not read is none. */
+  readonly isSound: boolean;
   /** Warnings about what was not run or read, and may have changed any value. */
   readonly warnings: readonly Diagnostic[];
   /**
    * One error for each source that is missing or was not run. The inventory has what is certain
-   * without them.
+   * without them. They are not among the diagnostics of loading, and no gate may pass with one.
    */
   readonly unreadSources: readonly Diagnostic[];
   /** The variables files that have been read so far, by path. */
@@ -44,6 +51,8 @@ export interface OpenInventory {
    */
   readonly loadWhole?: (() => Promise<OpenInventory>) | undefined;
   select(selection: Selection): Outcome<ResolvedInventory>;
+  /** The names of all hosts, whatever is selected. */
+  listHosts(): readonly string[];
   /** All groups, whatever is selected. */
   listGroups(): readonly GroupLinks[];
   /** `playbookDir` is the folder of the playbook, if it is known. */
@@ -87,11 +96,15 @@ export function openTyped(
     format: 'typed',
     files,
     loaded,
+    path: inventory.path,
+    sourceFiles: loaded.workspace.documents.map(({ source }) => source),
+    isSound: loaded.sound,
     warnings: [],
     unreadSources: [],
     varsFiles: new Map(),
     select: (selection) =>
       selection === everything ? resolveAll() : withGroupNames(resolveHosts(loaded, selection)),
+    listHosts: once(() => inventory.hosts.map(({ name }) => name)),
     listGroups: once(() => {
       const { value } = resolveAll();
       return value.hasRenamedGroups === true

@@ -3,7 +3,6 @@
  * Ansible gets a private copy of the files.
  */
 import { isAbsolute, join, resolve } from 'node:path';
-import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings as ansibleSettings } from '../../formats/ansible-config/settings.js';
 import {
   diagnostic,
@@ -15,7 +14,9 @@ import {
   temporaryFileFault,
   withAnsible,
   type AnsibleSession,
+  type DriverAnswer,
   type DriverReading,
+  type StandIn,
 } from '../ask/session.js';
 import {
   fileStart,
@@ -36,7 +37,6 @@ import {
   describeSettings,
   nameIdlePlugins,
   readsVarsFiles,
-  refuseRunning,
 } from './confine.js';
 import { copyRevision } from './copy-revision.js';
 import { readUsedFiles, type UsedFiles } from './used-files.js';
@@ -44,6 +44,9 @@ import { checkSettings } from '../vars-files/check-settings.js';
 import { findAnsible } from '../ask/start-driver.js';
 import { checkLimits } from '../ask/check-limits.js';
 import type { Files } from '../files/files.js';
+import { readFetching } from '../files/revision-files.js';
+import { Positions } from './positions.js';
+import { findUnreadSources } from './unread-sources.js';
 
 export interface UnconvertedRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
@@ -62,119 +65,165 @@ export interface AnsibleAnswer extends UsedFiles {
   readonly files: Files;
   readonly reading: DriverReading;
   readonly play: PlaySettings;
+  /** False after an error, which leaves the answer empty. */
+  readonly isSound: boolean;
   /** Warnings about what may have changed any value. */
   readonly warnings: readonly Diagnostic[];
+  /** An error for each source that Ansible did not get. After an error, they are among the diagnostics. */
+  readonly unreadSources: readonly Diagnostic[];
 }
 
 interface Setup {
-  readonly config: AnsibleConfig;
+  readonly files: Files;
+  readonly request: UnconvertedRequest;
   readonly play: PlaySettings & { readonly playbookFolder: string };
-  /** What precedes the absolute path of a file in the copy of a revision; otherwise empty. */
-  readonly prefix: string;
 }
 
-/** The value is undefined if there is an error. */
+/** Ansible is not started if it could read none of the sources. */
 export async function askAnsible(
-  all: Files,
+  files: Files,
   request: UnconvertedRequest,
-): Promise<Outcome<AnsibleAnswer | undefined>> {
-  const { machine: system, revision: tree } = all;
-  const { sources, playbookDir, runsSources } = request;
-  const config = all.config();
-  const refused = checkSettings(system, config);
-  if (refused !== undefined) return refuse([refused]);
-  const files = tree?.system ?? system;
-  // Like `ansible-inventory`, this takes the working directory for that of the playbooks by default.
-  const playbookFolder = resolve(
-    system.cwd,
-    playbookDir ?? config.get(ansibleSettings.PLAYBOOK_DIR)?.value ?? '.',
+): Promise<Outcome<AnsibleAnswer>> {
+  const { machine, revision } = files;
+  const { sources, runsSources } = request;
+  const config = files.config();
+  const play = readSettings(files, request);
+  const setup = { files, request, play };
+  const refused = sources.length === 0 ? undefined : checkSettings(machine, config);
+  if (refused !== undefined) return refuse(setup, [refused]);
+  const unreadSources = await readFetching(revision, files, ({ system }) =>
+    findUnreadSources(system, sources, runsSources),
   );
-  const inventoryFolders = findSourceFolders(files, sources);
-  const play = {
-    ...readPlaySettings(files, [], playbookFolder, config),
-    inventoryFolders,
-    playbookFolder,
-  };
+  if (unreadSources.length === new Set(sources).size)
+    return { value: { ...answerNothing(setup), unreadSources }, diagnostics: [] };
   const answer = await withAnsible(
-    system,
+    machine,
     async (session) => {
-      const prefix = tree ? join(session.folder, 'revision') : '';
-      const failure = tree && (await copyRevision(system, tree, { ...request, play, prefix }));
+      const prefix = revision ? join(session.folder, 'revision') : '';
+      const failure =
+        revision && (await copyRevision(machine, revision, { ...request, play, prefix }));
       return failure
-        ? refuse([temporaryFileFault(failure)])
-        : await ask(all, session, request, { config, play, prefix });
+        ? refuse(setup, [temporaryFileFault(failure)])
+        : await ask(setup, session, prefix);
     },
     (folder) => ({
-      ...(runsSources ? system.env : confineEnvironment(system, config, folder)),
+      ...(runsSources ? machine.env : confineEnvironment(machine, config, folder)),
       ...describeSettings(config, play),
     }),
   );
   if (answer.ok) return answer.value;
   const { error } = answer;
   const message = 'this inventory is read with Ansible, but `ansible-inventory` is not on the PATH';
-  return refuse([findAnsible(system) ? error : diagnostic(error.code, error.span, message)]);
+  return refuse(setup, [
+    findAnsible(machine) ? error : diagnostic(error.code, error.span, message),
+  ]);
 }
 
-function refuse(diagnostics: readonly Diagnostic[]): Outcome<undefined> {
-  return { value: undefined, diagnostics };
-}
-
-async function ask(
-  all: Files,
-  session: AnsibleSession,
-  request: UnconvertedRequest,
-  { config, play, prefix }: Setup,
-): Promise<Outcome<AnsibleAnswer | undefined>> {
-  const { sources, runsSources, vault } = request;
-  const files = all.system;
-  const { read, skipped } = findSourceFiles(files, sources, session.settings);
-  const refusals = [
-    ...(runsSources ? [] : refuseRunning(files, read)),
-    ...checkLimits(files, session, { sources, playbookDir: play.playbookFolder }),
-  ];
-  if (refusals.length > 0) return refuse(refusals);
-  const idle = runsSources ? { vars: [], inventory: [] } : nameIdlePlugins(files, config, play);
-  const playbookDir = prefix + play.playbookFolder;
-  const { result: reading, log } = await session.readLayers(
-    [
-      ...sources.map((source) => `--inventory=${isAbsolute(source) ? prefix : ''}${source}`),
-      ...(runsSources ? [`--playbook-dir=${playbookDir}`] : []),
-      ...vault,
-    ],
-    { playbook_dir: playbookDir, only_host: request.host ?? '', copy_root: prefix },
+function readSettings(files: Files, { sources, playbookDir }: UnconvertedRequest): Setup['play'] {
+  const { system } = files;
+  const config = files.config();
+  // Like `ansible-inventory`, this takes the working directory for that of the playbooks by default.
+  const playbookFolder = resolve(
+    system.cwd,
+    playbookDir ?? config.get(ansibleSettings.PLAYBOOK_DIR)?.value ?? '.',
   );
-  if (reading === undefined || hasUnreadSource(files, log)) {
-    const causes = hasUnreadSource(files, log) ? idle.inventory.map(asError) : [];
-    return refuse([...failureDiagnostics(files, session, request, log), ...causes]);
+  return {
+    ...readPlaySettings(system, [], playbookFolder, config),
+    inventoryFolders: findSourceFolders(system, sources),
+    playbookFolder,
+  };
+}
+
+function answerNothing({ files, play }: Setup): AnsibleAnswer {
+  const groups = [
+    { name: 'all', hosts: [], children: ['ungrouped'], depth: 0, priority: 1 },
+    { name: 'ungrouped', hosts: [], children: [], depth: 1, priority: 1 },
+  ];
+  return {
+    files,
+    play,
+    reading: { groups, hosts: [], names: [], assignments: [], values: '{}', secretSources: [] },
+    varsFiles: new Map(),
+    positions: new Positions(new Set()),
+    inventoryFiles: [],
+    isSound: true,
+    warnings: [],
+    unreadSources: [],
+  };
+}
+
+function refuse(setup: Setup, diagnostics: readonly Diagnostic[]): Outcome<AnsibleAnswer> {
+  return { value: { ...answerNothing(setup), isSound: false }, diagnostics };
+}
+
+/** `prefix` precedes the absolute path of a file in the copy of a revision; otherwise it is empty. */
+async function ask(
+  setup: Setup,
+  session: AnsibleSession,
+  prefix: string,
+): Promise<Outcome<AnsibleAnswer>> {
+  const { files, request, play } = setup;
+  const { sources, runsSources, vault } = request;
+  const [{ system }, config] = [files, files.config()];
+  const { read, skipped } = findSourceFiles(system, sources, session.settings);
+  const unreadSources = findUnreadSources(system, [...sources, ...read], runsSources);
+  const standIns = new Map(unreadSources.map(({ span }) => [span.source.path, { groups: [] }]));
+  const fail = (errors: readonly Diagnostic[]): Outcome<AnsibleAnswer> =>
+    refuse(setup, [...unreadSources, ...errors]);
+  const excesses = checkLimits(system, session, { sources, playbookDir: play.playbookFolder });
+  if (excesses.length > 0) return fail(excesses);
+  const idle = runsSources ? { vars: [], inventory: [] } : nameIdlePlugins(system, config, play);
+  const { result: reading, log } = await readLayers(setup, session, { prefix, standIns });
+  if (reading === undefined || hasUnreadSource(system, log)) {
+    const causes = hasUnreadSource(system, log) ? idle.inventory.map(asError) : [];
+    return fail([...failureDiagnostics(system, session, request, log), ...causes]);
   }
-  const messages = logDiagnostics(files, log, fileStart(files, sources[0] ?? '')).map(asWarning);
-  if (hasErrors(messages)) return refuse(messages);
-  const ignored = skippedFiles(files, skipped, true);
-  if (reading.hosts.length === 0 && ignored.length > 0) return refuse(ignored.map(asError));
+  const messages = logDiagnostics(system, log, fileStart(system, sources[0] ?? '')).map(asWarning);
+  if (hasErrors(messages)) return fail(messages);
+  const ignored = skippedFiles(system, skipped, true);
+  if (reading.hosts.length === 0 && ignored.length > 0) return fail(ignored.map(asError));
   const plugins = new Map(log.map(({ source, plugin }) => [source, plugin]));
-  const used = await readUsedFiles(all, session, {
+  const parsed = read.filter((path) => !standIns.has(path));
+  const used = await readUsedFiles(files, session, {
     reading,
     play: readsVarsFiles(config)
       ? play
       : { ...play, inventoryFolders: [], playbookFolder: undefined },
-    inventories: new Map(read.map((path) => [path, plugins.get(path) ?? ''])),
+    inventories: new Map(parsed.map((path) => [path, plugins.get(path) ?? ''])),
     hasPassword: runsSources || vault.length > 0,
   });
   const warnings = [
     ...idle.inventory,
     ...idle.vars,
-    ...[...findComplaints(files, log).map(asWarning), ...messages].filter(isAboutSkipping),
+    ...[...findComplaints(system, log).map(asWarning), ...messages].filter(isAboutSkipping),
   ];
+  const coreVersion = session.settings.version;
+  const settings = { ...play, coreVersion };
   return {
-    value: {
-      ...used,
-      files: all,
-      reading,
-      play: { ...play, coreVersion: session.settings.version },
-      warnings,
-    },
+    value: { ...used, files, reading, play: settings, isSound: true, warnings, unreadSources },
     diagnostics: [...messages.filter((message) => !isAboutSkipping(message)), ...ignored],
   };
+}
+
+function readLayers(
+  { request: { sources, runsSources, vault, host }, play }: Setup,
+  session: AnsibleSession,
+  { prefix, standIns }: { prefix: string; standIns: ReadonlyMap<string, StandIn> },
+): Promise<DriverAnswer<DriverReading>> {
+  const playbookDir = prefix + play.playbookFolder;
+  return session.readLayers(
+    [
+      ...sources.map((source) => `--inventory=${isAbsolute(source) ? prefix : ''}${source}`),
+      ...(runsSources ? [`--playbook-dir=${playbookDir}`] : []),
+      ...vault,
+    ],
+    {
+      playbook_dir: playbookDir,
+      only_host: host ?? '',
+      copy_root: prefix,
+      ...(standIns.size > 0 && { stand_ins: Object.fromEntries(standIns) }),
+    },
+  );
 }
 
 function isAboutSkipping({ code }: Diagnostic): boolean {

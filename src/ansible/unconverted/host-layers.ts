@@ -1,20 +1,14 @@
-/**
- * The layers that an unconverted inventory sets inline. Ansible's final value is the truth: wherever all
- * layers together produce another, a last layer holds it as unattributed.
- */
+/** The layers that an unconverted inventory sets inline. */
 import { memo, once } from '../../base/data/memo.js';
 import { nowhere, printed, readExactJson } from '../ask/exact-json.js';
-import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { fileStart } from '../ask/log-diagnostics.js';
 import type { System } from '../../base/platform/system.js';
-import { listFiles } from '../../inventory/resolve/host-files.js';
 import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
-import { asSensitive, holdsSensitive } from '../../base/secrecy/secrecy.js';
+import { asSensitive } from '../../base/secrecy/secrecy.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import type { AnsibleAnswer } from './ask-ansible.js';
-import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
-import { spelledKeys, foldValue } from '../layers/fold.js';
 import { place } from './used-files.js';
 
 /** Returns a function that lists what a group sets inline, or else a host. */
@@ -36,7 +30,7 @@ export function createInlineLister(
   };
 }
 
-function parse(json: string): Node | undefined {
+export function parseJson(json: string): Node | undefined {
   const read = readExactJson(printed(json));
   if (!read.ok) throw new Error('Ansible has printed invalid JSON');
   return read.value;
@@ -47,7 +41,7 @@ function collectInline(
   system: System,
   { reading, positions }: AnsibleAnswer,
 ): ReadonlyMap<string, readonly Entry[]> {
-  const list = nodeAt(parse(reading.values), 'values');
+  const list = nodeAt(parseJson(reading.values), 'values');
   const values = list?.kind === 'list' ? list.items : [];
   const secretSources = new Set(reading.secretSources);
   const starts = new Map<string, Span>();
@@ -79,26 +73,6 @@ function splitAtRepeats(entries: readonly Entry[]): readonly (readonly Entry[])[
   }
   return parts;
 }
-
-/** The layer that turns the values of `host` into those of Ansible's `json`; none if they are equal. */
-export function findUnattributed({ files }: ResolvedHost, json: string): readonly Layer[] {
-  const layers = files?.listLayers() ?? [];
-  const final = new Map(entriesOf(parse(json)).map(({ key, value }) => [key, value]));
-  const mayBeSecret = listFiles(files).some(({ isEncrypted }) => isEncrypted);
-  const entries: Entry[] = [];
-  for (const key of new Set([...final.keys(), ...spelledKeys(layers, [])])) {
-    const [actual, expected] = [final.get(key), foldValue(layers, key)];
-    if (actual === undefined ? expected === undefined : isSameData(actual, expected)) continue;
-    const sets = ({ vars }: Layer): boolean => holdsSensitive(findEntry(vars, key)?.value ?? unset);
-    const value = actual && (mayBeSecret || layers.some(sets) ? asSensitive(actual) : actual);
-    entries.push({ ...nowhere, key, value: value ?? unset });
-  }
-  const vars = { ...nowhere, kind: 'map', entries } as const;
-  const last = { name: undefined, order: undefined, vars, rank: { group: undefined } };
-  return entries.length === 0 ? [] : [{ ...last, kind: 'unattributed', combines: 'replace' }];
-}
-
-const unset: Node = { ...nowhere, kind: 'unset' };
 
 /** Ignores the order of keys, and whether a string is marked as unsafe. */
 export function isSameData(left: Node, right: Node | undefined): boolean {

@@ -13,11 +13,11 @@ import type { LoadedInventory } from '../../pipeline.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { Span } from '../../base/source/source.js';
 import { askAnsible, type AnsibleAnswer, type UnconvertedRequest } from './ask-ansible.js';
-import { createInlineLister, findUnattributed } from './host-layers.js';
-import type { Layer } from '../../inventory/resolve/layer.js';
+import { createInlineLister } from './host-layers.js';
+import { createCrossCheck } from './cross-check.js';
 import { resolveInventory, type ResolveOptions } from '../../inventory/resolve/resolve.js';
-import { type Selection, everything } from '../../inventory/resolve/select.js';
-import { type OpenInventory, openTyped } from '../layers/open-inventory.js';
+import type { Selection } from '../../inventory/resolve/select.js';
+import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay } from '../layers/play-view.js';
 import { withPlaybookFolder } from '../vars-files/play-settings.js';
 import type { Files } from '../files/files.js';
@@ -30,10 +30,7 @@ export async function loadUnconverted(
   const { system } = machine;
   const [first] = request.sources;
   const start = fileStart(system, first ?? '');
-  const { value: answer, diagnostics } =
-    first === undefined
-      ? { value: undefined, diagnostics: [] }
-      : await askAnsible(machine, request);
+  const { value: answer, diagnostics } = await askAnsible(machine, request);
   const empty = createEmptyInventory(start.source.path);
   const inventory: Inventory = {
     ...empty,
@@ -43,27 +40,26 @@ export async function loadUnconverted(
       groupNames: 'verbatim',
       variableNames: 'verbatim',
     },
-    ...(answer && defineMembers(answer, start)),
+    ...defineMembers(answer, start),
   };
-  const sources = answer?.inventoryFiles ?? [];
+  const sources = answer.inventoryFiles;
   const workspace = {
     path: inventory.path,
     files: [],
     inclusions: [],
     documents: sources.map((source) => ({ source, root: undefined, usesMarkers: false })),
-    complete: answer !== undefined,
+    complete: answer.isSound,
     upstreams: undefined,
     members: () => [],
     secrets: { spans: [], texts: new Set<string>() },
   };
-  const sound = answer !== undefined || first === undefined;
+  const sound = answer.isSound;
   const rest = { declarations: undefined, exports: [], sound, lacksLayer: () => false };
   const loaded = { workspace, inventory, ...rest };
   const loadWhole = once(
     async () => (await loadUnconverted(machine, { ...request, host: undefined })).value,
   );
-  const value = answer ? open(loaded, answer, loadWhole) : openTyped(machine, loaded);
-  return { value, diagnostics };
+  return { value: open(loaded, answer, loadWhole), diagnostics };
 }
 
 function defineMembers(
@@ -114,13 +110,18 @@ function open(
   const { files, reading, play } = answer;
   const { system } = files;
   const listInline = createInlineLister(system, answer);
-  const finals = new Map(reading.hosts.filter(([, json]) => json !== null));
-  const isWhole = finals.size === reading.hosts.length;
+  const isWhole = reading.hosts.every(([, json]) => json !== null);
   // Templates can read the inline variables of the hosts that Ansible was not asked about.
   const inline = isWhole ? [] : reading.assignments.map(([, , , name]) => name);
   const names = [...new Set([...reading.names, ...inline])].sort(byCodePoint);
+  // A source that was not read may have the names that the others lack.
+  const complete = answer.unreadSources.length === 0;
   const list = (selection: Selection): Outcome<ResolvedInventory> => {
-    const { value, diagnostics } = resolveInventory(loaded.inventory, { ...asComplete, selection });
+    const { value, diagnostics } = resolveInventory(loaded.inventory, {
+      ...asComplete,
+      selection,
+      complete,
+    });
     const hosts = value.hosts.map((host) => ({ ...host, isAlone: true }));
     return { value: { ...value, hosts, names, ordinaryGroups: reading.groups }, diagnostics };
   };
@@ -128,28 +129,22 @@ function open(
     format: 'ansible',
     files,
     loaded,
+    path: loaded.inventory.path,
+    sourceFiles: answer.inventoryFiles,
+    isSound: answer.isSound,
     warnings: answer.warnings,
-    unreadSources: [],
+    unreadSources: answer.unreadSources,
     varsFiles: new Map(answer.varsFiles),
     loadWhole: isWhole ? undefined : loadWhole,
     select: list,
+    listHosts: once(() => reading.hosts.map(([name]) => name)),
     listGroups: () => reading.groups,
     readSettings: (playbookDir) => withPlaybookFolder(system, play, playbookDir),
     listGroupLayers: (group) => listInline(group.name, group),
     findCarried: () => new Map(),
     listHostLayers: ({ host }) => ({ host: listInline(host.name) }),
   };
-  const predicted = once(() => {
-    const { value } = list(everything);
-    const hosts = value.hosts.filter(({ host }) => finals.has(host.name));
-    const view = viewAsPlay(written, { ...value, hosts }).value;
-    return new Map(view.hosts.map((host) => [host.host.name, host]));
-  });
-  const unattributed = new Map<string, readonly Layer[]>();
-  const findLast = (name: string): readonly Layer[] => {
-    const host = predicted().get(name);
-    return host === undefined ? [] : findUnattributed(host, finals.get(name) ?? '{}');
-  };
+  const findLast = createCrossCheck(answer, written);
   const inventory: OpenInventory = {
     ...written,
     select(selection) {
@@ -158,16 +153,15 @@ function open(
     },
     listHostLayers: ({ host: { name } }) => ({
       host: listInline(name),
-      last: memo(unattributed, name, () => findLast(name)),
+      last: findLast(name),
     }),
   };
   return inventory;
 }
 
-/** Ansible has read everything, and nothing of our own format applies. */
-const asComplete: Omit<ResolveOptions, 'selection'> = {
+/** Nothing of our own format applies. */
+const asComplete: Omit<ResolveOptions, 'selection' | 'complete'> = {
   usesMarkers: false,
-  complete: true,
   sound: true,
   lacksLayer: () => false,
   declared: [],

@@ -15,6 +15,8 @@ export interface CommandRequest {
   readonly commandNames: readonly string[];
   /** True if the command selects hosts with `--host`. */
   readonly takesHosts?: boolean;
+  /** True if the command prints what is certain although a source was not read. It still fails. */
+  readonly acceptsGaps?: boolean;
   /** Set by `detectUnconverted` for an inventory in Ansible's own formats. */
   readonly unconverted?: UnconvertedRequest & UnconvertedSources;
 }

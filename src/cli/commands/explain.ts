@@ -100,7 +100,7 @@ export const explainCommand = defineCommand({
   ],
   prints: printsByJson,
   run(given, options) {
-    const context = detectUnconverted(given, options);
+    const context = { ...detectUnconverted(given, options), acceptsGaps: true };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
     const play = readPlayFlags(context.system, options);
     if ((group ?? position) !== undefined) rejectPlaybooks(play);
@@ -127,11 +127,17 @@ export const explainCommand = defineCommand({
     const request = { ...narrowToHost(context, host ?? ''), json, play };
     return position === undefined
       ? withOpenInventory(context.system, request, (opened) =>
-          runExplain(context.system, { ...request, host, path }, opened),
+          mayBeInUnreadSource(opened.value, host)
+            ? failure(context.system, opened.diagnostics, request.colour)
+            : runExplain(context.system, { ...request, host, path }, opened),
         )
       : runExplainAt(context.system, request, position);
   },
 });
+
+function mayBeInUnreadSource(inventory: OpenInventory, host = ''): boolean {
+  return inventory.unreadSources.length > 0 && !inventory.listHosts().includes(host);
+}
 
 function rejectPlaybooks({ playbooks }: PlaybookOptions): void {
   if (playbooks.length > 0) throw new Misuse('--playbook cannot be combined with --group or --at');
@@ -162,7 +168,7 @@ async function runExplain(
 ): Promise<CommandResult> {
   const { host = '', path, play } = request;
   const { loaded } = inventory;
-  const isKnown = loaded.inventory.hosts.some((candidate) => candidate.name === host);
+  const isKnown = inventory.listHosts().includes(host);
   if (!isKnown) rejectPath(system, request);
   const { value: withoutFiles, diagnostics } = inventory.select({ ...everything, hosts: [host] });
   const inPlays = await explainInPlays(
@@ -206,13 +212,14 @@ async function runExplain(
     kind === undefined
       ? renderLeaves()
       : (request.json ? membershipJson : membershipText)(kind, resolvedHost, resolved);
-  return faults.length === 0
-    ? {
-        exitCode: 0,
-        stdout,
-        stderr: notAppliedText(system, [...early, ...(kind ? [] : unread)], request.colour),
-      }
+  const stderr = notAppliedText(system, [...early, ...(kind ? [] : unread)], request.colour);
+  return faults.length === inventory.unreadSources.length
+    ? { exitCode: exitCodeOf(faults), stdout, stderr }
     : { ...failure(system, faults, request.colour), stdout };
+}
+
+function exitCodeOf(faults: readonly Diagnostic[]): 0 | 1 {
+  return faults.length === 0 ? 0 : 1;
 }
 
 /** Loads the evaluator only if there is a template. */

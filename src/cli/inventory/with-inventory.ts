@@ -25,17 +25,23 @@ export async function withInventoryPath(
   return located.ok ? await run(located.value) : failure(system, [located.error], request.colour);
 }
 
-/** The diagnostics are those of loading. */
+/**
+ * The diagnostics are those of loading, and the errors for the sources that were not read. With these,
+ * only a command that sets `acceptsGaps` runs.
+ */
 export async function withOpenInventory(
   system: System,
   request: CommandRequest,
   run: Run<Outcome<OpenInventory>>,
 ): Promise<CommandResult> {
   if (request.unconverted !== undefined) {
-    const opened = await openAnalysis(system).openUnconverted(request.unconverted);
-    return opened.value.loaded.sound
-      ? await run(opened)
-      : failure(system, opened.diagnostics, request.colour);
+    const { value, diagnostics: own } = await openAnalysis(system).openUnconverted(
+      request.unconverted,
+    );
+    const diagnostics = [...value.unreadSources, ...own];
+    if (!value.isSound || (value.unreadSources.length > 0 && request.acceptsGaps !== true))
+      return failure(system, diagnostics, request.colour);
+    return await run({ value, diagnostics });
   }
   return await withInventoryPath(system, request, async (path) =>
     run(await openAnalysis(system).openTyped(path)),
@@ -66,12 +72,13 @@ export function openResolution(system: System, resolution: Resolution): OpenReso
   return { ...resolution, inventory: openTyped(openFiles(system), resolution.loaded) };
 }
 
+/** A source that was not read makes the resolution invalid. */
 export function resolveUnconverted(
   { value: inventory, diagnostics: earlier }: Outcome<OpenInventory>,
   selection: Selection = everything,
 ): OpenResolution {
   const { value: resolved, diagnostics: later } = inventory.select(selection);
-  const diagnostics = [...earlier, ...later];
+  const diagnostics = [...new Set([...inventory.unreadSources, ...earlier, ...later])];
   const { loaded } = inventory;
   return { inventory, loaded, resolved, diagnostics, valid: !hasErrors(diagnostics) };
 }

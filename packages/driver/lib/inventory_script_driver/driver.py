@@ -27,6 +27,7 @@ from ansible.vars import manager as variable_manager
 
 from . import log
 from .patch import wraps
+from .stand_ins import install_stand_ins
 
 # To clean the facts of a host, Ansible searches the disk for plugins, even if there are no facts.
 if hasattr(variable_manager, "clean_facts"):
@@ -149,9 +150,13 @@ class Driver(InventoryCLI):
             "groups": list(map(str, self.inventory.groups)),
         }
 
-    def read_layers(self, playbook_dir: str, only_host: str) -> object:
+    def read_layers(
+        self, playbook_dir: str, only_host: str, stand_ins: dict[str, Any] | None = None
+    ) -> object:
         from . import tracking
 
+        if stand_ins:
+            install_stand_ins(stand_ins, self.copy_root)
         self.load_sources()
         self.loader.set_basedir(playbook_dir)
         hosts = []

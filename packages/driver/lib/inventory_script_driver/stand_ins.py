@@ -1,0 +1,40 @@
+"""Lets Ansible pass over some sources, and gives it what is known of them instead.
+
+They stay in its list of sources, so the variables folders beside them count, and a folder that
+holds one is read as usual.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from ansible.inventory.manager import InventoryManager
+
+from .log import attempt
+from .patch import wraps
+
+
+def install_stand_ins(stand_ins: dict[str, Any], copy_root: str) -> None:
+    by_path = {copy_root + path: content for path, content in stand_ins.items()}
+
+    @wraps(InventoryManager, "parse_source")
+    def parse_source(parse: Any, manager: Any, source: str, cache: bool = False) -> Any:
+        if source not in by_path:
+            return parse(manager, source, cache=cache)
+        # Without a source, nothing that is set here counts as an assignment.
+        attempt.clear()
+        add(manager._inventory, **by_path[source])
+        return True
+
+
+def add(inventory: Any, groups: list[dict[str, Any]], values: str = "{}") -> None:
+    for group in groups:
+        name = inventory.add_group(group["name"])
+        for host in group["hosts"]:
+            inventory.add_host(host, name)
+        for child in group["children"]:
+            inventory.add_child(name, inventory.add_group(child))
+    for host, variables in json.loads(values).items():
+        for key, value in variables.items():
+            inventory.set_variable(host, key, value)
