@@ -1,11 +1,12 @@
 /** All roles and files of a project, for questions about the whole of it. This reads every file. */
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Entry } from '../../formats/yaml/node.js';
+import { varsKinds } from '../vars-files/vars-folder.js';
 import { mapsOf } from './fields.js';
 import { listRoleFolders } from './locations.js';
 import type { Project, Role } from './model.js';
-import { maxEntries } from './project-files.js';
+import { walkProject } from './project-walk.js';
 import { findRoleFiles } from './roles.js';
 import { contentsOf } from './scopes.js';
 
@@ -24,9 +25,8 @@ export const listRoles = oncePerObject((project: Project): ProjectRoles => {
   for (const play of plays) {
     const { scopes, gaps } = contentsOf(project, play);
     for (const { use } of scopes) if (use !== undefined) add(use.role);
-    for (const { kind, name, message } of gaps)
-      if (kind === 'missing-role' || (kind === 'outside' && message.startsWith('the role')))
-        missing.add(name);
+    for (const { kind, name, isRole } of gaps)
+      if (isRole === true && kind !== 'templated') missing.add(name);
   }
   const parents = new Set(plays.flatMap(({ folder }) => listRoleFolders(files.system, folder)));
   for (const parent of [...parents].filter((folder) => files.admits(folder)))
@@ -53,20 +53,15 @@ const binary =
 export const listProjectFiles = oncePerObject((project: Project): readonly string[] => {
   const { files, root, inventoryFolders, plays } = project;
   const roots = [
-    root,
-    ...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]),
-  ];
-  const walked = files.all.walk(
-    roots.filter((folder) => files.admits(folder)),
-    { maxEntries },
-  ).files;
-  const parents = new Set([...roots, ...walked.map((path) => dirname(path))]);
-  const inVarsFolders = [...parents]
-    .flatMap((parent) => [join(parent, 'group_vars'), join(parent, 'host_vars')])
-    .filter(
-      (folder) =>
-        files.listNames(dirname(folder)).includes(basename(folder)) && files.admits(folder),
-    )
+    ...new Set([root, ...inventoryFolders, ...plays.map(({ folder }) => folder.path)]),
+  ].filter((folder) => files.admits(folder));
+  const walks = [...new Set(roots.map((folder) => files.system.realPath(folder)))].map((folder) =>
+    walkProject(files.all, folder),
+  );
+  const walked = walks.flatMap((walk) => walk.files);
+  const inVarsFolders = [...new Set(walks.flatMap(({ varsParents }) => varsParents))]
+    .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
+    .filter((folder) => files.admits(folder))
     .flatMap((folder) => files.listFiles(folder));
   const inRoles = listRoles(project).installed.flatMap(({ path }) => files.listFiles(path));
   return [...new Set([...walked, ...inVarsFolders, ...inRoles])].filter(

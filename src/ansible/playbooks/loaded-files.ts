@@ -21,20 +21,22 @@ export interface FileReference extends Located {
 
 /** The paths are real paths of files. Lookups are listed only if they name a variables folder. */
 export function listLoadedFiles(project: Project): readonly FileReference[] {
-  const { files } = project;
-  const reference = (
-    how: FileReference['how'],
-    span: Span,
-    text: string,
-    located: Located,
-  ): FileReference => ({
-    how,
-    span,
-    text,
-    plays: [],
-    isTemplated: located.isTemplated,
-    paths: enterFolders(project, located.paths).map((path) => files.system.realPath(path)),
+  const reference = referenceMaker(project);
+  const lookedUp = listLookups(project).map(({ span, text }) => {
+    const places = [...new Set(project.plays.map(({ folder }) => folder))].map((folder): Place => ({
+      project,
+      folder,
+      file: span.source.path,
+    }));
+    const paths = [...new Set(places.flatMap((place) => locate(place, 'files', text).paths))];
+    return reference('lookup', span, text, { paths, isTemplated: text.includes('{{') });
   });
+  return [...listNamedFiles(project), ...lookedUp];
+}
+
+/** Like `listLoadedFiles`, without the lookups, which are found only by reading every file. */
+export function listNamedFiles(project: Project): readonly FileReference[] {
+  const reference = referenceMaker(project);
   const named = project.plays.flatMap((play) =>
     itemsOf(nodeAt(play.node, 'vars_files'))
       .flatMap(itemsOf)
@@ -58,16 +60,20 @@ export function listLoadedFiles(project: Project): readonly FileReference[] {
       })),
     ),
   );
-  const lookedUp = listLookups(project).map(({ span, text }) => {
-    const places = [...new Set(project.plays.map(({ folder }) => folder))].map((folder): Place => ({
-      project,
-      folder,
-      file: span.source.path,
-    }));
-    const paths = [...new Set(places.flatMap((place) => locate(place, 'files', text).paths))];
-    return reference('lookup', span, text, { paths, isTemplated: text.includes('{{') });
+  return [...named, ...included];
+}
+
+function referenceMaker(
+  project: Project,
+): (how: FileReference['how'], span: Span, text: string, located: Located) => FileReference {
+  return (how, span, text, { paths, isTemplated }) => ({
+    how,
+    span,
+    text,
+    plays: [],
+    isTemplated,
+    paths: enterFolders(project, paths).map((path) => project.files.system.realPath(path)),
   });
-  return [...named, ...included, ...lookedUp];
 }
 
 export function listIncludeTasks(project: Project, scope: TaskScope): readonly PlacedTask[] {

@@ -35,6 +35,8 @@ export interface Gap {
   readonly span: Span;
   /** Such as "the role `mail` is not installed". */
   readonly message: string;
+  /** True if `name` is that of a role. */
+  readonly isRole?: boolean;
 }
 
 /** `root` is undefined if there is a gap, or if the file was not worth parsing. */
@@ -75,6 +77,7 @@ export interface ProjectFiles {
   isInstalled(path: string): boolean;
   /** Records a gap. Equal calls return the same object. */
   note(kind: Gap['kind'], name: string, span: Span, message: string): Gap;
+  noteRole: ProjectFiles['note'];
   /** The gaps that were met so far. */
   gaps(): readonly Gap[];
   /** Decrypts the files that `parseIf` has met so far. True if that opened any. */
@@ -82,7 +85,7 @@ export interface ProjectFiles {
 }
 
 /** No playbook or template is that large, and parsing it would take seconds. */
-const maxLength = 4 * 1024 * 1024;
+export const maxLength = 4 * 1024 * 1024;
 export const maxEntries = 100_000;
 
 type Content = Source | { readonly kind: Gap['kind']; readonly reason: string };
@@ -98,10 +101,7 @@ export function openProjectFiles(all: Files, roots: readonly string[]): ProjectF
   const encrypted = new Map<string, boolean>();
   const read = (path: string): Content => describeContent(all.read(path, maxLength));
   const contentOf = (path: string): Content => memo(contents, path, read);
-  const note: ProjectFiles['note'] = (kind, name, span, message) =>
-    memo(gaps, keyOf(kind, name, span.source.path, span.start), () =>
-      withShortName({ kind, name, span, message }),
-    );
+  const { note, noteRole } = gapKeeper(gaps);
   const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => {
     const name = displayName(system.cwd, path);
     return { gap: note(kind, name, startOf({ path, name, text: '' }), `\`${name}\` ${reason}`) };
@@ -118,6 +118,7 @@ export function openProjectFiles(all: Files, roots: readonly string[]): ProjectF
     all,
     system,
     note,
+    noteRole,
     gaps: () => distinctGaps(gaps.values()),
     readIf(path, test) {
       const source = contentOf(path);
@@ -146,6 +147,17 @@ export function openProjectFiles(all: Files, roots: readonly string[]): ProjectF
       }
       return hasOpened;
     },
+  };
+}
+
+function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'noteRole'> {
+  const keep = (gap: Gap): Gap =>
+    memo(gaps, keyOf(gap.kind, gap.name, gap.span.source.path, gap.span.start), () =>
+      withShortName(gap),
+    );
+  return {
+    note: (kind, name, span, message) => keep({ kind, name, span, message }),
+    noteRole: (kind, name, span, message) => keep({ kind, name, span, message, isRole: true }),
   };
 }
 

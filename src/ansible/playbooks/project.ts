@@ -12,7 +12,7 @@ import { findSourceFolders } from '../vars-files/play-settings.js';
 import { mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findPlaybookFiles, findRoot } from './find-playbooks.js';
-import { findCollection, listRolesPaths, openPlaybookFolder } from './locations.js';
+import { findCollection, openPlaybookFolder } from './locations.js';
 import type { Play, PlaybookFolder, Project, ServicePlay } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -76,7 +76,6 @@ function readProject(all: Files, request: ProjectRequest): Project {
       : findPlaybookFiles(files, {
           root,
           ownFolders: ownFolders.map((folder) => system.realPath(folder)),
-          roleFolders: listRolesPaths(system, config),
           otherFiles: new Set(request.inventoryFiles),
         });
   const folders = new Map<string, PlaybookFolder>();

@@ -1,6 +1,6 @@
 /** Reads a role: the places that name it, its dependencies, and the paths of its files. */
 import { basename, dirname, extname, join, sep } from 'node:path';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listSpellings, expandPattern } from './locate-files.js';
@@ -25,6 +25,14 @@ const keywords: ReadonlySet<string> = new Set(
   become become_method become_user become_flags become_exe delegate_to delegate_facts`.split(/\s+/),
 );
 
+export function nameOfRoleEntry(node: Node): string | undefined {
+  return textOf(nodeAt(node, 'role') ?? nodeAt(node, 'name') ?? nodeAt(node, 'src') ?? node);
+}
+
+export function listParameters(entry: Node): readonly Entry[] {
+  return entry.kind === 'map' ? entry.entries.filter(({ key }) => !keywords.has(key)) : [];
+}
+
 /** Reads the list `roles` of a play, or with `search.parent` the dependencies of a role. */
 export function readRoleEntries(
   files: ProjectFiles,
@@ -32,13 +40,11 @@ export function readRoleEntries(
   search: RoleSearch,
 ): readonly (RoleUse | Gap)[] {
   return itemsOf(list).flatMap((node): RoleUse | Gap | [] => {
-    const name = textOf(
-      nodeAt(node, 'role') ?? nodeAt(node, 'name') ?? nodeAt(node, 'src') ?? node,
-    );
+    const name = nameOfRoleEntry(node);
     if (name === undefined) return [];
     const role = locateRole(files, name, node, search);
     if ('message' in role) return role;
-    const entries = node.kind === 'map' ? node.entries.filter(({ key }) => !keywords.has(key)) : [];
+    const entries = listParameters(node);
     return {
       role,
       how: search.parent === undefined ? 'roles' : 'dependency',
@@ -97,7 +103,7 @@ function locateRole(
     code === 'playbook_dir' ? search.folder.path : '{{',
   );
   const note = (kind: Gap['kind'], reason: string): Gap =>
-    files.note(kind, written, node, `the role \`${written}\` ${reason}`);
+    files.noteRole(kind, written, node, `the role \`${written}\` ${reason}`);
   if (isTemplated(name)) return note('templated', 'has a name that only a run decides');
   const role = name === '' ? undefined : findRole(files, name, search);
   if (role === undefined) return note('missing-role', 'is not installed');

@@ -6,6 +6,7 @@ import type { Span } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { computesDefinitions } from './file-definitions.js';
 import { includedName, listIncludeTasks, locateIncluded } from './loaded-files.js';
 import type { Play, Project, TaskScope } from './model.js';
 import {
@@ -25,7 +26,7 @@ import {
   type PlacedTask,
 } from './scope-files.js';
 import { isTaskFile, linksOf } from './scopes.js';
-import { inputsOf, type Task } from './tasks.js';
+import { inputsOf, listAssigned, type Task } from './tasks.js';
 
 /** A group or host that `group_by` or `add_host` creates. */
 export interface Created {
@@ -185,23 +186,17 @@ const settersByName = oncePerFiles(() => new Map<string, readonly Setter[]>());
 
 function maySet(name: string): (text: string) => boolean {
   return (text) =>
-    text.includes(name)
-      ? /set_fact|register|add_host/.test(text)
-      : text.includes('set_fact') && /\}\}\w*["']? *[:=]/.test(text);
+    text.includes(name) ? /set_fact|register|add_host/.test(text) : computesDefinitions(text);
 }
 
-function readSetters({ node, action, args }: Task, name: string): readonly Setter[] {
+function readSetters(task: Task, name: string): readonly Setter[] {
+  const { node, action } = task;
   const registered = nodeAt(node, 'register');
   if (registered !== undefined && textOf(registered) === name)
     return [{ how: 'register', span: registered }];
   if (action !== 'set_fact' && action !== 'add_host') return [];
   const isDelegated = action === 'add_host' || flagOf(nodeAt(node, 'delegate_facts')) === true;
-  return args.entries
-    .filter(
-      ({ key }) =>
-        !/^(?:cacheable|name|host|hostname|groups?|groupname)$/.test(key) ||
-        (action === 'set_fact' && key !== 'cacheable'),
-    )
+  return listAssigned(task)
     .filter(({ key }) => fitsPattern(toPattern(key), name))
     .map(({ key, value }) => ({
       how: action,

@@ -65,6 +65,13 @@ export function inputsOf({ node, vars }: Task): readonly Node[] {
   return [...loops.map(({ value }) => value), ...vars];
 }
 
+/** The arguments of `set_fact` or `add_host` that become variables. */
+export function listAssigned({ action, args }: Task): readonly Entry[] {
+  const own =
+    action === 'set_fact' ? /^cacheable$/ : /^(?:cacheable|name|host|hostname|groups?|groupname)$/;
+  return args.entries.filter(({ key }) => !own.test(key));
+}
+
 function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
   const own = node.entries.find(({ key }) => actions.has(shortPluginName(key)));
   const given = own?.value ?? nodeAt(node, 'action') ?? nodeAt(node, 'local_action');

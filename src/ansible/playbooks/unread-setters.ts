@@ -4,7 +4,7 @@ import type { Span } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { varsKinds } from '../vars-files/vars-folder.js';
 import type { Project } from './model.js';
-import { outlineProject } from './find-playbooks.js';
+import { outlineProject } from './project-walk.js';
 import { isTemplateFile } from './reads.js';
 
 /** Skips roles, and the files of other hosts, of which there may be thousands. */

@@ -1,10 +1,7 @@
 /** The files and folders through which the playbooks of a project change what its hosts get. */
 import { dirname, join, sep } from 'node:path';
-import {
-  findRoot,
-  isSkippedFolder,
-  outlineProject,
-} from '../../ansible/playbooks/find-playbooks.js';
+import { findRoot } from '../../ansible/playbooks/find-playbooks.js';
+import { isSkippedFolder, outlineProject } from '../../ansible/playbooks/project-walk.js';
 import { listLoadedFiles } from '../../ansible/playbooks/loaded-files.js';
 import type { Project } from '../../ansible/playbooks/model.js';
 import { openProject } from '../../ansible/playbooks/project.js';

@@ -4,7 +4,7 @@ import { openVarsFolders } from '../../../ansible/vars-files/vars-folder.js';
 import { decodeLeniently } from '../../../base/source/decode.js';
 import type { VarsKind } from '../../../inventory/resolve/layer.js';
 import { mapBoth, type Both, type PlaySide } from './play-side.js';
-import { outlineProject } from '../../../ansible/playbooks/find-playbooks.js';
+import { outlineProject } from '../../../ansible/playbooks/project-walk.js';
 
 /** The files of one group or host in one folder. */
 export interface OwnerFiles {

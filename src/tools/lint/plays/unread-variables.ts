@@ -3,7 +3,7 @@
  * reads. Such a name is usually misspelled, or the role has renamed it.
  */
 import { listRoles, readDefaults } from '../../../ansible/playbooks/all-files.js';
-import { readAnywhere } from '../../../ansible/playbooks/all-reads.js';
+import { isUsed } from '../../../ansible/analysis/uses.js';
 import type { Project, Role } from '../../../ansible/playbooks/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once } from '../../../base/data/memo.js';
@@ -41,7 +41,6 @@ export function findUnreadVariables(
     ({ defaults }) => findPrefix(defaults),
   );
   const groupNames = new Set(groups.map((name) => name.replaceAll('-', '_')));
-  const isRead = once(() => readAnywhere(project));
   // A lookup makes a map of a file, and may use all its keys.
   const lookedUp = once(
     () =>
@@ -57,7 +56,7 @@ export function findUnreadVariables(
     !name.startsWith('ansible_') &&
     !startsWithGroup(name, groupNames) &&
     !isReadByInventory(name) &&
-    !isRead()(name);
+    !isUsed(project, name);
   return variables.flatMap((variable) => {
     const { name } = variable;
     const roles = name.includes('_') ? byPrefix.get(firstWord(name)) : undefined;

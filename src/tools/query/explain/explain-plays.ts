@@ -4,6 +4,7 @@
  */
 import { explainLeaves, type Leaf } from '../../../ansible/layers/fold.js';
 import { layersOf } from '../../../ansible/layers/host-layers.js';
+import { readsIn } from '../../../ansible/playbooks/file-reads.js';
 import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
 import type { Plays, ScopeLayers } from '../../../ansible/playbooks/open-plays.js';
 import {
@@ -12,7 +13,7 @@ import {
   type PossibleValue,
 } from '../../../ansible/playbooks/possible-values.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
-import { iterateReads, mayRead, readsIn } from '../../../ansible/playbooks/reads.js';
+import { iterateReads, mayRead, readsByName } from '../../../ansible/playbooks/reads.js';
 import { findTaskVars } from '../../../ansible/playbooks/run-time.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { memo, once } from '../../../base/data/memo.js';
@@ -226,6 +227,7 @@ function listAliases(layers: readonly Layer[], name: string): readonly string[] 
     for (const { vars } of layers)
       if (names.size <= maxAliases && mayRead(read)(vars.source.text))
         for (const { key, value } of vars.entries)
-          if (!holdsSensitive(value) && readsIn(value).has(read)) names.add(key);
+          if (!holdsSensitive(value) && readsByName(readsIn(value), read).length > 0)
+            names.add(key);
   return [...names].slice(1, maxAliases);
 }

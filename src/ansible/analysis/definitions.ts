@@ -1,0 +1,174 @@
+/**
+ * Where a variable is set in the whole project, whichever plays and hosts reach the place. Which of
+ * these values a host gets is a question for its layers.
+ */
+import { basename, dirname, sep } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Source } from '../../base/source/source.js';
+import { findKind, hasIniForm } from '../files/file-kind.js';
+import { listRoles } from '../playbooks/all-files.js';
+import {
+  computesDefinitions,
+  definitionsIn,
+  definitionsInIni,
+  definitionsInInventory,
+  definitionsInMeta,
+  type Definition,
+} from '../playbooks/file-definitions.js';
+import { listNamedFiles } from '../playbooks/loaded-files.js';
+import type { Project } from '../playbooks/model.js';
+import { distinctGaps, type Gap } from '../playbooks/project-files.js';
+import { indexNames } from './name-index.js';
+import { listMissing } from './project-gaps.js';
+
+export type { Definition };
+
+export interface ProjectDefinitions {
+  /** In the order of the files. A file with several names counts once. */
+  readonly definitions: readonly Definition[];
+  /** What could not be read, and may set the variable. */
+  readonly gaps: readonly Gap[];
+}
+
+/** Of the inventories, only those among the files of the project count. */
+export function findDefinitions(project: Project, name: string): ProjectDefinitions {
+  const { system } = project.files;
+  const loaded = listLoaded(project);
+  const paths = new Map<string, string>();
+  for (const path of indexNames(project).list(name, computesDefinitions))
+    if (!paths.has(system.realPath(path)) || system.realPath(path) === path)
+      paths.set(system.realPath(path), path);
+  // A play can also load a file that no walk finds, such as a hidden one.
+  for (const path of loaded.kinds.keys()) memo(paths, path, () => path);
+  const inFiles = [...paths.values()].map((path) => searchFile(project, path, name));
+  return {
+    definitions: inFiles.flatMap(({ definitions }) => definitions),
+    gaps: distinctGaps([
+      ...listMissing(project),
+      ...loaded.gaps,
+      ...inFiles.flatMap(({ gaps }) => gaps),
+    ]),
+  };
+}
+
+const nothing: ProjectDefinitions = { definitions: [], gaps: [] };
+
+function searchFile(project: Project, path: string, name: string): ProjectDefinitions {
+  const { files } = project;
+  const purpose = findPurpose(project, path);
+  if (purpose === undefined) return nothing;
+  const mayDefine = (text: string): boolean => text.includes(name) || computesDefinitions(text);
+  const source = files.readIf(path, (text) => !isVaultText(text));
+  if (source !== undefined && !mayDefine(source.text)) return nothing;
+  const inInventory = source && purpose.kind === 'file' && searchInventory(project, source, name);
+  if (inInventory) return { definitions: inInventory, gaps: [] };
+  if (purpose.kind === 'file' && !/\.ya?ml(?:\.sample)?$/.test(path)) return nothing;
+  const { root, gap } = files.parseIf(path);
+  if (root === undefined) return { definitions: [], gaps: gap ? [gap] : [] };
+  const definitions = (purpose.kind === 'role_params' ? definitionsInMeta : definitionsIn)(root);
+  return {
+    definitions: definitions(name).map((own) =>
+      own.kind === 'file' ? { ...own, ...purpose } : own,
+    ),
+    gaps: [],
+  };
+}
+
+/** Undefined if the file is not an inventory. */
+function searchInventory(
+  { files }: Project,
+  source: Source,
+  name: string,
+): readonly Definition[] | undefined {
+  const kind = findKind(source);
+  if (kind !== 'typed' && kind !== 'static' && kind !== 'dynamic') return undefined;
+  if (kind === 'static' && hasIniForm(source.path, source.text))
+    return definitionsInIni(source)(name);
+  const { root } = files.all.texts.parseTyped(source).value;
+  const own = root === undefined ? [] : definitionsInInventory(root)(name);
+  // A map of variables may look like an inventory, because one of its values has the key `hosts`.
+  return own.length > 0 || kind !== 'static' ? own : undefined;
+}
+
+type Purpose = Pick<Definition, 'kind' | 'owner'>;
+
+const partsOfRoles: Readonly<Record<string, Definition['kind']>> = {
+  defaults: 'role_defaults',
+  vars: 'role_vars',
+  meta: 'role_params',
+  tasks: 'file',
+  handlers: 'file',
+};
+
+/** What the keys of a map in this file are. Undefined if the file cannot set variables. */
+function findPurpose(project: Project, path: string): Purpose | undefined {
+  const loadedAs = listLoaded(project).kinds.get(project.files.system.realPath(path));
+  const names = path.split(sep);
+  const index = names.findLastIndex((name) => name === 'group_vars' || name === 'host_vars');
+  const isYaml = /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path));
+  if (index >= 0 && (isYaml || index === names.length - 2) && !path.endsWith('~')) {
+    const owner = names[index + 1]?.replace(/\.(?:ya?ml|json)$/, '');
+    return { kind: names[index] === 'group_vars' ? 'group_vars' : 'host_vars', owner };
+  }
+  const [role, part = ''] = findRolePart(project, path) ?? [];
+  const kind = partsOfRoles[part];
+  if (isYaml && (kind === 'role_defaults' || kind === 'role_vars')) return { kind, owner: role };
+  if (loadedAs !== undefined) return { kind: loadedAs };
+  if (role !== undefined) return isYaml && kind !== undefined ? { kind } : undefined;
+  return path.endsWith('.j2') || names.includes('templates', project.root.split(sep).length)
+    ? undefined
+    : { kind: 'file' };
+}
+
+const rolesByPath = oncePerObject(
+  (project: Project) => new Map(listRoles(project).installed.map(({ path, name }) => [path, name])),
+);
+
+/** The innermost role around a file, and its folder that has the file. A role need not be in use. */
+function findRolePart(project: Project, path: string): readonly [string, string] | undefined {
+  const { system } = project.files;
+  for (let part = dirname(path); part !== dirname(part); part = dirname(part)) {
+    if (part === project.root) break;
+    const home = dirname(part);
+    const name = rolesByPath(project).get(home) ?? rolesByPath(project).get(system.realPath(home));
+    if (name !== undefined) return [name, basename(part)];
+    const isPart = /^(?:defaults|vars|meta|tasks|handlers|files|templates)$/.test(basename(part));
+    if (isPart && isRoleFolder(project, home)) return [basename(home), basename(part)];
+  }
+  return undefined;
+}
+
+/** A folder of playbooks may have `tasks/` and `vars/` too, but has no `main.yml` in them. */
+function isRoleFolder({ files, plays }: Project, folder: string): boolean {
+  return (
+    basename(dirname(folder)) === 'roles' ||
+    (!plays.some((play) => play.folder.path === folder) &&
+      ['tasks', 'defaults'].some((part) =>
+        files.listNames(folder + sep + part).some((name) => /^main(?:\.ya?ml)?$/.test(name)),
+      ))
+  );
+}
+
+/** The real paths of the files of `vars_files` and `include_vars`, and the names that lead to none. */
+const listLoaded = oncePerObject((project: Project) => {
+  const { files } = project;
+  const kinds = new Map<string, Definition['kind']>();
+  const gaps: Gap[] = [];
+  for (const { how, paths, span, text, isTemplated } of listNamedFiles(project)) {
+    const admitted = paths.filter((path) => files.admits(path));
+    for (const path of admitted)
+      if (!isTemplated || /\.(?:ya?ml|json)$/.test(path))
+        memo(kinds, path, () => (how === 'vars_files' ? how : 'include_vars'));
+    if (admitted.length > 0) continue;
+    const [kind, reason]: readonly [Gap['kind'], string] = isTemplated
+      ? ['templated', 'is a name that only a run decides']
+      : ['missing-file', 'does not exist'];
+    gaps.push(
+      paths.length > 0
+        ? files.note('outside', text, span, `\`${text}\` is outside the project`)
+        : files.note(kind, text, span, `\`${text}\` ${reason}`),
+    );
+  }
+  return { kinds, gaps };
+});

@@ -1,0 +1,105 @@
+/**
+ * Where a variable is read in the whole project, whichever plays and hosts reach the place. It may find
+ * too many possible uses, but none is missing unless the answer has a gap.
+ */
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { findKind } from '../files/file-kind.js';
+import {
+  computesNames,
+  readsIn,
+  readsInInventory,
+  readsInPython,
+  readsInTemplate,
+  type Reads,
+  type Use,
+} from '../playbooks/file-reads.js';
+import type { Project } from '../playbooks/model.js';
+import { distinctGaps, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
+import { isTemplateFile, mayRead } from '../playbooks/reads.js';
+import { indexNames } from './name-index.js';
+import { listMissing, mayHoldVariables } from './project-gaps.js';
+
+export type { Use };
+
+export interface Uses {
+  /** In the order of the files. */
+  readonly uses: readonly Use[];
+  /** What could not be read, and may use the variable. */
+  readonly gaps: readonly Gap[];
+}
+
+/** `inventory` has the files of the inventory, which count also if they are outside the project. */
+export function findUses(project: Project, name: string, inventory: readonly Source[] = []): Uses {
+  const inFiles = [...searchFiles(project, name, inventory)];
+  return {
+    uses: inFiles.flatMap(({ uses }) => uses),
+    gaps: distinctGaps([...listMissing(project), ...inFiles.flatMap(({ gaps }) => gaps)]),
+  };
+}
+
+/** Whether `findUses` has any use. Files are parsed only up to the first. */
+export function isUsed(project: Project, name: string, inventory: readonly Source[] = []): boolean {
+  for (const { uses } of searchFiles(project, name, inventory)) if (uses.length > 0) return true;
+  return false;
+}
+
+export function isCertain({ how }: Use): boolean {
+  return how === 'name' || how === 'hostvars';
+}
+
+/** The line in which a use starts, without its line break. */
+export function lineAround({ source, start }: Span): Span {
+  const end = source.text.indexOf('\n', start);
+  return {
+    source,
+    start: source.text.lastIndexOf('\n', start) + 1,
+    end: end < 0 ? source.text.length : end - Number(source.text[end - 1] === '\r'),
+  };
+}
+
+const mayComputeNames = (text: string): boolean => computesNames.test(text);
+
+function* searchFiles(
+  project: Project,
+  name: string,
+  inventory: readonly Source[],
+): Generator<Uses> {
+  const { files } = project;
+  const own = new Set(inventory.map(({ path }) => files.system.realPath(path)));
+  for (const source of inventory)
+    if (source.text.includes(name) || mayComputeNames(source.text))
+      yield { uses: readInventory(files, source).find(name), gaps: [] };
+  const hasName = mayRead(name);
+  for (const path of indexNames(project).list(name, mayComputeNames)) {
+    if (own.has(files.system.realPath(path))) continue;
+    const source = files.readIf(path, (text) => !isVaultText(text));
+    if (source === undefined) {
+      const { gap } = mayHoldVariables(path) ? files.parseIf(path) : {};
+      if (gap !== undefined) yield { uses: [], gaps: [gap] };
+    } else if (hasName(source.text) || mayComputeNames(source.text)) {
+      const { reads, gap } = readFile(files, source);
+      yield { uses: reads.find(name), gaps: gap && hasName(source.text) ? [gap] : [] };
+    }
+  }
+}
+
+/** A file that is not valid YAML is scanned as a template, which misses its conditions. */
+function readFile(files: ProjectFiles, source: Source): { reads: Reads; gap?: Gap | undefined } {
+  const { path } = source;
+  if (path.endsWith('.py')) return { reads: readsInPython(source) };
+  if (isTemplateFile(path) || !/\.ya?ml/.test(path)) return { reads: readsInTemplate(source) };
+  if (['typed', 'dynamic'].includes(findKind(source)))
+    return { reads: readInventory(files, source) };
+  const { root, gap } = files.parseIf(path);
+  return root === undefined
+    ? { reads: readsInTemplate(source), gap: mayHoldVariables(path) ? gap : undefined }
+    : { reads: readsIn(root) };
+}
+
+function readInventory({ all }: ProjectFiles, source: Source): Reads {
+  const root = ['typed', 'dynamic', 'other'].includes(findKind(source))
+    ? all.texts.parseTyped(source).value.root
+    : undefined;
+  return root?.kind === 'map' ? readsInInventory(root) : readsInTemplate(source);
+}

@@ -1,0 +1,132 @@
+/** The definitions and uses of a variable in a whole project. */
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { findDefinitions } from '../../../src/ansible/analysis/definitions.js';
+import { findUses, isUsed } from '../../../src/ansible/analysis/uses.js';
+import { openFiles } from '../../../src/ansible/files/files.js';
+import { lineOf, type Project } from '../../../src/ansible/playbooks/model.js';
+import { openProject } from '../../../src/ansible/playbooks/project.js';
+import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
+import { temporaryFolder } from '../../support/ansible.js';
+import { writeFiles, type Files } from '../../support/repository.js';
+
+function open(files: Files): Project {
+  const cwd = temporaryFolder('names');
+  writeFiles(cwd, files);
+  const all = openFiles(overlay(nodeSystem, { cwd, env: {} }));
+  return openProject(all, { inventories: [join(cwd, 'hosts')], root: all.system.realPath(cwd) });
+}
+
+const play = (fields: string): Files => ({ 'site.yml': `- {hosts: all, ${fields}}\n` });
+const task = (text: string): Files => ({ 'roles/app/tasks/main.yml': `- ${text}\n` });
+const template = (text: string): Files => ({ 'roles/app/templates/a.j2': `${text}\n` });
+const vault = '$ANSIBLE_VAULT;1.1;AES256\n3030\n';
+
+type Row = readonly [title: string, files: Files, expected: readonly string[]];
+
+const uses: readonly Row[] = [
+  ['a template', template('{{ app_port }} app_port'), ['name']],
+  ['a condition', task('{ping: {}, when: app_port > 1}'), ['name']],
+  ['a variable', { 'group_vars/all': 'url: "x:{{ app_port }}"\n' }, ['name']],
+  ['an INI inventory', { hosts: 'a url="x:{{ app_port }}"\n' }, ['name']],
+  ['`vars`', template("{{ vars.app_port }}{{ vars.get('app_port') }}"), ['name', 'name']],
+  ['the lookup', template("{{ lookup('vars', 'app_port') }}"), ['name']],
+  ['`hostvars`', template('{{ hostvars[a].app_port }}'), ['hostvars']],
+  ['`extract`', template("{{ a | map('extract', hostvars, 'app_port') }}"), ['hostvars']],
+  ['a computed name', template("{{ vars[kind ~ '_port'] }}"), ['computed']],
+  ['a key', template('{{ item.app_port }}'), ['word']],
+  ['a plugin', { 'action_plugins/a.py': 'task_vars["app_port"]\n' }, ['word']],
+  ['`compose`', { 'c.yml': 'plugin: constructed\ncompose: {a: app_port}\n' }, ['name']],
+  ['a task file named like documentation', { 'license.yml': '- when: app_port\n' }, ['name']],
+  ['no definition', { 'group_vars/all.yml': 'app_port: 1 # {{ app_port }}\n' }, []],
+  ['no longer name', template('{{ app_ports }} {{ my_app_port }}'), []],
+  ['no documentation', { 'README.md': '{{ app_port }}\n' }, []],
+];
+
+const definitions: readonly Row[] = [
+  ['a default', { 'roles/app/defaults/main.yml': 'app_port: 1\n' }, ['role_defaults app']],
+  ['the vars of a role', { 'roles/a/vars/Debian.yml': 'app_port: 1\n' }, ['role_vars a']],
+  ['group_vars', { 'staging/group_vars/web/a.yml': 'app_port: 1\n' }, ['group_vars web']],
+  ['host_vars', { 'host_vars/a.example.org': '{"app_port": 1}\n' }, ['host_vars a.example.org']],
+  [
+    'an INI inventory',
+    { hosts: 'a app_port=1\n[all:vars]\napp_port=2\n' },
+    ['inventory', 'inventory'],
+  ],
+  ['a YAML inventory', { 'a.yml': 'all:\n  hosts:\n    a: {app_port: 1}\n' }, ['inventory']],
+  ['a play', play('vars: {app_port: 1}'), ['play_vars']],
+  ['a prompt', play('vars_prompt: [{name: app_port}]'), ['vars_prompt']],
+  ['a parameter', play('roles: [{role: a, app_port: 1}]'), ['role_params a']],
+  [
+    'a dependency',
+    { 'roles/b/meta/main.yml': 'dependencies: [{role: a, app_port: 1}]\n' },
+    ['role_params a'],
+  ],
+  ['an import', { 'a.yml': '- {import_playbook: b.yml, vars: {app_port: 1}}\n' }, ['import_vars']],
+  [
+    'a hidden file of vars_files',
+    { ...play('vars_files: [.a.yml]'), '.a.yml': 'app_port: 1\n' },
+    ['vars_files'],
+  ],
+  [
+    'include_vars',
+    { ...play('tasks: [{include_vars: a.yml}]'), 'a.yml': 'app_port: 1\n' },
+    ['include_vars'],
+  ],
+  ['a file for -e', { 'etc/globals.yml': 'app_port: 1\n' }, ['file']],
+  ['set_fact', task('set_fact: app_port=1'), ['set_fact']],
+  ['a computed set_fact', task('set_fact: {"{{ a }}_port": 1}'), ['set_fact']],
+  ['register', task('{ping: {}, register: app_port}'), ['register']],
+  ['a loop', task('{ping: {}, loop_control: {loop_var: app_port}}'), ['loop_var']],
+  ['a block, once', task('{block: [ping: {}, ping: {}], vars: {app_port: 1}}'), ['task vars']],
+  ['include_role', task('{include_role: {name: a}, vars: {app_port: 1}}'), ['role_entry_vars a']],
+  ['no key of a value', { 'group_vars/all.yml': 'a: {app_port: 1}\n' }, []],
+  ['no argument of a module', task('uri: {app_port: 1}'), []],
+  ['no file that a role copies', { 'roles/a/files/a.yml': 'app_port: 1\n' }, []],
+];
+
+/** The gaps of the uses, and then those of the definitions. */
+const gaps: readonly (readonly [string, Files, readonly string[], readonly string[]])[] = [
+  ['a missing role', play('roles: [mail]'), ['missing-role'], ['missing-role']],
+  ['an encrypted file', { 'group_vars/all.yml': vault }, ['encrypted'], ['encrypted']],
+  ['an encrypted key', { 'roles/a/files/a.key': vault }, [], []],
+  ['a missing file of variables', play('vars_files: [a.yml]'), [], ['missing-file']],
+  ['a broken file with the name', task('when: [app_port'), ['invalid'], ['invalid']],
+  ['a broken file without it', task('when: [other'), [], []],
+];
+
+describe('the uses of a variable', () => {
+  for (const [title, files, expected] of uses)
+    it(`include ${title}`, () => {
+      const project = open(files);
+      expect(findUses(project, 'app_port').uses.map(({ how }) => how)).to.deep.equal(expected);
+      expect(isUsed(project, 'app_port')).to.equal(expected.length > 0);
+    });
+
+  it('are the same once the project has been indexed', () => {
+    const project = open({ ...template('\n{{ app_port }}'), ...task('when: app_port') });
+    for (let round = 0; round < 50; round++)
+      expect(findUses(project, 'app_port').uses.map(({ span }) => lineOf(span))).to.deep.equal([
+        'roles/app/tasks/main.yml:1',
+        'roles/app/templates/a.j2:2',
+      ]);
+  });
+});
+
+describe('the definitions of a variable', () => {
+  for (const [title, files, expected] of definitions)
+    it(`include ${title}`, () => {
+      const kinds = findDefinitions(open(files), 'app_port').definitions.map(({ kind, owner }) =>
+        `${kind} ${owner ?? ''}`.trim(),
+      );
+      expect(kinds).to.deep.equal(expected);
+    });
+});
+
+describe('the gaps of a question about a variable', () => {
+  for (const [title, files, ...expected] of gaps)
+    it(`are right for ${title}`, () => {
+      const answers = [findUses, findDefinitions].map((find) => find(open(files), 'app_port'));
+      expect(answers.map((answer) => answer.gaps.map(({ kind }) => kind))).to.deep.equal(expected);
+    });
+});
