@@ -9,7 +9,7 @@ export interface Environment {
   readonly typed: readonly string[];
   /** `named`: on the command line. `configured`: by Ansible's settings. `found`: by a search. */
   readonly origin: 'named' | 'configured' | 'found';
-  /** The `ansible.cfg` that names it, or else the nearest one above it in the searched folder. */
+  /** The `ansible.cfg` that names it, or else the nearest one above it. Undefined for the settings in use. */
   readonly config: string | undefined;
 }
 

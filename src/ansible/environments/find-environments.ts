@@ -7,9 +7,10 @@ import { basename, dirname, join } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
+import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
+import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { findKind, isNeverInventory, type FileKind } from '../files/file-kind.js';
 import type { Files } from '../files/files.js';
@@ -25,9 +26,15 @@ export function findEnvironments(
   paths: readonly string[],
 ): readonly Environment[] {
   const { system } = files;
-  const own = paths.filter((path) => !foreignFolder.test(relativePath(root, path)));
-  const configs = new Set(own.filter((path) => basename(path) === 'ansible.cfg'));
-  const configured = listConfigured(files, configs);
+  const own = paths.filter((path) => !isForeign(root, path));
+  const configs = new Set([
+    ...listConfigsAbove(system, root),
+    ...own.filter((path) => basename(path) === 'ansible.cfg'),
+  ]);
+  const searchedTyped = pickInventories(files.store(), paths);
+  const configured = listConfigured(files, root, configs).map((environment) =>
+    withTyped(system, environment, searchedTyped),
+  );
   const covered = configured
     .flatMap(({ sources, typed }) => [...sources, ...typed])
     .map((source) => system.realPath(source));
@@ -37,12 +44,12 @@ export function findEnvironments(
     sources,
     typed,
     origin: 'found',
-    config: pathAndParents(dirname(sources[0] ?? root))
-      .map((folder) => join(folder, 'ansible.cfg'))
-      .find((path) => configs.has(path)),
+    config: listPossibleConfigs(dirname(sources[0] ?? root)).find(
+      (path) => configs.has(path) && system.env.ANSIBLE_CONFIG === undefined,
+    ),
   });
   const namedTyped = new Set(configured.flatMap(({ typed }) => typed));
-  const typed = pickInventories(files.store(), paths).filter((path) => !namedTyped.has(path));
+  const typed = searchedTyped.filter((path) => !namedTyped.has(path));
   const folders = [...groupedBy(own, dirname)].filter(([folder]) => isPlace(files, root, folder));
   return [
     ...configured,
@@ -53,16 +60,47 @@ export function findEnvironments(
   ].sort((a, b) => byCodePoint(a.sources[0] ?? '', b.sources[0] ?? ''));
 }
 
-/** The inventories in these folders serve other people's code, tests or readers. */
-const foreignFolder =
-  /(?:^|\/)(?:roles|collections|ansible_collections|molecule|tests?|examples?|templates|files)\//;
+const placeName = /^(?:inventor|environments$)/;
 
-/** Several files that name the same sources give one environment, that of the outermost. */
-function listConfigured({ system }: Files, configs: ReadonlySet<string>): readonly Environment[] {
+/**
+ * The inventories in these folders serve other people's code, tests or readers. In
+ * `inventories/test`, the word is the name of an environment.
+ */
+function isForeign(root: string, path: string): boolean {
+  const names = [basename(root), ...relativePath(root, dirname(path)).split('/')];
+  return names.some(
+    (name, index) =>
+      index > 0 &&
+      (/^(?:roles|(?:ansible_)?collections|molecule|tests|examples|templates|files)$/.test(name) ||
+        (/^(?:test|example)$/.test(name) && !placeName.test(names[index - 1] ?? ''))),
+  );
+}
+
+function listPossibleConfigs(folder: string): readonly string[] {
+  return pathAndParents(folder).map((parent) => join(parent, 'ansible.cfg'));
+}
+
+/** Those on the way from the working directory to `root`, the outermost first. */
+function listConfigsAbove(system: System, root: string): readonly string[] {
+  return listPossibleConfigs(dirname(root))
+    .filter((path) => isWithin(system.cwd, path) && system.kindOf(path) === 'file')
+    .reverse();
+}
+
+/**
+ * The settings in use come first, because variables may override their file. Those from outside
+ * `root` count if they name something in it. Equal sources give one environment, that of the outermost.
+ */
+function listConfigured(
+  files: Files,
+  root: string,
+  configs: ReadonlySet<string>,
+): readonly Environment[] {
+  const { system } = files;
   const environments = new Map<string, Environment>();
-  for (const config of configs) {
-    const sources = readSettingsFile(system, config).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
-    if (sources.length === 0) continue;
+  const add = (config: AnsibleConfig, isInside: boolean): void => {
+    const sources = config.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+    if (!sources.some((source) => isInside || isWithin(root, source))) return;
     memo(
       environments,
       sources.map((source) => system.realPath(source)).join('\n'),
@@ -70,11 +108,25 @@ function listConfigured({ system }: Files, configs: ReadonlySet<string>): readon
         sources,
         typed: listTypedSources(system, sources),
         origin: 'configured',
-        config,
+        config: config.file?.path,
       }),
     );
-  }
+  };
+  add(files.config(), false);
+  for (const path of configs) add(readSettingsFile(system, path), isWithin(root, path));
   return [...environments.values()];
+}
+
+/** The search also knows inventories that have neither a shebang nor a `plugin` line. */
+function withTyped(
+  system: System,
+  environment: Environment,
+  searched: readonly string[],
+): Environment {
+  const { sources, typed } = environment;
+  const named = new Set(sources.map((source) => system.realPath(source)));
+  const unmarked = searched.filter((path) => named.has(path) && !typed.includes(path));
+  return { ...environment, typed: [...typed, ...unmarked] };
 }
 
 function hasGroupVars({ system }: Files, folder: string): boolean {
@@ -82,8 +134,9 @@ function hasGroupVars({ system }: Files, folder: string): boolean {
 }
 
 function isPlace(files: Files, root: string, folder: string): boolean {
-  const way = relativePath(dirname(root), folder);
-  return hasGroupVars(files, folder) || /(?:^|\/)(?:inventor[^/]*|environments)(?:\/|$)/.test(way);
+  const { cwd } = files.system;
+  const way = relativePath(isWithin(cwd, dirname(root)) ? cwd : dirname(root), folder);
+  return hasGroupVars(files, folder) || way.split('/').some((name) => placeName.test(name));
 }
 
 /** A larger file is no inventory that people edit. */

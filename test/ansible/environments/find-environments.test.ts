@@ -57,12 +57,22 @@ const rows: readonly (readonly [string, Record<string, string>, readonly string[
   [
     'roles, collections, tests and examples have none',
     Object.fromEntries(
-      ['roles/a', 'collections/b', 'molecule/c', 'tests', 'examples'].flatMap((folder) => [
+      ['roles/a', 'collections/b', 'molecule/c', 'test', 'tests', 'examples'].flatMap((folder) => [
         [`${folder}/inventory/hosts`, web],
         [`${folder}/ansible.cfg`, configure('other')],
       ]),
     ),
     [],
+  ],
+  [
+    'an environment may be called test',
+    { 'inventories/test/hosts': web, 'tests/inventories/test/hosts': web },
+    ['found inventories/test/hosts'],
+  ],
+  [
+    'a typed inventory without a plugin line is the one that ansible.cfg names',
+    { 'ansible.cfg': configure('fleet.yaml'), 'fleet.yaml': 'hosts: [{name: web1}]\n' },
+    ['configured fleet.yaml'],
   ],
   [
     'siblings that complete each other are one, with their plugins and files of children',
@@ -114,4 +124,39 @@ describe('among the environments of a project,', () => {
         environments.map((each) => `${each.origin} ${describeEnvironment('/p', each)}`),
       ).to.deep.equal(expected);
     });
+});
+
+describe('a search', () => {
+  const project = {
+    '/p/ansible/ansible.cfg': configure('inventories/prod'),
+    '/p/ansible/inventories/prod/a': web,
+    '/p/ansible/inventories/prod/b': db,
+    '/p/ansible/inventories/staging/hosts': web,
+    '/p/ci.cfg': configure('other'),
+  };
+  const search = (root: string, env: Record<string, string> = {}): readonly string[] => {
+    const files = openFiles(memorySystem(project, { cwd: '/p', env }));
+    return findEnvironments(files, root, files.walk([root]).files).map(
+      (each) => `${each.origin} ${describeEnvironment(root, each)} with ${each.config ?? 'any'}`,
+    );
+  };
+
+  it('in a subfolder uses the ansible.cfg above it', () => {
+    expect(search('/p/ansible/inventories')).to.deep.equal([
+      'configured prod with /p/ansible/ansible.cfg',
+      'found staging/hosts with /p/ansible/ansible.cfg',
+    ]);
+    expect(search('/p/ansible/inventories/staging')).to.deep.equal([
+      'found hosts with /p/ansible/ansible.cfg',
+    ]);
+  });
+
+  it('follows ANSIBLE_CONFIG and ANSIBLE_INVENTORY', () => {
+    expect(search('/p', { ANSIBLE_CONFIG: 'ci.cfg' })).to.deep.equal([
+      'configured ansible/inventories/prod with /p/ansible/ansible.cfg',
+      'found ansible/inventories/staging/hosts with any',
+      'configured other with /p/ci.cfg',
+    ]);
+    expect(search('/p', { ANSIBLE_INVENTORY: 'other' })).to.include('configured other with any');
+  });
 });
