@@ -1,42 +1,18 @@
-/**
- * Finds the inventories that changed files can affect. The dependencies of an inventory are
- * recorded while it is loaded, so includes, globs, links and upstreams follow the loader's own
- * rules. Files that are referenced but not loaded, such as templates and states, are added
- * afterwards. No state is read.
- */
-import { basename, dirname, join } from 'node:path';
-import { loadWorkspace, type Workspace } from '../../inventory/load/load.js';
-import { readDeclarations } from '../../inventory/load/read-declarations.js';
-import type { FileDefinitions, Service } from '../../inventory/model/inventory.js';
-import { serviceFiles } from '../../inventory/model/service-files.js';
-import { stateDeclarationOf } from '../../inventory/state/declaration.js';
-import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
-import { recordReads } from '../../base/platform/record-reads.js';
-import { overlay, type System } from '../../base/platform/system.js';
-import { displayName } from '../../base/source/display-name.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { inventoryNames } from '../../base/text/inventory-names.js';
-import { byCodePoint } from '../../base/data/order.js';
-import { pathFrom } from '../../base/source/path-from.js';
-import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { startOf, type Spanned } from '../../base/source/source.js';
-import { listSourceFiles } from '../../inventory/model/source-files.js';
+/** Finds the environments that changed files can affect. Nothing runs, not even Ansible. */
+import { dirname, isAbsolute, join } from 'node:path';
+import type { Environment } from '../../ansible/environments/environment.js';
+import { openFiles, type Files } from '../../ansible/files/files.js';
 import { listParentFolders, readPlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
+import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { byCodePoint } from '../../base/data/order.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import type { FileStore } from '../../inventory/load/file-store.js';
+import { brokenLinksAt, changeFinder, withRemovedFiles } from './changed-paths.js';
+import type { Dependencies, Role } from './dependencies.js';
 import { playDependencyLister, type PlayDependencyLister } from './play-dependencies.js';
-
-/** How an inventory uses a file. */
-type Role =
-  | 'inventory'
-  | 'include'
-  | 'service'
-  | 'template'
-  | 'secrets'
-  | 'state'
-  | 'hosts'
-  | 'upstream'
-  | 'variables'
-  | 'play';
+import { listTypedDependencies } from './typed-dependencies.js';
 
 /** A changed file, by its display name. */
 export interface AffectingFile {
@@ -47,203 +23,123 @@ export interface AffectingFile {
 interface PlayScope {
   /** All variables of these playbooks count, and not only those in `group_vars` and `host_vars`. */
   readonly playbooks?: readonly string[];
-  /** This machine, if the store reads a revision. */
+  /** This machine, if the files are those of a revision. */
   readonly machine?: System;
 }
 
+interface Search {
+  /** Has the removed files too. */
+  readonly files: Files;
+  readonly store: FileStore;
+  readonly isRemoved: (path: string) => boolean;
+  readonly hasRemovals: boolean;
+  readonly plays: PlayDependencyLister;
+}
+
 /**
- * Maps each affected inventory to the changed files that it depends on, keeping the order of
- * `inventories`. All paths are absolute. Changed paths may be folders, or may no longer exist.
+ * Maps each affected environment to the changed files that it depends on, keeping the order of
+ * `environments`. All paths are absolute. Changed paths may be folders, or may no longer exist.
  */
-export function affectedInventories(
-  store: FileStore,
-  inventories: readonly string[],
+export function affectedEnvironments(
+  present: Files,
+  environments: readonly Environment[],
   changed: readonly string[],
-  { playbooks = [], machine = store.system }: PlayScope = {},
-): ReadonlyMap<string, readonly AffectingFile[]> {
-  const affected = new Map<string, readonly AffectingFile[]>();
+  { playbooks = [], machine = present.system }: PlayScope = {},
+): ReadonlyMap<Environment, readonly AffectingFile[]> {
+  const affected = new Map<Environment, readonly AffectingFile[]>();
   if (changed.length === 0) return affected;
-  const system = withRemovedFiles(store.system, changed);
+  const system = withRemovedFiles(present.system, changed);
+  const hasRemovals = system !== present.system;
+  const files = hasRemovals ? openFiles(system, present.texts) : present;
   const changesAt = changeFinder(system, changed);
-  const restored = { ...store, system };
-  const listOfPlays = playDependencyLister(
-    system,
-    machine,
-    playbooks,
-    (path) => changesAt(path).length > 0,
-  );
-  for (const inventory of inventories) {
+  const search: Search = {
+    files,
+    store: { ...present.store(), system },
+    isRemoved: (path) => system.kindOf(path) !== present.system.kindOf(path),
+    hasRemovals,
+    plays: playDependencyLister(files, machine, playbooks, (path) => changesAt(path).length > 0),
+  };
+  for (const environment of environments) {
     const causes = new Map<string, AffectingFile>();
-    for (const [dependency, role] of dependenciesOf(restored, inventory, listOfPlays))
-      for (const path of [...changesAt(dependency), ...brokenLinksAt(system, dependency)])
-        if (!causes.has(path)) causes.set(path, { file: displayName(system.cwd, path), role });
+    for (const [role, dependencies] of listDependencies(search, environment))
+      for (const dependency of dependencies)
+        for (const path of [...changesAt(dependency), ...brokenLinksAt(system, dependency)])
+          if (!causes.has(path)) causes.set(path, { file: displayName(system.cwd, path), role });
     if (causes.size > 0)
       affected.set(
-        inventory,
+        environment,
         [...causes.values()].sort((a, b) => byCodePoint(a.file, b.file)),
       );
   }
   return affected;
 }
 
-/**
- * Returns a function that finds the changes affecting a path. These include changes to files below
- * the path, and to a link or submodule above it.
- */
-function changeFinder(
-  system: System,
+/** Like `affectedEnvironments`, for typed inventories that stand alone. */
+export function affectedInventories(
+  store: FileStore,
+  inventories: readonly string[],
   changed: readonly string[],
-): (path: string) => readonly string[] {
-  const byTarget = groupedBy(changed, (path) => system.realPath(path));
-  const withParents = changed.flatMap((path) =>
-    pathAndParents(path).map((parent) => ({ parent, path })),
-  );
-  const byParent = groupedBy(withParents, ({ parent }) => parent);
-  return (dependency) => {
-    const target = system.realPath(dependency);
-    return [
-      ...pathAndParents(target).flatMap((parent) => byTarget.get(parent) ?? []),
-      ...(byParent.get(target) ?? []).map(({ path }) => path),
-    ];
-  };
+  scope: PlayScope = {},
+): ReadonlyMap<string, readonly AffectingFile[]> {
+  const environments = inventories.map(standAlone);
+  const affected = affectedEnvironments(openFiles(store.system), environments, changed, scope);
+  return new Map([...affected].map(([{ typed }, causes]) => [typed[0] ?? '', causes]));
 }
 
-/**
- * Finds dangling links in `path`. They count as changed, because their former targets are unknown.
- */
-function brokenLinksAt(system: System, path: string): readonly string[] {
-  if (system.kindOf(path) !== undefined) return [];
-  return pathAndParents(path).filter(
-    (link) =>
-      system.kindOf(link) === undefined &&
-      system.listFolder(dirname(link))?.includes(basename(link)) === true,
-  );
+function standAlone(inventory: string): Environment {
+  return { sources: [inventory], typed: [inventory], origin: 'named', config: undefined };
 }
 
-/** Lists removed files as if they still existed, so that the globs that matched them try to read them. */
-function withRemovedFiles(system: System, changed: readonly string[]): System {
-  const isMissing = (path: string): boolean => system.kindOf(path) === undefined;
-  const removed = new Set(changed.filter(isMissing).flatMap(pathAndParents).filter(isMissing));
-  const byFolder = groupedBy([...removed], dirname);
-  const realPath = (path: string): string =>
-    isMissing(path) && dirname(path) !== path
-      ? join(realPath(dirname(path)), basename(path))
-      : system.realPath(path);
-  return overlay(system, {
-    realPath,
-    kindOf(path) {
-      if (!removed.has(realPath(path))) return system.kindOf(path);
-      return byFolder.has(realPath(path)) ? 'folder' : 'file';
-    },
-    listFolder(folder) {
-      const names = byFolder.get(realPath(folder))?.map((path) => basename(path));
-      return names === undefined
-        ? system.listFolder(folder)
-        : [...(system.listFolder(folder) ?? []), ...names].sort();
-    },
-  });
-}
-
-type Dependency = readonly [path: string, role: Role];
-
-/**
- * Lists the files and folders that an inventory depends on. If a path has several roles, the most
- * specific comes first.
- */
-function dependenciesOf(
-  store: FileStore,
-  inventory: string,
-  listOfPlays: PlayDependencyLister,
-): readonly Dependency[] {
-  const { workspace, readPaths, missingFolders } = loadAndRecord(store, inventory);
-  const services = workspace.files.flatMap((file) => file.services);
-  const secretSources = workspace.files.flatMap((file) => file.secretSources);
-  const upstreamFolders = workspace.files
-    .flatMap((file) => file.upstreams)
-    .flatMap(({ directory }) => pathOf(directory));
-  const upstreams = readPaths.filter((path) => path !== inventory && hasInventoryName(path));
-  const ofPlays = listOfPlays(inventory, services);
-  const pathsByRole: readonly (readonly [Role, readonly string[]])[] = [
-    ['inventory', [inventory]],
-    ['include', workspace.inclusions.map(({ file }) => file)],
-    ['include', missingFolders],
-    ['service', services.flatMap(({ file }) => pathOf(file))],
-    ['template', listTemplates(store.system, inventory, services)],
-    ['secrets', secretSources.flatMap(({ file }) => pathOf(file))],
-    ['hosts', listSourceFiles(inventory, workspace.files)],
-    ['state', stateOf(workspace.files[0])],
-    ['variables', listVarsFolders(store.system, inventory)],
-    ['variables', ofPlays.variables],
-    ['play', ofPlays.others],
-    ['upstream', readPaths],
-    ['upstream', upstreamFolders.filter((folder) => store.system.kindOf(folder) !== 'folder')],
-    ['upstream', upstreams.flatMap((path) => stateOf(readDeclarations(store, path).value[0]))],
+function listDependencies(search: Search, environment: Environment): Dependencies {
+  const { files, store, plays } = search;
+  const typed = environment.typed.map((path) => ({ path, ...listTypedDependencies(store, path) }));
+  // Some commands read a typed inventory alone, with the settings of the working directory.
+  const readings = [environment, ...environment.typed.map(standAlone)];
+  const ofPlays = [...new Set(readings.map((reading) => plays.ofPlaybooks(reading)))];
+  const varsFolders = [...new Set(readings.flatMap((reading) => listVarsFolders(files, reading)))];
+  return [
+    ...typed.flatMap(({ own }) => own),
+    ['inventory', environment.sources.flatMap((source) => listSourceFiles(search, source))],
+    ['variables', varsFolders],
+    ['variables', varsFolders.flatMap((folder) => listFilesIn(search, folder))],
+    ['variables', ofPlays.flatMap(({ variables }) => variables)],
+    ['settings', readings.flatMap((reading) => listConfigs(search, reading))],
+    ['play', ofPlays.flatMap(({ others }) => others)],
+    ['play', typed.flatMap(({ path, services }) => plays.ofServices(path, services))],
+    ...typed.flatMap(({ ofUpstreams }) => ofUpstreams),
   ];
-  return pathsByRole.flatMap(([role, paths]) => paths.map((path): Dependency => [path, role]));
 }
 
-/**
- * Loads an inventory and records the paths that the loader accesses. `readPaths` includes missing
- * files, and both possible file names of each upstream. `missingFolders` are the folders that a
- * glob could not search.
- */
-function loadAndRecord(
-  store: FileStore,
-  inventory: string,
-): {
-  readonly workspace: Workspace;
-  readonly readPaths: readonly string[];
-  readonly missingFolders: readonly string[];
-} {
-  const paths = new Set<string>();
-  const missingFolders: string[] = [];
-  const system = recordReads(store.system, ({ question, path, answer }) => {
-    if (question === 'kind' && (answer === null || hasInventoryName(path))) paths.add(path);
-    if (question === 'names' && answer === null) missingFolders.push(path);
-  });
-  const open: FileStore['open'] = (path) => {
-    paths.add(path);
-    return store.open(path);
-  };
-  const workspace = loadWorkspace(system, inventory, {
-    store: { ...createFileStore(system), open },
-  }).value;
-  return { workspace, readPaths: [...paths], missingFolders };
+/** A list of hosts has none, and Ansible skips the documentation in a folder. */
+function listSourceFiles(search: Search, source: string): readonly string[] {
+  if (!isAbsolute(source)) return [];
+  return search.files.system.kindOf(source) === 'folder'
+    ? listFilesIn(search, source).filter((path) => !/\.(?:md|rst|txt)$/.test(path))
+    : [source];
 }
 
-function listVarsFolders(system: System, inventory: string): readonly string[] {
-  return listParentFolders(readPlaySettings(system, [inventory])).flatMap((parent) =>
-    ['group_vars', 'host_vars'].map((name) => join(parent, name)),
+/** A link among them can lead elsewhere. One that leads nowhere may have led to a removed file. */
+function listFilesIn({ files, hasRemovals }: Search, folder: string): readonly string[] {
+  const paths = files.keep(listFilesIn, folder, () => files.walk([folder], { followsLinks: true }));
+  return paths.files.filter((path) => hasRemovals || files.system.kindOf(path) !== undefined);
+}
+
+function listVarsFolders(files: Files, { sources, typed, config }: Environment): readonly string[] {
+  const own = config === undefined ? files : files.withConfig(config);
+  const play = readPlaySettings(own.system, sources, undefined, own.config());
+  // Without settings, `ansible-inventory` takes the working directory for that of the playbooks.
+  const playbookFolder = play.playbookFolder ?? (typed.length === 0 ? files.system.cwd : undefined);
+  return listParentFolders({ ...play, playbookFolder }).flatMap((parent) =>
+    varsKinds.map((kind) => join(parent, kind)),
   );
 }
 
-function hasInventoryName(path: string): boolean {
-  return inventoryNames.some((name) => name === basename(path));
-}
-
-function listTemplates(
-  system: System,
-  inventory: string,
-  services: readonly Service[],
+/** The `ansible.cfg` that applies, and those that may have applied until they were removed. */
+function listConfigs(
+  { files, isRemoved }: Search,
+  { sources, config = files.config().file?.path }: Environment,
 ): readonly string[] {
-  const { playbookFolder } = readPlaySettings(system, [inventory]);
-  const folders = { playbookFolder, inventoryFolder: dirname(inventory) };
-  return [...new Set(services.map(({ components }) => components))]
-    .flatMap(serviceFiles)
-    .flatMap(({ config: { template, copy } }) => [
-      ...pathOf(template?.file ?? copy),
-      ...[...(template ? findIncludedTemplates(system, template, folders).values() : [])].flatMap(
-        ({ paths }) => paths,
-      ),
-    ]);
-}
-
-function stateOf(entry: FileDefinitions | undefined): readonly string[] {
-  const declaration =
-    entry && stateDeclarationOf(entry, startOf({ path: entry.path, name: '', text: '' }));
-  return declaration === undefined || declaration.type === 's3' ? [] : [declaration.path];
-}
-
-function pathOf(file: Spanned<string> | undefined): readonly string[] {
-  return file === undefined ? [] : [pathFrom(file.span.source, file.value)];
+  const folders = sources.filter(isAbsolute).flatMap((source) => pathAndParents(dirname(source)));
+  const possible = [files.system.cwd, ...folders].map((folder) => join(folder, 'ansible.cfg'));
+  return [...(config === undefined ? [] : [config]), ...possible.filter(isRemoved)];
 }

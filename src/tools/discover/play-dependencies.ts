@@ -15,32 +15,35 @@ import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { openProjectFiles } from '../../ansible/playbooks/project-files.js';
 import { listOwnFiles } from '../../ansible/playbooks/service-code.js';
-import { openFiles } from '../../ansible/files/files.js';
+import type { Files } from '../../ansible/files/files.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 
-export interface PlayDependencies {
+interface PlayDependencies {
   /** The variables folders beside the playbooks, and the files of such folders that plays load by name. */
   readonly variables: readonly string[];
-  /** The playbooks, roles and other files of the named playbooks and of the services. */
+  /** The playbooks, roles and other files of the named playbooks. */
   readonly others: readonly string[];
 }
 
-export type PlayDependencyLister = (
-  inventory: string,
-  services: readonly Service[],
-) => PlayDependencies;
+export interface PlayDependencyLister {
+  ofPlaybooks(environment: Environment): PlayDependencies;
+  /** The roles and other files of the services of a typed inventory. */
+  ofServices(inventory: string, services: readonly Service[]): readonly string[];
+}
 
 /**
- * Playbooks are searched only if a variables folder has changed, and once for all inventories that
+ * Playbooks are searched only if a variables folder has changed, and once for all environments that
  * see the same ones. Which hosts a play applies to is not checked.
  */
 export function playDependencyLister(
-  system: System,
+  all: Files,
   machine: System,
   playbooks: readonly string[],
   isChanged: (path: string) => boolean,
 ): PlayDependencyLister {
-  const config = readAnsibleConfig(machine);
-  const all = openFiles(system);
+  const { system } = all;
+  const machineConfig = readAnsibleConfig(machine);
   const results = new Map<string, PlayDependencies>();
   const hasChangedVars = (root: string): boolean => {
     const files = openProjectFiles(all, [root]);
@@ -48,25 +51,28 @@ export function playDependencyLister(
       .varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
       .some((folder) => isChanged(folder) || files.listFiles(folder).some(isChanged));
   };
-  return (inventory, services) => {
-    const folder = machine.realPath(dirname(inventory));
-    const root = findRoot(machine, folder, config);
-    const request = { inventories: [inventory], root };
-    const skipped = pathAndParents(folder).find((parent) => isSkippedFolder(system, parent));
-    const { variables, others } = memo(results, `${root}\n${skipped ?? ''}`, () => {
-      if (playbooks.length === 0 && !hasChangedVars(root)) return { variables: [], others: [] };
-      const project = openProject(all, { ...request, playbooks });
-      return {
-        variables: listVariables(project),
-        others: project.isNamed ? listPlayFiles(project) : [],
-      };
-    });
-    const plays = describeServices(inventory, services, () => []);
-    const ofServices =
-      plays.length === 0
-        ? []
-        : listPlayFiles(openProject(all, { ...request, services: plays, isSearched: false }));
-    return { variables, others: [...others, ...ofServices] };
+  return {
+    ofPlaybooks({ sources, config }) {
+      const own = config === undefined ? all : all.withConfig(config);
+      const folder = machine.realPath(findSourceFolders(system, sources)[0] ?? system.cwd);
+      const root = findRoot(machine, folder, config === undefined ? machineConfig : own.config());
+      const skipped = pathAndParents(folder).find((parent) => isSkippedFolder(system, parent));
+      return memo(results, [root, skipped, config].join('\n'), () => {
+        if (playbooks.length === 0 && !hasChangedVars(root)) return { variables: [], others: [] };
+        const project = openProject(own, { inventories: sources, root, playbooks });
+        return {
+          variables: listVariables(project),
+          others: project.isNamed ? listPlayFiles(project) : [],
+        };
+      });
+    },
+    ofServices(inventory, services) {
+      const plays = describeServices(inventory, services, () => []);
+      if (plays.length === 0) return [];
+      const root = findRoot(machine, machine.realPath(dirname(inventory)), machineConfig);
+      const request = { inventories: [inventory], root, services: plays, isSearched: false };
+      return listPlayFiles(openProject(all, request));
+    },
   };
 }
 

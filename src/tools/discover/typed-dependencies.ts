@@ -1,0 +1,115 @@
+/**
+ * The files and folders that a typed inventory depends on. They are recorded while it is loaded, so
+ * includes, globs, links and upstreams follow the loader's own rules. Files that are referenced but
+ * not loaded, such as templates and states, are added afterwards. No state is read.
+ */
+import { basename, dirname } from 'node:path';
+import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
+import { recordReads } from '../../base/platform/record-reads.js';
+import type { System } from '../../base/platform/system.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import { startOf, type Spanned } from '../../base/source/source.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
+import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
+import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
+import { loadWorkspace, type Workspace } from '../../inventory/load/load.js';
+import { readDeclarations } from '../../inventory/load/read-declarations.js';
+import type { FileDefinitions, Service } from '../../inventory/model/inventory.js';
+import { serviceFiles } from '../../inventory/model/service-files.js';
+import { listSourceFiles } from '../../inventory/model/source-files.js';
+import { stateDeclarationOf } from '../../inventory/state/declaration.js';
+import type { Dependencies } from './dependencies.js';
+
+export interface TypedDependencies {
+  readonly own: Dependencies;
+  readonly ofUpstreams: Dependencies;
+  readonly services: readonly Service[];
+}
+
+export function listTypedDependencies(store: FileStore, inventory: string): TypedDependencies {
+  const { workspace, readPaths, missingFolders } = loadAndRecord(store, inventory);
+  const services = workspace.files.flatMap((file) => file.services);
+  const secretSources = workspace.files.flatMap((file) => file.secretSources);
+  const upstreamFolders = workspace.files
+    .flatMap((file) => file.upstreams)
+    .flatMap(({ directory }) => pathOf(directory));
+  const upstreams = readPaths.filter((path) => path !== inventory && hasInventoryName(path));
+  return {
+    services,
+    own: [
+      ['inventory', [inventory]],
+      ['include', workspace.inclusions.map(({ file }) => file)],
+      ['include', missingFolders],
+      ['service', services.flatMap(({ file }) => pathOf(file))],
+      ['template', listTemplates(store.system, inventory, services)],
+      ['secrets', secretSources.flatMap(({ file }) => pathOf(file))],
+      ['hosts', listSourceFiles(inventory, workspace.files)],
+      ['state', stateOf(workspace.files[0])],
+    ],
+    ofUpstreams: [
+      ['upstream', readPaths],
+      ['upstream', upstreamFolders.filter((folder) => store.system.kindOf(folder) !== 'folder')],
+      ['upstream', upstreams.flatMap((path) => stateOf(readDeclarations(store, path).value[0]))],
+    ],
+  };
+}
+
+/**
+ * Loads an inventory and records the paths that the loader accesses. `readPaths` includes missing
+ * files, and both possible file names of each upstream. `missingFolders` are the folders that a
+ * glob could not search.
+ */
+function loadAndRecord(
+  store: FileStore,
+  inventory: string,
+): {
+  readonly workspace: Workspace;
+  readonly readPaths: readonly string[];
+  readonly missingFolders: readonly string[];
+} {
+  const paths = new Set<string>();
+  const missingFolders: string[] = [];
+  const system = recordReads(store.system, ({ question, path, answer }) => {
+    if (question === 'kind' && (answer === null || hasInventoryName(path))) paths.add(path);
+    if (question === 'names' && answer === null) missingFolders.push(path);
+  });
+  const open: FileStore['open'] = (path) => {
+    paths.add(path);
+    return store.open(path);
+  };
+  const workspace = loadWorkspace(system, inventory, {
+    store: { ...createFileStore(system), open },
+  }).value;
+  return { workspace, readPaths: [...paths], missingFolders };
+}
+
+function hasInventoryName(path: string): boolean {
+  return inventoryNames.some((name) => name === basename(path));
+}
+
+function listTemplates(
+  system: System,
+  inventory: string,
+  services: readonly Service[],
+): readonly string[] {
+  const { playbookFolder } = readPlaySettings(system, [inventory]);
+  const folders = { playbookFolder, inventoryFolder: dirname(inventory) };
+  return [...new Set(services.map(({ components }) => components))]
+    .flatMap(serviceFiles)
+    .flatMap(({ config: { template, copy } }) => [
+      ...pathOf(template?.file ?? copy),
+      ...[...(template ? findIncludedTemplates(system, template, folders).values() : [])].flatMap(
+        ({ paths }) => paths,
+      ),
+    ]);
+}
+
+function stateOf(entry: FileDefinitions | undefined): readonly string[] {
+  const declaration =
+    entry && stateDeclarationOf(entry, startOf({ path: entry.path, name: '', text: '' }));
+  return declaration === undefined || declaration.type === 's3' ? [] : [declaration.path];
+}
+
+function pathOf(file: Spanned<string> | undefined): readonly string[] {
+  return file === undefined ? [] : [pathFrom(file.span.source, file.value)];
+}
