@@ -77,15 +77,14 @@ export async function runProgram(
   }
 }
 
-/** Prints the age of live snapshots, except for the commands that fetch them. */
+/** Prints remarks such as the age of live snapshots, except to Ansible. */
 async function runWithNotices(
   command: Command,
   context: Context,
   parsed: ParsedArguments,
 ): Promise<CommandResult> {
   const notices = new Set<string>();
-  const fetches = command.name === '' || command.name === 'refresh';
-  const system = fetches ? context.system : collectNotices(context.system, notices);
+  const system = command.name === '' ? context.system : collectNotices(context.system, notices);
   const result = await command.run({ ...context, system }, readOptions(command, parsed));
   const lines = [...notices].map((notice) => `inventory-script: ${notice}\n`);
   return { ...result, stderr: lines.join('') + result.stderr };
@@ -128,6 +127,7 @@ function readCommon(
     files,
     file: files[0],
     canRecurse: command.flags.recursive !== undefined,
+    takesUnconverted: command.flags['run-sources'] !== undefined,
     takesHosts: command.name !== '' && command.flags.host !== undefined,
     colour: colourOf(parsed),
     commandNames: commands.map(({ name }) => name),

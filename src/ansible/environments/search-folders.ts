@@ -12,6 +12,7 @@ import {
   type Likelihood,
 } from '../../inventory/load/recognize.js';
 import type { Files, WalkOptions } from '../files/files.js';
+import { isReplacedData } from './inventory-setting.js';
 
 export interface SearchResult {
   /** Absolute paths, sorted by code point. */
@@ -55,7 +56,8 @@ export function pickInventories(store: FileStore, files: readonly string[]): rea
   const pathsBy: Record<Likelihood, string[]> = { marked: [], possible: [] };
   for (const path of files) {
     const likelihood = recognizeFile(store.system, path);
-    if (likelihood !== undefined) pathsBy[likelihood].push(path);
+    if (likelihood !== undefined && !isReplacedData(store.system, path))
+      pathsBy[likelihood].push(path);
   }
   const { marked, possible } = pathsBy;
   return [...marked, ...withoutIncluded(store, possible, marked)].sort(byCodePoint);

@@ -6,7 +6,9 @@ import { basename } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Source } from '../../base/source/source.js';
-import { isList, recognize } from '../../inventory/load/recognize.js';
+import { hasShebang } from '../../base/text/shebang.js';
+import { hasOwnSection, isList, readSections, recognize } from '../../inventory/load/recognize.js';
+import { sections as ownSections } from '../../inventory/schema/sections.js';
 
 /**
  * `typed`: an inventory in our format, or a part of one. `static`: it has the form of an inventory in
@@ -14,11 +16,23 @@ import { isList, recognize } from '../../inventory/load/recognize.js';
  */
 export type FileKind = 'typed' | 'static' | 'dynamic' | 'encrypted' | 'playbook' | 'other';
 
-export const findKind = /* @__PURE__ */ oncePerObject(({ path, text }: Source): FileKind => {
+/**
+ * How we came to a file. One that the user or a setting calls an inventory needs less evidence than
+ * one that a search has `found`: it may have any name, and mistakes.
+ */
+export type FileOrigin = 'named' | 'in-named-folder' | 'found';
+
+type TextFile = Pick<Source, 'path' | 'text'>;
+
+export function findKind(file: TextFile, origin: FileOrigin = 'found'): FileKind {
+  return origin === 'found' ? findKindInSearch(file) : findKindOfSource(file, origin);
+}
+
+const findKindInSearch = /* @__PURE__ */ oncePerObject(({ path, text }: TextFile): FileKind => {
   if (isVaultText(text)) return 'encrypted';
   if (/\.ya?ml(?:\.sample)?$/.test(path) && looksLikePlaybook(text)) return 'playbook';
-  if (isNeverInventory(path)) return 'other';
   const name = basename(path);
+  if (isNeverInventory(path)) return 'other';
   const mayBeYaml = /^[^.]+$|\.(?:ya?ml|json)\b/.test(name) && !isList(text);
   if (mayBeYaml && recognize(path, text) !== undefined) return 'typed';
   if (text.startsWith('#!'))
@@ -31,6 +45,32 @@ export const findKind = /* @__PURE__ */ oncePerObject(({ path, text }: Source): 
     ? 'static'
     : 'other';
 });
+
+/** Which of Ansible's plugins would take a source. What may be a broken inventory of ours is never `static`. */
+function findKindOfSource({ path, text }: TextFile, origin: FileOrigin): FileKind {
+  if (isVaultText(text)) return 'encrypted';
+  if (recognize(path, text) !== undefined) return 'typed';
+  const name = basename(path);
+  if (!/\.(?:ya?ml|json)$/.test(name)) {
+    if (hasShebang(text) || text.startsWith('\x7fELF')) return 'dynamic';
+    if (name.endsWith('.ini') || startsLikeIni(text)) return 'static';
+  }
+  if (looksLikePlaybook(text)) return 'playbook';
+  if (isList(text)) return 'other';
+  const sections = readSections(text);
+  if (sections.has('all')) return 'static';
+  if (hasOwnSection(text)) return origin === 'named' ? 'typed' : 'other';
+  if (sections.has('plugin')) return 'dynamic';
+  const isGroup = ([key, value]: readonly [string, string]): boolean =>
+    !ownSections.has(key) && !key.startsWith('x-') && /\b(?:hosts|children)["']?\s*:/.test(value);
+  return [...sections].some(isGroup) ? 'static' : 'other';
+}
+
+/** Whether the first line that is not a comment is a heading or a host. */
+function startsLikeIni(text: string): boolean {
+  const line = /^[ \t]*([^\s#;].*)/m.exec(text)?.[1] ?? '';
+  return /^(?:\[[^\s\]]+\]|[\p{L}\w:[][\p{L}\w.:[\]-]*(?<!:))(?:\s*$|\s*#|\s+\w+=)/u.test(line);
+}
 
 /** Documentation, settings and backups. They need not be read to know that. */
 export function isNeverInventory(path: string): boolean {

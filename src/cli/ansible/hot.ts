@@ -19,7 +19,7 @@ import type { System } from '../../base/platform/system.js';
 import { suggestion } from '../../base/text/suggest.js';
 import { answerLive } from './answer-live.js';
 import type { HostRequest, HotRequest, ListRequest } from './hot-arguments.js';
-import { locateInventory } from '../inventory/locate.js';
+import { locateForAnsible } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { listSourceWarnings } from '../../inventory/host-sources/add-source-hosts.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
@@ -44,7 +44,7 @@ export function answerAnsible(
   disk: Disk = nodeDisk,
 ): CommandResult | Promise<CommandResult> {
   const { file, commandNames } = request;
-  const located = locateInventory(system, { file, scriptPath, commandNames });
+  const located = locateForAnsible(system, { file, scriptPath, commandNames });
   if (!located.ok) return failure(system, [located.error]);
   if (hasPluginFailed(system, located.value)) return afterPluginFailure;
   const call: Call = { system, request, path: located.value, disk };

@@ -1,6 +1,7 @@
 /** The part of the command line that is common to all commands. */
 import type { System } from '../../base/platform/system.js';
-import type { UnconvertedSources } from '../../tools/discover/unconverted-sources.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import type { UnconvertedSources } from '../../tools/discover/find-environment.js';
 import type { UnconvertedRequest } from '../../ansible/unconverted/ask-ansible.js';
 
 /** Options common to all commands: the inventory, and the format of messages. */
@@ -17,6 +18,10 @@ export interface CommandRequest {
   readonly takesHosts?: boolean;
   /** True if the command prints what is certain although a source was not read. It still fails. */
   readonly acceptsGaps?: boolean;
+  /** True if the command also reads Ansible's own formats. */
+  readonly takesUnconverted?: boolean;
+  /** Set by `detectUnconverted`, unless there is none or the command searches for several. */
+  readonly environment?: Environment | undefined;
   /** Set by `detectUnconverted` for an inventory in Ansible's own formats. */
   readonly unconverted?: UnconvertedRequest & UnconvertedSources;
 }

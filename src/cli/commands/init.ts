@@ -21,7 +21,7 @@ import { linkProgram } from '../init/link-program.js';
 import { setUpPlugin } from '../init/set-up-plugin.js';
 import { excludeFromLint } from '../init/exclude-from-lint.js';
 import { defineCommand } from '../arguments/define-command.js';
-import { choosePlayFolder, warnOfNewConfig } from '../init/choose-config.js';
+import { choosePlayFolder, warnOfNewConfig, warnOfOtherInventory } from '../init/choose-config.js';
 import { findExistingInventories, type Existing } from '../init/find-existing.js';
 import { failureMessage } from '../terminal/report-failure.js';
 
@@ -168,6 +168,7 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
       `\`${name}\` cannot be changed: ${lint.failure}; add to it: exclude_paths: [${escapeControls(lint.added)}]`,
     );
   }
+  const otherInventory = inventory === 'written' ? warnOfOtherInventory(system, inventoryPath) : '';
   const createdFiles = results.flatMap(([name, result]) => (result === 'written' ? name : []));
   return {
     exitCode: notes.length === 0 ? 0 : 1,
@@ -179,7 +180,7 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
       (inventory === 'written'
         ? (ignore === 'kept' ? ignoreAdvice(system, folder) : '') + nextSteps(system, folder)
         : ''),
-    stderr: warnings + notes.map((note) => `inventory-script: ${note}\n`).join(''),
+    stderr: warnings + otherInventory + notes.map((note) => `inventory-script: ${note}\n`).join(''),
   };
 }
 

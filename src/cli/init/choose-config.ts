@@ -8,6 +8,10 @@ import { displayName } from '../../base/source/display-name.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
+import {
+  describeSetting,
+  findReplacingSetting,
+} from '../../ansible/environments/inventory-setting.js';
 
 const configName = 'ansible.cfg';
 
@@ -41,6 +45,15 @@ export function warnOfNewConfig(system: System, folder: string): string {
       `plays that run in \`${show(dirname(above))}\` read \`${show(above)}\` instead of \`${name}\``,
   ];
   return warnings.map((text) => (text ? `inventory-script: warning: ${text}\n` : '')).join('');
+}
+
+/** The warning for a new inventory at `path`, if the settings in its folder name another. */
+export function warnOfOtherInventory(system: System, path: string): string {
+  const config = readAnsibleConfig(overlay(system, { cwd: dirname(path) }));
+  const setting = findReplacingSetting(system, config, path);
+  if (setting === undefined) return '';
+  const text = `commands without -i now use \`${displayName(system.cwd, path)}\`, but Ansible still uses ${describeSetting(system, setting)}; to convert that inventory, remove the new file and run \`inventory-script import -o inventory.yaml\``;
+  return `inventory-script: warning: ${escapeControls(text)}\n`;
 }
 
 function listKeys(system: System, path: string): readonly string[] {

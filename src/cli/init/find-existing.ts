@@ -1,10 +1,8 @@
 /** The inventories that a project already has, so that `init --plugin` does not add another. */
 import { join } from 'node:path';
 import { overlay, type System } from '../../base/platform/system.js';
-import { inventoryNames } from '../../base/text/inventory-names.js';
-import { findInventory } from '../../tools/discover/find-inventory.js';
-import { foldersWithInventory } from '../../tools/discover/inventories-below.js';
-import { findUnconvertedSources } from '../../tools/discover/unconverted-sources.js';
+import { listEnvironmentsBelow } from '../../tools/discover/environments-below.js';
+import { findEnvironment } from '../../tools/discover/find-environment.js';
 
 export interface Existing {
   /** The absolute paths of the inventories. */
@@ -18,19 +16,15 @@ export function findExistingInventories(system: System, folder: string): Existin
   if ((system.listFolder(folder) ?? []).every((name) => name.startsWith('.'))) return undefined;
   const inFolder = overlay(system, { cwd: folder });
   const scriptPath = join(folder, 'inventory-script');
-  const unconverted = findUnconvertedSources(inFolder, {
-    files: [],
-    scriptPath,
-    isRecursive: false,
-  });
-  if (unconverted !== undefined) return { paths: unconverted.sources, areUnconverted: true };
-  const located = findInventory(inFolder, { scriptPath });
-  if ('path' in located) return { paths: [located.path], areUnconverted: false };
-  if (located.cause === 'several-configured')
-    return { paths: located.paths, areUnconverted: false };
-  const paths = foldersWithInventory(system, folder).map(
-    (path) =>
-      inventoryNames.map((name) => join(path, name)).find((file) => system.kindOf(file)) ?? path,
-  );
+  const located = findEnvironment(inFolder, { files: [], scriptPath });
+  if (located.ok) {
+    const { sources, typed } = located.value;
+    const areUnconverted = typed.length === 0;
+    return { paths: areUnconverted ? sources : typed.slice(0, 1), areUnconverted };
+  }
+  const paths =
+    located.error.cause === 'several-configured'
+      ? located.error.paths
+      : listEnvironmentsBelow(system, folder).flatMap(({ typed }) => typed);
   return paths.length === 0 ? undefined : { paths, areUnconverted: false };
 }

@@ -1,8 +1,7 @@
 /**
- * Returns the inventory found by `find-inventory.ts`, or a diagnostic that explains why there is
- * none.
+ * Returns the typed inventory of a command, or a diagnostic that explains why there is none.
  */
-import { basename, dirname, join, isAbsolute } from 'node:path';
+import { basename, dirname, join, isAbsolute, resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
@@ -15,19 +14,72 @@ import {
   fileVariable,
   findInventory,
   type FindRequest,
+  type Found,
   type NotFound,
 } from '../../tools/discover/find-inventory.js';
-import { foldersWithInventory } from '../../tools/discover/inventories-below.js';
+import {
+  describeUnconvertedSetting,
+  suggestEnvironments,
+} from '../../tools/discover/environments-below.js';
+import {
+  findTypedInventory,
+  notifyOfOtherInventory,
+} from '../../tools/discover/find-environment.js';
+import type { Environment } from '../../ansible/environments/environment.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 
 const [firstName, secondName] = inventoryNames;
-const maxShownFolders = 6;
 
-/** Returns the absolute path of the inventory. */
-export function locateInventory(system: System, request: FindRequest): Result<string, Diagnostic> {
-  const located = findInventory(system, request);
-  if ('path' in located) return refuseCycle(system, located.path);
+interface LocateRequest extends FindRequest {
+  /** What `detectUnconverted` has found. */
+  readonly environment?: Environment | undefined;
+}
+
+/** Returns the absolute path of the inventory, and says so if Ansible would use another. */
+export function locateInventory(
+  system: System,
+  request: LocateRequest,
+): Result<string, Diagnostic> {
+  const located = findOnce(system, request);
+  if ('path' in located && located.origin === 'found') notifyOfOtherInventory(system, located.path);
+  return toResult(system, located, request);
+}
+
+function findOnce(system: System, request: LocateRequest): Found | NotFound {
+  const { file, environment } = request;
+  if (file !== undefined) return findInventory(system, request);
+  const path = environment?.typed[0];
+  return environment === undefined || path === undefined
+    ? findTypedInventory(system, request)
+    : { path, origin: environment.origin };
+}
+
+/** For `--list` and `--host`. A link that Ansible calls stands for the inventory beside it, whatever that holds. */
+export function locateForAnsible(system: System, request: FindRequest): Result<string, Diagnostic> {
+  const byName = findInventory(system, request);
+  const isCertain =
+    'path' in byName &&
+    (byName.origin !== 'found' ||
+      dirname(byName.path) === dirname(resolve(system.cwd, request.scriptPath)));
+  return toResult(system, isCertain ? byName : findTypedInventory(system, request), request);
+}
+
+function toResult(
+  system: System,
+  located: Found | NotFound,
+  request: FindRequest,
+): Result<string, Diagnostic> {
+  return 'path' in located
+    ? refuseCycle(system, located.path)
+    : fail(explainNotFound(system, located, request));
+}
+
+export function explainNotFound(
+  system: System,
+  located: NotFound,
+  request: FindRequest,
+): Diagnostic {
   const error = describe(system, located, request);
   const mayBeHost =
     request.takesHosts === true &&
@@ -35,11 +87,9 @@ export function locateInventory(system: System, request: FindRequest): Result<st
     located.cause === 'missing' &&
     located.namedBy === undefined &&
     !/\/|\.ya?ml$/.test(located.argument);
-  return fail(
-    mayBeHost
-      ? { ...error, help: `for a host, use \`--host ${shellWord(located.argument)}\`` }
-      : error,
-  );
+  return mayBeHost
+    ? { ...error, help: `for a host, use \`--host ${shellWord(located.argument)}\`` }
+    : error;
 }
 
 function refuseCycle(system: System, path: string): Result<string, Diagnostic> {
@@ -48,22 +98,22 @@ function refuseCycle(system: System, path: string): Result<string, Diagnostic> {
   return fail(diagnostic('source/fetch-failed', nowhere, message));
 }
 
-function describe(
-  system: System,
-  notFound: NotFound,
-  { commandNames = [], canRecurse = false }: FindRequest,
-): Diagnostic {
+function describe(system: System, notFound: NotFound, request: FindRequest): Diagnostic {
   switch (notFound.cause) {
     case 'missing':
-      return missing(system, notFound, commandNames);
+      return missing(system, notFound, request.commandNames ?? []);
     case 'empty-folder':
-      return emptyFolder(system, notFound, canRecurse);
+      return emptyFolder(system, notFound, request);
     case 'ambiguous':
       return ambiguous(system, notFound.folder);
     case 'several-configured':
       return severalConfigured(system, notFound.paths);
     case 'nothing-named':
-      return missingSource(system) ?? nothingNamed(system, notFound.folders, canRecurse);
+      return (
+        missingSource(system) ??
+        unconvertedSetting(system) ??
+        nothingNamed(system, notFound.folders, request)
+      );
   }
 }
 
@@ -94,13 +144,13 @@ function similarCommand(word: string, commandNames: readonly string[]): string |
 function emptyFolder(
   system: System,
   { folder, namedBy }: Extract<NotFound, { cause: 'empty-folder' }>,
-  canRecurse: boolean,
+  request: FindRequest,
 ): Diagnostic {
   const origin = namedBy === undefined ? '' : ` (from \`${namedBy}\`)`;
   const message = `folder \`${displayName(system.cwd, folder)}\`${origin} does not contain \`${firstName}\` or \`${secondName}\``;
   return diagnostic('load/not-found', nowhere, message, {
     help:
-      suggestInventories(system, folder, canRecurse) ??
+      suggestEnvironments(system, folder, request) ??
       `specify a file, or create an inventory with \`inventory-script init ${fileWord(displayName(system.cwd, folder))}\``,
   });
 }
@@ -142,10 +192,19 @@ function missingSource(system: System): Diagnostic | undefined {
   });
 }
 
+function unconvertedSetting(system: System): Diagnostic | undefined {
+  const sources = describeUnconvertedSetting(system);
+  if (sources === undefined) return undefined;
+  const message = `no inventory given, and this command cannot read Ansible's own formats, as in ${sources}`;
+  return diagnostic('load/not-found', nowhere, message, {
+    help: 'check the inventory as it is with `inventory-script lint`, or convert it with `inventory-script import -o inventory.yaml`',
+  });
+}
+
 function nothingNamed(
   system: System,
   folders: ReadonlyMap<string, string>,
-  canRecurse: boolean,
+  request: FindRequest,
 ): Diagnostic {
   const folderList = [...folders]
     .map(([folder, description]) => `\`${folder}\` (${description})`)
@@ -153,22 +212,9 @@ function nothingNamed(
   const message = `no inventory given, and no \`${firstName}\` or \`${secondName}\` found in ${folderList}`;
   return diagnostic('load/not-found', nowhere, message, {
     help:
-      suggestInventories(system, system.cwd, canRecurse) ??
+      suggestEnvironments(system, system.cwd, request) ??
       `specify one with \`-i FILE\` or \`${fileVariable}\`, or create one with \`inventory-script init\``,
   });
-}
-
-/** Suggests `-i` flags for the inventories below `folder`; undefined if there are none. */
-function suggestInventories(
-  system: System,
-  folder: string,
-  canRecurse: boolean,
-): string | undefined {
-  const names = foldersWithInventory(system, folder).map((path) => displayName(system.cwd, path));
-  if (names.length === 0) return undefined;
-  const flags = names.slice(0, maxShownFolders).map((name) => `\`-i ${shellWord(name)}\``);
-  const rest = names.length - flags.length;
-  return `specify one of these inventories: ${flags.join(', ')}${rest > 0 ? ` and ${String(rest)} more` : ''}${canRecurse ? '; or use `--recursive` for all of them' : ''}`;
 }
 
 /** Returns a span at the start of a file, without reading the file. */

@@ -1,5 +1,11 @@
 /** Lets a command accept an inventory in Ansible's own formats. */
-import { findUnconvertedSources } from '../../tools/discover/unconverted-sources.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import {
+  findEnvironment,
+  findUnconvertedSources,
+  notifyOfOtherInventory,
+  type UnconvertedSources,
+} from '../../tools/discover/find-environment.js';
 import { overlay, type FileRead } from '../../base/platform/system.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
@@ -24,26 +30,31 @@ export interface UnconvertedFlagValues {
   readonly recursive?: boolean;
 }
 
-/** Sets `unconverted` if the inventory is one. Only a command with `--recursive` takes several of ours. */
+/** Sets `environment`, and `unconverted` if it has no typed inventory. Only a command with `--recursive` takes several of ours. */
 export function detectUnconverted(context: Context, options: UnconvertedFlagValues): Context {
   const { system, files, canRecurse } = context;
   const vault = listVaultOptions(options);
   let last: readonly [path: string, read: FileRead] | undefined;
   const recording = overlay(system, {
     readFile(path) {
-      last = [path, system.readFile(path)];
+      if (path.endsWith('.cfg')) return system.readFile(path);
+      if (last?.[0] !== path) last = [path, system.readFile(path)];
       return last[1];
     },
   });
-  const detected = findUnconvertedSources(recording, {
-    ...context,
-    isRecursive: options.recursive === true,
-    hasPassword: vault.length > 0 || options['run-sources'],
-  });
+  const request = { ...context, hasPassword: vault.length > 0 || options['run-sources'] };
+  const located = options.recursive === true ? undefined : findEnvironment(recording, request);
+  const environment = located?.ok === true ? located.value : undefined;
+  const detected =
+    located === undefined
+      ? findUnconvertedSources(recording, { ...request, isRecursive: true })
+      : listUnconverted(environment);
   if (detected !== undefined) {
+    if (environment?.origin === 'found') notifyOfOtherInventory(system, detected.sources[0] ?? '');
     const { playbookDir } = readPlayFlags(system, options);
     const runsSources = options['run-sources'];
-    return { ...context, unconverted: { ...detected, playbookDir, runsSources, vault } };
+    const unconverted = { ...detected, playbookDir, runsSources, vault };
+    return { ...context, environment, unconverted };
   }
   if (files.length > 1 && !canRecurse)
     throw new Misuse(`expected one inventory, got ${files.join(' and ')}`);
@@ -54,7 +65,13 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
     last = undefined;
     return read;
   };
-  return { ...context, system: overlay(system, { readFile }) };
+  return { ...context, environment, system: overlay(system, { readFile }) };
+}
+
+function listUnconverted(environment: Environment | undefined): UnconvertedSources | undefined {
+  return environment?.typed.length === 0
+    ? { sources: environment.sources, areConfigured: environment.origin === 'configured' }
+    : undefined;
 }
 
 /**
@@ -68,7 +85,7 @@ export function narrowToHost(context: Context, host: string): Context {
   return isAsked ? context : { ...context, unconverted: { ...unconverted, host } };
 }
 
-function listVaultOptions(options: UnconvertedFlagValues): readonly string[] {
+export function listVaultOptions(options: UnconvertedFlagValues): readonly string[] {
   return [
     ...options['vault-id'].map((id) => `--vault-id=${id}`),
     ...options['vault-password-file'].map((file) => `--vault-password-file=${file}`),

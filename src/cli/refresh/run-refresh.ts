@@ -20,6 +20,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { counted } from '../../base/text/counted.js';
 import type { Context } from '../arguments/context.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
+import { collectNotices } from '../../base/platform/notices.js';
 import { withInventoryPath } from '../inventory/with-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
@@ -39,11 +40,12 @@ export async function runRefresh(
   context: Context,
   request: RefreshRequest,
 ): Promise<CommandResult> {
-  const { system } = context;
+  // The age of a snapshot that is about to be replaced is no news.
+  const system = collectNotices(context.system, new Set());
   const misplaced = request.names.find((name) => isMisplaced(system, context, name));
   if (misplaced !== undefined) throw new MisplacedInventory(misplaced);
-  const result = await withInventoryPath(system, context, async (path) => {
-    if (request.suggest) return await suggest(context, request, path);
+  const result = await withInventoryPath(context.system, context, async (path) => {
+    if (request.suggest) return await suggest({ ...context, system }, request, path);
     const outcome = await refreshSources(system, path, { ...request, track: trackFetch });
     return {
       ...print(context, request, path, outcome),

@@ -10,6 +10,8 @@ import type { System } from '../../base/platform/system.js';
 import { sections as ownSections } from '../schema/sections.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { textAt } from '../../base/source/source.js';
+import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
+import type { Entry, Node } from '../../formats/yaml/node.js';
 import { parseDocument } from '../../formats/yaml/read/parse.js';
 import { readLine } from '../../base/yaml-tokens/lines.js';
 import { scanSections } from '../../base/yaml-tokens/sections.js';
@@ -110,6 +112,39 @@ function hasOwnShape(sections: Sections): boolean {
   return [...ownSections].some(([name, { typicalText }]) =>
     typicalText?.test(sections.get(name) ?? ''),
   );
+}
+
+const hostField = /^(?:name|each|amends|tags|default_tags|transport|vars|<<)$/;
+
+/**
+ * Whether a file with our usual name holds somebody else's data: it has neither our shebang nor a
+ * `plugin` line, and is a list, or its `hosts` are maps of maps without our fields.
+ */
+export function isForeignData(text: string): boolean {
+  if (/^#!.*\binventory-script\b|^["']?plugin["']?[ \t]*:/m.test(text)) return false;
+  if (isList(text)) return true;
+  if (listsHosts(text)) return false;
+  const sections = new Map(readSections(text));
+  if (!sections.delete('hosts') || sections.has('plugin') || sections.has('include')) return false;
+  if (hasOwnShape(sections)) return false;
+  const hosts = nodeAt(parseDocument({ path: '', name: '', text }).value.root, 'hosts');
+  const outer = listInnerEntries(hosts);
+  const inner = outer.flatMap(({ value }) => listInnerEntries(value));
+  return (
+    inner.length > 0 &&
+    itemsOf(hosts).every(({ kind }) => kind === 'map') &&
+    outer.every(({ value }) => value.kind === 'null' || value.kind === 'map' || isMapList(value)) &&
+    ![...outer, ...inner].some(({ key }) => hostField.test(key))
+  );
+}
+
+/** The entries of a map, or of the maps in a list. */
+function listInnerEntries(node: Node | undefined): readonly Entry[] {
+  return node?.kind === 'list' ? node.items.flatMap(entriesOf) : entriesOf(node);
+}
+
+function isMapList(node: Node): boolean {
+  return node.kind === 'list' && node.items.every(({ kind }) => kind === 'map');
 }
 
 /** Whether a text is a list, as plays and tasks are. */

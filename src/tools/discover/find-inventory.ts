@@ -1,14 +1,14 @@
 /**
- * Finds the inventory as described in `docs/commands.md`. Takes the name given by the user and the
- * path by which the program was started. Returns an absolute path, or the reason why there is none,
- * which `locate.ts` turns into a message. The file may still be unreadable, which the loader
- * reports.
+ * Finds a typed inventory by its name, which is all that a call by Ansible needs. Returns an absolute
+ * path, or the reason why there is none, which `locate.ts` turns into a message. The file may still be
+ * unreadable, which the loader reports. Commands use this through `find-environment.ts`.
  */
 import { dirname, join, resolve } from 'node:path';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { findConfiguredInventories } from '../../ansible/environments/configured-sources.js';
+import type { Environment } from '../../ansible/environments/environment.js';
 
 export interface FindRequest {
   /** FILE or `-i FILE`, if specified. */
@@ -17,10 +17,18 @@ export interface FindRequest {
   readonly scriptPath: string;
   /** True if the command has `--recursive`, which a message can then suggest. */
   readonly canRecurse?: boolean;
+  /** True if the command also reads Ansible's own formats. */
+  readonly takesUnconverted?: boolean;
   /** True if the command has `--host`. A FILE that does not exist may then be a host name. */
   readonly takesHosts?: boolean;
   /** Words to suggest if a file does not exist. */
   readonly commandNames?: readonly string[] | undefined;
+}
+
+export interface Found {
+  readonly path: string;
+  /** `found` is for a file with the usual name in one of the default folders. */
+  readonly origin: Environment['origin'];
 }
 
 /** Why no inventory was found; `namedBy` is the environment variable that named it, if one did. */
@@ -43,21 +51,25 @@ export type NotFound =
 /** The environment variable that names the inventory. */
 export const fileVariable = 'INVENTORY_SCRIPT_FILE';
 
+/** `skips` is asked about each file with the usual name in a default folder. */
 export function findInventory(
   system: System,
   request: FindRequest,
-): { readonly path: string } | NotFound {
+  skips?: (path: string) => boolean,
+): Found | NotFound {
   if (request.file !== undefined) return findNamed(system, request.file, undefined);
   const fromEnvironment = system.env[fileVariable] ?? '';
   if (fromEnvironment !== '') return findNamed(system, fromEnvironment, fileVariable);
   const folders = defaultFolders(system, request.scriptPath);
   for (const folder of folders.keys()) {
-    const located = lookIn(system, folder);
+    const located = lookIn(system, folder, 'found', skips);
     if (located !== undefined) return located;
   }
   const [path, ...others] = findConfiguredInventories(system);
   if (path === undefined) return { cause: 'nothing-named', folders };
-  return others.length === 0 ? { path } : { cause: 'several-configured', paths: [path, ...others] };
+  return others.length === 0
+    ? { path, origin: 'configured' }
+    : { cause: 'several-configured', paths: [path, ...others] };
 }
 
 /** A file, or a folder with an inventory, specified on the command line or by `namedBy`. */
@@ -65,16 +77,16 @@ function findNamed(
   system: System,
   argument: string,
   namedBy: string | undefined,
-): { readonly path: string } | NotFound {
+): Found | NotFound {
   const path = resolve(system.cwd, argument);
   const kind = system.kindOf(path);
   if (kind === 'folder')
-    return lookIn(system, path) ?? { cause: 'empty-folder', folder: path, namedBy };
-  if (kind !== undefined) return { path };
+    return lookIn(system, path, 'named') ?? { cause: 'empty-folder', folder: path, namedBy };
+  if (kind !== undefined) return { path, origin: 'named' };
   const read = readBytes(system, path);
   return !read.ok && read.error.failure === 'missing'
     ? { cause: 'missing', missingPath: path, argument, namedBy }
-    : { path };
+    : { path, origin: 'named' };
 }
 
 /** The folders to search if no inventory is specified, in order, each with a description. */
@@ -91,12 +103,17 @@ function defaultFolders(system: System, scriptPath: string): ReadonlyMap<string,
   return folders;
 }
 
-function lookIn(system: System, folder: string): { readonly path: string } | NotFound | undefined {
+function lookIn(
+  system: System,
+  folder: string,
+  origin: Found['origin'],
+  skips?: (path: string) => boolean,
+): Found | NotFound | undefined {
   const [first, second] = inventoryNames
     .map((name) => join(folder, name))
-    .filter((path) => fileExists(system, path));
+    .filter((path) => fileExists(system, path) && skips?.(path) !== true);
   if (first === undefined) return undefined;
-  return second === undefined ? { path: first } : { cause: 'ambiguous', folder };
+  return second === undefined ? { path: first, origin } : { cause: 'ambiguous', folder };
 }
 
 function fileExists(system: System, path: string): boolean {

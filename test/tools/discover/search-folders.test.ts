@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { findUses } from '../../../src/tools/diff/consumers.js';
 import { chooseInventories } from '../../../src/tools/discover/choose-inventories.js';
-import { foldersWithInventory } from '../../../src/tools/discover/inventories-below.js';
+import { listEnvironmentsBelow } from '../../../src/tools/discover/environments-below.js';
 import { fail } from '../../../src/base/data/result.js';
 import { lintOptionsFor } from '../../../src/tools/lint/neighbours.js';
 import { inventoryFinder } from '../../../src/lsp/session/find-inventories.js';
@@ -59,9 +59,7 @@ describe('the same inventories are found by', () => {
     },
     'the editor': () => inventoryFinder(system)(['/w']),
     'the hint for a folder without one': () =>
-      foldersWithInventory(system, '/w').map(
-        (name) => Object.keys(inventories).find((path) => path.startsWith(name)) ?? name,
-      ),
+      listEnvironmentsBelow(system, '/w').flatMap(({ typed }) => typed),
   };
   for (const [name, search] of Object.entries(searches))
     it(name, async () => {

@@ -1,0 +1,79 @@
+/**
+ * Decides whether sources are in Ansible's own formats. Whatever may be a broken inventory in our
+ * format is not, so that its errors are still reported.
+ */
+import { basename, join, resolve } from 'node:path';
+import { readBytes } from '../../base/platform/read-bytes.js';
+import type { System } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { isInventoryName } from '../../inventory/load/recognize.js';
+import { findKind, type FileKind } from '../files/file-kind.js';
+
+/** `typed` if any file is in our format, or else `unconverted` if any is in one of Ansible's. */
+export type SourceFormat = 'typed' | 'unconverted' | 'unknown';
+
+/** Makes the words after `-i` absolute, except lists of hosts such as `web1,web2`. */
+export function resolveSources(system: System, words: readonly string[]): readonly string[] {
+  return words.map((word) => (isHostList(system, word) ? word : resolve(system.cwd, word)));
+}
+
+function isHostList(system: System, word: string): boolean {
+  return word.includes(',') && !word.includes('/') && !system.kindOf(resolve(system.cwd, word));
+}
+
+export function findFormat(system: System, sources: readonly string[]): SourceFormat {
+  return combine(sources, (source) =>
+    isHostList(system, source) ? 'unconverted' : classify(system, resolve(system.cwd, source)),
+  );
+}
+
+export function formatOf(kind: FileKind): SourceFormat {
+  if (kind === 'typed') return kind;
+  return kind === 'playbook' || kind === 'other' ? 'unknown' : 'unconverted';
+}
+
+/** An inventory in a wrong encoding keeps its kind. The text of an unreadable file is empty. */
+export function readLeniently(
+  system: System,
+  path: string,
+): { readonly path: string; readonly text: string } {
+  const read = readBytes(system, path);
+  return { path, text: read.ok ? decodeLeniently(read.value) : '' };
+}
+
+export function isProgramLink(system: System, path: string): boolean {
+  return basename(system.realPath(path)) === 'inventory-script';
+}
+
+function combine(paths: Iterable<string>, find: (path: string) => SourceFormat): SourceFormat {
+  let format: SourceFormat = 'unknown';
+  for (const path of paths) {
+    const own = find(path);
+    if (own === 'typed') return own;
+    if (own === 'unconverted') format = own;
+  }
+  return format;
+}
+
+const skippedNames = /^\.|^(?:node_modules|host_vars|group_vars|vars_plugins)$/;
+const sourceName = /^[^.]+$|\.(?:ya?ml|json|ini|toml|py|sh)$/;
+
+/** `visited` has the real paths of the folders that were entered. */
+function classify(system: System, path: string, visited = new Set<string>()): SourceFormat {
+  const kind = system.kindOf(path);
+  if (kind === 'file') {
+    if (isProgramLink(system, path)) return 'typed';
+    const origin = visited.size === 0 ? 'named' : 'in-named-folder';
+    if (origin !== 'named' && !sourceName.test(basename(path))) return 'unknown';
+    return formatOf(findKind(readLeniently(system, path), origin));
+  }
+  // A pipe can be read only once, and only by us.
+  if (kind !== 'folder') return kind === 'other' ? 'typed' : 'unknown';
+  const real = system.realPath(path);
+  if (visited.has(real)) return 'unknown';
+  visited.add(real);
+  const names = (system.listFolder(path) ?? []).filter((name) => !skippedNames.test(name));
+  return combine(new Set([...names.filter(isInventoryName), ...names]), (name) =>
+    classify(system, join(path, name), visited),
+  );
+}
