@@ -18,6 +18,8 @@ import { isVaultText } from '../../base/secrecy/vault-text.js';
 export interface OwnerNames {
   readonly group_vars: ReadonlySet<string>;
   readonly host_vars: ReadonlySet<string>;
+  /** Names a source of the inventory that was not read, and may provide any other name. */
+  readonly unread?: string | undefined;
 }
 
 export interface UnusedFile extends Diagnostic {
@@ -91,7 +93,9 @@ function checkOwnerless(
   const loads = reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
   const isMistake =
     similar !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
-  const doubt = isMistake ? loads : (uses.find(Boolean) ?? use.findExpectation(name))?.reason;
+  const findDoubt = (): string | undefined =>
+    isMistake ? loads : (uses.find(Boolean) ?? use.findExpectation(name))?.reason;
+  const doubt = owners.unread === undefined ? findDoubt() : `${owners.unread} provides it`;
   const span = fileStart(use.project.files.system, join(folder.path, entry));
   const kind = folder.kind === 'group_vars' ? 'group' : 'host';
   const message =

@@ -12,23 +12,24 @@ const adopted: ReadonlySet<Code> = new Set<Code>([
   'check/similar-variable',
   'check/include-order',
   'load/include-no-match',
+  'ansible/unread-vars-file',
+  'import/alphabetical-order',
+  'import/replaced-map',
+  'import/unused-value',
+  'import/unused-vars-file',
 ]);
 
 export function isLintCode(code: Code): boolean {
   return (code.startsWith('lint/') && codes[code].severity !== 'error') || adopted.has(code);
 }
 
-/** The warnings of other commands that `lint` reports for an inventory in Ansible's own formats. */
+/** What `lint` reports only for an inventory in Ansible's own formats. */
 const adoptedForUnconverted: ReadonlySet<Code> = new Set<Code>([
-  'ansible/unread-vars-file',
-  'import/alphabetical-order',
+  'import/ansible-failed',
   'import/ansible-warning',
   'import/needs-running',
-  'import/replaced-map',
   'import/skipped-file',
   'import/skipped-part',
-  'import/unused-value',
-  'import/unused-vars-file',
 ]);
 
 /** Whether `lint` reports a code for either kind of inventory. `ansible.cfg` can change its severity. */

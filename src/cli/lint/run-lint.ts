@@ -37,7 +37,7 @@ import {
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
 import type { UnconvertedRequest } from '../../ansible/unconverted/ask-ansible.js';
-import { lintUnconverted } from '../../tools/lint/lint-unconverted.js';
+import { lintUnconverted } from '../../tools/lint/lint-project.js';
 import { loadUnconverted } from '../../ansible/unconverted/load-unconverted.js';
 import { resolveUnconverted } from '../inventory/with-inventory.js';
 import {
@@ -120,9 +120,9 @@ async function lintSources(
     inventory,
     loaded,
     resolved,
-    valid,
     diagnostics: read,
   } = resolveUnconverted(await loadUnconverted(files, request));
+  const valid = inventory.isSound;
   const findings = inReadingOrder(
     loaded,
     valid

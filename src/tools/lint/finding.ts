@@ -1,7 +1,7 @@
 /** A lint finding: a diagnostic and, optionally, a fix that does not affect any host. */
 import type { Code } from '../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Explainable } from '../../base/diagnostics/folding.js';
+import type { Explainable, Foldable } from '../../base/diagnostics/folding.js';
 import type { Span } from '../../base/source/source.js';
 
 /** A map entry to remove, identified by its key, or a range of text. */
@@ -18,6 +18,9 @@ export interface Fix {
 export interface Finding extends Explainable {
   readonly fix: Fix | undefined;
 }
+
+/** What a rule returns. Only a finding that is not folded with others keeps its fix. */
+export type RuleFinding = Foldable & Partial<Finding>;
 
 /** The codes of findings about unused or redundant configuration. */
 const unusedCodes: ReadonlySet<Code> = new Set<Code>([

@@ -7,17 +7,12 @@
 import { inFileOrder, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isLintCode } from '../../base/diagnostics/lint-codes.js';
 import { inReadingOrder, type Resolution } from '../../pipeline.js';
-import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
-import { textAt, type Span } from '../../base/source/source.js';
 import { runSteps } from '../../base/data/steps.js';
 import { fixOfAdopted } from './adopted.js';
-import { applyLevels } from './apply-levels.js';
-import { plain, type Finding } from './finding.js';
-import { elsewhereFinder, lintedOf, sharedFinder, type LintedOptions } from './linted.js';
-import { lintRules } from './rules.js';
+import type { Finding } from './finding.js';
+import { elsewhereFinder, lintedOf, type LintedOptions } from './linted.js';
+import { runRules } from './run-rules.js';
 import { withLintLevel, readSettings, type LintSettings } from './settings.js';
-import { checkIgnoreComments, withSilencingHelp } from './silencing.js';
-import { foldFindings } from '../../base/diagnostics/folding.js';
 
 /** Returns all findings of an inventory. */
 export function lint(resolution: Resolution, options: LintedOptions): Finding[] {
@@ -32,47 +27,17 @@ export function* lintSteps(
   resolution: Resolution,
   options: LintedOptions,
 ): Generator<undefined, Finding[]> {
-  const { loaded, valid } = resolution;
-  const settings = readSettings(loaded.workspace, options.project?.levels);
-  if (!valid) return [];
-  const linted = lintedOf(resolution, options);
-  const findings: Finding[] = settings.diagnostics.map(plain);
-  for (const rule of lintRules) {
-    for (const finding of rule(linted)) {
-      if (finding === undefined) yield undefined;
-      else findings.push(finding);
-    }
-    yield undefined;
-  }
-  const isShared = sharedFinder(options);
-  const comments = resolution.silencing?.comments ?? [];
-  const used = new Set<Span>(resolution.silencing?.used);
-  const reported = withoutSilenced(findings, ({ diagnostic }) => diagnostic, comments, used);
-  const inPlays = options.project?.lintPlays(resolution) ?? [];
-  const advised = withoutSilenced(inPlays, ({ diagnostic }) => diagnostic, comments, used).map(
-    (finding) => {
-      const isJson = finding.diagnostic.span.source.path.endsWith('.json');
-      return { ...finding, diagnostic: withSilencingHelp(finding.diagnostic, !isJson) };
+  if (!resolution.valid) return [];
+  const { project, realPath } = options;
+  const findings = yield* runRules(
+    { typed: lintedOf(resolution, options), ...project?.openInputs(resolution) },
+    {
+      settings: readSettings(resolution.loaded.workspace, project?.levels),
+      realPath,
+      printed: adoptedFrom(resolution, project?.levels),
     },
   );
-  const commentFindings = checkIgnoreComments(
-    comments,
-    used,
-    (code) =>
-      linted.mayBeUsedElsewhere(code) || isShared(code) || needsOtherPlaybooks(code, options),
-  );
-  const ofComments = withoutSilenced(commentFindings, ({ diagnostic }) => diagnostic, comments);
-  const adopted = adoptedFrom(resolution, options.project?.levels);
-  return inOrder(resolution, [
-    ...applyLevels([...reported, ...ofComments], settings, adopted),
-    ...foldFindings(applyLevels(advised, settings)).map(plain),
-  ]);
-}
-
-/** Whether an ignored code may be reported by a run that reads other playbooks than this one. */
-function needsOtherPlaybooks(code: Span, { project }: LintedOptions): boolean {
-  const isChecked = project !== undefined && !project.isPartial;
-  return !isChecked && ['lint/overridden-by-play', 'lint/unread-variable'].includes(textAt(code));
+  return inOrder(resolution, findings);
 }
 
 /**

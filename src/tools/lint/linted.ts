@@ -5,9 +5,9 @@
 import { dirname, join } from 'node:path';
 import type { FileDefinitions, Inventory, Service, Tag } from '../../inventory/model/inventory.js';
 import type { Resolution } from '../../pipeline.js';
-import type { Foldable } from '../../base/diagnostics/folding.js';
 import { memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
+import type { ProjectInputs } from './inputs.js';
 import type { LintSettings } from './settings.js';
 
 /** Related inventories, and whether the list is complete. */
@@ -27,11 +27,9 @@ export interface Neighbours {
 export interface ProjectRules {
   /** The levels in `ansible.cfg`. */
   readonly levels: LintSettings;
-  /** True if the user has named the playbooks. */
-  readonly isPartial: boolean;
   /** Where a play targets a group, or a task fills or reads it. */
   readonly findTarget: (group: string) => Span | undefined;
-  readonly lintPlays: (resolution: Resolution) => readonly Foldable[];
+  readonly openInputs: (resolution: Resolution) => ProjectInputs;
 }
 
 export interface Linted {

@@ -1,45 +1,99 @@
-/** All lint rules. Each checks a whole inventory. Slow rules yield `undefined` to allow a pause. */
+/** All lint rules, for both kinds of inventory. A rule runs if what it needs is there. */
 import { findUnusedExports } from './consumers.js';
 import { findDoubtfulValues } from './doubtful-values.js';
 import { findEmptyGroups } from './empty-groups.js';
 import { findEmptySections } from './empty-sections.js';
-import type { Finding } from './finding.js';
+import type { RuleFinding } from './finding.js';
 import { findForeignTemplates } from './foreign-templates.js';
 import { findIdleValues } from './idle-values.js';
+import type { ProjectInputs } from './inputs.js';
 import type { Linted } from './linted.js';
 import { findMissingTemplates } from './missing-templates.js';
 import { findMixedScripts } from './mixed-scripts.js';
 import { findNamedJumpHosts } from './named-jump-hosts.js';
+import { findOverriddenByPlay } from './plays/overridden-by-play.js';
+import { findUnreadPlayFiles } from './plays/unread-parts.js';
+import { findUnreadVariables } from './plays/unread-variables.js';
+import { findLosingValues } from './precedence/lint-values.js';
+import { findMisplacedPriorities, findOutrankedPriorities } from './precedence/priorities.js';
 import { findSameAddresses } from './same-address.js';
 import { findUnusedSecretSources } from './secret-sources.js';
 import { findSharedValues } from './shared-values.js';
 import { findSimilarKeys } from './similar-keys.js';
-import { findUnreadReferences } from './unread-references.js';
 import { findUnknownNames } from './unknown-names.js';
+import { findUnreadReferences } from './unread-references.js';
 import { findUnsetVariables } from './unset-variables.js';
 import { findUnusedServices, findUnusedTags } from './unused-tags.js';
 import { findUnusedTypes } from './unused-types.js';
+import { findDoubtfulSettings } from './written/doubtful-settings.js';
+import { findDuplicateKeys } from './written/duplicate-keys.js';
+import { findIgnoredPorts } from './written/ignored-ports.js';
+import { findMisreadLines } from './written/ini-values.js';
+import { findUnreadFiles, findUnusedFiles } from './written/vars-files.js';
 
-export type LintRule = (linted: Linted) => Iterable<Finding | undefined>;
+export type LintInputs = Partial<ProjectInputs> & { readonly typed?: Linted | undefined };
+
+type Need = keyof LintInputs;
+
+/** A slow rule yields `undefined` to allow a pause. */
+type Findings = Iterable<RuleFinding | undefined>;
+
+export interface LintRule {
+  readonly needs: readonly Need[];
+  /** Finds nothing if an input that it needs is absent. */
+  readonly find: (inputs: LintInputs) => Findings;
+}
 
 export const lintRules: readonly LintRule[] = [
-  findUnusedTags,
-  findUnusedServices,
-  findMissingTemplates,
-  findUnusedSecretSources,
-  findUnusedTypes,
-  findUnusedExports,
-  findUnsetVariables,
-  findIdleValues,
-  findSimilarKeys,
-  findSameAddresses,
-  findEmptySections,
-  findEmptyGroups,
-  findUnreadReferences,
-  findSharedValues,
-  findUnknownNames,
-  findDoubtfulValues,
-  findMixedScripts,
-  findNamedJumpHosts,
-  findForeignTemplates,
+  ...[
+    findUnusedTags,
+    findUnusedServices,
+    findMissingTemplates,
+    findUnusedSecretSources,
+    findUnusedTypes,
+    findUnusedExports,
+    findUnsetVariables,
+    findIdleValues,
+    findSimilarKeys,
+    findSameAddresses,
+    findEmptySections,
+    findEmptyGroups,
+    findUnreadReferences,
+    findSharedValues,
+    findUnknownNames,
+    findDoubtfulValues,
+    findMixedScripts,
+    findNamedJumpHosts,
+    findForeignTemplates,
+  ].map((find) => rule(['typed'], find)),
+  rule(['files', 'hosts'], findUnusedFiles),
+  rule(['files', 'hosts'], findIgnoredPorts),
+  rule(['files'], findMisplacedPriorities),
+  rule(['files', 'hosts'], findOutrankedPriorities),
+  rule(['files'], findDuplicateKeys),
+  rule(['files'], findMisreadLines),
+  rule(['files', 'hosts'], findLosingValues),
+  rule(['files', 'hosts', 'playbooks'], findOverriddenByPlay),
+  rule(['files', 'playbooks'], findUnreadVariables),
+  rule(['files'], findUnreadPlayFiles),
+  rule(['files'], findDoubtfulSettings),
+  rule(['files'], findUnreadFiles),
 ];
+
+/** `find` gets the inputs in the order of `needs`, and then all that the run has. */
+function rule<const Needs extends readonly Need[]>(
+  needs: Needs,
+  find: (
+    ...inputs: [...{ [Index in keyof Needs]: NonNullable<LintInputs[Needs[Index]]> }, LintInputs]
+  ) => Findings,
+): LintRule {
+  return {
+    needs,
+    find(inputs) {
+      const needed = needs.map((need) => inputs[need]);
+      return needed.includes(undefined)
+        ? []
+        : find(...([...needed, inputs] as unknown as Parameters<typeof find>));
+    },
+  };
+}

@@ -11,14 +11,22 @@ import {
 } from '../../support/lint-findings.js';
 import type { Files } from '../../support/repository.js';
 import { vaultText } from '../../support/vault.js';
-import { fileRows, mail, play, task, value, web } from './vars-file-rows.js';
+import {
+  fileRows,
+  forToday,
+  ignore,
+  mail,
+  play,
+  shadowed,
+  task,
+  twoGroups,
+  value,
+  web,
+} from './vars-file-rows.js';
 
 const [oldest] = await importServers(1);
 
 const inline = `${web}[web:vars]\nport=2\n`;
-const twoGroups = { hosts: `${web}[db]\nweb1\n`, 'group_vars/db.yml': 'port: 2\nuser: a\n' };
-const shadowed = { 'group_vars/web/a.yml': value, 'group_vars/web/b.yml': 'port: 2\n' };
-const forToday = { 'group_vars/web.yml': value, 'host_vars/web1.yml': 'port: 2\n' };
 const neverInline = 'hosts:4 warning import/unused-value: `port` in group web never takes effect';
 
 const values: readonly LintRow[] = [
@@ -201,8 +209,6 @@ const mistakes: readonly LintRow[] = [
     ['hosts:11 warning lint/ineffective-priority: the deeper group `web`'],
   ],
 ];
-
-const ignore = (code: string): string => `inventory-script: ignore ${code} -- on purpose\n`;
 
 const silencing: readonly LintRow[] = [
   [

@@ -1,5 +1,6 @@
 /** Projects with variables files that are, or only seem, unused. */
 import type { LintRow } from '../../support/lint-findings.js';
+import { vaultText } from '../../support/vault.js';
 
 export const web = '[web]\nweb1\n';
 export const value = 'port: 1\n';
@@ -10,6 +11,10 @@ const unused = (path: string, text: string): string =>
 const typo = { 'group_vars/wbe.yml': value };
 const typoFound = unused('group_vars/wbe.yml', 'did you mean `web`?');
 export const mail = { 'group_vars/mail.yml': value };
+export const twoGroups = { hosts: `${web}[db]\nweb1\n`, 'group_vars/db.yml': 'port: 2\nuser: a\n' };
+export const shadowed = { 'group_vars/web/a.yml': value, 'group_vars/web/b.yml': 'port: 2\n' };
+export const forToday = { 'group_vars/web.yml': value, 'host_vars/web1.yml': 'port: 2\n' };
+export const ignore = (code: string): string => `inventory-script: ignore ${code} -- on purpose\n`;
 
 export const fileRows: readonly LintRow[] = [
   ['a file for no group', mail, [unused('group_vars/mail.yml', 'there is no group `mail`')]],
@@ -188,6 +193,16 @@ export const fileRows: readonly LintRow[] = [
       typoFound,
       'group_vars/mail.yml:1 hint import/unused-vars-file: unless `aws_ec2.yml` provides it',
     ],
+  ],
+  [
+    'an encrypted file that is no inventory',
+    { ...mail, 'site.yml': play('tasks: []'), 'passwords/web1': vaultText('sample\n', 'pw') },
+    [unused('group_vars/mail.yml', 'is unused')],
+  ],
+  [
+    'an encrypted inventory beside this one',
+    { ...mail, 'site.yml': play('tasks: []'), staging: vaultText(web, 'pw') },
+    ['group_vars/mail.yml:1 hint import/unused-vars-file: unless `staging` provides it'],
   ],
   [
     'links to a file and to a folder',

@@ -2,9 +2,8 @@
 import { findSpellings } from '../../../ansible/layers/spellings.js';
 import { memo } from '../../../base/data/memo.js';
 import type { Entry } from '../../../formats/yaml/node.js';
-import type { Inventory } from '../../../inventory/model/inventory.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
-import type { FolderView } from '../play-views.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
 
 export interface Variable {
   readonly name: string;
@@ -23,16 +22,19 @@ const writtenKinds: ReadonlySet<Layer['kind']> = new Set([
 
 /** Lists each place once, however many hosts it applies to. */
 export function listVariables(
-  inventory: Inventory,
-  views: readonly FolderView[],
+  files: LintedFiles,
+  hosts: LintedHosts | undefined,
 ): readonly Variable[] {
-  const { nameInAnsible } = findSpellings(inventory);
-  const layers = new Set(views.flatMap((view) => view.listHosts()).flatMap((host) => host.layers));
+  const nameInAnsible = hosts && findSpellings(hosts.resolved.inventory).nameInAnsible;
+  const layers = new Set([
+    ...(hosts?.views.all ?? []).flatMap((view) => view.listHosts()).flatMap((host) => host.layers),
+    ...files.listLayers(),
+  ]);
   const variables = new Map<string, Variable>();
   for (const layer of layers)
     for (const entry of writtenKinds.has(layer.kind) ? layer.vars.entries : [])
       memo(variables, identifyEntry(entry), () => ({
-        name: nameInAnsible(entry.key),
+        name: nameInAnsible?.(entry.key) ?? entry.key,
         layer,
         entry,
       }));

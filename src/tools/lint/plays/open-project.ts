@@ -7,11 +7,8 @@ import { openFileUse } from '../../../ansible/file-use/file-use.js';
 import { openTyped, type OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { openProject, withServices } from '../../../ansible/playbooks/project.js';
 import type { ProjectRules } from '../linted.js';
-import { scanFile } from '../unconverted/scanned-file.js';
-import { createSilencer } from '../unconverted/silence.js';
-import { openPlayViews } from '../play-views.js';
 import { readConfiguredLevels } from '../settings.js';
-import { lintPlays, type LintedProject } from './lint-plays.js';
+import { openInputs, type LintedProject } from '../open-inputs.js';
 import { findTargets } from './targeted-groups.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { listServices } from '../../../ansible/playbooks/service-plays.js';
@@ -44,19 +41,10 @@ export function openProjectRules(
   const project = openLintedProject(files, inventories, options);
   return {
     levels: readConfiguredLevels(system),
-    isPartial: options.playbooks.length > 0,
     findTarget: findTargets(project.use),
-    lintPlays({ loaded, resolved }) {
+    openInputs({ loaded, resolved }) {
       const inventory = openTyped(files, loaded, { whole: resolved });
-      const whole = addServices(project, inventory);
-      const views = openPlayViews(inventory, resolved, whole.use.project.plays, whole.playbookDir);
-      const findings = lintPlays(inventory, resolved, whole, views);
-      const own = new Set(loaded.workspace.documents.map(({ source }) => source.path));
-      const others = new Set(findings.map(({ diagnostic }) => diagnostic.span.source));
-      const scanned = [...others].flatMap((source) =>
-        own.has(source.path) ? [] : (scanFile(source, 'vars') ?? []),
-      );
-      return createSilencer(system, scanned).filter(findings, ({ diagnostic }) => diagnostic);
+      return openInputs(inventory, resolved, addServices(project, inventory));
     },
   };
 }

@@ -6,7 +6,12 @@
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
 import { foldValue } from '../../../ansible/layers/fold.js';
-import type { PlayMatches } from '../../../ansible/playbooks/match-plays.js';
+import { readBack } from '../../../ansible/output/read-back.js';
+import { rankGroups } from '../../../ansible/vars-files/precedence.js';
+import { everything } from '../../../inventory/resolve/select.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { listPossibleVars } from './possible-vars.js';
+import { matchPlays, type PlayMatches } from '../../../ansible/playbooks/match-plays.js';
 import {
   describePlay,
   type Play,
@@ -24,13 +29,12 @@ import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { findEntry, type Entry, type Node } from '../../../formats/yaml/node.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { HostLayers, PlayViews } from '../play-views.js';
-import { asHint } from '../seriousness.js';
-import { identifyEntry, type Variable } from './inventory-variables.js';
+import { asHint, unlessRefuted } from '../seriousness.js';
+import { identifyEntry, listVariables, type Variable } from './inventory-variables.js';
 import { isFileLayer, isLink } from '../../../ansible/file-use/other-uses.js';
 
-export interface PlayContext {
+interface PlayContext {
   readonly project: Project;
-  readonly use: FileUse;
   readonly views: PlayViews;
   readonly matches: PlayMatches;
   readonly listGroups: (host: string) => readonly string[];
@@ -60,14 +64,25 @@ const winningKinds: Readonly<Partial<Record<PlayVars['kind'], string>>> = {
 };
 
 export function findOverriddenByPlay(
-  context: PlayContext,
-  variables: readonly Variable[],
+  files: LintedFiles,
+  hosts: LintedHosts,
+  project: Project,
 ): readonly Foldable[] {
-  const { project, use } = context;
-  const specific = variables.filter(
+  const [{ use }, { inventory, views }] = [files, hosts];
+  const rank = rankGroups(inventory.listGroups());
+  const context = {
+    project,
+    views,
+    matches: matchPlays(project, readBack(inventory.select(everything).value)),
+    listGroups: (host: string) => rank(host).map(({ name }) => name),
+    mergesMaps: inventory.readSettings(undefined).mergesMaps,
+  };
+  const unread = inventory.unreadSources.length === 0 ? undefined : hosts.unread;
+  const specific = listVariables(files, hosts).filter(
     ({ layer }) => layer.kind !== 'inventory' && layer.name !== 'all',
   );
-  const names = listSetAbove(project, specific);
+  const maps = new Set(listPossibleVars(project).above.map(({ vars }) => vars));
+  const names = new Set([...maps].flatMap(({ entries }) => entries).map(({ key }) => key));
   const byName = groupedBy(specific, ({ name }) => (names.has(name) ? name : undefined));
   const lost = [...byName]
     .flatMap(([name, places]) => followVariable(context, name, places))
@@ -79,26 +94,15 @@ export function findOverriddenByPlay(
       ?.some(({ line }) => textAt(line).includes('hostvars'));
     return inPlays.loss === undefined
       ? []
-      : report(
-          inPlays,
-          inPlays.loss,
-          inPlays.isUsedByAPlay || isReadElsewhere === true || isLinked(use, inPlays.variable),
+      : unlessRefuted(
+          report(
+            inPlays,
+            inPlays.loss,
+            inPlays.isUsedByAPlay || isReadElsewhere === true || isLinked(use, inPlays.variable),
+          ),
+          unread,
         );
   });
-}
-
-/** Its name stays a template, so that a file which is named after the host has candidates. */
-const anyHost = { name: '{{ inventory_hostname }}', groups: [], lookUp: () => undefined };
-
-/** The names that some play or role sets above the inventory. */
-function listSetAbove(project: Project, variables: readonly Variable[]): ReadonlySet<string> {
-  if (variables.length === 0) return new Set();
-  const readVars = playVarsReader(project);
-  const scopes = project.plays.flatMap((play) => contentsOf(project, play).scopes);
-  const maps = new Set(
-    scopes.flatMap((scope) => readVars(scope, anyHost).above).map(({ vars }) => vars),
-  );
-  return new Set([...maps].flatMap(({ entries }) => entries).map(({ key }) => key));
 }
 
 function isLoadedAgain(use: FileUse, { layer, entry }: Variable): boolean {

@@ -1,10 +1,13 @@
-/** Collects, over all hosts and playbook folders, which value of an unconverted inventory overrides which. */
+/** Collects, over all hosts and playbook folders, which value of an inventory or a variables file overrides which. */
+import type { FileUse } from '../../../ansible/file-use/file-use.js';
+import type { GroupRelations } from '../../../ansible/file-use/other-uses.js';
 import { findLostValues, type LostValue } from '../../../ansible/layers/fold.js';
 import { memo } from '../../../base/data/memo.js';
 import { spanOf } from '../../../base/source/source.js';
 import { findEntry, type Entry } from '../../../formats/yaml/node.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { HostLayers } from '../play-views.js';
+import { isTypedLayer } from './typed-layers.js';
 
 /** A variable in a layer. */
 export interface Setting {
@@ -30,6 +33,15 @@ export interface Overrides {
   readonly unused: readonly UnusedValue[];
 }
 
+/** What decides how certain a finding about an override is. */
+export interface OverrideContext {
+  readonly use: FileUse;
+  readonly groups: GroupRelations;
+  /** See `LintedHosts`. */
+  readonly unread: string | undefined;
+  readonly isTyped: boolean;
+}
+
 export function collectOverrides(hosts: readonly HostLayers[]): Overrides {
   const overrides = new Map<string, Override>();
   const unused = new Map<string, UnusedValue>();
@@ -43,7 +55,8 @@ export function collectOverrides(hosts: readonly HostLayers[]): Overrides {
         continue;
       const id = [identify(high), identify(low), ...lost.keys].join('\n');
       memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })).hosts.push(name);
-      if (lost.keys.length > 1) continue;
+      // Expressions and exports may read the value of a typed inventory.
+      if (lost.keys.length > 1 || isTypedLayer(low.layer)) continue;
       lostWhole.add(low.entry);
       const { replacements } = memo(unused, identify(low), () => ({ ...low, replacements: [] }));
       replacements.push(listReplacements(layers, low));

@@ -1,25 +1,19 @@
-/** Finds unencrypted secrets in an unconverted inventory, and versions that YAML reads as numbers. */
+/** Finds unencrypted secrets in the files in Ansible's own formats, and versions that YAML reads as numbers. */
 import { someNames, agreeing } from '../../../base/text/some-names.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { textAt } from '../../../base/source/source.js';
 import { checkEntries } from '../doubtful-values.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import type { HostLayers } from '../play-views.js';
+import type { LintedFiles } from '../inputs.js';
 import { asWarning } from '../seriousness.js';
-import type { LintedFile } from './scanned-file.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 
-export function findDoubtfulSettings(
-  hosts: readonly HostLayers[],
-  files: readonly LintedFile[],
-): readonly Foldable[] {
+export function findDoubtfulSettings({ scanned, listLayers }: LintedFiles): readonly Foldable[] {
   const iniPaths = new Set(
-    files.flatMap(({ content, root }) => (content === 'ini' ? root.source.path : [])),
+    scanned.flatMap(({ content, root }) => (content === 'ini' ? root.source.path : [])),
   );
   const visited = new Set<Node>();
-  const findings = [...new Set(hosts.flatMap(({ layers }) => layers))].flatMap(({ vars }) =>
-    checkEntries(vars, visited),
-  );
+  const findings = listLayers().flatMap(({ vars }) => checkEntries(vars, visited));
   // The hosts of a range share what is written.
   const places = groupedBy(
     findings,

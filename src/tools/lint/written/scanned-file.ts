@@ -5,6 +5,7 @@ import { scanIni } from '../../../formats/inventory-text/scan-ini.js';
 import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
 import { allVarsFiles } from '../../../ansible/ask/source-files.js';
 import { isNotForAnsible } from '../../../ansible/file-use/project-text.js';
+import type { Files } from '../../../ansible/files/files.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -15,23 +16,25 @@ export interface LintedFile extends ScannedFile {
   readonly content: 'ini' | 'yaml' | 'vars';
 }
 
-/** The inventory's own files, and all that Ansible would read from the folders for some group or host. */
-export function scanFiles(
-  { files, loaded, varsFiles: read }: OpenInventory,
-  folders: readonly VarsFolder[],
-): readonly LintedFile[] {
-  const inventories = loaded.workspace.documents.flatMap(({ source }) => {
+/** The files of an inventory in Ansible's own formats. */
+export function scanInventories({ sourceFiles }: OpenInventory): readonly LintedFile[] {
+  return sourceFiles.flatMap((source) => {
     const content = classify(source);
     return (content && scanFile(source, content)) ?? [];
   });
-  const paths = allVarsFiles(folders).filter((path) => read.has(path) || !isNotForAnsible(path));
-  const varsFiles = [...groupedBy(paths, (path) => files.system.realPath(path))].flatMap(
-    ([target, links]) => {
-      const read = files.read(links.includes(target) ? target : links[0]);
-      return (read.ok ? scanFile(read.value, 'vars') : undefined) ?? [];
-    },
-  );
-  return [...inventories, ...varsFiles];
+}
+
+/** All that Ansible would read from the folders for some group or host. A sample counts if it is in `used`. */
+export function scanVarsFiles(
+  files: Files,
+  folders: readonly VarsFolder[],
+  used: ReadonlySet<string>,
+): readonly LintedFile[] {
+  const paths = allVarsFiles(folders).filter((path) => used.has(path) || !isNotForAnsible(path));
+  return [...groupedBy(paths, (path) => files.system.realPath(path))].flatMap(([target, links]) => {
+    const read = files.read(links.includes(target) ? target : links[0]);
+    return (read.ok ? scanFile(read.value, 'vars') : undefined) ?? [];
+  });
 }
 
 /** Like Ansible, this takes a file for INI unless it is a YAML map. Undefined for a script or TOML. */
@@ -42,7 +45,7 @@ function classify({ path, text }: Source): 'ini' | 'yaml' | undefined {
 }
 
 /** Undefined for an encrypted file and for invalid YAML. */
-export function scanFile(source: Source, content: LintedFile['content']): LintedFile | undefined {
+function scanFile(source: Source, content: LintedFile['content']): LintedFile | undefined {
   if (isVaultText(source.text)) return undefined;
   const scanned = content === 'ini' ? scanIni(source) : scanYaml(source);
   return scanned && { ...scanned, content };

@@ -9,11 +9,16 @@ import { pathText } from '../../../base/text/path-text.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import { asHint } from '../seriousness.js';
-import type { Override } from './overrides.js';
+import { asHint, unlessRefuted } from '../seriousness.js';
+import type { Override, OverrideContext } from './overrides.js';
+import { isTypedLayer } from './typed-layers.js';
 
-export function checkAlphabet(override: Override, use: FileUse): readonly Foldable[] {
+export function checkAlphabet(
+  override: Override,
+  { use, unread, isTyped }: OverrideContext,
+): readonly Foldable[] {
   const { keys, winner, loser, high, low, hosts } = override;
+  if (isTypedLayer(high.layer) || isTypedLayer(low.layer)) return [];
   if (findAnsibleRule(high.layer, low.layer).rule !== 'alphabet') return [];
   if (isSameData(winner.node, loser.node)) return [];
   const [first, second] = [low.layer.name ?? '', high.layer.name ?? ''];
@@ -26,7 +31,9 @@ export function checkAlphabet(override: Override, use: FileUse): readonly Foldab
     describe([name], hosts),
     {
       related: [{ span: spanOf(low.entry), message: `\`${first}\` sets it here` }],
-      help: 'set `ansible_group_priority` on the group that should win, in the inventory file',
+      help: isTyped
+        ? 'move the values to tags, whose `order` decides'
+        : 'set `ansible_group_priority` on the group that should win, in the inventory file',
     },
   );
   // Two encrypted values may be equal.
@@ -34,11 +41,17 @@ export function checkAlphabet(override: Override, use: FileUse): readonly Foldab
     ![winner.node, loser.node].some(({ kind }) => kind === 'vault') && !isLoaded(override, use);
   const key = [pairOf(override), first, second].join('\n');
   return [
-    { diagnostic: isCertain ? finding : asHint(finding), fold: { key, name, hosts, describe } },
+    unlessRefuted(
+      { diagnostic: isCertain ? finding : asHint(finding), fold: { key, name, hosts, describe } },
+      unread,
+    ),
   ];
 }
 
-export function checkReplacedMap(override: Override, use: FileUse): readonly Foldable[] {
+export function checkReplacedMap(
+  override: Override,
+  { use, groups, unread }: OverrideContext,
+): readonly Foldable[] {
   const { winner, loser, high, low, hosts } = override;
   if (high.layer.combines === 'merge' || isSensitive(winner.node) || isSensitive(loser.node))
     return [];
@@ -55,11 +68,15 @@ export function checkReplacedMap(override: Override, use: FileUse): readonly Fol
   });
   const isEmptied = winner.node.kind === 'map' && winner.node.entries.length === 0;
   const isIntended = isEmptied || isLoaded(override, use);
+  // Another source can change the order of two groups, unless one contains the other.
+  const [inner, outer] = [high.layer.rank?.group?.name, low.layer.rank?.group?.name];
+  const isOrderFixed = inner === undefined || outer === undefined || groups.contains(outer, inner);
+  const fold = { key: pairOf(override), name, hosts, describe };
   return [
-    {
-      diagnostic: isIntended ? asHint(finding) : finding,
-      fold: { key: pairOf(override), name, hosts, describe },
-    },
+    unlessRefuted(
+      { diagnostic: isIntended ? asHint(finding) : finding, fold },
+      isOrderFixed ? undefined : unread,
+    ),
   ];
 }
 

@@ -5,11 +5,16 @@ import { spanOf, textAt } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { subtreeOf, type Item } from '../../../formats/inventory-text/item.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
+import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import type { LintedFile } from './scanned-file.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 
-export function findDuplicateKeys({ root, content }: LintedFile): readonly Foldable[] {
+export function findDuplicateKeys({ scanned }: LintedFiles): readonly Foldable[] {
+  return scanned.flatMap(checkFile);
+}
+
+function checkFile({ root, content }: LintedFile): readonly Foldable[] {
   const maps =
     content === 'ini' ? root.children.flatMap(({ children }) => children) : subtreeOf(root);
   return maps.flatMap(({ children }) =>

@@ -2,14 +2,14 @@
 import { findAnsibleRule } from '../../../ansible/layers/loss-rules.js';
 import { isSameData } from '../../../ansible/unconverted/host-layers.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf, type Span } from '../../../base/source/source.js';
 import { someNames } from '../../../base/text/some-names.js';
 import type { Item } from '../../../formats/inventory-text/item.js';
-import { asHint } from '../seriousness.js';
-import { listSections } from './inventory-lines.js';
-import type { Override } from './overrides.js';
-import type { LintedFile } from './scanned-file.js';
+import { asHint, unlessRefuted } from '../seriousness.js';
+import { listSections } from '../written/inventory-lines.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
+import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 
 const code = 'lint/ineffective-priority';
 
@@ -17,14 +17,19 @@ function isPriority({ key }: Item): boolean {
   return key === 'ansible_group_priority';
 }
 
-export function findIneffectivePriorities(
-  files: readonly LintedFile[],
-  overrides: readonly Override[],
-): readonly Diagnostic[] {
-  const report = (span: Span, place: string): Diagnostic =>
-    diagnostic(code, span, `\`ansible_group_priority\` has no effect ${place}`, {
-      help: "set it among the group's variables in the inventory file",
-    });
+export function findMisplacedPriorities(
+  { scanned: files }: LintedFiles,
+  { hosts }: Partial<ProjectInputs>,
+): readonly Foldable[] {
+  const help =
+    hosts?.inventory.format === 'typed'
+      ? 'remove it, and move the values that should win to a tag with a higher `order`'
+      : "set it among the group's variables in the inventory file";
+  const report = (span: Span, place: string): Foldable => ({
+    diagnostic: diagnostic(code, span, `\`ansible_group_priority\` has no effect ${place}`, {
+      help,
+    }),
+  });
   const inFiles = files.flatMap(({ content, root }) => (content === 'vars' ? root.children : []));
   const onHosts = listSections(files, 'hosts').flatMap(({ lines }) =>
     lines.flatMap(({ children }) => children),
@@ -36,17 +41,16 @@ export function findIneffectivePriorities(
         report(item, 'in a variables file, which Ansible reads after it has ordered the groups'),
       ),
     ...onHosts.filter(isPriority).map((item) => report(item, 'on a host')),
-    ...findOutranked(files, overrides),
   ];
 }
 
 /** It is a hint if the priority decides another value. */
-function findOutranked(
-  files: readonly LintedFile[],
-  overrides: readonly Override[],
-): readonly Diagnostic[] {
+export function findOutrankedPriorities(
+  { scanned: files }: LintedFiles,
+  { listOverrides, unread }: LintedHosts,
+): readonly Foldable[] {
   const ruled = groupedBy(
-    overrides,
+    listOverrides().overrides,
     ({ high, low }) => findAnsibleRule(high.layer, low.layer).rule,
   );
   const deciding = new Set(ruled.get('priority')?.map(({ high }) => high.layer.name));
@@ -67,6 +71,6 @@ function findOutranked(
       related: [{ span: spanOf(high.entry), message: 'this value wins' }],
       help: 'nest the two groups equally deep, or set the value on the hosts',
     });
-    return deciding.has(group) ? asHint(finding) : finding;
+    return unlessRefuted({ diagnostic: deciding.has(group) ? asHint(finding) : finding }, unread);
   });
 }

@@ -7,16 +7,12 @@ import { isVersionName } from '../doubtful-values.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { asHint, asWarning } from '../seriousness.js';
 import { type FlagUse, judgeFlagUses } from './flag-uses.js';
-import type { LintedFile } from './scanned-file.js';
-import type { ProjectText } from '../../../ansible/file-use/project-text.js';
+import type { LintedFiles } from '../inputs.js';
 import { memo } from '../../../base/data/memo.js';
 import { listSections } from './inventory-lines.js';
 
-export function findMisreadLines(
-  files: readonly LintedFile[],
-  text: ProjectText,
-): readonly Foldable[] {
-  const ini = files.filter(({ content }) => content === 'ini');
+export function findMisreadLines({ scanned, use }: LintedFiles): readonly Foldable[] {
+  const ini = scanned.filter(({ content }) => content === 'ini');
   const groupLines = listSections(ini, 'vars').flatMap(({ group, lines }) =>
     lines.map((item) => ({ group, item })),
   );
@@ -27,7 +23,7 @@ export function findMisreadLines(
       .map((item) => ({ item, text: shellWords(textAt(valueOf(item)))?.[0] ?? '' })),
   ];
   const flags = assignments.filter(isFalseString);
-  const uses = text.findUses(new Set(flags.map(({ item }) => item.key ?? '')));
+  const uses = use.text.findUses(new Set(flags.map(({ item }) => item.key ?? '')));
   const judged = new Map<string, FlagUse>();
   const judge = (name: string): FlagUse => judgeFlagUses(uses.get(name) ?? []);
   return [

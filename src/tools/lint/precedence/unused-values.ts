@@ -3,11 +3,9 @@
  * value too, or if a variables file silently wins over the inventory file. A default that each of
  * today's hosts overrides is a hint, and so is a repetition.
  */
-import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
 import { findAnsibleRule } from '../../../ansible/layers/loss-rules.js';
 import { isSameData } from '../../../ansible/unconverted/host-layers.js';
-import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf, type Source } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
@@ -15,20 +13,17 @@ import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { asHint } from '../seriousness.js';
-import type { Setting, UnusedValue } from './overrides.js';
-import {
-  relateGroups,
-  isFileLayer,
-  isLink,
-  findVarsFolder,
-} from '../../../ansible/file-use/other-uses.js';
+import type { OverrideContext, Setting, UnusedValue } from './overrides.js';
+import { isTypedLayer } from './typed-layers.js';
+import { isFileLayer, isLink, findVarsFolder } from '../../../ansible/file-use/other-uses.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 
-export function unusedValueChecker(
-  groups: readonly GroupLinks[],
-  use: FileUse,
-): (value: UnusedValue) => readonly Foldable[] {
-  const { contains, mayGrow } = relateGroups(groups, use);
+export function unusedValueChecker({
+  use,
+  groups,
+  unread,
+}: OverrideContext): (value: UnusedValue) => readonly Foldable[] {
+  const { contains, mayGrow } = groups;
   return (value) => {
     const { layer, entry, replacements } = value;
     const folder = varsFolderOf(layer);
@@ -40,14 +35,19 @@ export function unusedValueChecker(
       const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
       return winners.every((high) => high !== undefined) ? winners : undefined;
     };
-    const always = findOnAll((high) =>
-      isShared
-        ? varsFolderOf(high) === folder && high.name === layer.name
-        : layer.name === undefined || (high.name !== undefined && contains(high.name, layer.name)),
-    );
-    if (always !== undefined) return report(value, always, true);
     // The implicit `localhost` gets the variables of `all`.
-    if (isShared || layer.name === 'all' || mayGrow(layer.name ?? '')) return [];
+    const mayReachOthers = (): boolean =>
+      isShared || unread !== undefined || layer.name === 'all' || mayGrow(layer.name ?? '');
+    const always = findOnAll((high) => {
+      if (isShared) return varsFolderOf(high) === folder && high.name === layer.name;
+      // A typed inventory gives its values only to its own hosts.
+      if (isTypedLayer(high) && mayReachOthers()) return false;
+      return (
+        layer.name === undefined || (high.name !== undefined && contains(high.name, layer.name))
+      );
+    });
+    if (always !== undefined) return report(value, always, true);
+    if (mayReachOthers()) return [];
     const byFile = findOnAll(
       (high) =>
         layer.kind === 'group' &&
@@ -86,7 +86,9 @@ function report(
   const [verdict, help] = judge(entry.key, layer, different === undefined ? 'repeated' : outcome);
   const describe = (names: readonly string[]): string =>
     `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, ...verdict)}`;
-  const { text } = findAnsibleRule(winner.layer, layer);
+  const text = isTypedLayer(winner.layer)
+    ? 'the values of this inventory win over `group_vars`'
+    : findAnsibleRule(winner.layer, layer).text;
   const finding = diagnostic('import/unused-value', spanOf(entry), describe([entry.key]), {
     related: [{ span: spanOf(winner.entry), message: `this value wins: ${text}` }],
     help,

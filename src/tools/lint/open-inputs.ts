@@ -1,0 +1,160 @@
+/** Gives the rules the files and hosts of a project, in the same way for both kinds of inventory. */
+import { findOtherSources } from '../../ansible/environments/configured-sources.js';
+import type { FileUse } from '../../ansible/file-use/file-use.js';
+import { isFileLayer } from '../../ansible/file-use/other-uses.js';
+import { isNotForAnsible } from '../../ansible/file-use/project-text.js';
+import type { Files } from '../../ansible/files/files.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { Project } from '../../ansible/playbooks/model.js';
+import { readPlaySettings, type PlaySettings } from '../../ansible/vars-files/play-settings.js';
+import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
+import { readVarsFile } from '../../ansible/vars-files/read-vars-file.js';
+import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import { someNames } from '../../base/text/some-names.js';
+import type { FileLayer } from '../../inventory/resolve/host-files.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { ProjectInputs } from './inputs.js';
+import { openPlayViews } from './play-views.js';
+import { collectOverrides } from './precedence/overrides.js';
+import { rankTypedLayers } from './precedence/typed-layers.js';
+import { scanInventories, scanVarsFiles } from './written/scanned-file.js';
+
+/** The project around an inventory. */
+export interface LintedProject {
+  /** Covers all playbooks, so that nothing is called unused because another was named. */
+  readonly use: FileUse;
+  /** The playbooks of `--playbook`, or else all. */
+  readonly named: Project;
+  readonly playbookDir: string | undefined;
+}
+
+export function openInputs(
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  { use, named, playbookDir }: LintedProject,
+): ProjectInputs {
+  const { files } = inventory;
+  const isTyped = inventory.format === 'typed';
+  const views = openPlayViews(inventory, resolved, use.project.plays, playbookDir);
+  const playFolders = [undefined, ...views.all.map(({ folder }) => folder)];
+  const folders = listVarsFolders(
+    files,
+    playFolders.map((folder) => inventory.readSettings(folder)),
+  );
+  // A large typed inventory would cost much here, and has nothing for these rules.
+  const ownViews = isTyped && folders.length === 0 ? [] : views.all;
+  const listHosts = once(() => ownViews.flatMap((view) => view.listHosts()));
+  const ofHosts = new Set(listHosts().flatMap(({ layers }) => layers));
+  const layers = [...ofHosts].filter((layer) => !isTyped || isFileLayer(layer));
+  const paths = new Set(layers.map(({ vars }) => vars.source.path));
+  const unread = folders.length === 0 && isTyped ? undefined : nameUnread(inventory);
+  const others = once(() => (unread === undefined ? [] : readVarsFiles(files, folders, paths)));
+  return {
+    files: {
+      use,
+      folders,
+      scanned: [
+        ...(isTyped ? [] : scanInventories(inventory)),
+        ...scanVarsFiles(files, folders, paths),
+      ],
+      listLayers: () => [...layers, ...others()],
+      listUnread: () => [
+        ...ownViews
+          .flatMap((view) => view.listUnread())
+          .filter(({ code }) => !isTyped || code === 'ansible/unread-vars-file'),
+        ...others().flatMap((file) => file.unread ?? []),
+      ],
+    },
+    hosts: {
+      inventory,
+      resolved,
+      views,
+      unread,
+      listOverrides: once(() =>
+        collectOverrides(isTyped ? rankTypedLayers(inventory, listHosts()) : listHosts()),
+      ),
+    },
+    playbooks: use.project.plays.length === 0 ? undefined : named,
+  };
+}
+
+/** For a project in `folder` that has no inventory. */
+export function openInputsWithoutHosts(
+  files: Files,
+  folder: string,
+  { use, named, playbookDir }: LintedProject,
+): ProjectInputs {
+  const { plays } = use.project;
+  const settings = readPlaySettings(files.system, [folder], playbookDir, files.config());
+  const folders = listVarsFolders(files, [
+    settings,
+    ...[...new Set(plays.map((play) => play.folder.path))].map((playbookFolder) => ({
+      ...settings,
+      playbookFolder,
+    })),
+  ]);
+  const layers = readVarsFiles(files, folders, new Set());
+  return {
+    files: {
+      use,
+      folders,
+      scanned: scanVarsFiles(files, folders, new Set()),
+      listLayers: () => layers,
+      listUnread: () => layers.flatMap((file) => file.unread ?? []),
+    },
+    playbooks: plays.length === 0 ? undefined : named,
+  };
+}
+
+function listVarsFolders(
+  { system }: Files,
+  settings: readonly PlaySettings[],
+): readonly VarsFolder[] {
+  const folders = settings.flatMap((play) => openPlayFolders(system, play).all);
+  return [...groupedBy(folders, ({ path }) => system.realPath(path)).values()].map(
+    ([first]) => first,
+  );
+}
+
+/** The files that Ansible would read for some group or host, each once, except those in `used`. */
+function readVarsFiles(
+  files: Files,
+  folders: readonly VarsFolder[],
+  used: ReadonlySet<string>,
+): readonly FileLayer[] {
+  const seen = new Set([...used].map((path) => files.system.realPath(path)));
+  return folders.flatMap((folder) =>
+    folder.entries.flatMap((entry) => {
+      const [{ kind }, owner] = [folder, folder.findOwner(entry)];
+      return folder.findFiles(entry).flatMap((path) => {
+        const target = files.system.realPath(path);
+        if (seen.has(target) || isNotForAnsible(path)) return [];
+        seen.add(target);
+        const name = kind === 'group_vars' ? owner : undefined;
+        return { ...readVarsFile(files, { kind, owner, path }), name, order: undefined };
+      });
+    }),
+  );
+}
+
+/** `lint` reads a typed inventory alone, and without the states of its upstreams. */
+function nameUnread({
+  format,
+  files,
+  path,
+  loaded,
+  unreadSources,
+}: OpenInventory): string | undefined {
+  const sources = [
+    ...unreadSources.map(({ span }) => span.source.name),
+    ...(format === 'typed' ? findOtherSources(files.system, path) : []),
+  ];
+  if (sources.length > 0) return someNames(sources);
+  if (format !== 'typed') return undefined;
+  const { upstreams, ansible } = loaded.inventory;
+  if (loaded.hostSources?.isComplete === false) return 'a host source without a snapshot';
+  const hasExpressions = ansible.groups.length + ansible.keyedGroups.length > 0;
+  return upstreams.length > 0 && hasExpressions ? 'the state of an upstream' : undefined;
+}

@@ -1,0 +1,26 @@
+/** The variables that the plays and roles of a project add for any host. */
+import type { Project } from '../../../ansible/playbooks/model.js';
+import {
+  playVarsReader,
+  type PlayVars,
+  type ScopeVars,
+} from '../../../ansible/playbooks/play-vars.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+
+/** Its name stays a template, so that a file which is named after the host has candidates. */
+const anyHost = { name: '{{ inventory_hostname }}', groups: [], lookUp: () => undefined };
+
+/** Has each source once, in no order. */
+export function listPossibleVars(project: Project): ScopeVars {
+  return project.files.all.keep(project, 'possible vars', () => {
+    const readVars = playVarsReader(project);
+    const [below, above] = [new Set<PlayVars>(), new Set<PlayVars>()];
+    for (const play of project.plays)
+      for (const scope of contentsOf(project, play).scopes) {
+        const sources = readVars(scope, anyHost);
+        for (const source of sources.below) below.add(source);
+        for (const source of sources.above) above.add(source);
+      }
+    return { below: [...below], above: [...above] };
+  });
+}

@@ -1,0 +1,111 @@
+/**
+ * Runs the rules of `rules.ts`, and treats all findings alike: comments silence them, then the
+ * settings give them their levels, and then those with one cause are folded.
+ */
+import type { Steps } from '../../base/data/steps.js';
+import type { Code } from '../../base/diagnostics/codes.js';
+import { secretsOf } from '../../base/diagnostics/conceal.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { foldFindings } from '../../base/diagnostics/folding.js';
+import { findCode } from '../../base/diagnostics/former-codes.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import { applyLevels } from './apply-levels.js';
+import { plain, type Finding, type RuleFinding } from './finding.js';
+import { sharedFinder } from './linted.js';
+import { lintRules, type LintInputs } from './rules.js';
+import { configSection, type LintSettings } from './settings.js';
+import { createSilencer } from './silencer.js';
+
+export interface RunOptions {
+  readonly settings: LintSettings;
+  readonly realPath: (path: string) => string;
+  /** The warnings from reading the inventory. They count as findings. */
+  readonly earlier?: readonly Diagnostic[];
+  /** What the caller prints together with the findings. It has its levels already. */
+  readonly printed?: readonly Diagnostic[];
+}
+
+export function* runRules(
+  inputs: LintInputs,
+  { settings, realPath, earlier = [], printed = [] }: RunOptions,
+): Steps<Finding[]> {
+  const ofTyped: RuleFinding[] = [];
+  const ofProject: RuleFinding[] = earlier.map(plain);
+  for (const { needs, find } of lintRules) {
+    for (const finding of find(inputs)) {
+      if (finding === undefined) yield undefined;
+      else (needs.includes('typed') ? ofTyped : ofProject).push(finding);
+    }
+    yield undefined;
+  }
+  const resolution = inputs.typed?.resolution;
+  const silencer = createSilencer(realPath, inputs.files?.scanned ?? [], {
+    ...resolution?.silencing,
+    sources: resolution?.loaded.workspace.documents.map(({ source }) => source) ?? [],
+  });
+  const reported = [
+    // For these, the editor offers to add the comment.
+    ...silencer.filter(ofTyped),
+    ...silencer.filter(ofProject).map(silencer.advise),
+  ];
+  const ofSettings = [
+    ...silencer.checkComments(elsewhereTester(inputs)),
+    ...settings.diagnostics.map(plain),
+  ];
+  const unreadSources = inputs.hosts?.inventory.unreadSources ?? [];
+  const levelled = [
+    ...unreadSources.flatMap((error) => levelUnreadSource(error, settings)),
+    ...applyLevels<RuleFinding>([...reported, ...ofSettings], settings, printed),
+  ];
+  const fixes = new Map(levelled.map(({ diagnostic, fix }) => [diagnostic, fix]));
+  const secrets = secretsOf(ofProject.map(({ diagnostic }) => diagnostic));
+  return foldFindings(levelled).map((folded) => ({
+    diagnostic:
+      secrets.length === 0 ? folded : { ...folded, secrets: [...(folded.secrets ?? []), secrets] },
+    fix: fixes.get(folded),
+  }));
+}
+
+/** The only error whose level can be lowered. No comment hides it, so that nobody misses the decision. */
+function levelUnreadSource(error: Diagnostic, { levelOf }: LintSettings): RuleFinding | [] {
+  const severity = levelOf(error.code) ?? error.severity;
+  if (severity !== 'error') return severity === 'off' ? [] : plain({ ...error, severity });
+  const advice = `to let \`lint\` pass without it, set \`${error.code} = warning\` below \`[${configSection}]\` in ansible.cfg`;
+  return plain({ ...error, help: error.help === undefined ? advice : `${error.help}; ${advice}` });
+}
+
+const needingPlaybooks: readonly (Code | undefined)[] = [
+  'lint/overridden-by-play',
+  'lint/unread-variable',
+];
+
+const needingFiles: readonly (Code | undefined)[] = ['import/replaced-map'];
+
+const needingAllHosts: readonly (Code | undefined)[] = [
+  'ansible/unread-vars-file',
+  'import/alphabetical-order',
+  'import/replaced-map',
+  'import/unused-value',
+  'import/unused-vars-file',
+  'lint/ineffective-priority',
+];
+
+/** Whether the code in an ignore comment may be reported by a run that reads more, or reads another inventory. */
+function elsewhereTester({ typed, files, hosts, playbooks }: LintInputs): (code: Span) => boolean {
+  const isShared = typed && sharedFinder(typed);
+  const hasAllHosts = hosts !== undefined && hosts.unread === undefined;
+  const hasAllPlays = playbooks === undefined || playbooks === files?.use.project;
+  const unchecked = [
+    ...(files === undefined ? needingFiles : []),
+    ...(hasAllPlays && hosts?.inventory.unreadSources.length === 0 ? [] : needingPlaybooks),
+    ...(hasAllHosts || files === undefined ? [] : needingAllHosts),
+  ];
+  return (code) => {
+    const folder = files?.folders.find(({ path }) => isWithin(path, code.source.path));
+    if (unchecked.includes(findCode(textAt(code)))) return true;
+    return folder === undefined
+      ? typed?.mayBeUsedElsewhere(code) === true || isShared?.(code) === true
+      : files?.use.findInOthers(folder.path, 'all') !== undefined;
+  };
+}

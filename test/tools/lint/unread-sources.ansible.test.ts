@@ -1,0 +1,96 @@
+/** `lint` on an inventory with a source that is missing, or that would have to run. */
+import { expect } from 'chai';
+import type { System } from '../../../src/base/platform/system.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { importServers } from '../../support/import.js';
+import {
+  createProject,
+  expectFindings,
+  listFindings,
+  type LintRow,
+} from '../../support/lint-findings.js';
+import type { Files } from '../../support/repository.js';
+import { forToday, ignore, play, shadowed, twoGroups, value, web } from './vars-file-rows.js';
+
+const [oldest] = await importServers(1);
+
+const constructed = 'plugin: constructed\nkeyed_groups: [{key: app_site}]\n';
+const partial = { 'inventory/hosts': web, 'inventory/z.yml': constructed };
+const notRun = 'inventory/z.yml:1 error import/needs-running: `import/needs-running = warning`';
+const doubt = 'unless `inventory/z.yml` adds hosts or groups';
+const gapRow = (title: string, files: Files, findings: readonly string[]): LintRow => [
+  title,
+  { ...partial, ...files },
+  [notRun, ...findings],
+];
+
+const gaps: readonly LintRow[] = [
+  gapRow(
+    'what is certain, also in the file of an unknown group',
+    { ...shadowed, 'group_vars/north.yml': 'a: 1\na: 2\nphp_version: 8.10\n' },
+    [
+      'group_vars/north.yml:1 warning lint/duplicate-key: `a`',
+      'group_vars/web/a.yml:1 warning import/unused-value: never takes effect',
+      'group_vars/north.yml:3 warning lint/version-as-number: 8.1',
+      'group_vars/north.yml:1 hint import/unused-vars-file: unless `inventory/z.yml` provides it',
+    ],
+  ),
+  gapRow('a default that new hosts may use', forToday, []),
+  gapRow(
+    'a comment for what cannot be judged',
+    { 'group_vars/web.yml': `# ${ignore('import/unused-value')}${value}` },
+    [],
+  ),
+  gapRow(
+    'a winner by the alphabet',
+    {
+      'inventory/hosts': twoGroups.hosts,
+      'group_vars/db.yml': 'port: 2\n',
+      'group_vars/web.yml': value,
+    },
+    [`group_vars/web.yml:1 hint import/alphabetical-order: ${doubt}`],
+  ),
+  gapRow(
+    'a value that a play overrides, and one that only the unread source reads',
+    {
+      'group_vars/web.yml': 'app_port: 1\napp_site: north\n',
+      'site.yml': play('vars: {app_port: 2}, roles: [app]'),
+      'roles/app/defaults/main.yml': 'app_port: 80\napp_user: app\napp_home: /srv\n',
+      'roles/app/tasks/main.yml': '- debug: {msg: "{{ app_port }}"}\n',
+    },
+    [`group_vars/web.yml:1 hint lint/overridden-by-play: ${doubt}`],
+  ),
+];
+
+function systemWith(project: Files): System {
+  const system = oldest.systemIn(createProject(project));
+  return { ...system, env: { ...system.env, ANSIBLE_CONFIG: undefined } };
+}
+
+describe('lint with an unread source', function () {
+  this.timeout(120_000);
+
+  for (const [title, project, expected] of gaps)
+    it(title, async () => {
+      expectFindings(await listFindings(systemWith(project), ['inventory']), expected);
+    });
+
+  for (const [source, code] of [
+    ['cloud.yml', 'import/needs-running'],
+    ['generated.ini', 'import/ansible-failed'],
+  ] as const)
+    it(`fails with the unread source ${source}, until the level of ${code} is lowered`, async () => {
+      const run = async (level: string): Promise<number> => {
+        const system = systemWith({
+          hosts: web,
+          'cloud.yml': `# ${ignore(code)}${constructed}`,
+          'group_vars/web.yml': 'a: 1\na: 2\n',
+          'ansible.cfg': `[defaults]\ninventory = hosts,${source}\n[inventory_script_lint]\n${level}\n`,
+        });
+        const { exitCode, stderr } = await runCommandLine(system, ['lint']);
+        expect(stderr).to.include(`[${code}]`).and.include('[lint/duplicate-key]');
+        return exitCode;
+      };
+      expect([await run(''), await run(`${code} = warning`)]).to.deep.equal([1, 0]);
+    });
+});
