@@ -7,9 +7,10 @@ import { join } from 'node:path';
 
 export const probePrefix = 'compare_probe_';
 
+/** Each gets a file of its own, because the notation of a file decides which reader parses it. */
 const notations = [
-  'words: &words [nginx, curl]',
-  'alias: *words',
+  'words: [nginx, curl]',
+  'alias: {first: &list [a, b], second: *list}',
   'flow: {list: [a, "{{ inventory_hostname }}"], number: 1}',
   'block:\n  list:\n    - \'{{ groups["all"] | length }}\'\n  text: |\n    {{ group_names }}',
 ];
@@ -24,9 +25,10 @@ export function writeProbes(folder: string, hosts: ReadonlyMap<string, object>):
     const template = `{{ hostvars[${JSON.stringify(other)}][${JSON.stringify(name)}] | default(0) }}`;
     return `hostvars_${index}: ${JSON.stringify(template)}`;
   });
-  const text = [...notations, ...reads].map((line) => `${probePrefix}${line}\n`).join('');
-  mkdirSync(join(folder, 'group_vars'));
-  writeFileSync(join(folder, 'group_vars', 'all.yml'), text);
+  const all = join(folder, 'group_vars', 'all');
+  mkdirSync(all, { recursive: true });
+  for (const [index, line] of [...notations, ...reads].entries())
+    writeFileSync(join(all, `${index}.yml`), `${probePrefix}${line}\n`);
   writeFileSync(join(folder, 'probes'), '[all:vars]\n');
   return join(folder, 'probes');
 }
