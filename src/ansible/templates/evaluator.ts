@@ -38,7 +38,12 @@ import {
 import type { Span } from '../../base/source/source.js';
 import { createSecretReader, type SecretOptions } from './read-secret.js';
 import { createScopes, type TemplateScope, type Scopes, type Trial } from './scopes.js';
-import { createTemplateReader, type NamedPaths, type ParsedTemplate } from './parse-template.js';
+import {
+  createTemplateReader,
+  type NamedPaths,
+  type ParsedTemplate,
+  type ParsedTemplates,
+} from './parse-template.js';
 import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 
@@ -62,6 +67,8 @@ export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'>
 export interface EvaluatorOptions extends SecretOptions {
   /** Pass the same one to evaluators that are to share their limits. */
   readonly interpreter?: Interpreter | undefined;
+  /** Pass the same to evaluators that read the same templates. */
+  readonly parsed?: ParsedTemplates | undefined;
 }
 
 interface State {
@@ -83,13 +90,18 @@ export function createEvaluator(
   inventory: TemplateInventory,
   options: EvaluatorOptions = {},
 ): Evaluator {
-  const trial = createTrial(inventory, (own) => openEvaluator(own, {}, undefined));
-  return openEvaluator(inventory, options, trial);
+  const parsed = options.parsed ?? { trees: new Map(), paths: new Map() };
+  const trial = createTrial(inventory, (own) => openEvaluator(own, { parsed }, undefined));
+  return openEvaluator(inventory, { ...options, parsed }, trial);
 }
 
 function openEvaluator(
   inventory: TemplateInventory,
-  { interpreter = createInterpreter(), ...options }: EvaluatorOptions,
+  {
+    interpreter = createInterpreter(),
+    parsed,
+    ...options
+  }: EvaluatorOptions & { readonly parsed: ParsedTemplates },
   trial: Trial | undefined,
 ): Evaluator {
   const stack: Frame[] = [];
@@ -104,7 +116,7 @@ function openEvaluator(
     spend: interpreter.spend,
     resolve: (scope, node, path) => resolve(state, scope, node, path),
   });
-  const { parse, listPaths, noteWritten, isWritten } = createTemplateReader();
+  const { parse, listPaths, noteWritten, isWritten } = createTemplateReader(parsed);
   const state: State = {
     interpreter,
     parse,

@@ -18,8 +18,14 @@ export type ParsedTemplate = {
 /** The names that a template reads, each with the constant keys that follow it, such as `db.host`. */
 export type NamedPaths = ReadonlyMap<string, readonly (readonly string[])[]>;
 
+/** What is known about each text. Several readers can share it. */
+export interface ParsedTemplates {
+  readonly trees: Map<string, ParsedTemplate>;
+  readonly paths: Map<string, NamedPaths>;
+}
+
 /** Returns functions that read each text once. */
-export function createTemplateReader(): {
+export function createTemplateReader({ trees, paths }: ParsedTemplates): {
   readonly parse: (text: string) => ParsedTemplate;
   readonly listPaths: (text: string) => NamedPaths;
   /** Adds a text that is not parsed here to those that `isWritten` knows. */
@@ -28,7 +34,6 @@ export function createTemplateReader(): {
   readonly isWritten: (name: string) => boolean;
 } {
   const parsed = new Map<string, ParsedTemplate>();
-  const paths = new Map<string, NamedPaths>();
   const texts = new Set<string>();
   const words = new Set<string>();
   const noteWritten = (text: string): void => {
@@ -38,7 +43,7 @@ export function createTemplateReader(): {
   };
   const noteAndParse = (text: string): ParsedTemplate => {
     noteWritten(text);
-    return parse(text);
+    return memo(trees, text, parse);
   };
   return {
     noteWritten,

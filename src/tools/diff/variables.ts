@@ -5,7 +5,7 @@
  * cost.
  */
 import { pushAll } from '../../base/data/arrays.js';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { pathText } from '../../base/text/path-text.js';
@@ -178,9 +178,13 @@ function setsItself({ host, composed, files }: ResolvedHost, variable: string): 
     (vars !== undefined && safeNamesOf(vars).has(variable)) ||
     (transport !== undefined && variable.startsWith('ansible_')) ||
     composed.some(({ name }) => name === variable) ||
-    (files !== undefined && [...files.names.values()].includes(variable))
+    (files !== undefined && namesInAnsible(files.names).has(variable))
   );
 }
+
+const namesInAnsible = /* @__PURE__ */ oncePerObject(
+  (names: ReadonlyMap<string, string>) => new Set(names.values()),
+);
 
 /** Includes the original names too, since `variable_names: verbatim` uses those. */
 const safeNames = new WeakMap<MapNode, ReadonlySet<string>>();

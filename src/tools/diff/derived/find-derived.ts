@@ -6,6 +6,7 @@
  */
 import { containsTemplate, type Path } from '../../../ansible/templates/convert-value.js';
 import { createEvaluator } from '../../../ansible/templates/evaluator.js';
+import type { ParsedTemplates } from '../../../ansible/templates/parse-template.js';
 import {
   toTemplateInventory,
   variablesOfHost,
@@ -31,7 +32,7 @@ import {
 import { createCollector, type Collector } from './collect.js';
 import { chargingOmitted, createAllowance, type Allowance } from './allowance.js';
 import { createPublisher, type EvaluatedSide } from './publish.js';
-import { followReaders, type Readers } from './reach.js';
+import { findReaders, followReaders, type Readers } from './reach.js';
 import { once } from '../../../base/data/memo.js';
 
 export interface DerivedRequest {
@@ -48,6 +49,9 @@ export interface DerivedRequest {
   readonly notes?: readonly string[];
   /** Pass the same one to requests that are to share the limit on their results. */
   readonly allowance?: Allowance;
+  /** Set if an earlier request had the same hosts, and the same values of all variables but these. */
+  readonly unseen?: ReadonlySet<string> | undefined;
+  readonly parsed?: ParsedTemplates;
 }
 
 /** The variables of a host that follow from its name and its groups. */
@@ -75,10 +79,13 @@ export function withDerivedValues(
   ]);
   const roots = followReaders(request.readers, [...changed, 'vars']);
   const edited = new Set([...request.readers.values()].flatMap((names) => [...names]));
-  const everywhere = [...ofOthers.keys()].sort(byCodePoint);
+  const isNew = createNoveltyTest(request, changed);
+  const everywhere = [...ofOthers.keys()].filter(isNew).sort(byCodePoint);
   const ofTouched = [
     ...new Set([...everywhere, ...roots.keys(), ...changed.filter((name) => edited.has(name))]),
-  ].sort(byCodePoint);
+  ]
+    .filter(isNew)
+    .sort(byCodePoint);
   if (ofTouched.length === 0) return changes;
   const interpreter = createInterpreter();
   const sides = openSides(request, interpreter);
@@ -116,6 +123,28 @@ export function withDerivedValues(
   return changes.map(collector.attach);
 }
 
+/** Returns a function that says whether a variable can have a result that the earlier request did not find. */
+function createNoveltyTest(
+  { old, new: current, readers, unseen }: DerivedRequest,
+  changed: readonly string[],
+): (name: string) => boolean {
+  if (unseen === undefined) return () => true;
+  const { ansible } = current.resolved.inventory;
+  const names = new Set([...unseen].flatMap((name) => [name, variableName(name, ansible)]));
+  // Through these, a template reads variables that it does not name.
+  const indirect = [
+    'vars',
+    'varnames',
+    ...(changed.some((name) => names.has(name)) ? ['hostvars'] : []),
+  ];
+  const isSetting = (name: string): boolean => name.startsWith('ansible_');
+  const reached = [readers, findReaders(old.resolved)].map((own) => {
+    const aliases = [...names].some(isSetting) ? [...own.keys()].filter(isSetting) : [];
+    return followReaders(own, [...names, ...indirect, ...aliases]);
+  });
+  return (name) => names.has(name) || reached.some((own) => own.has(name));
+}
+
 /** For each host whose variables change: its change, or null if it has several. */
 function listOwnChanges(changes: readonly Change[]): ReadonlyMap<string, Change | null> {
   const own = new Map<string, Change | null>();
@@ -135,11 +164,12 @@ function openSides(
     newer.ordinaryGroups === undefined
       ? [newer.inventory.path]
       : documents.map(({ source }) => source.path);
+  const { parsed = { trees: new Map(), paths: new Map() } } = request;
   const open = (key: SideKey): EvaluatedSide => {
     const { resolved } = request[key];
     const viewAll = once(() => request.viewAll?.(key) ?? resolved);
     const whole = { listAll: viewAll, viewAll, files, controller: request[key].controller };
-    const evaluator = createEvaluator(toTemplateInventory(whole), { interpreter });
+    const evaluator = createEvaluator(toTemplateInventory(whole), { interpreter, parsed });
     return {
       evaluator,
       openScope: (host) => evaluator.openScope(host.host.name, variablesOfHost(resolved, host)),

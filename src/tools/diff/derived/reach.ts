@@ -2,8 +2,8 @@
  * Finds the variables that a change may reach through templates, from the words in the templates
  * alone. It may find too many, but never too few, and saves evaluating all the others.
  */
-import { listTemplates } from '../../../ansible/templates/convert-value.js';
-import { memo } from '../../../base/data/memo.js';
+import { containsTemplate, listTemplates } from '../../../ansible/templates/convert-value.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { variableName } from '../../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
@@ -16,19 +16,18 @@ export function listWords(template: string): readonly string[] {
   return template.match(/[\p{L}\p{N}_]+/gu) ?? [];
 }
 
+/** The words in the templates of a value. Plays, and the two sides, share most values. */
+const listWordsIn = /* @__PURE__ */ oncePerObject((value: Node): readonly string[] => [
+  ...new Set(listTemplates(value, []).flatMap(({ node }) => listWords(node.value))),
+]);
+
 /** Reads each map of variables once, however many hosts get it. */
 export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInventory): Readers {
   const readers = new Map<string, Set<string>>();
-  const textsByName = new Map<string, Set<string>>();
   const add = (key: string, value: Node): void => {
-    for (const { node } of listTemplates(value, [])) {
-      const texts = memo(textsByName, key, () => new Set<string>());
-      if (texts.has(node.value)) continue;
-      texts.add(node.value);
-      const name = variableName(key, inventory.ansible);
-      for (const word of listWords(node.value))
-        memo(readers, word, () => new Set<string>()).add(name);
-    }
+    if (!containsTemplate(value)) return;
+    const name = variableName(key, inventory.ansible);
+    for (const word of listWordsIn(value)) memo(readers, word, () => new Set<string>()).add(name);
   };
   const maps = new Set<MapNode | undefined>(inventory.vars);
   for (const tag of inventory.tags.values()) maps.add(tag.vars);

@@ -31,6 +31,11 @@ function pairBy<T>(
   ];
 }
 
+/** A role can be reached in several ways, and inherits other values on each. */
+function describeChain({ use, parents }: TaskScope): string {
+  return [...parents, use].map((each) => each?.role.name).join('\n');
+}
+
 /** A role that only one side uses is paired with the tasks outside roles of the other. */
 export function pairScopes(
   sides: Both<PlaySide>,
@@ -52,7 +57,7 @@ export function pairScopes(
     const scopes = mapBoth(pair, (play, key) =>
       play ? contentsOf(sides[key].plays().project, play).scopes : [],
     );
-    return pairBy(scopes, [({ use }) => use?.role.name ?? '']).map((own) =>
+    return pairBy(scopes, [describeChain, ({ use }) => use?.role.name ?? '']).map((own) =>
       mapBoth(own, (scope, key) => scope ?? scopes[key][0]),
     );
   });
