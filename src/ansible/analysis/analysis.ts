@@ -1,7 +1,8 @@
 /**
  * One analysis of a project, from which every command gets its answers. It reads what a question
  * needs and keeps the result, but no answer depends on what was asked before. It never changes:
- * `change` gives a new analysis, which parses only the changed file again.
+ * `change` gives a new analysis, which parses only the changed file again, and keeps what Ansible has
+ * said unless a source has changed.
  */
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
@@ -12,6 +13,7 @@ import { listUnignored } from '../environments/search-folders.js';
 import { openFiles, type Files } from '../files/files.js';
 import { openTyped, type OpenInventory } from '../layers/open-inventory.js';
 import type { UnconvertedRequest } from '../unconverted/ask-ansible.js';
+import type { KeptAnswers } from '../unconverted/kept-answers.js';
 import { loadUnconverted } from '../unconverted/load-unconverted.js';
 
 export interface Analysis {
@@ -33,9 +35,9 @@ export function openAnalysis(system: System): Analysis {
 }
 
 /** States are read from the `machine`, because another run may be writing them. */
-export function analyse(machine: System, files: Files): Analysis {
+export function analyse(machine: System, files: Files, kept: KeptAnswers = new Map()): Analysis {
   const withConfig = (path: string): Analysis =>
-    files.keep(analyse, path, () => analyse(machine, files.withConfig(path)));
+    files.keep(analyse, path, () => analyse(machine, files.withConfig(path), kept));
   const analysis: Analysis = {
     files,
     open({ sources, typed: [typed], config }, options) {
@@ -56,8 +58,17 @@ export function analyse(machine: System, files: Files): Analysis {
         return { value: openTyped(files, value), diagnostics };
       }),
     openUnconverted: (request) =>
-      files.keep(loadUnconverted, JSON.stringify(request), () => loadUnconverted(files, request)),
-    change: (path, text) => analyse(machine, files.change(path, text)),
+      files.keep(loadUnconverted, JSON.stringify(request), () =>
+        loadUnconverted(files, request, kept),
+      ),
+    change: (path, text) =>
+      analyse(machine, files.change(path, text), text === undefined ? noteSaved(kept, path) : kept),
   };
   return analysis;
+}
+
+function noteSaved(kept: KeptAnswers, path: string): KeptAnswers {
+  return new Map(
+    [...kept].map(([key, answer]) => [key, { ...answer, saved: new Set(answer.saved).add(path) }]),
+  );
 }

@@ -64,7 +64,13 @@ export interface SourceFiles {
   readonly skipped: readonly string[];
 }
 
-type IgnoredNames = Pick<AnsibleSettings, 'ignoredEnds' | 'ignoredPatterns'>;
+export type IgnoredNames = Pick<AnsibleSettings, 'ignoredEnds' | 'ignoredPatterns'>;
+
+/** What every version ignores by default. For use while Ansible has not been asked. */
+export const defaultIgnoredNames: IgnoredNames = {
+  ignoredEnds: '~ .pyc .pyo .swp .bak .rpm .md .txt .rst .orig .cfg .retry'.split(' '),
+  ignoredPatterns: [],
+};
 
 export function findSourceFiles(
   system: System,

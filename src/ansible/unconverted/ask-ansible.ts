@@ -26,18 +26,13 @@ import {
 } from '../ask/log-diagnostics.js';
 import { failureDiagnostics } from '../ask/failure-diagnostics.js';
 import { skippedFiles } from '../ask/unused-files.js';
-import { findSourceFiles } from '../ask/source-files.js';
+import { defaultIgnoredNames, findSourceFiles, type IgnoredNames } from '../ask/source-files.js';
 import {
   findSourceFolders,
   readPlaySettings,
   type PlaySettings,
 } from '../vars-files/play-settings.js';
-import {
-  confineEnvironment,
-  describeSettings,
-  nameIdlePlugins,
-  readsVarsFiles,
-} from './confine.js';
+import { confineEnvironment, describeSettings, nameIdlePlugins } from './confine.js';
 import { copyRevision } from './copy-revision.js';
 import { readUsedFiles, type UsedFiles } from './used-files.js';
 import { checkSettings } from '../vars-files/check-settings.js';
@@ -58,6 +53,8 @@ export interface UnconvertedRequest {
   readonly runsSources: boolean;
   /** If set, Ansible confirms the values of this host only, which saves most of the time. */
   readonly host?: string | undefined;
+  /** What Ansible gets in place of some files, by path. */
+  readonly standIns?: Readonly<Record<string, StandIn>>;
 }
 
 export interface AnsibleAnswer extends UsedFiles {
@@ -65,6 +62,8 @@ export interface AnsibleAnswer extends UsedFiles {
   readonly files: Files;
   readonly reading: DriverReading;
   readonly play: PlaySettings;
+  /** Which files of a folder are no sources. */
+  readonly ignoredNames: IgnoredNames;
   /** False after an error, which leaves the answer empty. */
   readonly isSound: boolean;
   /** Warnings about what may have changed any value. */
@@ -92,7 +91,7 @@ export async function askAnsible(
   const refused = sources.length === 0 ? undefined : checkSettings(machine, config);
   if (refused !== undefined) return refuse(setup, [refused]);
   const unreadSources = await readFetching(revision, files, ({ system }) =>
-    findUnreadSources(system, sources, runsSources),
+    findUnreadSources(system, sources, request),
   );
   if (unreadSources.length === new Set(sources).size)
     return { value: { ...answerNothing(setup), unreadSources }, diagnostics: [] };
@@ -117,6 +116,10 @@ export async function askAnsible(
   return refuse(setup, [
     findAnsible(machine) ? error : diagnostic(error.code, error.span, message),
   ]);
+}
+
+export function hasPassword({ runsSources, vault }: UnconvertedRequest): boolean {
+  return runsSources || vault.length > 0;
 }
 
 function readSettings(files: Files, { sources, playbookDir }: UnconvertedRequest): Setup['play'] {
@@ -146,6 +149,7 @@ function answerNothing({ files, play }: Setup): AnsibleAnswer {
     varsFiles: new Map(),
     positions: new Positions(new Set()),
     inventoryFiles: [],
+    ignoredNames: defaultIgnoredNames,
     isSound: true,
     warnings: [],
     unreadSources: [],
@@ -163,20 +167,21 @@ async function ask(
   prefix: string,
 ): Promise<Outcome<AnsibleAnswer>> {
   const { files, request, play } = setup;
-  const { sources, runsSources, vault } = request;
+  const { sources, runsSources } = request;
   const [{ system }, config] = [files, files.config()];
   const { read, skipped } = findSourceFiles(system, sources, session.settings);
-  const unreadSources = findUnreadSources(system, [...sources, ...read], runsSources);
-  const standIns = new Map(unreadSources.map(({ span }) => [span.source.path, { groups: [] }]));
+  const unreadSources = findUnreadSources(system, [...sources, ...read], request);
+  const standIns = new Map<string, StandIn>(Object.entries(request.standIns ?? {}));
+  for (const { span } of unreadSources) standIns.set(span.source.path, { groups: [] });
   const fail = (errors: readonly Diagnostic[]): Outcome<AnsibleAnswer> =>
     refuse(setup, [...unreadSources, ...errors]);
   const excesses = checkLimits(system, session, { sources, playbookDir: play.playbookFolder });
   if (excesses.length > 0) return fail(excesses);
-  const idle = runsSources ? { vars: [], inventory: [] } : nameIdlePlugins(system, config, play);
   const { result: reading, log } = await readLayers(setup, session, { prefix, standIns });
   if (reading === undefined || hasUnreadSource(system, log)) {
-    const causes = hasUnreadSource(system, log) ? idle.inventory.map(asError) : [];
-    return fail([...failureDiagnostics(system, session, request, log), ...causes]);
+    const mayLackPlugin = !runsSources && hasUnreadSource(system, log);
+    const causes = mayLackPlugin ? nameIdlePlugins(system, config, play).inventory : [];
+    return fail([...failureDiagnostics(system, session, request, log), ...causes.map(asError)]);
   }
   const messages = logDiagnostics(system, log, fileStart(system, sources[0] ?? '')).map(asWarning);
   if (hasErrors(messages)) return fail(messages);
@@ -186,23 +191,22 @@ async function ask(
   const parsed = read.filter((path) => !standIns.has(path));
   const used = await readUsedFiles(files, session, {
     reading,
-    play: readsVarsFiles(config)
-      ? play
-      : { ...play, inventoryFolders: [], playbookFolder: undefined },
+    play,
     inventories: new Map(parsed.map((path) => [path, plugins.get(path) ?? ''])),
-    hasPassword: runsSources || vault.length > 0,
+    hasPassword: hasPassword(request),
   });
-  const warnings = [
-    ...idle.inventory,
-    ...idle.vars,
-    ...[...findComplaints(system, log).map(asWarning), ...messages].filter(isAboutSkipping),
-  ];
-  const coreVersion = session.settings.version;
-  const settings = { ...play, coreVersion };
-  return {
-    value: { ...used, files, reading, play: settings, isSound: true, warnings, unreadSources },
-    diagnostics: [...messages.filter((message) => !isAboutSkipping(message)), ...ignored],
+  const warnings = [...findComplaints(system, log).map(asWarning), ...messages];
+  const value = {
+    ...used,
+    files,
+    reading,
+    play: { ...play, coreVersion: session.settings.version },
+    ignoredNames: session.settings,
+    isSound: true,
+    warnings: warnings.filter(isAboutSkipping),
+    unreadSources,
   };
+  return { value, diagnostics: [...messages.filter((each) => !isAboutSkipping(each)), ...ignored] };
 }
 
 function readLayers(

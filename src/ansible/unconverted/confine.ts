@@ -88,10 +88,6 @@ function listInventoryPlugins(config: AnsibleConfig): readonly string[] {
   return config.get(settings.INVENTORY_ENABLED)?.value.map(shortPluginName) ?? defaultParsers;
 }
 
-export function readsVarsFiles(config: AnsibleConfig): boolean {
-  return listVarsPlugins(config).includes(filesPlugin);
-}
-
 function listVarsPlugins(config: AnsibleConfig): readonly string[] {
   const enabled = config.get({
     type: 'list',

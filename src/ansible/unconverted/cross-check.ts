@@ -2,7 +2,7 @@
  * Ansible's final value is the truth: wherever all layers together produce another, a last layer
  * holds it as unattributed.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { asSensitive, holdsSensitive } from '../../base/secrecy/secrecy.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
@@ -17,42 +17,74 @@ import { viewAsPlay } from '../layers/play-view.js';
 import type { AnsibleAnswer } from './ask-ansible.js';
 import { isSameData, parseJson } from './host-layers.js';
 
-/** Returns a function that gives the last layer of a host, or none. `written` has all other layers. */
+/**
+ * Returns a function that gives the last layer of a host, or none. `written` has all other layers.
+ * If variables files have changed since Ansible read them, `edited` has the present ones, and Ansible's
+ * values count only where the change makes no difference.
+ */
 export function createCrossCheck(
   { reading }: AnsibleAnswer,
   written: OpenInventory,
+  edited?: OpenInventory,
 ): (host: string) => readonly Layer[] {
   const finals = new Map(reading.hosts.filter(([, json]) => json !== null));
-  const predicted = once(() => {
-    const { value } = written.select(everything);
+  const predict = oncePerObject((inventory: OpenInventory) => {
+    const { value } = inventory.select(everything);
     const hosts = value.hosts.filter(({ host }) => finals.has(host.name));
-    const view = viewAsPlay(written, { ...value, hosts }).value;
+    const view = viewAsPlay(inventory, { ...value, hosts }).value;
     return new Map(view.hosts.map((host) => [host.host.name, host]));
   });
-  const unattributed = new Map<string, readonly Layer[]>();
-  return (name) =>
-    memo(unattributed, name, () => {
-      const host = predicted().get(name);
-      return host === undefined ? [] : findUnattributed(host, finals.get(name) ?? '{}');
-    });
+  const findLast = (name: string): readonly Layer[] => {
+    const host = predict(written).get(name);
+    const surplus = host === undefined ? [] : findUnattributed(host, finals.get(name) ?? '{}');
+    const now = surplus.length === 0 ? undefined : edited && predict(edited).get(name);
+    const entries = host && now ? dropOutdated(surplus, host, now) : surplus;
+    const vars = { ...nowhere, kind: 'map', entries } as const;
+    const last = { name: undefined, order: undefined, vars, rank: { group: undefined } };
+    return entries.length === 0 ? [] : [{ ...last, kind: 'unattributed', combines: 'replace' }];
+  };
+  const layers = new Map<string, readonly Layer[]>();
+  return (name) => memo(layers, name, findLast);
 }
 
-/** The layer that turns the values of `host` into those of Ansible's `json`; none if they are equal. */
-function findUnattributed({ files }: ResolvedHost, json: string): readonly Layer[] {
+function dropOutdated(
+  entries: readonly Entry[],
+  before: ResolvedHost,
+  now: ResolvedHost,
+): readonly Entry[] {
+  // Any of the values may come from a file that only Ansible could read.
+  const texts = new Map(
+    listFiles(now.files).map(({ vars: { source } }) => [source.path, source.text]),
+  );
+  const hasLostOrigin = listFiles(before.files).some(
+    ({ unread, vars: { source } }) =>
+      unread !== undefined && texts.get(source.path) !== source.text,
+  );
+  if (hasLostOrigin) return [];
+  const [oldLayers = [], newLayers = []] = [before, now].map(({ files }) => files?.listLayers());
+  return entries.filter(({ key }) =>
+    isSameValue(foldValue(oldLayers, key), foldValue(newLayers, key)),
+  );
+}
+
+function isSameValue(left: Node | undefined, right: Node | undefined): boolean {
+  return left === undefined ? right === undefined : isSameData(left, right);
+}
+
+/** The entries that turn the values of `host` into those of Ansible's `json`. */
+function findUnattributed({ files }: ResolvedHost, json: string): readonly Entry[] {
   const layers = files?.listLayers() ?? [];
   const final = new Map(entriesOf(parseJson(json)).map(({ key, value }) => [key, value]));
   const mayBeSecret = listFiles(files).some(({ isEncrypted }) => isEncrypted);
   const entries: Entry[] = [];
   for (const key of new Set([...final.keys(), ...spelledKeys(layers, [])])) {
     const [actual, expected] = [final.get(key), foldValue(layers, key)];
-    if (actual === undefined ? expected === undefined : isSameData(actual, expected)) continue;
+    if (isSameValue(actual, expected)) continue;
     const sets = ({ vars }: Layer): boolean => holdsSensitive(findEntry(vars, key)?.value ?? unset);
     const value = actual && (mayBeSecret || layers.some(sets) ? asSensitive(actual) : actual);
     entries.push({ ...nowhere, key, value: value ?? unset });
   }
-  const vars = { ...nowhere, kind: 'map', entries } as const;
-  const last = { name: undefined, order: undefined, vars, rank: { group: undefined } };
-  return entries.length === 0 ? [] : [{ ...last, kind: 'unattributed', combines: 'replace' }];
+  return entries;
 }
 
 const unset: Node = { ...nowhere, kind: 'unset' };

@@ -1,142 +1,95 @@
 /**
- * Opens an inventory in Ansible's own formats for the commands. Its groups become tags whose order is
- * their depth; neither they nor the hosts have `vars`, because all values are layers.
+ * Opens an inventory in Ansible's own formats for the commands: its hosts, groups and inline values as
+ * Ansible has read them from the disk, and its variables files as they are now.
  * Loads late: only unconverted inventories need it.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { fileStart } from '../ask/log-diagnostics.js';
-import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
-import type { Host, Inventory, Name, Tag } from '../../inventory/model/inventory.js';
-import type { LoadedInventory } from '../../pipeline.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import type { Span } from '../../base/source/source.js';
-import { askAnsible, type AnsibleAnswer, type UnconvertedRequest } from './ask-ansible.js';
-import { createInlineLister } from './host-layers.js';
-import { createCrossCheck } from './cross-check.js';
-import { resolveInventory, type ResolveOptions } from '../../inventory/resolve/resolve.js';
-import type { Selection } from '../../inventory/resolve/select.js';
+import type { Files } from '../files/files.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay } from '../layers/play-view.js';
 import { withPlaybookFolder } from '../vars-files/play-settings.js';
-import type { Files } from '../files/files.js';
+import type { AnsibleAnswer, UnconvertedRequest } from './ask-ansible.js';
+import { compareVarsFiles, reportUnsaved, type VarsFileChanges } from './changed-files.js';
+import { nameIdlePlugins } from './confine.js';
+import { createCrossCheck } from './cross-check.js';
+import { createInlineLister } from './host-layers.js';
+import { askUnlessKept, type KeptAnswers } from './kept-answers.js';
+import { createSelector } from './members.js';
+import { everything } from '../../inventory/resolve/select.js';
 
-/** Without sources, or after an error, the inventory is empty. */
+/** Without a readable source, or after an error, the inventory is empty. */
 export async function loadUnconverted(
-  machine: Files,
+  files: Files,
   request: UnconvertedRequest,
+  kept: KeptAnswers = new Map(),
 ): Promise<Outcome<OpenInventory>> {
-  const { system } = machine;
-  const [first] = request.sources;
-  const start = fileStart(system, first ?? '');
-  const { value: answer, diagnostics } = await askAnsible(machine, request);
-  const empty = createEmptyInventory(start.source.path);
-  const inventory: Inventory = {
-    ...empty,
-    ansible: {
-      ...empty.ansible,
-      serviceGroups: false,
-      groupNames: 'verbatim',
-      variableNames: 'verbatim',
+  const { value: answer, diagnostics } = await askUnlessKept(files.saved(), request, kept);
+  const changes = compareVarsFiles(files, answer);
+  const written = openWritten(files, request, answer, changes);
+  const findLast =
+    changes.before.length + changes.after.length === 0
+      ? createCrossCheck(answer, written)
+      : createCrossCheck(
+          answer,
+          { ...written, files: answer.files, varsFiles: new Map(answer.varsFiles) },
+          written,
+        );
+  const loadWhole = once(
+    async () => (await loadUnconverted(files, { ...request, host: undefined }, kept)).value,
+  );
+  const inventory: OpenInventory = {
+    ...written,
+    loadWhole: isWhole(answer) ? undefined : loadWhole,
+    select(selection) {
+      const { value, diagnostics: later } = written.select(selection);
+      return { value: viewAsPlay(inventory, value).value, diagnostics: later };
     },
-    ...defineMembers(answer, start),
+    listHostLayers: (host, own) => ({
+      ...written.listHostLayers(host, own),
+      last: findLast(host.host.name),
+    }),
   };
-  const sources = answer.inventoryFiles;
+  return { value: inventory, diagnostics };
+}
+
+/** Has only the layers whose place is known, and selects hosts without their values. */
+function openWritten(
+  files: Files,
+  request: UnconvertedRequest,
+  answer: AnsibleAnswer,
+  changes: VarsFileChanges,
+): OpenInventory {
+  const { system } = files;
+  const { reading, play, inventoryFiles, isSound, unreadSources } = answer;
+  const start = fileStart(system, request.sources[0] ?? '');
+  const listInline = createInlineLister(system, answer);
+  const select = createSelector(answer, start, listNames(answer, changes));
   const workspace = {
-    path: inventory.path,
+    path: start.source.path,
     files: [],
     inclusions: [],
-    documents: sources.map((source) => ({ source, root: undefined, usesMarkers: false })),
-    complete: answer.isSound,
+    documents: inventoryFiles.map((source) => ({ source, root: undefined, usesMarkers: false })),
+    complete: isSound,
     upstreams: undefined,
     members: () => [],
     secrets: { spans: [], texts: new Set<string>() },
   };
-  const sound = answer.isSound;
-  const rest = { declarations: undefined, exports: [], sound, lacksLayer: () => false };
-  const loaded = { workspace, inventory, ...rest };
-  const loadWhole = once(
-    async () => (await loadUnconverted(machine, { ...request, host: undefined })).value,
-  );
-  return { value: open(loaded, answer, loadWhole), diagnostics };
-}
-
-function defineMembers(
-  { reading, positions }: AnsibleAnswer,
-  start: Span,
-): Pick<Inventory, 'hosts' | 'tags'> {
-  const groups = reading.groups.filter(({ name }) => name !== 'all' && name !== 'ungrouped');
-  const locate = (kind: 'group' | 'host', name: string, parent?: string): Name => ({
-    ...(positions.findMention(kind, name, parent) ?? start),
-    name: parent ?? name,
-  });
-  const parents = { group: new Map<string, Name[]>(), host: new Map<string, Name[]>() };
-  for (const { name, hosts, children } of groups) {
-    for (const host of hosts) memo(parents.host, host, () => []).push(locate('host', host, name));
-    for (const child of children)
-      memo(parents.group, child, () => []).push(locate('group', child, name));
-  }
-  const depths = new Map(reading.groups.map(({ name, depth }) => [name, depth]));
-  const tags = groups.map(({ name }): Tag => ({
-    ...locate('group', name),
-    order: depths.get(name) ?? 1,
-    orderKnown: true,
-    includes: parents.group.get(name) ?? [],
-    services: [],
-    vars: undefined,
-  }));
-  const hosts = reading.hosts.map(([name]): Host => {
-    const listed = parents.host.get(name) ?? [];
-    const withSpans = (): readonly Name[] => listed;
-    const definition = {
-      name: locate('host', name),
-      tags: { names: listed.map((group) => group.name), withSpans, places: withSpans },
-      transport: undefined,
-      vars: undefined,
-      optOut: undefined,
-      written: undefined,
-    };
-    return { name, definition, address: undefined };
-  });
-  return { hosts, tags: new Map(tags.map((tag) => [tag.name, tag])) };
-}
-
-function open(
-  loaded: LoadedInventory,
-  answer: AnsibleAnswer,
-  loadWhole: () => Promise<OpenInventory>,
-): OpenInventory {
-  const { files, reading, play } = answer;
-  const { system } = files;
-  const listInline = createInlineLister(system, answer);
-  const isWhole = reading.hosts.every(([, json]) => json !== null);
-  // Templates can read the inline variables of the hosts that Ansible was not asked about.
-  const inline = isWhole ? [] : reading.assignments.map(([, , , name]) => name);
-  const names = [...new Set([...reading.names, ...inline])].sort(byCodePoint);
-  // A source that was not read may have the names that the others lack.
-  const complete = answer.unreadSources.length === 0;
-  const list = (selection: Selection): Outcome<ResolvedInventory> => {
-    const { value, diagnostics } = resolveInventory(loaded.inventory, {
-      ...asComplete,
-      selection,
-      complete,
-    });
-    const hosts = value.hosts.map((host) => ({ ...host, isAlone: true }));
-    return { value: { ...value, hosts, names, ordinaryGroups: reading.groups }, diagnostics };
-  };
-  const written: OpenInventory = {
+  const rest = { declarations: undefined, exports: [], sound: isSound, lacksLayer: () => false };
+  return {
     format: 'ansible',
     files,
-    loaded,
-    path: loaded.inventory.path,
-    sourceFiles: answer.inventoryFiles,
-    isSound: answer.isSound,
-    warnings: answer.warnings,
-    unreadSources: answer.unreadSources,
-    varsFiles: new Map(answer.varsFiles),
-    loadWhole: isWhole ? undefined : loadWhole,
-    select: list,
+    loaded: { workspace, inventory: select(everything).value.inventory, ...rest },
+    path: start.source.path,
+    sourceFiles: inventoryFiles,
+    isSound,
+    warnings: listWarnings(files, request, answer),
+    unreadSources,
+    varsFiles: new Map(changes.present),
+    select,
     listHosts: once(() => reading.hosts.map(([name]) => name)),
     listGroups: () => reading.groups,
     readSettings: (playbookDir) => withPlaybookFolder(system, play, playbookDir),
@@ -144,27 +97,42 @@ function open(
     findCarried: () => new Map(),
     listHostLayers: ({ host }) => ({ host: listInline(host.name) }),
   };
-  const findLast = createCrossCheck(answer, written);
-  const inventory: OpenInventory = {
-    ...written,
-    select(selection) {
-      const { value, diagnostics } = list(selection);
-      return { value: viewAsPlay(inventory, value).value, diagnostics };
-    },
-    listHostLayers: ({ host: { name } }) => ({
-      host: listInline(name),
-      last: findLast(name),
-    }),
-  };
-  return inventory;
 }
 
-/** Nothing of our own format applies. */
-const asComplete: Omit<ResolveOptions, 'selection' | 'complete'> = {
-  usesMarkers: false,
-  sound: true,
-  lacksLayer: () => false,
-  declared: [],
-  referenceTypeOf: undefined,
-  isStatic: false,
-};
+function isWhole({ reading }: AnsibleAnswer): boolean {
+  return reading.hosts.every(([, json]) => json !== null);
+}
+
+function listNames(answer: AnsibleAnswer, { present, before, after }: VarsFileChanges): string[] {
+  const { names: finals, assignments } = answer.reading;
+  const listKeys = (varsFiles: Iterable<VarsFile>): string[] =>
+    [...varsFiles].flatMap(({ vars }) => vars.entries.map(({ key }) => key));
+  const outdated = new Set(listKeys(before));
+  const isEdited = before.length + after.length > 0;
+  // Templates can read the inline variables of the hosts that Ansible was not asked about.
+  const needsAll = !isWhole(answer);
+  const inline = assignments
+    .map(([, , , name]) => name)
+    .filter((name) => needsAll || outdated.has(name));
+  const names = [
+    ...finals.filter((name) => !outdated.has(name)),
+    ...inline,
+    ...listKeys(isEdited ? present.values() : []),
+  ];
+  return [...new Set(names)].sort(byCodePoint);
+}
+
+function listWarnings(
+  files: Files,
+  request: UnconvertedRequest,
+  answer: AnsibleAnswer,
+): readonly Diagnostic[] {
+  const wasConfined = !request.runsSources && answer.play.coreVersion !== undefined;
+  const idle = wasConfined ? nameIdlePlugins(files.system, files.config(), answer.play) : undefined;
+  return [
+    ...(idle?.inventory ?? []),
+    ...(idle?.vars ?? []),
+    ...answer.warnings,
+    ...reportUnsaved(files, request, answer),
+  ];
+}

@@ -9,9 +9,10 @@ import { refuseRunning } from './confine.js';
 export function findUnreadSources(
   system: System,
   paths: readonly string[],
-  runsSources: boolean,
+  { runsSources, standIns = {} }: { readonly runsSources: boolean; readonly standIns?: object },
 ): readonly Diagnostic[] {
   return [...new Set(paths)].flatMap((path) => {
+    if (Object.hasOwn(standIns, path)) return [];
     const kind = isAbsolute(path) ? system.kindOf(path) : 'hosts';
     if (kind !== undefined)
       return kind === 'folder' || kind === 'hosts' || runsSources

@@ -4,6 +4,7 @@ import type { AnsibleSession, DriverReading } from '../ask/session.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
+import type { System } from '../../base/platform/system.js';
 import type { Source } from '../../base/source/source.js';
 import type { PlaySettings } from '../vars-files/play-settings.js';
 import { openPlayFolders, rankGroups, listPlannedFiles } from '../vars-files/precedence.js';
@@ -46,10 +47,8 @@ export async function readUsedFiles(
   const readFile = (path: VarsPath): Promise<VarsFile> =>
     decryptVarsFile(files, readVarsFile(files, path), keyring);
   const positions = new Positions(new Set(reading.groups.map(({ name }) => name)));
-  const hosts = reading.hosts.filter(([, json]) => json !== null).map(([name]) => name);
-  const plans = openPlayFolders(system, play).planHosts(hosts, rankGroups(reading.groups));
   const varsFiles = new Map<string, VarsFile>();
-  for (const planned of listPlannedFiles(plans))
+  for (const planned of planUsedFiles(system, reading, play))
     varsFiles.set(planned.path, withoutText(await readFile(planned), positions));
   const inventoryFiles: Source[] = [];
   for (const [path, plugin] of inventories) {
@@ -66,6 +65,16 @@ export async function readUsedFiles(
     positions.addIni(scanIni({ ...source, text: text ?? '' }).root);
   }
   return { varsFiles, positions, inventoryFiles };
+}
+
+/** The variables files of the hosts whose final values Ansible has given. */
+export function planUsedFiles(
+  system: System,
+  { hosts, groups }: DriverReading,
+  play: PlaySettings,
+): ReadonlySet<VarsPath> {
+  const names = hosts.filter(([, json]) => json !== null).map(([name]) => name);
+  return listPlannedFiles(openPlayFolders(system, play).planHosts(names, rankGroups(groups)));
 }
 
 /** Keeps the decrypted text of a file out of excerpts. */

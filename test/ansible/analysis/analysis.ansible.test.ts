@@ -1,0 +1,191 @@
+/** The laws of the analysis for an inventory that real Ansible reads, and when it is started. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { analyse, type Analysis } from '../../../src/ansible/analysis/analysis.js';
+import { openFiles } from '../../../src/ansible/files/files.js';
+import { createParsedTexts } from '../../../src/ansible/files/parsed-texts.js';
+import { foldValue } from '../../../src/ansible/layers/fold.js';
+import { layersOf } from '../../../src/ansible/layers/host-layers.js';
+import { viewAsPlay } from '../../../src/ansible/layers/play-view.js';
+import type { System } from '../../../src/base/platform/system.js';
+import { parseDocument } from '../../../src/formats/yaml/read/parse.js';
+import { everything } from '../../../src/inventory/resolve/select.js';
+import { plainText } from '../../../src/tools/query/show/look-up-value.js';
+import { applyEdit, ask, edit, question, type EditedProject } from '../../support/analysis.js';
+import { temporaryFolder } from '../../support/ansible.js';
+import { importServers } from '../../support/import.js';
+import { propertyRuns } from '../../support/property-runs.js';
+import { writeFiles, type Files } from '../../support/repository.js';
+import { roleProject } from '../../support/role-projects.js';
+import { vaultText } from '../../support/vault.js';
+
+const [server] = await importServers(1);
+
+function create(files: Files): string {
+  const folder = temporaryFolder('analysis');
+  writeFiles(folder, files);
+  return folder;
+}
+
+interface Counts {
+  starts: number;
+  readonly parsed: string[];
+}
+
+function start(cwd: string, counts: Counts = { starts: 0, parsed: [] }): Analysis {
+  const real = server.systemIn(cwd);
+  const system: System = {
+    ...real,
+    env: { ...real.env, ANSIBLE_CONFIG: undefined },
+    run(program, args, options) {
+      counts.starts++;
+      return real.run(program, args, options);
+    },
+  };
+  const texts = createParsedTexts((source, ...rest) => {
+    counts.parsed.push(source.name);
+    return parseDocument(source, ...rest);
+  });
+  return analyse(system, openFiles(system, texts));
+}
+
+const open = (analysis: Analysis, vault: readonly string[] = []) =>
+  analysis.open(
+    {
+      sources: [join(analysis.files.system.cwd, 'inventory/hosts.ini')],
+      typed: [],
+      origin: 'named',
+      config: undefined,
+    },
+    { playbookDir: undefined, vault, runsSources: false },
+  );
+
+describe('an analysis of an INI inventory', function () {
+  this.timeout(600_000);
+
+  it('gives the same answers whatever was asked before', async () => {
+    const questions = fc.array(question, { minLength: 3, maxLength: 3 });
+    await fc.assert(
+      fc.asyncProperty(roleProject, questions, async (files, list) => {
+        const folder = create(files);
+        const shared = start(folder);
+        for (const asked of list)
+          expect(await ask(await open(shared), asked)).to.deep.equal(
+            await ask(await open(start(folder)), asked),
+          );
+      }),
+      propertyRuns(2),
+    );
+  });
+
+  it('answers after any edits as a new one does once they are saved', async () => {
+    const steps = fc.array(fc.tuple(edit, question), { minLength: 8, maxLength: 8 });
+    await fc.assert(
+      fc.asyncProperty(roleProject, roleProject, steps, async (files, other, edits) => {
+        const folder = create(files);
+        const variables = Object.entries(other).filter(([name]) => /_vars\//.test(name));
+        let project: EditedProject = { folder, analysis: start(folder), unsaved: new Map() };
+        for (const [index, [change, asked]] of edits.entries()) {
+          await ask(await open(project.analysis), asked);
+          const from =
+            index % 2 === 0 && variables.length > 0 ? Object.fromEntries(variables) : other;
+          project = applyEdit(project, from, change);
+          // Ansible reads only the disk: it can neither miss a source there, nor reject an unsaved text.
+          for (const [path, text] of project.unsaved)
+            if (
+              path.endsWith('hosts.ini') ||
+              (/_vars\//.test(path) &&
+                (change.kind === 'broken' || !(await open(project.analysis)).value.isSound))
+            ) {
+              writeFiles(folder, { [path.slice(folder.length + 1)]: text });
+              const unsaved = new Map([...project.unsaved].filter(([own]) => own !== path));
+              project = { folder, analysis: project.analysis.change(path), unsaved };
+            }
+        }
+        const answers = [];
+        for (const [, asked] of edits) answers.push(await ask(await open(project.analysis), asked));
+        for (const [path, text] of project.unsaved)
+          writeFiles(folder, { [path.slice(folder.length + 1)]: text });
+        const fresh = await open(start(folder));
+        for (const [index, [, asked]] of edits.entries())
+          expect(answers[index]).to.deep.equal(await ask(fresh, asked));
+      }),
+      propertyRuns(4),
+    );
+  });
+
+  const project = {
+    'ansible.cfg': '[defaults]\n',
+    'password.txt': 'pw\n',
+    'site.yml': '- hosts: all\n',
+    'inventory/hosts.ini': '[web]\nweb1\n[web:vars]\nport=1\n',
+    'inventory/group_vars/all.yml': 'other: 1\n',
+    'inventory/group_vars/web.yml': 'port: 2\n',
+    'group_vars/all.yml': vaultText('token: abc\n', 'pw'),
+  };
+  const web = 'inventory/group_vars/web.yml';
+  const own = 'inventory/host_vars/web1.yml';
+  const ini = '[web]\nweb1 port=4\n';
+  const unsavedWarning = /^`\S+` has unsaved changes/;
+
+  /** The value of `port`, or else the error, and the warnings. */
+  async function look(analysis: Analysis): Promise<readonly [string, string]> {
+    const { value: inventory } = await open(analysis, ['--vault-password-file=password.txt']);
+    const { value, diagnostics } = viewAsPlay(inventory, inventory.select(everything).value);
+    const layers = value.hosts.flatMap((host) => layersOf(host, value.inventory));
+    const port = foldValue(layers, 'port');
+    expect(layers.map(({ kind }) => kind)).to.not.include('unattributed');
+    return [
+      port === undefined ? 'none' : plainText(port, true).trim(),
+      diagnostics.map(({ message }) => message).join('\n'),
+    ];
+  }
+
+  for (const [how, name, text, port, starts, parsed, warning = /^$/] of [
+    ['edited', 'site.yml', '- hosts: web\n', '2', 0, []],
+    ['saved', 'site.yml', '- hosts: web\n', '2', 0, []],
+    ['edited', web, 'port: 3\n', '3', 0, [web]],
+    ['saved', web, 'port: 3\n', '3', 0, [web]],
+    ['edited', web, 'a: 3\n', '1', 0, [web]],
+    ['removed', web, '', '1', 0, []],
+    ['edited', own, 'port: 5\n', '5', 0, [own]],
+    ['saved', own, 'port: 5\n', '5', 0, [own]],
+    ['edited', web, 'port: [\n', '1', 0, undefined, /web.yml` has an error/],
+    ['saved', web, 'port: [\n', 'none', 1, undefined],
+    ['saved', web, vaultText('port: 6\n', 'pw'), '6', 1, [web]],
+    ['edited', 'inventory/hosts.ini', ini, '2', 0, [], unsavedWarning],
+    ['saved', 'inventory/hosts.ini', ini, '4', 1, []],
+    ['edited', 'ansible.cfg', '[defaults]\nvars_plugins_enabled =\n', '2', 0, [], unsavedWarning],
+    ['saved', 'ansible.cfg', '[defaults]\nforks = 2\n', '2', 1, []],
+  ] as const)
+    it(`has ${port} after ${name} is ${how}, and starts Ansible ${starts} more times`, async () => {
+      const folder = create(project);
+      const counts: Counts = { starts: 0, parsed: [] };
+      const first = start(folder, counts);
+      expect(await look(first)).to.deep.equal(['2', '']);
+      expect(counts.starts).to.equal(1);
+      counts.parsed.length = 0;
+      const path = join(folder, name);
+      if (how === 'saved') writeFiles(folder, { [name]: text });
+      if (how === 'removed') rmSync(path);
+      const [value, warnings] = await look(first.change(path, how === 'edited' ? text : undefined));
+      expect(value).to.equal(port);
+      expect(warnings).to.match(warning);
+      expect(counts.starts - 1).to.equal(starts);
+      if (parsed !== undefined) expect(counts.parsed).to.deep.equal(parsed);
+    });
+
+  it('asks again after a file that Ansible has rejected is repaired, and not before', async () => {
+    const folder = create({ ...project, [web]: 'port: [\n' });
+    const counts: Counts = { starts: 0, parsed: [] };
+    const first = start(folder, counts);
+    await look(first);
+    const second = first.change(join(folder, 'site.yml'));
+    expect(await look(second)).to.deep.equal(['none', '']);
+    writeFiles(folder, { [web]: 'port: 7\n' });
+    expect(await look(second.change(join(folder, web)))).to.deep.equal(['7', '']);
+    expect(counts.starts).to.equal(2);
+  });
+});
