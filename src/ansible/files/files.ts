@@ -196,14 +196,19 @@ function readSaved(
 }
 
 function applyChange(state: State, saved: System, path: string, text: string | undefined): State {
-  const { disk } = state;
+  const { disk, folders, contents } = state;
+  // The disk has changed already, so only what was learnt earlier says whether the file is new.
+  const wasFile =
+    folders.hasSeenFile(path) ||
+    [...contents].some(
+      ([other, { ok: wasRead }]) => wasRead && [other, saved.realPath(other)].includes(path),
+    );
   const target = findTarget(saved, path);
   const unsaved = new Map(state.unsaved);
   if (text !== undefined) return { ...state, unsaved: unsaved.set(target, text) };
   unsaved.delete(target);
   // A new or removed folder or link can change what any other path leads to.
-  const isSameFile =
-    saved.kindOf(path) === 'file' && disk.kindOf(path) === 'file' && disk.realPath(path) === target;
+  const isSameFile = wasFile && disk.kindOf(path) === 'file' && disk.realPath(path) === target;
   if (!isSameFile) return { ...state, unsaved, folders: openFolders(disk), ...unread() };
   const keepOthers = <T>(byPath: ReadonlyMap<string, T>): Map<string, T> =>
     new Map([...byPath].filter(([other]) => saved.realPath(other) !== target));

@@ -5,6 +5,8 @@ import { openScanner } from '../../base/platform/scan-files.js';
 import type { System } from '../../base/platform/system.js';
 
 export interface Folders extends Pick<System, 'listFolder' | 'kindOf' | 'realPath'> {
+  /** Whether an earlier question has found a file at this path. Does not look at the disk. */
+  hasSeenFile(path: string): boolean;
   /** The text of a listed file, if there is a quicker way to it than `System.readFile`. */
   readQuickly(path: string): string | undefined;
 }
@@ -38,6 +40,7 @@ export function openFolders(disk: System): Folders {
     listFolder: (folder) => memo(listings, folder, list),
     kindOf: (path) => memo(kinds, path, findKind),
     realPath,
+    hasSeenFile: (path) => kinds.get(path) === 'file',
     // Other files may be large or binary, and the quick way has no limit.
     readQuickly: (path) =>
       parents.has(path) && /\.(?:ya?ml|j2)$/.test(path) ? scanner?.readText(path) : undefined,

@@ -85,24 +85,17 @@ describe('an analysis of an INI inventory', function () {
     await fc.assert(
       fc.asyncProperty(roleProject, roleProject, steps, async (files, other, edits) => {
         const folder = create(files);
-        const variables = Object.entries(other).filter(([name]) => /_vars\//.test(name));
         let project: EditedProject = { folder, analysis: start(folder), unsaved: new Map() };
         for (const [index, [change, asked]] of edits.entries()) {
           await ask(await open(project.analysis), asked);
-          const from =
-            index % 2 === 0 && variables.length > 0 ? Object.fromEntries(variables) : other;
-          project = applyEdit(project, from, change);
-          // Ansible reads only the disk: it can neither miss a source there, nor reject an unsaved text.
-          for (const [path, text] of project.unsaved)
-            if (
-              path.endsWith('hosts.ini') ||
-              (/_vars\//.test(path) &&
-                (change.kind === 'broken' || !(await open(project.analysis)).value.isSound))
-            ) {
-              writeFiles(folder, { [path.slice(folder.length + 1)]: text });
-              const unsaved = new Map([...project.unsaved].filter(([own]) => own !== path));
-              project = { folder, analysis: project.analysis.change(path), unsaved };
-            }
+          const names = Object.keys(other).filter(
+            (name) => index % 2 === 0 || name.includes('_vars/'),
+          );
+          const name = names[change.file % names.length] ?? 'site.yml';
+          // Ansible sees neither an unsaved source nor an unsaved error. The table below has these cases.
+          const isSaved = change.isSaved || name.endsWith('hosts.ini');
+          const kind = change.kind === 'broken' && name.includes('_vars/') ? 'other' : change.kind;
+          project = applyEdit(project, { [name]: other[name] ?? '' }, { file: 0, kind, isSaved });
         }
         const answers = [];
         for (const [, asked] of edits) answers.push(await ask(await open(project.analysis), asked));
@@ -160,7 +153,7 @@ describe('an analysis of an INI inventory', function () {
     ['edited', 'ansible.cfg', '[defaults]\nvars_plugins_enabled =\n', '2', 0, [], unsavedWarning],
     ['saved', 'ansible.cfg', '[defaults]\nforks = 2\n', '2', 1, []],
   ] as const)
-    it(`has ${port} after ${name} is ${how}, and starts Ansible ${starts} more times`, async () => {
+    it(`has ${port} after ${name} is ${how} to ${JSON.stringify(text.slice(0, 14))}; more starts: ${starts}`, async () => {
       const folder = create(project);
       const counts: Counts = { starts: 0, parsed: [] };
       const first = start(folder, counts);
