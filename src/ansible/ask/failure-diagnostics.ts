@@ -26,13 +26,21 @@ export function startOfSources(system: System, { sources, json }: NamedSources):
   return fileStart(system, sources[0] ?? json ?? '');
 }
 
-export function foldersOf(
+export function playbookFolderOf(
   system: System,
   { settings }: AnsibleSession,
-  { sources, playbookDir }: NamedSources,
+  { playbookDir }: NamedSources,
+): string {
+  return resolve(system.cwd, playbookDir ?? settings.playbookDir ?? '.');
+}
+
+export function foldersOf(
+  system: System,
+  session: AnsibleSession,
+  request: NamedSources,
 ): readonly string[] {
-  const playbookFolder = resolve(system.cwd, playbookDir ?? settings.playbookDir ?? '.');
-  return [...new Set([...findSourceFolders(system, sources), playbookFolder])];
+  const playbookFolder = playbookFolderOf(system, session, request);
+  return [...new Set([...findSourceFolders(system, request.sources), playbookFolder])];
 }
 
 /** Ansible does not always report which file it failed on, so the files are searched for the cause. */

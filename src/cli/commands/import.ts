@@ -7,6 +7,7 @@ import { passPipes } from '../../formats/vault/pass-pipes.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
+import { findDefaultSources } from '../import/default-sources.js';
 import type { ImportOptions } from '../import/request.js';
 import { runImport } from '../import/run-import.js';
 import { isStandalone } from '../../base/platform/version.js';
@@ -21,7 +22,8 @@ export const importCommand = defineCommand({
       kind: 'texts',
       short: 'i',
       value: 'SOURCE',
-      description: 'an Ansible inventory, as for ansible-inventory -i',
+      description:
+        "an Ansible inventory, as for ansible-inventory -i; defaults to Ansible's inventory setting",
       offers: 'files',
     },
     json: {
@@ -93,7 +95,10 @@ export const importCommand = defineCommand({
     const request: ImportOptions = {
       ...options,
       colour,
-      sources: options.inventory,
+      sources:
+        options.inventory.length > 0 || options.json !== undefined
+          ? options.inventory
+          : findDefaultSources(system),
       output: options.output ?? (options.check ? 'inventory.yaml' : undefined),
       playbookDir: options['playbook-dir'],
       vault: [
@@ -116,7 +121,6 @@ export const importCommand = defineCommand({
 
 function misuseOf(options: ImportOptions): string | undefined {
   const { sources, json, vault, output, report, split } = options;
-  if (sources.length === 0 && json === undefined) return 'import requires -i SOURCE or --json FILE';
   const names = [...sources, json, output, report, options.playbookDir, ...vault];
   if (names.includes('')) return 'expected a name, got an empty string';
   if (names.some((name) => name?.includes('\0'))) return 'a name cannot contain a NUL character';

@@ -39,16 +39,25 @@ export function suggestEnvironments(
 ): string | undefined {
   const all = listEnvironmentsBelow(system, folder);
   const usable = takesUnconverted ? all : all.filter(({ typed }) => typed.length > 0);
-  const list = (environments: readonly Environment[]): string => {
-    const choices = [...new Set(environments.flatMap((each) => describeChoices(system, each)))];
-    const rest = choices.length - maxShown;
-    return choices.slice(0, maxShown).join(', ') + (rest > 0 ? ` and ${String(rest)} more` : '');
-  };
   if (usable.length > 0)
-    return `specify one of these inventories: ${list(usable)}${canRecurse ? '; or use `--recursive` for all of them' : ''}`;
+    return `specify one of these inventories: ${listChoices(system, usable)}${canRecurse ? '; or use `--recursive` for all of them' : ''}`;
   return all.length === 0
     ? undefined
-    : `this command needs an inventory in inventory-script's format; convert one of these with \`inventory-script import\`: ${list(all)}`;
+    : `this command needs an inventory in inventory-script's format; convert one of these with \`inventory-script import\`: ${listChoices(system, all)}`;
+}
+
+/** How to choose one of the unconverted environments below the working directory; undefined if there are none. */
+export function suggestImports(system: System): string | undefined {
+  const unconverted = listEnvironmentsBelow(system, system.cwd).filter(
+    ({ typed }) => typed.length === 0,
+  );
+  return unconverted.length === 0 ? undefined : listChoices(system, unconverted);
+}
+
+function listChoices(system: System, environments: readonly Environment[]): string {
+  const choices = [...new Set(environments.flatMap((each) => describeChoices(system, each)))];
+  const rest = choices.length - maxShown;
+  return choices.slice(0, maxShown).join(', ') + (rest > 0 ? ` and ${String(rest)} more` : '');
 }
 
 function describeChoices(system: System, environment: Environment): readonly string[] {

@@ -26,12 +26,8 @@ import { readSources, type Sources, type SourcesRequest } from './read-sources.j
 import { writeInventory, type WrittenInventory } from './write/write-inventory.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { loadInventory } from '../../pipeline.js';
-import {
-  findEncryptedAgain,
-  findLostOverrides,
-  findMovedPaths,
-  findUnreadPlaybookVars,
-} from './play-caveats.js';
+import { findEncryptedAgain, findLostOverrides, findMovedPaths } from './play-caveats.js';
+import { findProjectCaveats } from './project-caveats.js';
 
 export interface ImportRequest extends SourcesRequest {
   /**
@@ -128,9 +124,19 @@ async function importWith(
   if (check !== undefined) {
     const drift = [...sources.complaints, ...(await findDrift(proof, check))];
     const isEqual = sources.complaints.length === 0 && !hasErrors(drift);
-    return { ...failedImport(drift), ...facts, isEqual };
+    const conversion = { sources: reading.value, output: check, written: undefined };
+    const caveats = isEqual
+      ? [
+          ...findMovedPaths(system, sources, check),
+          ...(await findProjectCaveats(system, request, {
+            ...conversion,
+            reportedGroups: new Set(),
+          })),
+        ]
+      : [];
+    return { ...failedImport([...drift, ...caveats]), ...facts, isEqual };
   }
-  const conversion = await convert(proof, request);
+  const conversion = await convert(proof, request, reading.value);
   return {
     ...conversion,
     ...facts,
@@ -159,9 +165,11 @@ async function readWithPlays(
   };
 }
 
+/** In the `original`, no variable is renamed. */
 async function convert(
   proof: Proof,
   request: ImportRequest,
+  original: Sources,
 ): Promise<Omit<ImportResult, 'hosts' | 'tags' | 'encrypted' | 'origin'>> {
   const { system, sources } = proof;
   const { hashBehaviour } = proof.session.settings;
@@ -176,6 +184,13 @@ async function convert(
     request.force && !isEqual
       ? writeInventory(plan, sources.outline, { ...layout, warning })
       : undefined;
+  const lostOverrides = findLostOverrides(plan, sources);
+  const conversion = {
+    sources: original,
+    output: request.output,
+    written: inventory,
+    reportedGroups: new Set(lostOverrides.keys()),
+  };
   return {
     inventory: isEqual ? inventory : forced,
     plan,
@@ -186,10 +201,10 @@ async function convert(
       ...findings.flatMap(({ diagnostics }) => diagnostics),
       ...printedDifferently(sources),
       ...differences,
-      ...findLostOverrides(plan, sources),
+      ...lostOverrides.values(),
       ...findMovedPaths(system, sources, request.output),
       ...findEncryptedAgain(sources),
-      ...findUnreadPlaybookVars(system, sources, proof.session.settings),
+      ...(isEqual ? await findProjectCaveats(system, request, conversion) : []),
     ],
   };
 }

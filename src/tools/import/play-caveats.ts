@@ -1,35 +1,48 @@
 /** Warns about what an imported inventory cannot keep for plays, and what no comparison would show. */
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { readSource } from '../../inventory/load/read-source.js';
 import type { System } from '../../base/platform/system.js';
 import { identical } from '../../inventory/resolve/unify.js';
-import { displayName } from '../../base/source/display-name.js';
-import { fileWord } from '../../base/text/shell-word.js';
-import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
-import type { AnsibleSettings } from '../../ansible/ask/settings.js';
 import type { GroupValue } from './contests.js';
 import type { ImportedGroup } from './group-tree.js';
 import { mapLeaves } from './leaves.js';
-import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { Plan } from './plan.js';
 import type { Sources } from './read-sources.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { spanIn } from './source-spans.js';
 
-/** `output` is the path of the new inventory, if it is known. */
+/** The built-in variables whose values change. `output` is the path of the new inventory, if it is known. */
+export function listMovedBuiltIns(
+  system: System,
+  sources: Sources,
+  output: string | undefined,
+): readonly string[] {
+  const folder = output && system.realPath(dirname(resolve(system.cwd, output)));
+  const stays =
+    sources.files.length > 0 &&
+    sources.files.every((path) => system.realPath(dirname(path)) === folder);
+  return stays ? ['inventory_file'] : ['inventory_dir', 'inventory_file'];
+}
+
+export function describeMove(builtIn: string): { readonly text: string; readonly help: string } {
+  const text = `\`${builtIn}\`, which will name the new inventory`;
+  return builtIn === 'inventory_dir'
+    ? {
+        text: `${text}'s folder`,
+        help: 'write the inventory into the folder of the sources with `-o`, or move the files that these values refer to',
+      }
+    : { text, help: 'check that these values still fit' };
+}
+
+/** Finds the values of the inventory itself that use such a variable. */
 export function findMovedPaths(
   system: System,
   sources: Sources,
   output: string | undefined,
 ): Diagnostic[] {
-  const folder = output && system.realPath(dirname(resolve(system.cwd, output)));
-  const stays =
-    sources.files.length > 0 &&
-    sources.files.every((path) => system.realPath(dirname(path)) === folder);
-  return (stays ? ['inventory_file'] : ['inventory_dir', 'inventory_file']).flatMap((builtIn) => {
+  return listMovedBuiltIns(system, sources, output).flatMap((builtIn) => {
     const pattern = new RegExp(`\\b${builtIn}\\b`);
     const readers = ownersOf(sources.inventory).flatMap((owner) =>
       [...variablesOf(sources.inventory, owner)].flatMap(([name, value]) => {
@@ -44,16 +57,12 @@ export function findMovedPaths(
     const [first] = readers;
     if (first === undefined) return [];
     const names = readers.map(({ name }) => name);
+    const { text, help } = describeMove(builtIn);
     return diagnostic(
       'import/play-differs',
       spanIn(sources, first.owner, first.name),
-      `${someNames(names)} ${agreeing(names, 'uses', 'use')} \`${builtIn}\`, which will name the new inventory${builtIn === 'inventory_dir' ? "'s folder" : ''}`,
-      {
-        help:
-          builtIn === 'inventory_dir'
-            ? 'write the inventory into the folder of the sources with `-o`, or move the files that these values refer to'
-            : 'check that these values still fit',
-      },
+      `${someNames(names)} ${agreeing(names, 'uses', 'use')} ${text}`,
+      { help },
     );
   });
 }
@@ -75,8 +84,12 @@ export function findEncryptedAgain({ encrypted }: Sources): Diagnostic[] {
 /**
  * Finds the values of groups without hosts that used to override another group's value once
  * `group_by` had added a listed host. Now the host has that other value itself, and keeps it.
+ * Returns a warning for each such group.
  */
-export function findLostOverrides({ tree, contests }: Plan, sources: Sources): Diagnostic[] {
+export function findLostOverrides(
+  { tree, contests }: Plan,
+  sources: Sources,
+): ReadonlyMap<string, Diagnostic> {
   const inhabited = new Set(tree.memberships.flatMap(({ groups }) => groups));
   const winners = new Map<string, Set<ImportedGroup>>();
   for (const { variable, outcomes } of contests)
@@ -95,7 +108,7 @@ export function findLostOverrides({ tree, contests }: Plan, sources: Sources): D
     const wins = isInFile === isRivalInFile ? group.rank > rival.rank : isInFile === true;
     return wins && !identical(value, rival.vars.get(variable) ?? value);
   };
-  return tree.groups
+  const warnings = tree.groups
     .filter((group) => !inhabited.has(group))
     .flatMap((group) => {
       const names = [...group.vars]
@@ -105,62 +118,13 @@ export function findLostOverrides({ tree, contests }: Plan, sources: Sources): D
         .map(([name]) => name);
       const [first] = names;
       if (first === undefined) return [];
-      return diagnostic(
+      const warning = diagnostic(
         'import/play-differs',
         locate(group, first),
         `a listed host that \`group_by\` puts into \`${group.name}\` no longer gets its ${agreeing(names, 'value', 'values')} of ${someNames(names)}, but keeps its own`,
         { help: 'if a play does that, give the tag to these hosts, or use `set_fact`' },
       );
+      return [[group.name, warning] as const];
     });
-}
-
-const maxSearchDepth = 3;
-const maxSearchedFolders = 2000;
-const notPlaybookFolders = /^(?:\..*|node_modules|roles|collections|molecule|(?:group|host)_vars)$/;
-
-/** Finds `group_vars` that the import has not read, beside playbooks below the working directory. */
-export function findUnreadPlaybookVars(
-  system: System,
-  { inventory, varsParents }: Sources,
-  { varsExtensions }: AnsibleSettings,
-): Diagnostic[] {
-  const read = new Set(varsParents.map((folder) => system.realPath(folder)));
-  const folders = [{ path: system.cwd, depth: 0 }];
-  for (const { path, depth } of folders)
-    for (const name of depth < maxSearchDepth ? (system.listFolder(path) ?? []) : []) {
-      const inner = join(path, name);
-      const isSkipped = folders.length >= maxSearchedFolders || notPlaybookFolders.test(name);
-      if (!isSkipped && system.kindOf(inner) === 'folder')
-        folders.push({ path: inner, depth: depth + 1 });
-    }
-  const parents = folders
-    .map(({ path }) => path)
-    .filter((path) => !read.has(system.realPath(path)));
-  return openVarsFolders(system, parents, varsExtensions)
-    .filter(
-      (folder) =>
-        folder.kind === 'group_vars' &&
-        folder.entries.some((entry) => inventory.groups.has(folder.findOwner(entry))) &&
-        holdsPlaybook(system, dirname(folder.path)),
-    )
-    .map(({ path }) =>
-      diagnostic(
-        'import/play-differs',
-        fileStart(system, path),
-        `\`${displayName(system.cwd, path)}\` is beside playbooks but was not imported, and will no longer override the inventory`,
-        {
-          help: `import again with \`--playbook-dir ${fileWord(displayName(system.cwd, dirname(path)))}\``,
-        },
-      ),
-    );
-}
-
-function holdsPlaybook(system: System, folder: string): boolean {
-  return (system.listFolder(folder) ?? [])
-    .filter((name) => /\.ya?ml$/.test(name))
-    .map((name) => readSource(system, join(folder, name)).value?.text ?? '')
-    .some(
-      (text) =>
-        /^ {0,2}- /m.test(text) && /^[ -]{2,4}\{?(?:hosts|\S{0,20}import_playbook):/m.test(text),
-    );
+  return new Map(warnings);
 }

@@ -16,6 +16,7 @@ import type { AnsibleSession, LogEntry } from '../../ansible/ask/session.js';
 import {
   failureDiagnostics,
   foldersOf,
+  playbookFolderOf,
   startOfSources,
   type NamedSources,
 } from '../../ansible/ask/failure-diagnostics.js';
@@ -61,6 +62,8 @@ export interface Sources {
   readonly files: readonly string[];
   /** The folders that Ansible has searched for `group_vars` and `host_vars`. */
   readonly varsParents: readonly string[];
+  /** The one among them that stands for the folder of the playbooks. */
+  readonly playbookFolder: string;
   /** An error for each source whose plugin complained, and may have returned only some hosts. */
   readonly complaints: readonly Diagnostic[];
   readonly omissions: readonly Omission[];
@@ -103,14 +106,16 @@ export async function readSources(
   return { value, diagnostics: [...(served?.diagnostics ?? []), ...diagnostics] };
 }
 
+interface Reading {
+  readonly inventory: AnsibleInventory;
+  readonly log: readonly LogEntry[];
+}
+
 async function readFiles(
   system: System,
   session: AnsibleSession,
   request: SourcesRequest,
-  {
-    inventory: original,
-    log,
-  }: { readonly inventory: AnsibleInventory; readonly log: readonly LogEntry[] },
+  { inventory: original, log }: Reading,
 ): Promise<Outcome<Sources>> {
   const { settings } = session;
   const folders = foldersOf(system, session, request);
@@ -153,6 +158,7 @@ async function readFiles(
       playGroups: [...inventory.groups.keys()].filter((name) => !original.groups.has(name)),
       files: read,
       varsParents: folders,
+      playbookFolder: playbookFolderOf(system, session, request),
       complaints: findComplaints(system, log),
     },
     diagnostics: [

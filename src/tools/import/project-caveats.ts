@@ -1,0 +1,101 @@
+/** Warns about what an import changes for the playbooks, roles and templates of the project. */
+import { dirname, join, resolve } from 'node:path';
+import { openAnalysis } from '../../ansible/analysis/analysis.js';
+import { findUses, isCertain, type Use } from '../../ansible/analysis/uses.js';
+import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
+import { resolveSources } from '../../ansible/environments/source-format.js';
+import { findKind } from '../../ansible/files/file-kind.js';
+import type { Project } from '../../ansible/playbooks/model.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import { safeName } from '../../inventory/model/safe-name.js';
+import { findFolderCaveats } from './folder-caveats.js';
+import { describeMove, listMovedBuiltIns } from './play-caveats.js';
+import { listPlayFolders, openProjects, type PlayFolder } from './play-folders.js';
+import type { Sources, SourcesRequest } from './read-sources.js';
+import type { WrittenInventory } from './write/write-inventory.js';
+
+export interface Conversion {
+  /** With the names that the variables have in the sources. */
+  readonly sources: Sources;
+  /** The path of the new inventory, if it is known. */
+  readonly output: string | undefined;
+  /** Undefined if `output` exists already. */
+  readonly written: WrittenInventory | undefined;
+  /** The groups about whose values there is a warning already. */
+  readonly reportedGroups: ReadonlySet<string>;
+}
+
+export async function findProjectCaveats(
+  system: System,
+  request: SourcesRequest,
+  { sources, output, written, reportedGroups }: Conversion,
+): Promise<readonly Diagnostic[]> {
+  const analysis = openAnalysis(system);
+  const projects = openProjects(analysis.files, resolveSources(system, request.sources));
+  const folders = listPlayFolders(projects, sources.files);
+  if (folders.length === 0) return [];
+  const path = resolve(system.cwd, output ?? 'inventory.yaml');
+  const changed = [...(written?.included ?? [])].reduce(
+    (earlier, [name, text]) => earlier.change(join(dirname(path), name), text),
+    written === undefined ? analysis : analysis.change(path, written.text),
+  );
+  const { value: result } = await changed.openTyped(path);
+  const migration = { analysis, request, sources, result, folders, reportedGroups };
+  const readersOf = (name: string): readonly Use[] =>
+    projects.flatMap((project) => listReaders(project, name, sources, folders));
+  return [
+    ...listMovedBuiltIns(system, sources, output).flatMap((name) =>
+      reportReaders(readersOf(name).filter(isCertain), describeMove(name)),
+    ),
+    ...(request.renameVariables ? listRenamed(sources) : []).flatMap((name) =>
+      reportReaders(findWholeName(name, readersOf), {
+        text: `\`${name}\`, which is renamed`,
+        help: `write \`${safeName(name)}\` there`,
+      }),
+    ),
+    ...(await findFolderCaveats(migration)),
+  ];
+}
+
+/** A name such as `my-var` is not one word, so its first word leads to it. */
+function findWholeName(name: string, readersOf: (word: string) => readonly Use[]): readonly Use[] {
+  const { 0: word = name, index = 0 } = /[\p{L}\w]+/u.exec(name) ?? {};
+  return readersOf(word).filter(({ span }) =>
+    span.source.text.startsWith(name, span.start - index),
+  );
+}
+
+function listRenamed({ inventory }: Sources): readonly string[] {
+  const names = ownersOf(inventory).flatMap((owner) => [...variablesOf(inventory, owner).keys()]);
+  return [...new Set(names)].filter((name) => safeName(name) !== name);
+}
+
+/** The uses outside inventories and their variables files. */
+function listReaders(
+  project: Project,
+  name: string,
+  { files, varsParents }: Sources,
+  folders: readonly PlayFolder[],
+): readonly Use[] {
+  const { system } = project.files;
+  const imported = new Set([...files, ...varsParents].map((path) => system.realPath(path)));
+  return findUses(project, name).uses.filter(({ span: { source } }) => {
+    const parent = /^(.*)[\\/](?:group|host)_vars[\\/]/.exec(source.path)?.[1];
+    return parent === undefined
+      ? !imported.has(source.path) && !['typed', 'static'].includes(findKind(source))
+      : !imported.has(parent) && folders.some(({ path }) => path === parent);
+  });
+}
+
+function reportReaders(
+  uses: readonly Use[],
+  { text, help }: { readonly text: string; readonly help: string },
+): readonly Diagnostic[] {
+  const [first] = uses;
+  if (first === undefined) return [];
+  const names = uses.map(({ span }) => span.source.name);
+  const message = `${someNames(names)} ${agreeing(names, 'uses', 'use')} ${text}`;
+  return [diagnostic('import/play-differs', first.span, message, { help })];
+}
