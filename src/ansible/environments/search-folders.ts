@@ -35,7 +35,11 @@ export async function searchUnignored(files: Files, folder: string): Promise<rea
 }
 
 /** The files that a command checks: not those that Git ignores, nor those in linked folders. */
-export async function listUnignored(files: Files, folder: string): Promise<readonly string[]> {
+export function listUnignored(files: Files, folder: string): Promise<readonly string[]> {
+  return files.keep(walkUnignored, folder, () => walkUnignored(files, folder));
+}
+
+async function walkUnignored(files: Files, folder: string): Promise<readonly string[]> {
   const ignored = new Set<string>();
   const asked = new Set<string>();
   // Each repository has its own rules, and may ignore the repositories inside it.

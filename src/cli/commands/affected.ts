@@ -35,14 +35,17 @@ export const affectedCommand = defineCommand({
   isAboutInventory: false,
   async run({ system, colour }, { REVISIONS: revisions, inventory: folders, why, json }) {
     const operands = folders.length === 0 ? ['.'] : folders;
-    const { causes = [], errors } = await chooseInventories(system, {
-      operands,
-      isRecursive: true,
-      revisions,
-    });
+    const { causes = [], errors } = await chooseInventories(
+      system,
+      { operands, isRecursive: true, revisions },
+      { takesUnconverted: true },
+    );
     if (errors.length > 0) return failure(system, errors, colour);
-    const inventories = [...causes].map(([path, changes]) => ({
-      file: displayName(system.cwd, path),
+    const inventories = [...causes].map(([{ name, path, environment }, changes]) => ({
+      file: name,
+      ...(path === undefined && {
+        sources: environment.sources.map((source) => displayName(system.cwd, source)),
+      }),
       causes: changes,
     }));
     if (json) return { exitCode: 0, stdout: `${jsonForTerminals({ inventories })}\n`, stderr: '' };

@@ -7,10 +7,14 @@ import type { System } from '../../base/platform/system.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
-import { runLint, type LintOptions } from '../lint/run-lint.js';
+import { runLint, type LintRequest } from '../lint/run-lint.js';
 import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
-import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import {
+  detectUnconverted,
+  readOpenOptions,
+  unconvertedFlags,
+} from '../inventory/unconverted-flags.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 
 export const lintCommand = defineCommand({
@@ -50,25 +54,24 @@ export const lintCommand = defineCommand({
   ],
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   run(given, options) {
-    const recursive = options.recursive || options.affected !== undefined;
-    const context = options.changed ? given : detectUnconverted(given, { ...options, recursive });
-    if (options.fix && context.unconverted !== undefined)
-      throw new Misuse("--fix requires an inventory in inventory-script's format");
+    const targets = targetsOf(given, options);
+    const context = targets === undefined ? detectUnconverted(given, options) : given;
     const { playbooks, playbookDir } = readPlayFlags(context.system, options);
-    const lintOptions: LintOptions = {
-      targets: targetsOf(context, options),
+    const request: LintRequest = {
+      ...context,
+      targets,
+      reading: readOpenOptions(context.system, options),
       playbooks,
       playbookDir,
       fix: options.fix,
       dryRun: options['dry-run'],
       consumers: options.consumers.map((argument) => folderAt(context.system, argument)),
+      strict: options.strict,
+      format: options.format,
     };
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');
     if (options.fix && options.watch) throw new Misuse('--fix and --watch cannot be used together');
-    const { strict, format } = options;
-    return watchedOrOnce(context.system, options.watch, (system) =>
-      runLint(system, { ...context, strict, format }, lintOptions),
-    );
+    return watchedOrOnce(context.system, options.watch, (system) => runLint(system, request));
   },
 });
 

@@ -11,7 +11,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { locateInventory } from '../inventory/locate.js';
-import { chooseInventories } from '../several/choose-inventories.js';
+import { chooseInventories, takeUnconverted } from '../several/choose-inventories.js';
 import type { Targets } from '../../tools/discover/targets.js';
 import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import {
@@ -23,7 +23,10 @@ import {
 } from '../terminal/check-result.js';
 import { runFix } from '../validate/run-fix.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
-import { playbookFlag, readPlayFlags } from '../inventory/play-flags.js';
+import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { validateEnvironments } from '../validate/validate-environments.js';
+import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
 
 export const validateCommand = defineCommand({
@@ -46,7 +49,7 @@ export const validateCommand = defineCommand({
       description: 'print what --fix would change as a diff without writing anything',
     },
     ...selection,
-    ...playbookFlag,
+    ...unconvertedFlags,
     strict: flags.strict,
     watch: flags.watch,
     format: formatFlag('text', 'json', 'sarif', 'github'),
@@ -68,8 +71,8 @@ export const validateCommand = defineCommand({
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');
     if (options.fix && (options.watch || hasSelection))
       throw new Misuse('--fix cannot be used with --watch, --host, --tag or --service');
-    const { playbookDir } = readPlayFlags(context.system, options);
-    const request = { ...context, ...selected(options), ...options, playbookDir };
+    const reading = readOpenOptions(context.system, options);
+    const request = { ...context, ...selected(options), ...options, reading };
     const validate = async (system: System): Promise<CheckReport> =>
       targets === undefined
         ? validateOne(system, request)
@@ -90,7 +93,7 @@ interface ValidateRequest extends CommandRequest, Selection {
   /** True to treat warnings as errors. */
   readonly strict: boolean;
   readonly together: boolean;
-  readonly playbookDir: string | undefined;
+  readonly reading: OpenOptions;
 }
 
 function validateOne(system: System, request: ValidateRequest): CheckReport {
@@ -98,7 +101,11 @@ function validateOne(system: System, request: ValidateRequest): CheckReport {
   if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
   return reportOf(
     displayName(system.cwd, located.value),
-    withFileWarnings(system, validatePath(system, located.value, request), request.playbookDir),
+    withFileWarnings(
+      system,
+      validatePath(system, located.value, request),
+      request.reading.playbookDir,
+    ),
     request.strict,
   );
 }
@@ -106,10 +113,28 @@ function validateOne(system: System, request: ValidateRequest): CheckReport {
 async function validateSeveral(
   system: System,
   targets: Targets,
-  { strict, together, playbookDir }: ValidateRequest,
+  request: ValidateRequest,
 ): Promise<CheckReport> {
-  const inventories = await chooseInventories(system, targets);
-  const { store, paths, allPaths } = inventories;
+  const { reading, strict } = request;
+  const inventories = await chooseInventories(system, targets, takeUnconverted(reading));
+  const { members, paths } = inventories;
+  const reports = [
+    ...validateTyped(inventories, request),
+    ...(members.length > paths.length
+      ? await validateEnvironments(inventories, reading, strict)
+      : []),
+  ];
+  const byName = new Map(reports.map((report) => [report.file, report]));
+  return combineReports(
+    inventories,
+    members.flatMap(({ name }) => byName.get(name) ?? []),
+  );
+}
+
+function validateTyped(
+  { store, paths, allPaths }: Inventories,
+  { strict, together, reading: { playbookDir } }: ValidateRequest,
+): readonly InventoryReport[] {
   const validate = (path: string): Resolution =>
     withFileWarnings(
       store.system,
@@ -117,11 +142,7 @@ async function validateSeveral(
       playbookDir,
     );
   const nameOf = (path: string): string => displayName(store.system.cwd, path);
-  if (!together)
-    return combineReports(
-      inventories,
-      paths.map((path) => reportOf(nameOf(path), validate(path), strict)),
-    );
+  if (!together) return paths.map((path) => reportOf(nameOf(path), validate(path), strict));
   // A clash is reported in the later of two inventories, so put the unaffected ones first: the
   // clash then appears in an affected one.
   const affected = new Set(paths);
@@ -133,7 +154,7 @@ async function validateSeveral(
   const clashes = findNameClashes(
     new Map(validated.filter(({ valid }) => valid).map(({ file, resolved }) => [file, resolved])),
   );
-  const reports = validated
+  return validated
     .slice(unaffected.length)
     .map(({ file, diagnostics, ...resolution }) =>
       reportOf(
@@ -142,7 +163,6 @@ async function validateSeveral(
         strict,
       ),
     );
-  return combineReports(inventories, reports);
 }
 
 function reportOf(file: string, resolution: Resolution, strict: boolean): InventoryReport {

@@ -81,20 +81,28 @@ async function planAll(
 ): Promise<{ readonly report: CheckReport; readonly plans: readonly FormatPlan[] }> {
   const { system } = context;
   if (targets !== undefined) {
-    const inventories = await chooseInventories(system, targets);
-    const plans = inventories.paths.map((path) => planFormat(inventories.store, path));
+    const inventories = await chooseInventories(system, targets, {
+      takesUnconverted: targets.isRecursive,
+    });
+    const planned = inventories.members.map(({ name, path }) => ({
+      name,
+      plan: path === undefined ? undefined : planFormat(inventories.store, path),
+    }));
+    const reports = planned.map(({ name, plan }) => (plan ? reportOf(plan, isCheck) : skip(name)));
     return {
-      plans,
-      report: combineReports(
-        inventories,
-        plans.map((plan) => reportOf(plan, isCheck)),
-      ),
+      plans: planned.flatMap(({ plan }) => plan ?? []),
+      report: combineReports(inventories, reports),
     };
   }
   const located = locateInventory(system, context);
   if (!located.ok) return { plans: [], report: { diagnostics: [located.error], lines: [] } };
   const plan = planFormat(createFileStore(system), located.value);
   return { plans: [plan], report: reportOf(plan, isCheck) };
+}
+
+function skip(file: string): InventoryReport {
+  const line = `${file}: skipped, because it is in one of Ansible's own formats`;
+  return { file, diagnostics: [], lines: [line], isSkipped: true };
 }
 
 function reportOf(

@@ -1,4 +1,5 @@
 /** Lets a command accept an inventory in Ansible's own formats. */
+import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import {
   findEnvironment,
@@ -6,7 +7,7 @@ import {
   notifyOfOtherInventory,
   type UnconvertedSources,
 } from '../../tools/discover/find-environment.js';
-import { overlay, type FileRead } from '../../base/platform/system.js';
+import { overlay, type FileRead, type System } from '../../base/platform/system.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -51,9 +52,7 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
       : listUnconverted(environment);
   if (detected !== undefined) {
     if (environment?.origin === 'found') notifyOfOtherInventory(system, detected.sources[0] ?? '');
-    const { playbookDir } = readPlayFlags(system, options);
-    const runsSources = options['run-sources'];
-    const unconverted = { ...detected, playbookDir, runsSources, vault };
+    const unconverted = { ...detected, ...readOpenOptions(system, options) };
     return { ...context, environment, unconverted };
   }
   if (files.length > 1 && !canRecurse)
@@ -72,6 +71,11 @@ function listUnconverted(environment: Environment | undefined): UnconvertedSourc
   return environment?.typed.length === 0
     ? { sources: environment.sources, areConfigured: environment.origin === 'configured' }
     : undefined;
+}
+
+export function readOpenOptions(system: System, options: UnconvertedFlagValues): OpenOptions {
+  const { playbookDir } = readPlayFlags(system, options);
+  return { playbookDir, runsSources: options['run-sources'], vault: listVaultOptions(options) };
 }
 
 /**

@@ -3,9 +3,11 @@
  * that a command works on.
  */
 import { resolve } from 'node:path';
+import { openAnalysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
 import { failureText, resolveRange } from '../../tools/diff/revision-range.js';
 import {
   chooseInventories as choose,
+  type Choice,
   type Inventories,
 } from '../../tools/discover/choose-inventories.js';
 import type { Targets } from '../../tools/discover/targets.js';
@@ -14,10 +16,22 @@ import type { System } from '../../base/platform/system.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';
 
+type ChoiceOptions = Pick<Choice, 'takesUnconverted' | 'hasPassword' | 'playbooks'>;
+
+/** For a command that lets Ansible read the environments in its own formats. */
+export function takeUnconverted({ vault, runsSources }: OpenOptions): ChoiceOptions {
+  return { takesUnconverted: true, hasPassword: runsSources || vault.length > 0 };
+}
+
 /** Throws a `Misuse` if Git cannot compare the revisions. */
-export async function chooseInventories(system: System, targets: Targets): Promise<Inventories> {
-  return await choose(system, {
+export async function chooseInventories(
+  system: System,
+  targets: Targets,
+  options: ChoiceOptions = {},
+): Promise<Inventories> {
+  return await choose(openAnalysis(system), {
     ...targets,
+    ...options,
     changedPaths: await listChanges(system, targets),
     locate: (file) => locateInventory(system, { file, scriptPath: '', canRecurse: true }),
   });

@@ -49,9 +49,11 @@ export function targetsOf(
   const isRecursive = recursive || changed || affected !== undefined;
   if (!isRecursive && files.length < 2) return undefined;
   // The values of `-i` come first in `files`.
-  const operands = changed ? files.slice(0, files.length - FILE.length) : files;
+  const flagCount = files.length - FILE.length;
+  const operands = changed ? files.slice(0, flagCount) : files;
   return {
     operands: operands.length === 0 ? ['.'] : operands,
+    flagCount,
     isRecursive,
     revisions: affected === undefined ? undefined : [affected],
     changed: changed ? FILE : undefined,

@@ -35,6 +35,8 @@ export interface CheckReport {
 export interface InventoryReport extends CheckReport {
   /** The display name of the inventory. */
   readonly file: string;
+  /** True if it was not checked. Its line says why. */
+  readonly isSkipped?: boolean;
 }
 
 /** The exit code is 1 if there is an error. */
@@ -82,6 +84,10 @@ export function combineReports(
     }
   const diagnostics = [...distinct.values()];
   const failed = reports.filter((report) => hasErrors(report.diagnostics)).length;
+  const skipped = reports.filter(({ isSkipped }) => isSkipped === true).length;
+  // The search for these is a guess, so the user should see what it has found.
+  const chosen = new Set(inventories.members);
+  const unaffected = inventories.allMembers.filter((each) => !each.path && !chosen.has(each));
   const counts = (['error', 'warning', 'hint'] as const).flatMap((severity) => {
     const { length } = withSeverity(diagnostics, severity);
     return severity === 'hint' && length === 0 ? [] : [counted(length, severity)];
@@ -90,13 +96,15 @@ export function combineReports(
     diagnostics,
     lines: [
       ...reports.flatMap(({ lines }) => lines),
-      `${totalOf(inventories, failed)} (${counts.join(', ')})`,
+      ...unaffected.map(({ name }) => `${name}: not affected`),
+      `${totalOf(inventories, failed, skipped)} (${counts.join(', ')})`,
     ],
     fields: {
       inventories: reports.map((report) => ({
         file: report.file,
         errors: withSeverity(report.diagnostics, 'error').length,
         warnings: withSeverity(report.diagnostics, 'warning').length,
+        ...(report.isSkipped === true && { skipped: true }),
         ...report.fields,
       })),
     },
@@ -104,17 +112,22 @@ export function combineReports(
 }
 
 /** "6 inventories: 1 passed, 1 failed, 4 not affected". */
-export function totalOf({ paths, allPaths, errors }: Inventories, failed: number): string {
+export function totalOf(
+  { members, allMembers, errors }: Inventories,
+  failed: number,
+  skipped = 0,
+): string {
   const counts = {
-    passed: paths.length - failed,
+    passed: members.length - failed - skipped,
     failed,
-    'not affected': allPaths.length - paths.length,
+    skipped,
+    'not affected': allMembers.length - members.length,
     'not found': errors.length,
   };
   const parts = Object.entries(counts).flatMap(([outcome, count]) =>
     count === 0 ? [] : [`${count} ${outcome}`],
   );
-  return `${counted(allPaths.length + errors.length, 'inventory', 'inventories')}: ${parts.join(', ')}`;
+  return `${counted(allMembers.length + errors.length, 'inventory', 'inventories')}: ${parts.join(', ')}`;
 }
 
 /** The diagnostics of one severity, in the same order. */

@@ -130,7 +130,8 @@ async function chosenPaths(
   system: System,
   request: FixRequest,
 ): Promise<Record<'paths' | 'allPaths', readonly string[]>> {
-  if (request.targets !== undefined) return await chooseInventories(system, request.targets);
+  if (request.targets !== undefined)
+    return await chooseInventories(system, request.targets, { takesUnconverted: true });
   const located = locateInventory(system, request);
   const paths = located.ok ? [located.value] : [];
   return { paths, allPaths: paths };

@@ -1,70 +1,81 @@
 /** Turns files, folders and a list of changed files into the inventories that a command works on. */
-import { resolve } from 'node:path';
-import { fail, ok, type Result } from '../../base/data/result.js';
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Analysis } from '../../ansible/analysis/analysis.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import type { Files } from '../../ansible/files/files.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import type { FileStore } from '../../inventory/load/file-store.js';
-import type { System } from '../../base/platform/system.js';
-import { displayName } from '../../base/source/display-name.js';
-import { nowhere } from '../../base/source/source.js';
-import { affectedInventories, type AffectingFile } from './affected-inventories.js';
-import type { Targets } from './targets.js';
-import { searchUnignored } from '../../ansible/environments/search-folders.js';
-import { openFiles, type Files } from '../../ansible/files/files.js';
+import { affectedEnvironments, type AffectingFile } from './affected-inventories.js';
+import { expandOperands, type Operands } from './expand-operands.js';
+import type { Member } from './member.js';
 
 export interface Inventories {
-  /**
-   * Absolute paths in the order of the operands. Paths below one folder are sorted by code point.
-   */
+  /** In the order of the operands. Those below one folder are sorted by code point. */
+  readonly members: readonly Member[];
+  /** Like `members`, but including those that the change does not affect. */
+  readonly allMembers: readonly Member[];
+  /** The absolute paths of the typed inventories among `members`. */
   readonly paths: readonly string[];
-  /** Like `paths`, but including the inventories that the change does not affect. */
+  /** Those among `allMembers`. */
   readonly allPaths: readonly string[];
-  /** Why each inventory is affected; undefined unless the choice is limited to a change. */
-  readonly causes: ReadonlyMap<string, readonly AffectingFile[]> | undefined;
+  /** Why each member is affected; undefined unless the choice is limited to a change. */
+  readonly causes: ReadonlyMap<Member, readonly AffectingFile[]> | undefined;
   /** One error for each operand that does not lead to an inventory. */
   readonly errors: readonly Diagnostic[];
+  readonly analysis: Analysis;
   readonly files: Files;
   readonly store: FileStore;
 }
 
-export interface Choice extends Pick<Targets, 'operands' | 'isRecursive'> {
+export interface Choice extends Operands {
   /** Absolute paths. If set, only the inventories that depend on them are chosen. */
   readonly changedPaths: readonly string[] | undefined;
-  /** Finds the one inventory of an operand that is not searched. */
-  readonly locate: (operand: string) => Result<string, Diagnostic>;
+  /** The values of `--playbook`. A change in their files affects every inventory. */
+  readonly playbooks?: readonly string[];
 }
 
-export async function chooseInventories(system: System, choice: Choice): Promise<Inventories> {
-  const files = openFiles(system);
+export async function chooseInventories(analysis: Analysis, choice: Choice): Promise<Inventories> {
+  const { files } = analysis;
+  const { value: repeated, diagnostics: errors } = await expandOperands(analysis, choice);
+  const alike = [...groupedBy(repeated, ({ name }) => name).values()];
+  const allMembers = alike.map(([first]) => first);
+  const causes = choice.changedPaths && findCauses(files, alike, choice.changedPaths, choice);
+  const members = causes ? [...causes.keys()] : allMembers;
+  const [paths, allPaths] = [listPaths(members), listPaths(allMembers)];
   const store = files.store();
-  const paths = new Set<string>();
-  const errors: Diagnostic[] = [];
-  for (const operand of choice.operands) {
-    const inventories = await expandOperand(files, operand, choice);
-    if (inventories.ok) for (const path of inventories.value) paths.add(path);
-    else errors.push(inventories.error);
-  }
-  const allPaths = [...paths];
-  const causes = choice.changedPaths && affectedInventories(store, allPaths, choice.changedPaths);
-  return { paths: causes ? [...causes.keys()] : allPaths, allPaths, causes, errors, files, store };
+  return { members, allMembers, paths, allPaths, causes, errors, analysis, files, store };
 }
 
-async function expandOperand(
+function listPaths(members: readonly Member[]): readonly string[] {
+  return members.flatMap(({ path }) => path ?? []);
+}
+
+/** A typed inventory can be part of several environments. The first member stands for those that are `alike`. */
+function findCauses(
   files: Files,
-  operand: string,
-  { isRecursive, locate }: Choice,
-): Promise<Result<readonly string[], Diagnostic>> {
-  const { system } = files;
-  const path = resolve(system.cwd, operand);
-  if (!isRecursive || system.kindOf(path) !== 'folder') {
-    const located = locate(operand);
-    return located.ok ? ok([located.value]) : located;
-  }
-  const paths = await searchUnignored(files, path);
-  if (paths.length > 0) return ok(paths);
-  const message = `no inventory found below \`${displayName(system.cwd, path)}\``;
-  return fail(
-    diagnostic('load/not-found', nowhere, message, {
-      help: 'start each inventory with `plugin: inventory-script`, and check that Git does not ignore it',
+  alike: readonly (readonly [Member, ...Member[]])[],
+  changed: readonly string[],
+  { playbooks = [] }: Choice,
+): ReadonlyMap<Member, readonly AffectingFile[]> {
+  const parts = alike.map((same) => ({ member: same[0], environments: same.map(narrow) }));
+  const all = parts.flatMap(({ environments }) => environments);
+  const affected = affectedEnvironments(files, all, changed, { playbooks });
+  return new Map(
+    parts.flatMap(({ member, environments }) => {
+      const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
+      const distinct = [...groupedBy(causes, ({ file }) => file).values()].map(([first]) => first);
+      return distinct.length === 0 ? [] : [[member, distinct] as const];
     }),
   );
+}
+
+/** Leaves out the other typed inventories of the environment, which are members themselves. */
+function narrow({ environment, path }: Member): Environment {
+  if (path === undefined) return environment;
+  const others = environment.typed.filter((other) => other !== path);
+  const sources = environment.sources.filter(
+    (source) => !others.some((other) => isWithin(source, other)),
+  );
+  return { ...environment, sources: sources.length > 0 ? sources : [path], typed: [path] };
 }

@@ -2,6 +2,8 @@
 export interface Targets {
   /** Files and folders from the command line; at least one. */
   readonly operands: readonly string[];
+  /** How many of the first operands are values of `-i`. */
+  readonly flagCount?: number;
   readonly isRecursive: boolean;
   /**
    * Limits the choice to the inventories affected by a change, specified by `revisions` (as for

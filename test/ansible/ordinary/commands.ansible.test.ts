@@ -115,7 +115,7 @@ describe('an ordinary inventory', function () {
   const withSetting = (line: string): Files => ({ 'ansible.cfg': `[defaults]\n${line}\n` });
   for (const [line, files, exitCode, expected] of [
     ['hosts', { 'inventory.yaml': own }, 0, /^mine\n$/],
-    ['lint --recursive', { 'sub/inventory.yaml': own }, 0, /1 inventory: 1 passed/],
+    ['lint --recursive', { 'sub/inventory.yaml': own }, 0, /2 inventories: 2 passed/],
     ['explain --at sub/inventory.yaml:2', { 'sub/inventory.yaml': own }, 0, /host mine/],
     ['lint --recursive .', { 'site.yml': '- hosts: all\n' }, 0, /^hosts.ini: /],
     ['hosts -i inventory.yaml', { 'inventory.yaml': vaultText(own, 'pw') }, 1, /whole-file-vault/],

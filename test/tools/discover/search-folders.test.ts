@@ -1,5 +1,6 @@
 /** Every search for inventories sees the same ones. */
 import { expect } from 'chai';
+import { openAnalysis } from '../../../src/ansible/analysis/analysis.js';
 import { findUses } from '../../../src/tools/diff/consumers.js';
 import { chooseInventories } from '../../../src/tools/discover/choose-inventories.js';
 import { listEnvironmentsBelow } from '../../../src/tools/discover/environments-below.js';
@@ -42,8 +43,12 @@ describe('the same inventories are found by', () => {
   const searches: Record<string, () => readonly string[] | Promise<readonly string[]>> = {
     '--recursive': async () => {
       const choice = { operands: ['.'], isRecursive: true, changedPaths: undefined };
-      return (await chooseInventories(system, { ...choice, locate: () => fail(expect.fail()) }))
-        .paths;
+      return (
+        await chooseInventories(openAnalysis(system), {
+          ...choice,
+          locate: () => fail(expect.fail()),
+        })
+      ).paths;
     },
     lint: () =>
       lintOptionsFor(system, resolvePath(system, '/net/inventory.yaml'), [

@@ -1,0 +1,73 @@
+/** Several inventories can read one variables folder, each for its own groups and hosts. */
+import { basename, dirname, join } from 'node:path';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import type { Code } from '../../base/diagnostics/codes.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { someNames } from '../../base/text/some-names.js';
+import type { LintReport } from './lint-report.js';
+
+/** Makes the findings of the inventories agree about the files that they share. */
+export function reconcileReports(
+  system: System,
+  reports: readonly LintReport[],
+): readonly LintReport[] {
+  return reports.length < 2 ? reports : wordAlike(system, spareNeededFiles(system, reports));
+}
+
+/**
+ * Drops the findings that call a file unused although another inventory reads it. The rule knows
+ * only the words in the files of the others, and not the hosts of their sources or scripts.
+ */
+function spareNeededFiles(system: System, reports: readonly LintReport[]): readonly LintReport[] {
+  // A link to a file has a name, and so an owner, of its own.
+  const locate = (path: string): string => join(system.realPath(dirname(path)), basename(path));
+  const needed = once(() => {
+    const paths = new Set(reports.flatMap(({ varsFiles = [] }) => varsFiles));
+    return new Set([...paths].flatMap(pathAndParents).map(locate));
+  });
+  const isRefuted = ({ code, span }: Diagnostic): boolean =>
+    code === 'import/unused-vars-file' && needed().has(locate(span.source.path));
+  return reports.map((report) => ({
+    ...report,
+    diagnostics: report.diagnostics.filter((finding) => !isRefuted(finding)),
+  }));
+}
+
+/** Their messages name the hosts on which one value wins over another. */
+const namingHosts: ReadonlySet<Code> = new Set<Code>([
+  'import/alphabetical-order',
+  'import/replaced-map',
+  'lint/overridden-by-play',
+]);
+
+/** Gives the findings about the same lines the words of the first, so that they are printed once. */
+function wordAlike(system: System, reports: readonly LintReport[]): readonly LintReport[] {
+  const identify = ({ code, span, related }: Diagnostic): string =>
+    [span, ...related.map((place) => place.span)]
+      .map(({ source, start }) => `${code} ${start} ${system.realPath(source.path)}`)
+      .join('\n');
+  const all = reports.flatMap(({ file, diagnostics }) =>
+    diagnostics.filter(({ code }) => namingHosts.has(code)).map((finding) => ({ file, finding })),
+  );
+  const messages = new Map<Diagnostic, string>();
+  for (const same of groupedBy(all, ({ finding }) => identify(finding)).values()) {
+    const [{ file: firstFile, finding: first }] = same;
+    const others = same.filter(
+      ({ file, finding }) => file !== firstFile && finding.message !== first.message,
+    );
+    if (others.length === 0) continue;
+    const message = `${first.message}; likewise in ${someNames(others.map(({ file }) => file))}`;
+    for (const { file, finding } of same)
+      if (file !== firstFile || finding === first) messages.set(finding, message);
+  }
+  return reports.map((report) => ({
+    ...report,
+    diagnostics: report.diagnostics.map((finding) => ({
+      ...finding,
+      message: messages.get(finding) ?? finding.message,
+    })),
+  }));
+}

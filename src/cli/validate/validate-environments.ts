@@ -1,0 +1,60 @@
+/**
+ * `validate` for the environments in Ansible's own formats among several inventories: whether Ansible
+ * can read their sources and variables files.
+ * Loads late: most projects with typed inventories have no such environment.
+ */
+import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import { hasErrors } from '../../base/diagnostics/diagnostic.js';
+import { counted } from '../../base/text/counted.js';
+import type { Inventories } from '../../tools/discover/choose-inventories.js';
+import type { Member } from '../../tools/discover/member.js';
+import { readConfiguredLevels } from '../../tools/lint/settings.js';
+import { resolveUnconverted } from '../inventory/with-inventory.js';
+import {
+  explainAdvisory,
+  openUnconverted,
+  skipWithoutAnsible,
+  weighFindings,
+  type Opened,
+} from '../several/check-unconverted.js';
+import { withSeverity, type InventoryReport } from '../terminal/check-result.js';
+
+export async function validateEnvironments(
+  { analysis, members }: Inventories,
+  reading: OpenOptions,
+  isStrict: boolean,
+): Promise<readonly InventoryReport[]> {
+  const opened = await openUnconverted(analysis, members, reading);
+  return [...opened].map(
+    ([member, outcome]) =>
+      skipWithoutAnsible(member, outcome) ?? validate(member, outcome, isStrict),
+  );
+}
+
+function validate(member: Member, opened: Opened, isStrict: boolean): InventoryReport {
+  const { inventory, diagnostics: read } = resolveUnconverted(opened);
+  const { unreadSources, warnings, isSound, files } = inventory;
+  // A project that lets `lint` pass without a source has decided that for this check too.
+  const { levelOf } = readConfiguredLevels(files.system);
+  const levelled = read.flatMap((finding) => {
+    const level = unreadSources.includes(finding) ? levelOf(finding.code) : undefined;
+    if (level === 'off' || level === 'hint') return [];
+    return { ...finding, severity: level ?? finding.severity };
+  });
+  const skippedParts = warnings.filter(({ code }) => code === 'import/skipped-part');
+  const diagnostics = weighFindings(member, inventory, [...levelled, ...skippedParts], isStrict);
+  const counts = (['error', 'warning'] as const).map((severity) =>
+    counted(withSeverity(diagnostics, severity).length, severity),
+  );
+  const groups = inventory.listGroups().filter(({ name }) => !/^(?:all|ungrouped)$/.test(name));
+  const size = [
+    counted(inventory.listHosts().length, 'host'),
+    counted(groups.length, 'group'),
+    ...(unreadSources.length > 0 ? [`${counted(unreadSources.length, 'source')} not read`] : []),
+  ];
+  const verdict = isSound
+    ? `${size.join(', ')}: ${hasErrors(diagnostics) ? 'NOT valid' : 'valid'}`
+    : 'NOT valid, cannot be read';
+  const line = `${member.name}: ${verdict} (${counts.join(', ')})${explainAdvisory(member, diagnostics)}`;
+  return { file: member.name, diagnostics, lines: [line] };
+}

@@ -1,0 +1,125 @@
+/** Finds the inventories that the files and folders of a command line stand for. */
+import { resolve } from 'node:path';
+import type { Analysis } from '../../ansible/analysis/analysis.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import { listUnignored } from '../../ansible/environments/search-folders.js';
+import { byCodePoint } from '../../base/data/order.js';
+import type { Result } from '../../base/data/result.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { nowhere } from '../../base/source/source.js';
+import { typedMember, unconvertedMember, type Member } from './member.js';
+import { mergeNamed, type Expansion } from './merge-named.js';
+import type { Targets } from './targets.js';
+import { findEnvironment } from './find-environment.js';
+
+export interface Operands extends Pick<Targets, 'operands' | 'flagCount' | 'isRecursive'> {
+  /** Finds the one typed inventory of an operand that is not searched. */
+  readonly locate: (operand: string) => Result<string, Diagnostic>;
+  /** True if the command also works on environments in Ansible's own formats. */
+  readonly takesUnconverted?: boolean;
+  /** Without a password, an encrypted `inventory.yaml` counts as ours. */
+  readonly hasPassword?: boolean;
+}
+
+/** The result may have repeats. There is one error for each operand that leads to no inventory. */
+export async function expandOperands(
+  analysis: Analysis,
+  request: Operands,
+): Promise<Outcome<readonly Member[]>> {
+  const { system } = analysis.files;
+  const expansions: Expansion[] = [];
+  for (const [index, operand] of request.operands.entries()) {
+    const path = resolve(system.cwd, operand);
+    const outcome =
+      request.isRecursive && system.kindOf(path) === 'folder'
+        ? await expandFolder(analysis, path, request)
+        : expandName(system, operand, request);
+    expansions.push({ ...outcome, path, isFlag: index < (request.flagCount ?? 0) });
+  }
+  const merged = mergeNamed(system, expansions);
+  return {
+    value: merged.flatMap(({ members }) => members),
+    diagnostics: merged.flatMap(({ diagnostics }) => diagnostics),
+  };
+}
+
+type Contents = Pick<Expansion, 'members' | 'diagnostics'>;
+
+/**
+ * A folder in which the search finds nothing may be a source itself, such as one with only a plugin's
+ * file. In the working directory, the inventory of a command without `--recursive` always counts.
+ */
+async function expandFolder(
+  analysis: Analysis,
+  folder: string,
+  request: Operands,
+): Promise<Contents> {
+  const { system } = analysis.files;
+  const members = await search(analysis, folder, request);
+  const isHere = folder === system.cwd;
+  const single = members.every(({ path }) => isHere && path === undefined)
+    ? findUnconverted(system, isHere ? [] : [folder], request)
+    : undefined;
+  const sources = members.flatMap(({ environment }) => environment.sources);
+  const isNew = (source: string): boolean =>
+    !sources.some((other) => isWithin(other, source) || isWithin(source, other));
+  if (single?.environment.sources.some(isNew) === true)
+    return { members: [...members, single], diagnostics: [] };
+  return { members, diagnostics: members.length > 0 ? [] : [reportEmpty(system, folder)] };
+}
+
+/** A typed inventory that `ansible.cfg` names outside the search counts only if the search has none. */
+async function search(
+  analysis: Analysis,
+  folder: string,
+  { takesUnconverted = false }: Operands,
+): Promise<readonly Member[]> {
+  const { files } = analysis;
+  const { cwd } = files.system;
+  const environments = await analysis.listEnvironments(folder);
+  const searched = new Set(await listUnignored(files, folder));
+  const typed = environments.flatMap((environment) =>
+    environment.typed.map((path) => typedMember(cwd, path, environment)),
+  );
+  const inside = typed.filter(({ path = '' }) => searched.has(path));
+  const unconverted = environments
+    .filter((environment) => takesUnconverted && environment.typed.length === 0)
+    .map((environment) => unconvertedMember(cwd, environment, typed.length > 0));
+  const placeOf = ({ path, environment }: Member): string => path ?? environment.sources[0] ?? '';
+  return [...(inside.length > 0 ? inside : typed), ...unconverted].sort((a, b) =>
+    byCodePoint(placeOf(a), placeOf(b)),
+  );
+}
+
+/** What a command for a single inventory would give to Ansible. */
+function findUnconverted(
+  system: System,
+  files: readonly string[],
+  { takesUnconverted = false, hasPassword = false }: Operands,
+): Member | undefined {
+  if (!takesUnconverted) return undefined;
+  const located = findEnvironment(system, { files, scriptPath: 'inventory-script', hasPassword });
+  return located.ok && located.value.typed.length === 0
+    ? unconvertedMember(system.cwd, located.value)
+    : undefined;
+}
+
+function expandName(system: System, operand: string, request: Operands): Contents {
+  const unconverted = findUnconverted(system, [operand], request);
+  if (unconverted !== undefined) return { members: [unconverted], diagnostics: [] };
+  const located = request.locate(operand);
+  if (!located.ok) return { members: [], diagnostics: [located.error] };
+  const typed = [located.value];
+  const environment: Environment = { sources: typed, typed, origin: 'named', config: undefined };
+  return { members: [typedMember(system.cwd, located.value, environment)], diagnostics: [] };
+}
+
+function reportEmpty({ cwd }: System, folder: string): Diagnostic {
+  const message = `no inventory found below \`${displayName(cwd, folder)}\``;
+  return diagnostic('load/not-found', nowhere, message, {
+    help: 'start each inventory with `plugin: inventory-script` or name it in `ansible.cfg`, and check that Git does not ignore it',
+  });
+}

@@ -1,0 +1,30 @@
+/** One of several inventories that a command works on. */
+import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
+import { displayName } from '../../base/source/display-name.js';
+
+/** A typed inventory, or an environment that has none. */
+export interface Member {
+  /** What the output calls it. */
+  readonly name: string;
+  /** The absolute path of the typed inventory. */
+  readonly path: string | undefined;
+  readonly environment: Environment;
+  /**
+   * True if the search that found this environment found a typed inventory too. A project may then
+   * rely on a check that needs no Ansible, and that passes whatever such files hold.
+   */
+  readonly isBesideTyped: boolean;
+}
+
+export function typedMember(cwd: string, path: string, environment: Environment): Member {
+  return { name: displayName(cwd, path), path, environment, isBesideTyped: false };
+}
+
+export function unconvertedMember(
+  cwd: string,
+  environment: Environment,
+  isBesideTyped = false,
+): Member {
+  const name = describeEnvironment(cwd, environment);
+  return { name, path: undefined, environment, isBesideTyped };
+}

@@ -1,0 +1,189 @@
+/** The commands for several inventories, on projects with environments in Ansible's own formats, but without Ansible. */
+import { expect } from 'chai';
+import { chooseInventories } from '../../../src/cli/several/choose-inventories.js';
+import type { System } from '../../../src/base/platform/system.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { memorySystem } from '../../support/memory-system.js';
+import { testRepository } from '../../support/repository.js';
+
+const web = '[web]\nweb1\n';
+const vars = 'port: 80\n';
+const typed = 'hosts: [{name: web1}]\n';
+const unconverted = {
+  'inventories/prod/hosts': web,
+  'inventories/prod/db': '[db]\ndb1\n',
+  'inventories/prod/group_vars/all.yml': vars,
+  'inventories/staging/hosts': web,
+  'inventories/staging/group_vars/all.yml': vars,
+};
+
+function open(project: Record<string, string>, env: Record<string, string> = {}): System {
+  const entries = Object.entries(project).map(([name, text]) => [`/p/${name}`, text] as const);
+  return memorySystem(Object.fromEntries(entries), { cwd: '/p', env });
+}
+
+const run = (system: System, line: string) => runCommandLine(system, line.split(' '));
+
+describe('the operands', () => {
+  const project = {
+    'a/hosts': web,
+    'a/more': web,
+    'b/hosts': web,
+    'cloud/aws_ec2.yml': 'plugin: amazon.aws.aws_ec2\n',
+    'common/group_vars/all.yml': vars,
+    'one/inventory.yaml': typed,
+    'two/inventory.yaml': typed,
+    ...unconverted,
+  };
+  const prod = 'inventories/prod/db, inventories/prod/hosts';
+  const rows: readonly (readonly [line: string, expected: readonly string[]])[] = [
+    ['-i a/hosts -i b/hosts', ['a/hosts, b/hosts']],
+    ['-r -i a/hosts -i b/hosts', ['a/hosts, b/hosts']],
+    ['a/hosts a/more', ['a/hosts, a/more']],
+    ['a/hosts b/hosts a/more', ['a/hosts, a/more', 'b/hosts']],
+    ['a b', ['a', 'b']],
+    ['-i a/hosts a/more b/hosts', ['a/hosts, a/more', 'b/hosts']],
+    ['common a/hosts b/hosts', ['common, a/hosts', 'common, b/hosts']],
+    ['a/hosts db1,db2', ['a/hosts, db1,db2']],
+    ['-i db1, -i db2,', ['db1,, db2,']],
+    ['-i one -i two', ['one/inventory.yaml', 'two/inventory.yaml']],
+    ['-i a/hosts -i one -i b/hosts', ['a/hosts, b/hosts', 'one/inventory.yaml']],
+    ['a/hosts a/gone', ['a/hosts', 'load/not-found']],
+    ['-r inventories', [prod, 'inventories/staging/hosts']],
+    ['-r -i inventories/staging -i common', ['inventories/staging/hosts, common']],
+    ['-r cloud', ['cloud']],
+    ['-r common', ['load/not-found']],
+  ];
+  for (const [line, expected] of rows)
+    it(`${line} are ${expected.join(' | ')}`, async () => {
+      const words = line.split(' ');
+      const targets = {
+        operands: words.filter((word) => !word.startsWith('-')),
+        flagCount: words.filter((word) => word === '-i').length,
+        isRecursive: words.includes('-r'),
+      };
+      const { members, errors } = await chooseInventories(open(project), targets, {
+        takesUnconverted: true,
+      });
+      expect([...members.map(({ name }) => name), ...errors.map(({ code }) => code)]).to.deep.equal(
+        expected,
+      );
+    });
+});
+
+describe('--recursive includes the inventory of a command without it:', () => {
+  for (const [title, project, env] of [
+    ['an inventory.yml', { 'inventory.yml': 'all: {hosts: {web1: }}\n' }, {}],
+    ['INVENTORY_SCRIPT_FILE', { 'a.ini': web }, { INVENTORY_SCRIPT_FILE: 'a.ini' }],
+    ['ANSIBLE_INVENTORY', { 'a.ini': web }, { ANSIBLE_INVENTORY: 'a.ini' }],
+  ] as const)
+    it(title, async () => {
+      const { stdout } = await run(open({ ...unconverted, ...project }, env), 'format -r');
+      expect(stdout).to.include(`${Object.keys(project).join()}: skipped`);
+      expect(stdout).to.include('3 inventories: 3 skipped');
+    });
+});
+
+describe('without Ansible,', () => {
+  const config = { 'ansible.cfg': '[defaults]\ninventory = inventories/prod\n' };
+  const beside = open({ ...unconverted, ...config, 'new/inventory.yaml': typed });
+
+  for (const command of ['validate', 'lint']) {
+    it(`${command} passes beside a typed inventory, and names what it skipped`, async () => {
+      const { exitCode, stdout, stderr } = await run(beside, `${command} -r --strict`);
+      expect([exitCode, stderr]).to.deep.equal([0, '']);
+      expect(stdout.split('\n').filter((line) => line.includes('skipped'))).to.deep.equal([
+        'inventories/prod: skipped: this inventory is read with Ansible, but `ansible-inventory` is not on the PATH',
+        'inventories/staging/hosts: skipped: this inventory is read with Ansible, but `ansible-inventory` is not on the PATH',
+        '3 inventories: 1 passed, 2 skipped (0 errors, 0 warnings)',
+      ]);
+      expect(JSON.parse((await run(beside, `${command} -r --json`)).stdout))
+        .to.have.property('inventories')
+        .that.deep.includes({ file: 'inventories/prod', errors: 0, warnings: 0, skipped: true });
+    });
+
+    for (const [system, operands] of [
+      [open(unconverted), '-r'],
+      [beside, '-i new -i inventories/staging/hosts'],
+      [beside, '-r new inventories/staging'],
+    ] as const)
+      it(`${command} ${operands} fails for what it is meant to read`, async () => {
+        const { exitCode, stderr } = await run(system, `${command} ${operands}`);
+        expect(exitCode).to.equal(1);
+        expect(stderr.match(/import\/no-ansible/g)).to.have.length(1);
+      });
+
+    it(`the hook of ${command} passes for an unrelated file`, async () => {
+      expect(await run(open(unconverted), `${command} --changed README.md`)).to.include({
+        exitCode: 0,
+        stdout: `inventories/prod/db, inventories/prod/hosts: not affected
+inventories/staging/hosts: not affected
+2 inventories: 2 not affected (0 errors, 0 warnings)
+`,
+      });
+    });
+  }
+
+  it('format skips the environments, and formats the typed inventory', async () => {
+    const system = open({ ...unconverted, 'new/inventory.yaml': 'hosts:    []\n' });
+    const { exitCode, stdout } = await run(system, 'format -r');
+    expect(exitCode).to.equal(0);
+    expect(stdout).to.match(/^formatted new\/inventory.yaml\n[^]*1 passed, 2 skipped/);
+    const hook = await run(open(unconverted), 'format --changed inventories/staging/hosts');
+    expect(hook.exitCode).to.equal(0);
+    expect(hook.stdout).to.include('inventories/staging/hosts: skipped');
+  });
+
+  it('lint --fix refuses a project that has no typed inventory', async () => {
+    expect((await run(open(unconverted), 'lint -r --fix')).exitCode).to.equal(2);
+    expect((await run(beside, 'lint -r --fix')).exitCode).to.equal(0);
+  });
+});
+
+describe('lint without any inventory', () => {
+  const project = { 'site.yml': '- hosts: all\n', 'group_vars/web.yml': 'a: 1\na: 2\n' };
+  for (const line of ['lint', 'lint .', 'lint -r', 'lint --changed site.yml'])
+    it(`runs the rules that need no hosts, and fails: ${line}`, async () => {
+      const { exitCode, stdout, stderr } = await run(open(project), line);
+      expect(exitCode).to.equal(1);
+      expect(stderr.match(/\[[\w/-]+\]$/gm)).to.deep.equal([
+        '[load/not-found]',
+        '[lint/duplicate-key]',
+      ]);
+      expect(stdout).to.include('the rules that need no hosts found 1 warning');
+    });
+
+  it('checks nothing else if a named file is missing', async () => {
+    expect((await run(open(project), 'lint gone.ini')).stderr).to.not.include('duplicate-key');
+  });
+});
+
+describe('affected', () => {
+  it('lists an environment with its sources', async () => {
+    const { system, write } = testRepository(unconverted);
+    write({ 'inventories/prod/group_vars/all.yml': undefined, 'README.md': '' });
+    write({ 'inventories/prod/group_vars/web.yml': vars });
+    expect(JSON.parse((await run(system(), 'affected --json')).stdout)).to.deep.equal({
+      inventories: [
+        {
+          file: 'inventories/prod/db, inventories/prod/hosts',
+          sources: ['inventories/prod/db', 'inventories/prod/hosts'],
+          causes: ['all', 'web'].map((name) => ({
+            file: `inventories/prod/group_vars/${name}.yml`,
+            role: 'variables',
+          })),
+        },
+      ],
+    });
+  });
+
+  it('keeps the typed inventories of one configured folder apart', async () => {
+    const { system, write } = testRepository({
+      'ansible.cfg': '[defaults]\ninventory = fleet\n',
+      'fleet/a.yaml': `plugin: inventory-script\n${typed}`,
+      'fleet/b.yaml': `plugin: inventory-script\n${typed}`,
+    });
+    write({ 'fleet/b.yaml': 'plugin: inventory-script\nhosts: []\n' });
+    expect((await run(system(), 'affected')).stdout).to.equal('fleet/b.yaml\n');
+  });
+});
