@@ -1,48 +1,90 @@
-/** Finds the groups in which a static inventory lists hosts, without asking Ansible. */
-import type { Source } from '../../base/source/source.js';
+/**
+ * Finds the groups in which a static inventory lists hosts, without asking Ansible. A mistake in a
+ * file must fail a check, and not hide the file from it, so the file need not be valid.
+ */
+import { basename } from 'node:path';
+import type { Source, Span } from '../../base/source/source.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
-import { hasIniForm } from '../files/file-kind.js';
+import { findKind, hasIniForm, isHostLine } from '../files/file-kind.js';
 import type { Files } from '../files/files.js';
 
 /** Empty for a file without hosts, for a template of an inventory, and for data that only resembles one. */
-export function listFilledGroups(files: Files, source: Source): ReadonlySet<string> {
+export function listFilledGroups(files: Files, source: Source): readonly string[] {
   const { path, text } = source;
+  const kind = findKind(source);
+  if (kind === 'other') return mayBeBrokenIni(source) ? listIniGroups(source) : [];
+  if (kind !== 'static') return [];
   if (path.endsWith('.toml'))
-    return new Set(Array.from(text.matchAll(/^\[([\w-]+)\.hosts\b/gm), ([, name = '']) => name));
+    return [
+      ...new Set(Array.from(text.matchAll(/^\[([\w-]+)\.hosts\b/gm), ([, name = '']) => name)),
+    ];
   if (hasIniForm(path, text)) return listIniGroups(source);
   const parsed = files.parse(source);
-  const groups = parsed.ok ? entriesOf(parsed.value) : [];
-  return groups.every(({ value }) => isGroup(value)) ? listYamlGroups(groups) : new Set();
+  const isEvident = hasUsualName(path) || /^["']?all["']? *:/m.test(text);
+  if (!parsed.ok)
+    return !/\{%|[$%]\{/.test(text) && (isEvident || startsWithGroup(text)) ? [path] : [];
+  const top = entriesOf(parsed.value);
+  const groups = top.filter(({ value }) => isGroup(value));
+  const hasGroups =
+    groups.some(({ value }) => value.kind === 'map') && groups.length * 2 > top.length;
+  return isEvident || hasGroups ? listYamlGroups(top) : [];
 }
 
-function listIniGroups(source: Source): ReadonlySet<string> {
+function hasUsualName(path: string): boolean {
+  return /^hosts\b|^inventory(?:\.ini)?$/.test(basename(path));
+}
+
+function mayBeBrokenIni({ path, text }: Source): boolean {
+  return (
+    /^[^.]+$|\.ini$|hosts/.test(basename(path)) && !text.startsWith('#!') && /^\[\w/m.test(text)
+  );
+}
+
+function startsWithGroup(text: string): boolean {
+  return /^[\w-]+: *\r?\n +(?:hosts|children): *$/m.test(text);
+}
+
+function listIniGroups(source: Source): readonly string[] {
   const filled = scanIni(source).root.children.filter(
     ({ key = '', children }) => children.length > 0 && !key.includes(':'),
   );
-  const isTemplate = filled.some(({ children }) =>
-    children.some(({ key = '' }) => /[{}$%]/.test(key)),
-  );
+  const lines = filled.flatMap(({ children }) => children);
+  const isTemplate = lines.some(({ key = '' }) => /[{}$%]/.test(key));
   // Any list of words is a valid INI inventory, so without a heading the name has to suggest one.
   const isPlausible =
     /^\[/m.test(source.text) || /(?:hosts|inventory)[^/]*$|\.ini$/.test(source.path);
-  return new Set(isTemplate || !isPlausible ? [] : filled.map(({ key = '' }) => key));
+  const hostCount = lines.filter((line) => isHostLine(readLine(line))).length;
+  const hasHosts =
+    hasIniForm(source.path, source.text) ||
+    hasUsualName(source.path) ||
+    hostCount * 2 >= lines.length;
+  return isPlausible && hasHosts && !isTemplate
+    ? [...new Set(filled.map(({ key = '' }) => key))]
+    : [];
+}
+
+function readLine({ source: { text }, start }: Span): string {
+  const rest = /.*/y;
+  rest.lastIndex = start;
+  return rest.exec(text)?.[0].trim() ?? '';
 }
 
 function isGroup(node: Node): boolean {
   const isPart = ({ key, value }: Entry): boolean =>
     /^(?:hosts|children|vars)$/.test(key) && value.kind !== 'list';
-  return node.kind === 'null' || (node.kind === 'map' && node.entries.every(isPart));
+  return node.kind === 'null' || (node.kind === 'map' && node.entries.some(isPart));
 }
 
-function listYamlGroups(top: readonly Entry[]): ReadonlySet<string> {
+function listYamlGroups(top: readonly Entry[]): readonly string[] {
   const filled = new Set<string>();
   const groups = new Set(top);
   for (const { key, value } of groups) {
     const hosts = nodeAt(value, 'hosts');
-    if (hosts?.kind === 'string' || entriesOf(hosts).length > 0) filled.add(key);
+    if (hosts?.kind === 'string' || hosts?.kind === 'list' || entriesOf(hosts).length > 0)
+      filled.add(key);
     for (const child of entriesOf(nodeAt(value, 'children'))) groups.add(child);
   }
-  return filled;
+  return [...filled];
 }

@@ -17,6 +17,7 @@ import type { Files } from '../files/files.js';
 import { listTypedSources } from './configured-sources.js';
 import type { Environment } from './environment.js';
 import { listFilledGroups } from './filled-groups.js';
+import { isWrapper } from './inventory-setting.js';
 import { pickInventories } from './search-folders.js';
 
 /** `paths` are the files below `root` that count, as a walk lists them. The result is sorted by first source. */
@@ -32,10 +33,11 @@ export function findEnvironments(
     ...own.filter((path) => basename(path) === 'ansible.cfg'),
   ]);
   const searchedTyped = pickInventories(files.store(), paths);
-  const configured = listConfigured(files, root, configs).map((environment) =>
-    withTyped(system, environment, searchedTyped),
-  );
-  const covered = configured
+  const asWritten = listConfigured(files, root, configs);
+  const configured = asWritten
+    .map((environment) => withTyped(files, environment, searchedTyped))
+    .filter(({ sources }) => sources.length > 0);
+  const covered = asWritten
     .flatMap(({ sources, typed }) => [...sources, ...typed])
     .map((source) => system.realPath(source));
   const isNew = (path: string): boolean =>
@@ -117,16 +119,24 @@ function listConfigured(
   return [...environments.values()];
 }
 
-/** The search also knows inventories that have neither a shebang nor a `plugin` line. */
+/**
+ * The search also knows inventories that have neither a shebang nor a `plugin` line. A script that
+ * starts this program is no source of its own: the search has found its inventory.
+ */
 function withTyped(
-  system: System,
+  files: Files,
   environment: Environment,
   searched: readonly string[],
 ): Environment {
-  const { sources, typed } = environment;
-  const named = new Set(sources.map((source) => system.realPath(source)));
-  const unmarked = searched.filter((path) => named.has(path) && !typed.includes(path));
-  return { ...environment, typed: [...typed, ...unmarked] };
+  const { system } = files;
+  const named = new Set(environment.sources.map((source) => system.realPath(source)));
+  const typed = [...new Set([...environment.typed, ...searched.filter((path) => named.has(path))])];
+  const startsUs = (source: string): boolean => {
+    const read = typed.length === 0 ? files.read(source, maxBytes) : undefined;
+    const isScript = read?.ok === true && read.value.text.startsWith('#!');
+    return isScript && searched.some((path) => isWrapper(system, source, path));
+  };
+  return { ...environment, typed, sources: environment.sources.filter((each) => !startsUs(each)) };
 }
 
 function hasGroupVars({ system }: Files, folder: string): boolean {
@@ -156,10 +166,8 @@ function groupSiblings(
     .flatMap((path): { path: string; kind: FileKind; groups: readonly string[] }[] => {
       const read = files.read(path, maxBytes);
       if (!read.ok) return [];
-      const kind = findKind(read.value);
-      return [
-        { path, kind, groups: kind === 'static' ? [...listFilledGroups(files, read.value)] : [] },
-      ];
+      const groups = listFilledGroups(files, read.value);
+      return [{ path, kind: groups.length > 0 ? 'static' : findKind(read.value), groups }];
     });
   const withHosts = described.filter(({ groups }) => groups.length > 0);
   const filled = withHosts.flatMap(({ groups }) => groups);

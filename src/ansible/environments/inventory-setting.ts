@@ -40,7 +40,7 @@ export function findReplacingSetting(
 }
 
 /** Whether a source is a script that seems to start this program with the inventory at `path`. */
-function isWrapper(system: System, source: string, path: string): boolean {
+export function isWrapper(system: System, source: string, path: string): boolean {
   const { text } = readLeniently(system, source);
   const [firstLine = ''] = text.split('\n', 1);
   if (!hasShebang(text) || firstLine.includes('inventory-script')) return false;

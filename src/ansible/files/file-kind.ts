@@ -81,6 +81,10 @@ export function isNeverInventory(path: string): boolean {
 
 const hostLine = /^[\p{L}\w[][\p{L}\w.:[\]-]*(?:$|\s+(?:#|\w+=))|\{[{%]|[$%]\{/u;
 
+export function isHostLine(line: string): boolean {
+  return hostLine.test(line) && !line.endsWith(':');
+}
+
 /** Other INI files have `key = value` where an inventory has hosts. */
 export function hasIniForm(path: string, text: string): boolean {
   const name = basename(path);
@@ -90,8 +94,7 @@ export function hasIniForm(path: string, text: string): boolean {
   for (const [raw] of text.matchAll(/^.+/gm)) {
     const line = raw.trim();
     if (/^\[[^\s\]]+\]\s*(?:#|$)/.test(line)) isInVars = line.includes(':vars]');
-    else if (!isInVars && /^[^#;]/.test(line) && (!hostLine.test(line) || line.endsWith(':')))
-      return false;
+    else if (!isInVars && /^[^#;]/.test(line) && !isHostLine(line)) return false;
   }
   return true;
 }

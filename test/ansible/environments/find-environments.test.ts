@@ -75,6 +75,15 @@ const rows: readonly (readonly [string, Record<string, string>, readonly string[
     ['configured fleet.yaml'],
   ],
   [
+    'a script that starts this program is none',
+    {
+      'ansible.cfg': configure('run.sh'),
+      'run.sh': '#!/bin/sh\nexec inventory-script -i fleet.yaml "$@"\n',
+      'fleet.yaml': typed,
+    },
+    ['found fleet.yaml'],
+  ],
+  [
     'siblings that complete each other are one, with their plugins and files of children',
     {
       'i/a': web,
@@ -102,12 +111,26 @@ const rows: readonly (readonly [string, Record<string, string>, readonly string[
     ['found inventory/a', 'found inventory/b'],
   ],
   [
+    'a mistake does not hide a file',
+    {
+      'inventory/a/hosts': '[web]\nweb1 port\n',
+      'inventory/b': `${web}web2 port = 80\n`,
+      'inventory/c.ini': `${web}[db\ndb1\n`,
+      'inventory/d.yml': 'web:\n  hosts:\n    web1: {\n',
+      'inventory/e.yml': 'web: {hosts: {web1: }, var: {port: 80}}\n',
+      'inventory/f.yml': 'all: {hosts: [web1]}\n',
+    },
+    ['a/hosts', 'b', 'c.ini', 'd.yml', 'e.yml', 'f.yml'].map((name) => `found inventory/${name}`),
+  ],
+  [
     'files without hosts, templates, lists of words and data are none',
     {
       'inventory/empty': '[web]\n# web1\n',
       'inventory/hosts.tpl': web,
       'inventory/generated': '[web]\n${name}\n',
       'inventory/VERSION': '1.2\n',
+      'inventory/ec2.ini': '[ec2]\nregions = all\nrds=False\ndebug\n',
+      'inventory/ingress.yml': 'spec: {hosts: {a: }}\nname: a\n',
       'inventory/racks.yml': 'rack_a:\n  hosts: [web1]\n',
     },
     [],
