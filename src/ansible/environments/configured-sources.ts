@@ -80,7 +80,7 @@ const ignoredNames =
   /^(?:\..*|host_vars|group_vars|vars_plugins)$|(?:~|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))$/;
 
 /** Replaces each folder with its entries. */
-function listSourceFiles(system: System, sources: readonly string[]): readonly string[] {
+export function listSourceFiles(system: System, sources: readonly string[]): readonly string[] {
   return sources.flatMap(
     (source) =>
       system

@@ -99,8 +99,9 @@ export function openFileUse(
     findReplaced: (folder) => listOthers(folder).replaced?.source.name,
     findInOthers(folder, name) {
       const { others } = listOthers(folder);
-      const certain = others.find((other) => name === 'all' || other.mentions(name));
-      const other = certain ?? others.find(({ isDynamic }) => isDynamic);
+      const kind = folder.endsWith('host_vars') ? 'host_vars' : 'group_vars';
+      const certain = others.find((other) => other.mentions(kind, name));
+      const other = certain ?? others.find((one) => one.mayProvide(kind, name));
       return (
         other && { isCertain: other === certain, reason: `\`${other.source.name}\` provides it` }
       );

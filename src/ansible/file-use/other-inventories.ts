@@ -1,23 +1,26 @@
 /**
- * Finds the other inventories of a project that read the same `group_vars` or `host_vars`, and the
- * names that they may have. It only looks at their words, so that nothing has to run.
+ * Finds the other inventories of a project that read the same `group_vars` or `host_vars`. They are the
+ * sources of its environments, and whatever else has the form of an inventory: a file must not be
+ * called unused because the search for environments has passed over a test or a sample.
  */
 import { basename, dirname, join } from 'node:path';
+import { pushAll } from '../../base/data/arrays.js';
 import { memo, once } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
-import { expandRange } from '../../inventory/model/host-range.js';
-import type { Project } from '../playbooks/model.js';
-import { listProjectFiles } from '../playbooks/all-files.js';
+import { listSourceFiles } from '../environments/configured-sources.js';
+import { findEnvironments } from '../environments/find-environments.js';
 import { findKind, isNeverInventory } from '../files/file-kind.js';
+import { listProjectFiles } from '../playbooks/all-files.js';
+import type { Project } from '../playbooks/model.js';
+import { findSourceFolders } from '../vars-files/play-settings.js';
+import { readSourceNames, type SourceNames } from './source-names.js';
 
-export interface OtherInventory {
+export interface OtherInventory extends SourceNames {
   readonly source: Source;
-  /** True for a script, the configuration of a plugin, and an encrypted file. They can have any name. */
-  readonly isDynamic: boolean;
-  /** Whether the file contains the name outside comments. */
-  mentions(name: string): boolean;
+  /** The folders whose variables it gets: those above it, and those of the sources that it is merged with. */
+  readonly folders: readonly string[];
 }
 
 export interface Sharing {
@@ -25,9 +28,6 @@ export interface Sharing {
   /** The inventory that seems to be the source of an import. It is not among `others`. */
   readonly replaced?: OtherInventory | undefined;
 }
-
-const foreignFolder =
-  /(?:^|\/)(?:roles|templates|files|ansible_collections|group_vars|host_vars)\//;
 
 /**
  * Returns a function that lists the inventories that read a variables folder, except `sources`. Every
@@ -38,38 +38,65 @@ export function findOtherInventories(
   sources: readonly string[],
   importedHosts: readonly string[],
 ): (folder: string) => Sharing {
-  const { root, files, plays } = project;
-  const { system } = files;
+  const { system } = project.files;
   const own = sources.map((source) => system.realPath(source));
-  const besideOwn = new Set(own.map((path) => dirname(path)));
-  const listAll = once(() =>
-    listProjectFiles(project).flatMap((path): readonly OtherInventory[] => {
-      const isForeign =
-        foreignFolder.test(relativePath(root, path)) && !besideOwn.has(dirname(path));
-      if (isForeign || isNeverInventory(path)) return [];
-      const source = files.readIf(path, () => true);
-      if (source === undefined || own.some((ours) => isWithin(ours, path))) return [];
-      const kind = findKind(source);
-      if (kind === 'other' || kind === 'playbook') return [];
-      if (kind === 'encrypted' && !isNamedLikeInventory(path, besideOwn)) return [];
-      const words = once(() => listWords(source));
-      const isDynamic = kind === 'dynamic' || kind === 'encrypted';
-      return [{ source, isDynamic, mentions: (name) => words().has(name) }];
-    }),
-  );
+  const listAll = once(() => listInventories(project, own));
+  const playFolders = once(() => [...new Set(project.plays.map(({ folder }) => folder.path))]);
   const sharing = new Map<string, Sharing>();
   return (folder) =>
     memo(sharing, system.realPath(folder), (target) => {
       const hasFolder = (parent: string): boolean =>
         system.realPath(join(parent, basename(folder))) === target;
-      const others = plays.some((play) => hasFolder(play.folder.path))
+      const others = playFolders().some(hasFolder)
         ? listAll()
-        : listAll().filter(({ source }) => pathAndParents(dirname(source.path)).some(hasFolder));
+        : listAll().filter(({ folders }) => folders.some(hasFolder));
       const [replaced, ...rivals] = others.filter((other) => mayBeSourceOf(other, importedHosts));
       return rivals.length > 0
         ? { others }
         : { others: others.filter((other) => other !== replaced), replaced };
     });
+}
+
+function listInventories(project: Project, own: readonly string[]): readonly OtherInventory[] {
+  const { root, files } = project;
+  const paths = listProjectFiles(project);
+  const isOther = (path: string): boolean => !own.some((ours) => isWithin(ours, path));
+  const lookalikes = paths.filter(lookalikeTester(project, own)).filter(isOther);
+  const configs = paths.filter((path) => basename(path) === 'ansible.cfg');
+  const merged = new Map<string, string[]>();
+  for (const { sources } of findEnvironments(files.all, root, [...configs, ...lookalikes])) {
+    const folders = findSourceFolders(files.system, sources);
+    for (const path of listSourceFiles(files.system, sources))
+      if (isOther(files.system.realPath(path)))
+        pushAll(
+          memo(merged, path, () => []),
+          folders,
+        );
+  }
+  return [...new Set([...lookalikes, ...merged.keys()])].flatMap((path) => {
+    const source = files.readIf(path, () => true);
+    if (source === undefined || findKind(source) === 'other') return [];
+    const folders = [...pathAndParents(dirname(path)), ...(merged.get(path) ?? [])];
+    return { source, folders, ...readSourceNames(files.all, source) };
+  });
+}
+
+const foreignFolder =
+  /(?:^|\/)(?:roles|templates|files|ansible_collections|group_vars|host_vars)\//;
+
+function lookalikeTester(
+  { root, files }: Project,
+  own: readonly string[],
+): (path: string) => boolean {
+  const besideOwn = new Set(own.map((path) => dirname(path)));
+  return (path) => {
+    const isForeign = foreignFolder.test(relativePath(root, path)) && !besideOwn.has(dirname(path));
+    const source = isForeign || isNeverInventory(path) ? undefined : files.readIf(path, () => true);
+    const kind = source === undefined ? 'other' : findKind(source);
+    return kind === 'encrypted'
+      ? isNamedLikeInventory(path, besideOwn)
+      : kind !== 'other' && kind !== 'playbook';
+  };
 }
 
 /** Nothing else shows whether an encrypted file is an inventory. Passwords and keys have no extension either. */
@@ -84,25 +111,6 @@ function mayBeSourceOf(other: OtherInventory, hosts: readonly string[]): boolean
   return (
     hosts.length > 0 &&
     findKind(other.source) !== 'typed' &&
-    hosts.every((host) => other.mentions(host))
+    hosts.every((host) => other.mentions('host_vars', host))
   );
 }
-
-function listWords({ path, text }: Source): ReadonlySet<string> {
-  const code = text.replace(/^[ \t]*;.*|(?<=^|\s)#.*/gm, '');
-  const words = new Set(code.match(/[\p{L}\w.-]+/gu));
-  // Ansible may replace the characters that a group's name must not have.
-  for (const word of [...words]) words.add(word.replace(/\W/g, '_'));
-  if (path.endsWith('.toml')) for (const word of code.split(/[^\w-]+/)) words.add(word);
-  let expanded = 0;
-  for (const token of new Set(code.match(/[\w.[\]:-]+/g))) {
-    if (!/\[\w{1,8}:\w{1,8}[:\]]/.test(token) || expanded > maxWords) continue;
-    const hosts = expandRange(token.replace(/:\d*$/, ''));
-    for (const host of hosts.ok ? hosts.value : []) words.add(host);
-    expanded += hosts.ok ? hosts.value.length : 0;
-  }
-  return words;
-}
-
-/** No more ranges are expanded after this many names, counted with their repeats. */
-const maxWords = 1_000_000;

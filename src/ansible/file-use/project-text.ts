@@ -1,6 +1,6 @@
 /**
  * A project as plain text, for the questions that need no understanding of its files: which
- * are links, and where a name or a path is mentioned. Documentation and comments do not count.
+ * are links, and where a path, a group or a host is mentioned. Documentation and comments do not count.
  */
 import { basename, dirname, join } from 'node:path';
 import { memo, once } from '../../base/data/memo.js';
@@ -8,17 +8,11 @@ import type { Span } from '../../base/source/source.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Project } from '../playbooks/model.js';
 
-export interface Mention extends Span {
-  readonly line: Span;
-}
-
 export interface ProjectText {
   /** For each real path, the links that lead to it. The folders of a link's own path are resolved. */
   listLinks(): ReadonlyMap<string, readonly string[]>;
   /** The lines that contain a match of `pattern`, in all files or in those whose path matches `paths`. */
   findLines(pattern: RegExp, paths?: RegExp): readonly Span[];
-  /** Where each of these variables is named, other than as the key of a definition. */
-  findUses(variables: ReadonlySet<string>): ReadonlyMap<string, readonly Mention[]>;
 }
 
 const documentation = /^(?:README|LICENSE|CHANGELOG)|\.(?:md|rst|adoc)$/i;
@@ -55,28 +49,5 @@ export function openProjectText(project: Project): ProjectText {
     }
     return links;
   });
-  return { listLinks, findLines, findUses: (names) => findUses(findLines, names) };
-}
-
-/** Beyond this, one pattern for all names is slower than looking at every word. */
-const maxAlternatives = 200;
-
-function findUses(
-  findLines: ProjectText['findLines'],
-  variables: ReadonlySet<string>,
-): ReadonlyMap<string, readonly Mention[]> {
-  const uses = new Map<string, Mention[]>();
-  const names = [...variables].filter((name) => /^\w+$/.test(name));
-  if (names.length === 0) return uses;
-  for (const line of findLines(
-    names.length > maxAlternatives ? /\w/ : new RegExp(names.join('|')),
-  )) {
-    const text = line.source.text.slice(line.start, line.end);
-    for (const { 0: word, index } of text.matchAll(/\b\w+\b(?!:(?:\s|$)|\s*=(?!=))/g)) {
-      const start = line.start + index;
-      if (variables.has(word))
-        memo(uses, word, () => []).push({ ...line, start, end: start + word.length, line });
-    }
-  }
-  return uses;
+  return { listLinks, findLines };
 }

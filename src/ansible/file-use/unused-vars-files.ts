@@ -18,8 +18,8 @@ import { isVaultText } from '../../base/secrecy/vault-text.js';
 export interface OwnerNames {
   readonly group_vars: ReadonlySet<string>;
   readonly host_vars: ReadonlySet<string>;
-  /** Names a source of the inventory that was not read, and may provide any other name. */
-  readonly unread?: string | undefined;
+  /** Names a source of the inventory that was not read, and may provide this group or host. */
+  readonly findUnread?: (kind: VarsFolder['kind'], name: string) => string | undefined;
 }
 
 export interface UnusedFile extends Diagnostic {
@@ -95,7 +95,8 @@ function checkOwnerless(
     similar !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
   const findDoubt = (): string | undefined =>
     isMistake ? loads : (uses.find(Boolean) ?? use.findExpectation(name))?.reason;
-  const doubt = owners.unread === undefined ? findDoubt() : `${owners.unread} provides it`;
+  const unread = owners.findUnread?.(folder.kind, name);
+  const doubt = unread === undefined ? findDoubt() : `${unread} provides it`;
   const span = fileStart(use.project.files.system, join(folder.path, entry));
   const kind = folder.kind === 'group_vars' ? 'group' : 'host';
   const message =

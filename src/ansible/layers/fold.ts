@@ -171,12 +171,22 @@ export function foldBelow(
   // Most values replace everything below them, which then needs no trace.
   if (top.combines === 'replace' || (top.combines === 'merge' && value.kind !== 'map'))
     return value.kind === 'unset' ? undefined : value;
+  return tracedValue(trace(listWriters(layers, name)));
+}
+
+function listWriters(layers: readonly Layer[], name: string): WritersByOrder {
   const orders: WritersByOrder = [];
   for (const layer of layers) {
     const entry = findEntry(layer.vars, name);
     if (entry !== undefined) addWriter(orders, layer, entry);
   }
-  return tracedValue(trace(orders));
+  return orders;
+}
+
+/** The contributions that make up the value of a variable, lowest first. */
+export function listWinners(layers: readonly Layer[], name: string): readonly Contribution[] {
+  const orders = listWriters(layers, name);
+  return orders.length === 0 ? [] : fold(trace(orders), contest).winners;
 }
 
 /** A value that a higher layer overrides. */

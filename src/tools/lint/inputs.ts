@@ -4,6 +4,7 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../ansible/playbooks/model.js';
 import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Source } from '../../base/source/source.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { PlayViews } from './play-views.js';
@@ -22,6 +23,8 @@ export interface LintedFiles {
   /** Covers all playbooks, so that nothing is called unused because another was named. */
   readonly use: FileUse;
   readonly folders: readonly VarsFolder[];
+  /** The texts of the inventory, also of the sources that were not run. They may name variables. */
+  readonly sources: readonly Source[];
   readonly scanned: readonly LintedFile[];
   /** What they set for the known hosts. If an inventory is missing or unread, all variables files count. */
   readonly listLayers: () => readonly Layer[];
@@ -37,4 +40,6 @@ export interface LintedHosts {
   readonly listOverrides: () => Overrides;
   /** Names what was not read and may add hosts, groups and values, such as "`aws_ec2.yml`". */
   readonly unread: string | undefined;
+  /** The part of that which may provide this group or host. */
+  readonly findUnread: (kind: VarsFolder['kind'], name: string) => string | undefined;
 }

@@ -1,5 +1,4 @@
 /** Gives the rules the files and hosts of a project, in the same way for both kinds of inventory. */
-import { findOtherSources } from '../../ansible/environments/configured-sources.js';
 import type { FileUse } from '../../ansible/file-use/file-use.js';
 import { isFileLayer } from '../../ansible/file-use/other-uses.js';
 import { isNotForAnsible } from '../../ansible/file-use/project-text.js';
@@ -12,13 +11,13 @@ import { readVarsFile } from '../../ansible/vars-files/read-vars-file.js';
 import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
-import { someNames } from '../../base/text/some-names.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { ProjectInputs } from './inputs.js';
 import { openPlayViews } from './play-views.js';
 import { collectOverrides } from './precedence/overrides.js';
 import { rankTypedLayers } from './precedence/typed-layers.js';
+import { describeUnread, listSourceTexts } from './unread-sources.js';
 import { scanInventories, scanVarsFiles } from './written/scanned-file.js';
 
 /** The project around an inventory. */
@@ -49,12 +48,13 @@ export function openInputs(
   const ofHosts = new Set(listHosts().flatMap(({ layers }) => layers));
   const layers = [...ofHosts].filter((layer) => !isTyped || isFileLayer(layer));
   const paths = new Set(layers.map(({ vars }) => vars.source.path));
-  const unread = folders.length === 0 && isTyped ? undefined : nameUnread(inventory);
+  const { unread, findUnread } = describeUnread(inventory);
   const others = once(() => (unread === undefined ? [] : readVarsFiles(files, folders, paths)));
   return {
     files: {
       use,
       folders,
+      sources: listSourceTexts(inventory),
       scanned: [
         ...(isTyped ? [] : scanInventories(inventory)),
         ...scanVarsFiles(files, folders, paths),
@@ -72,6 +72,7 @@ export function openInputs(
       resolved,
       views,
       unread,
+      findUnread,
       listOverrides: once(() =>
         collectOverrides(isTyped ? rankTypedLayers(inventory, listHosts()) : listHosts()),
       ),
@@ -100,6 +101,7 @@ export function openInputsWithoutHosts(
     files: {
       use,
       folders,
+      sources: [],
       scanned: scanVarsFiles(files, folders, new Set()),
       listLayers: () => layers,
       listUnread: () => layers.flatMap((file) => file.unread ?? []),
@@ -137,24 +139,4 @@ function readVarsFiles(
       });
     }),
   );
-}
-
-/** `lint` reads a typed inventory alone, and without the states of its upstreams. */
-function nameUnread({
-  format,
-  files,
-  path,
-  loaded,
-  unreadSources,
-}: OpenInventory): string | undefined {
-  const sources = [
-    ...unreadSources.map(({ span }) => span.source.name),
-    ...(format === 'typed' ? findOtherSources(files.system, path) : []),
-  ];
-  if (sources.length > 0) return someNames(sources);
-  if (format !== 'typed') return undefined;
-  const { upstreams, ansible } = loaded.inventory;
-  if (loaded.hostSources?.isComplete === false) return 'a host source without a snapshot';
-  const hasExpressions = ansible.groups.length + ansible.keyedGroups.length > 0;
-  return upstreams.length > 0 && hasExpressions ? 'the state of an upstream' : undefined;
 }

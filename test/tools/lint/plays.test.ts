@@ -62,6 +62,28 @@ const overridden: readonly LintRow[] = [
     ],
   ],
   [
+    'a file whose name depends on a variable of each host',
+    {
+      'inventory.yaml':
+        'tags:\n  web: {vars: {app_port: 1, stage: a}}\nhosts: [{name: "web[1:2]", tags: [web]}, {name: web3, tags: [web], vars: {stage: b}}]\n',
+      'vars/a.yml': 'app_port: 2\n',
+      'vars/b.yml': 'app_user: b\n',
+      ...site('vars_files: ["vars/{{ stage }}.yml"], roles: [app]'),
+    },
+    [lost('hint', 'is lost on `web1` and `web2`:')],
+  ],
+  [
+    'a file that is named after one of the hosts',
+    {
+      'inventory.yaml':
+        'tags:\n  web: {vars: {app_port: 1}}\nhosts: [{name: "web[1:3]", tags: [web]}]\n',
+      'vars/web2.yml': 'app_port: 2\n',
+      ...site('vars_files: [["vars/{{ inventory_hostname }}.yml", vars/none.yml]], roles: [app]'),
+      'vars/none.yml': '{}\n',
+    },
+    [lost('hint', 'is lost on `web2`:')],
+  ],
+  [
     'a file that the play may load again',
     {
       'host_vars/web1.yml': 'app_port: 1\n',
@@ -113,6 +135,15 @@ const overridden: readonly LintRow[] = [
       'ansible.cfg': '[defaults]\nhash_behaviour = merge\n',
     },
     [],
+  ],
+  [
+    'a map that a string replaces before another map is merged',
+    {
+      ...inventory('app_port: {a: 1}'),
+      ...site('vars: {app_port: none}, roles: [{role: app, app_port: {b: 1}}]'),
+      'ansible.cfg': '[defaults]\nhash_behaviour = merge\n',
+    },
+    [lost('warning')],
   ],
   [
     'an ignore comment in a variables file',

@@ -35,6 +35,28 @@ const gaps: readonly LintRow[] = [
       'group_vars/north.yml:1 hint import/unused-vars-file: unless `inventory/z.yml` provides it',
     ],
   ),
+  gapRow(
+    'the files that `constructed` can give a group, and those that it cannot',
+    {
+      'inventory/z.yml':
+        'plugin: constructed\ngroups: {big: cpus > 8}\nkeyed_groups: [{key: site, prefix: site}]\n',
+      'group_vars/big.yml': value,
+      'group_vars/site_north.yml': value,
+      'group_vars/mail.yml': value,
+      'host_vars/gone.yml': value,
+    },
+    [
+      'group_vars/mail.yml:1 warning import/unused-vars-file: is unused',
+      'host_vars/gone.yml:1 warning import/unused-vars-file: is unused',
+      'group_vars/big.yml:1 hint import/unused-vars-file: unless `inventory/z.yml`',
+      'group_vars/site_north.yml:1 hint import/unused-vars-file: unless `inventory/z.yml`',
+    ],
+  ),
+  gapRow(
+    'a host that another plugin may provide, although its name is like that of ours',
+    { 'inventory/z.yml': 'plugin: aws_ec2\n', 'host_vars/web11.yml': value },
+    ['host_vars/web11.yml:1 hint import/unused-vars-file: unless `inventory/z.yml`'],
+  ),
   gapRow('a default that new hosts may use', forToday, []),
   gapRow(
     'a comment for what cannot be judged',

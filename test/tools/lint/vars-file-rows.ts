@@ -195,6 +195,29 @@ export const fileRows: readonly LintRow[] = [
     ],
   ],
   [
+    'the plugin `constructed` beside this inventory',
+    {
+      ...mail,
+      'group_vars/os_debian.yml': value,
+      'groups.config': 'plugin: constructed\nkeyed_groups: [{key: os, prefix: os}]\n',
+    },
+    [
+      unused('group_vars/mail.yml', 'is unused'),
+      'group_vars/os_debian.yml:1 hint import/unused-vars-file: unless `groups.config` provides it',
+    ],
+  ],
+  [
+    'an inventory in another folder that the settings merge with this one',
+    {
+      'prod/hosts': web,
+      'prod/group_vars/mail.yml': value,
+      'more/hosts': '[mail]\nmx1\n',
+      'ansible.cfg': '[defaults]\ninventory = prod/hosts,more/hosts\n',
+    },
+    [],
+    'prod/hosts',
+  ],
+  [
     'an encrypted file that is no inventory',
     { ...mail, 'site.yml': play('tasks: []'), 'passwords/web1': vaultText('sample\n', 'pw') },
     [unused('group_vars/mail.yml', 'is unused')],

@@ -6,6 +6,7 @@ import { dirname } from 'node:path';
 import { openFileUse } from '../../../ansible/file-use/file-use.js';
 import { openTyped, type OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { openProject, withServices } from '../../../ansible/playbooks/project.js';
+import { everything } from '../../../inventory/resolve/select.js';
 import type { ProjectRules } from '../linted.js';
 import { readConfiguredLevels } from '../settings.js';
 import { openInputs, type LintedProject } from '../open-inputs.js';
@@ -44,7 +45,11 @@ export function openProjectRules(
     findTarget: findTargets(project.use),
     openInputs({ loaded, resolved }) {
       const inventory = openTyped(files, loaded, { whole: resolved });
-      return openInputs(inventory, resolved, addServices(project, inventory));
+      return openInputs(
+        inventory,
+        inventory.select(everything).value,
+        addServices(project, inventory),
+      );
     },
   };
 }

@@ -8,11 +8,10 @@ import type { Project, Role } from '../../../ansible/playbooks/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import { spanOf, type Source } from '../../../base/source/source.js';
+import { spanOf } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { didYouMean, nearest } from '../../../base/text/suggest.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { holdsAnchor } from '../removal-edits.js';
@@ -37,7 +36,6 @@ export function findUnreadVariables(
     ...(hosts?.inventory.listGroups() ?? []).map(({ name }) => name),
     ...variables.flatMap(({ layer }) => (layer.kind === 'group_vars' ? (layer.name ?? []) : [])),
   ];
-  const sources = hosts === undefined ? [] : listSourceTexts(hosts.inventory);
   const { installed, missing } = listRoles(project);
   const wordsOfMissing = missing.flatMap((name) => name.toLowerCase().match(/[a-z\d]+/g) ?? []);
   const byPrefix = groupedBy(
@@ -62,7 +60,7 @@ export function findUnreadVariables(
     !wordsOfMissing.some((word) => isRelated(word, firstWord(name).toLowerCase())) &&
     !name.startsWith('ansible_') &&
     !startsWithGroup(name, groupNames) &&
-    !isUsed(project, name, sources);
+    !isUsed(project, name, files.sources);
   return variables.flatMap((variable) => {
     const { name } = variable;
     const roles = name.includes('_') ? byPrefix.get(firstWord(name)) : undefined;
@@ -70,12 +68,6 @@ export function findUnreadVariables(
       ? report(variable, roles)
       : [];
   });
-}
-
-/** A source that was not run, such as `constructed`, can still name a variable. */
-function listSourceTexts({ files, sourceFiles, unreadSources }: OpenInventory): readonly Source[] {
-  const unread = unreadSources.map(({ span }) => files.read(span.source.path));
-  return [...sourceFiles, ...unread.flatMap((read) => (read.ok ? read.value : []))];
 }
 
 /** The role `rabbitmqserver` may use the prefix `rabbitmq`, and the role `tomcat` the prefix `tomcat7`. */

@@ -1,5 +1,5 @@
 /** How a project uses a variable that looks like a boolean but is a string. */
-import type { Mention } from '../../../ansible/file-use/project-text.js';
+import { lineAround } from '../../../ansible/analysis/uses.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 
 export interface FlagUse {
@@ -18,18 +18,18 @@ const conversion = /^[\s)]*(?:\|\s*(?:\w+\s*\|\s*)?bool\b|[=!]=\s*["']|is (?:not
 const conditionStart = /(?:when:|\b(?:if|elif|not|and|or)|^\s*-)[\s("'[]*$/;
 const conditionEnd = /^[\s)"'\]]*(?:$|#|-?%\}|(?:and|or|else)\b)/;
 
-export function judgeFlagUses(uses: readonly Mention[]): FlagUse {
+export function judgeFlagUses(uses: readonly Span[]): FlagUse {
   if (uses.length === 0) return { kind: 'unknown' };
   const unconverted = uses.filter((use) => !conversion.test(textAfter(use)));
   const test = unconverted.find(
     (use) =>
-      conditionStart.test(textAt({ ...use.line, end: use.start }).slice(-80)) &&
+      conditionStart.test(textAt({ ...lineAround(use), end: use.start }).slice(-80)) &&
       conditionEnd.test(textAfter(use)),
   );
   if (test !== undefined) return { kind: 'tested', span: test };
   return { kind: unconverted.length === 0 ? 'converted' : 'text' };
 }
 
-function textAfter({ line, end }: Mention): string {
-  return textAt({ ...line, start: end }).replace(withDefault, '');
+function textAfter(use: Span): string {
+  return textAt({ ...lineAround(use), start: use.end }).replace(withDefault, '');
 }

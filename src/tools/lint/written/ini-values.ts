@@ -1,4 +1,5 @@
 /** Finds the lines of an INI inventory that Ansible reads differently from how they look. */
+import { findUses } from '../../../ansible/analysis/uses.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { shellWords } from '../../../base/text/shell-words.js';
@@ -11,7 +12,7 @@ import type { LintedFiles } from '../inputs.js';
 import { memo } from '../../../base/data/memo.js';
 import { listSections } from './inventory-lines.js';
 
-export function findMisreadLines({ scanned, use }: LintedFiles): readonly Foldable[] {
+export function findMisreadLines({ scanned, sources, use }: LintedFiles): readonly Foldable[] {
   const ini = scanned.filter(({ content }) => content === 'ini');
   const groupLines = listSections(ini, 'vars').flatMap(({ group, lines }) =>
     lines.map((item) => ({ group, item })),
@@ -23,9 +24,13 @@ export function findMisreadLines({ scanned, use }: LintedFiles): readonly Foldab
       .map((item) => ({ item, text: shellWords(textAt(valueOf(item)))?.[0] ?? '' })),
   ];
   const flags = assignments.filter(isFalseString);
-  const uses = use.text.findUses(new Set(flags.map(({ item }) => item.key ?? '')));
   const judged = new Map<string, FlagUse>();
-  const judge = (name: string): FlagUse => judgeFlagUses(uses.get(name) ?? []);
+  const judge = (name: string): FlagUse =>
+    judgeFlagUses(
+      findUses(use.project, name, sources).uses.flatMap(({ how, span }) =>
+        how === 'computed' ? [] : span,
+      ),
+    );
   return [
     ...groupLines.flatMap(({ group, item }) => checkGroupLine(item, group)),
     ...assignments.flatMap(checkVersion),

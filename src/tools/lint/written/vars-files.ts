@@ -11,13 +11,13 @@ import { asHint } from '../seriousness.js';
 
 export function findUnusedFiles(
   { use, folders }: LintedFiles,
-  { inventory, unread }: LintedHosts,
+  { inventory, findUnread }: LintedHosts,
 ): readonly Foldable[] {
   if (folders.length === 0) return [];
   const owners = {
     group_vars: new Set(['all', ...inventory.listGroups().map(({ name }) => name)]),
     host_vars: new Set(inventory.listHosts()),
-    unread,
+    findUnread,
   };
   return findUnusedVarsFiles(use, folders, owners).map(plain);
 }

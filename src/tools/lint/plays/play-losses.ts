@@ -1,0 +1,161 @@
+/** Follows the values of an inventory through the scopes that read them, and lets the fold say whether they arrive. */
+import { listWinners } from '../../../ansible/layers/fold.js';
+import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
+import type { PlayVars } from '../../../ansible/playbooks/play-vars.js';
+import { iterateReads } from '../../../ansible/playbooks/reads.js';
+import { keyOfFiles } from '../../../ansible/playbooks/scope-files.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { textAt, type Span } from '../../../base/source/source.js';
+import { findEntry, type Entry, type MapNode, type Node } from '../../../formats/yaml/node.js';
+import type { Layer } from '../../../inventory/resolve/layer.js';
+import type { LintedHosts } from '../inputs.js';
+import type { HostLayers } from '../play-views.js';
+import { identifyEntry, type Variable } from './inventory-variables.js';
+import { scopeViewer } from './scope-views.js';
+
+/** The first play that reads a variable and certainly gets another value. */
+export interface Loss {
+  readonly play: Play;
+  readonly hosts: Set<string>;
+  readonly winner: Entry;
+  /** Such as "play `vars` win". */
+  readonly rule: string;
+  readonly read: Span;
+  /** True if some scope reads the value and gets it, or may do so. */
+  isUsedByAPlay: boolean;
+}
+
+export function findLosses(
+  project: Project,
+  linted: LintedHosts,
+  variables: readonly Variable[],
+): ReadonlyMap<Variable, Loss> {
+  const combines = linted.inventory.readSettings(undefined).mergesMaps ? 'merge' : 'replace';
+  const byName = groupedBy(variables, ({ name }) => name);
+  const listViews = scopeViewer(project, linted);
+  const findRead = readFinder(project);
+  const groupByValue = valueGrouper(byName);
+  const listContested = oncePerObject(({ entries }: MapNode) =>
+    entries.flatMap(({ key }) => (byName.has(key) ? key : [])),
+  );
+  const losses = new Map<Variable, Loss>();
+  for (const { scope, above, certain } of listViews())
+    for (const name of new Set(above.flatMap(({ vars }) => listContested(vars))))
+      for (const [variable, hosts] of groupByValue(certain, name)) {
+        const { play } = scope;
+        if ((losses.get(variable)?.play ?? play) !== play) continue;
+        const read = findRead(scope, name);
+        const rival = read && findRival(above, variable, combines);
+        if (read === undefined || rival === undefined) continue;
+        const start = (): Loss => ({
+          ...rival,
+          play,
+          read,
+          hosts: new Set(),
+          isUsedByAPlay: false,
+        });
+        for (const host of hosts) memo(losses, variable, start).hosts.add(host.name);
+      }
+  const lostNames = new Set([...losses.keys()].map(({ name }) => name));
+  for (const { scope, above, hosts } of lostNames.size === 0 ? [] : listViews())
+    for (const name of lostNames)
+      for (const variable of groupByValue(hosts, name).keys()) {
+        const loss = losses.get(variable);
+        if (loss?.isUsedByAPlay !== false || findRead(scope, name) === undefined) continue;
+        loss.isUsedByAPlay = findRival(above, variable, combines) === undefined;
+      }
+  return losses;
+}
+
+/** Returns a function that finds the first place where a scope reads a variable. */
+function readFinder(project: Project): (scope: TaskScope, name: string) => Span | undefined {
+  const reads = new Map<unknown, Map<string, Span | undefined>>();
+  return (scope, name) => {
+    const key = scope.use === undefined ? scope : keyOfFiles(scope);
+    const byName = memo(reads, key, () => new Map<string, Span | undefined>());
+    return memo(byName, name, () => {
+      const [first] = iterateReads(project, scope, name);
+      return first;
+    });
+  };
+}
+
+type HostsByValue = ReadonlyMap<Variable, readonly HostLayers[]>;
+
+/** Returns a function that sorts hosts by the value that they bring into a play, if it is among `byName`. */
+function valueGrouper(
+  byName: ReadonlyMap<string, readonly Variable[]>,
+): (hosts: readonly HostLayers[], name: string) => HostsByValue {
+  const byEntry = new Map(
+    [...byName.values()].flat().map((one) => [identifyEntry(one.entry), one]),
+  );
+  const valuesOf = oncePerObject((_host: HostLayers) => new Map<string, Variable | undefined>());
+  const findValue = (host: HostLayers, name: string): Variable | undefined =>
+    memo(valuesOf(host), name, () => {
+      // A typed inventory may spell the name differently, and its files are spelled like it.
+      const key = byName.get(name)?.[0]?.entry.key ?? name;
+      const winner = listWinners(host.layers, key).at(-1);
+      const entry = winner && findEntry(winner.layer.vars, key);
+      return entry && byEntry.get(identifyEntry(entry));
+    });
+  const groupsOf = oncePerObject(
+    (_hosts: readonly HostLayers[]) => new Map<string, HostsByValue>(),
+  );
+  return (hosts, name) =>
+    memo(groupsOf(hosts), name, () => groupedBy(hosts, (host) => findValue(host, name)));
+}
+
+const winningKinds: Readonly<Partial<Record<PlayVars['kind'], string>>> = {
+  play_vars: 'play `vars` win',
+  vars_files: '`vars_files` win',
+  role_vars: "a role's `vars/` win",
+  role_params: 'role parameters win',
+};
+
+/** Undefined if the scope sees the value, or an equal one, or may do so. */
+function findRival(
+  above: readonly PlayVars[],
+  { name, layer, entry }: Variable,
+  combines: NonNullable<Layer['combines']>,
+): Pick<Loss, 'winner' | 'rule'> | undefined {
+  const vars = { ...layer.vars, entries: [{ ...entry, key: name }] };
+  const own: Layer = { ...layer, vars, combines };
+  const setters = above.flatMap((source) => {
+    const written = findEntry(source.vars, name);
+    return written ? { ...source, name: source.role, order: undefined, combines, written } : [];
+  });
+  const certain = setters.filter(({ condition }) => condition === undefined);
+  const winners = listWinners([own, ...certain], name).map((winner) => winner.layer);
+  const index = setters.findIndex((setter) => setter === winners.at(-1));
+  const top = setters[index];
+  const rule = top && winningKinds[top.kind];
+  if (top === undefined || rule === undefined || winners.includes(own)) return undefined;
+  const keepsValue = ({ written: { value } }: typeof top): boolean =>
+    textAt(value).split(/\W+/).includes(name) || mayBeEqual(value, entry.value);
+  return setters.slice(index).some(keepsValue) ? undefined : { winner: top.written, rule };
+}
+
+/** Ignores spaces in templates, and the difference between `5432` and `'5432'`. */
+function mayBeEqual(left: Node, right: Node | undefined): boolean {
+  if (right === undefined) return false;
+  if (right.kind === 'unknown' || right.kind === 'unset') return true;
+  if (left.kind === 'map')
+    return (
+      right.kind === 'map' &&
+      left.entries.length === right.entries.length &&
+      left.entries.every(({ key, value }) => mayBeEqual(value, findEntry(right, key)?.value))
+    );
+  if (left.kind === 'list')
+    return (
+      right.kind === 'list' &&
+      left.items.length === right.items.length &&
+      left.items.every((item, index) => mayBeEqual(item, right.items[index]))
+    );
+  const describe = (node: Node): string => {
+    const text = 'value' in node ? String(node.value) : node.kind;
+    if (/^(?:true|yes|false|no)$/i.test(text)) return String(/^[ty]/i.test(text));
+    return text.includes('{{') ? text.replace(/\s+/g, '') : text;
+  };
+  return describe(left) === describe(right);
+}

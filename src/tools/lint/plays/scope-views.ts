@@ -1,0 +1,89 @@
+/** For each scope of each play: its hosts, and the variables that the play puts above theirs. */
+import { foldValue } from '../../../ansible/layers/fold.js';
+import { readBack } from '../../../ansible/output/read-back.js';
+import { matchPlays } from '../../../ansible/playbooks/match-plays.js';
+import type { Project, TaskScope } from '../../../ansible/playbooks/model.js';
+import { playVarsReader, type PlayVars } from '../../../ansible/playbooks/play-vars.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import type { PlayHost } from '../../../ansible/playbooks/vars-file-names.js';
+import { rankGroups } from '../../../ansible/vars-files/precedence.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import type { LintedHosts } from '../inputs.js';
+import type { HostLayers } from '../play-views.js';
+
+export interface ScopeView {
+  readonly scope: TaskScope;
+  /** Lowest first. */
+  readonly above: readonly PlayVars[];
+  /** The hosts that get `above`, if the play applies to them. */
+  readonly hosts: readonly HostLayers[];
+  /** Those to which it certainly applies. */
+  readonly certain: readonly HostLayers[];
+}
+
+/** Returns a function that goes through the plays. Hosts that load the same `vars_files` share a view. */
+export function scopeViewer(
+  project: Project,
+  { inventory, resolved, views }: LintedHosts,
+): () => Generator<ScopeView> {
+  const matches = matchPlays(project, readBack(resolved));
+  const readVars = playVarsReader(project);
+  const rank = rankGroups(inventory.listGroups());
+  const describe = oncePerObject(({ name, layers }: HostLayers): PlayHost => ({
+    name,
+    groups: rank(name).map((group) => group.name),
+    lookUp: (key) => foldValue(layers, key),
+  }));
+  return function* () {
+    for (const play of project.plays) {
+      const { scopes } = contentsOf(project, play);
+      const [own] = scopes;
+      if (own === undefined) continue;
+      const all = views.of(play).listHosts();
+      const findAlike = alikeFinder((host) => readVars(own, host));
+      const reached = all.filter(({ name }) => matches.appliesTo(play, name) !== 'no');
+      const kinds = [...groupedBy(reached, (host) => findAlike(describe(host)))].map(
+        ([sample, hosts]) => ({
+          sample,
+          hosts,
+          certain: hosts.filter(({ name }) => matches.appliesTo(play, name) === 'yes'),
+        }),
+      );
+      for (const scope of scopes)
+        for (const { sample, hosts, certain } of kinds)
+          yield { scope, hosts, certain, above: readVars(scope, sample).above };
+    }
+  };
+}
+
+/**
+ * Returns a function that gives the first host which has the same answers to all that `ask` wants to
+ * know of a host. `ask` runs only for a host that is like no earlier one.
+ */
+function alikeFinder(ask: (host: PlayHost) => unknown): (host: PlayHost) => PlayHost {
+  const questions = new Map<string, (host: PlayHost) => unknown>();
+  const numbers = new Map<unknown, number>();
+  const samples = new Map<string, PlayHost>();
+  const listAnswers = (host: PlayHost): string =>
+    Array.from(questions.values(), (put) => memo(numbers, put(host), () => numbers.size)).join();
+  return (host) => {
+    const earlier = samples.get(listAnswers(host));
+    if (earlier !== undefined) return earlier;
+    ask({
+      get name() {
+        questions.set('name', ({ name }) => name);
+        return host.name;
+      },
+      get groups() {
+        questions.set('groups', ({ groups }) => groups.join('\n'));
+        return host.groups;
+      },
+      lookUp(variable) {
+        questions.set(`variable ${variable}`, (other) => other.lookUp(variable));
+        return host.lookUp(variable);
+      },
+    });
+    return memo(samples, listAnswers(host), () => host);
+  };
+}
