@@ -52,11 +52,19 @@ export function checkLimits(
       inventories.has(path) && /\[\w*:\w+(?::\d+)?\]/.test(text) && !hasShebang(text);
     if (!hasRanges && !(/&[\w-]/.test(text) && /\*[\w-]/.test(text))) continue;
     const source = { ...fileStart(system, path).source, text };
-    const root = parseAnsibleYaml(source, undefined, maxRepeatedValues);
-    if (!root.ok && /too-many-aliases|too-deep/.test(root.error.code)) return [root.error];
-    if (hasRanges) pushAll(patterns, listPatterns(source, root.ok ? root.value : undefined));
+    const root = startsWithSection(text)
+      ? undefined
+      : parseAnsibleYaml(source, undefined, maxRepeatedValues);
+    if (root?.ok === false && /too-many-aliases|too-deep/.test(root.error.code))
+      return [root.error];
+    if (hasRanges) pushAll(patterns, listPatterns(source, root?.ok ? root.value : undefined));
   }
   return findExcessRange(patterns);
+}
+
+/** YAML ends after such a line, so the file can only be INI. */
+function startsWithSection(text: string): boolean {
+  return /^\[[\w.-]+\][ \t]*$/.test(/^(?![ \t]*(?:#|$)).+/m.exec(text)?.[0] ?? '');
 }
 
 function listPatterns(source: Source, root: Node | undefined): readonly Pattern[] {

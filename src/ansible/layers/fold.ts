@@ -197,8 +197,8 @@ export interface LostValue {
   readonly loser: Loser;
 }
 
-/** Every value that loses, at the outermost path at which it does. */
-export function findLostValues(layers: readonly Layer[]): LostValue[] {
+/** Every value of a variable that loses, at the outermost path at which it does. */
+export function findLostValues(layers: readonly Layer[], name: string): LostValue[] {
   const visit = (
     path: Trace<Layer>,
     keys: readonly string[],
@@ -214,9 +214,8 @@ export function findLostValues(layers: readonly Layer[]): LostValue[] {
       ...children.flatMap(([key, child]) => visit(child, [...keys, key], lostHere)),
     ];
   };
-  return [...variablesOf(layers)].flatMap(([name, orders]) =>
-    orders.flat().length > 1 ? visit(trace(orders), [name], []) : [],
-  );
+  const orders = listWriters(layers, name);
+  return orders.length === 0 ? [] : visit(trace(orders), [name], []);
 }
 
 function variableNames(layers: readonly Layer[]): string[] {

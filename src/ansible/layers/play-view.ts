@@ -149,6 +149,7 @@ function finish(
   const isTyped = inventory.format === 'typed';
   // Any host of an unconverted inventory may set any variable itself, so they share one list of names.
   const allNames = new Map(isTyped ? [] : resolved.names.map((name) => [name, name]));
+  const named = new Set<Layer['vars']>();
   const describe = (host: string, planned: HostPlan, play?: PlayLayers): HostFiles | undefined => {
     const sources = [
       'unset' as const,
@@ -159,8 +160,11 @@ function finish(
     const layers = sources.filter((source) => typeof source !== 'string');
     if (isTyped && layers.length === 0) return undefined;
     const names = isTyped ? new Map<string, string>() : allNames;
-    for (const { vars } of layers)
+    for (const { vars } of layers) {
+      if (named.has(vars)) continue;
+      if (!isTyped) named.add(vars);
       for (const { key } of vars.entries) names.set(key, nameInAnsible(key));
+    }
     const carried = new Set(inventory.findCarried(host).keys());
     return { sources, mergesMaps: settings.mergesMaps, names, carried };
   };

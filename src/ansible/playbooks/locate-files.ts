@@ -84,6 +84,7 @@ export function expandPattern(files: ProjectFiles, base: string, path: string): 
   for (const segment of path.split('/')) {
     const pattern = segment.split(wildcard);
     const enter = (folder: string): readonly string[] => {
+      if (segment !== '..' && files.system.kindOf(folder) === 'file') return [];
       if (pattern.length === 1) return [join(folder, segment)];
       const names = files.admits(folder) ? files.listNames(folder) : [];
       return names.filter((name) => fitsPattern(pattern, name)).map((name) => join(folder, name));

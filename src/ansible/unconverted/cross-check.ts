@@ -15,6 +15,7 @@ import { foldValue, spelledKeys } from '../layers/fold.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay } from '../layers/play-view.js';
 import type { AnsibleAnswer } from './ask-ansible.js';
+import { certainlyAgrees } from './plain-agreement.js';
 import { isSameData, parseJson } from './host-layers.js';
 
 /**
@@ -74,6 +75,7 @@ function isSameValue(left: Node | undefined, right: Node | undefined): boolean {
 /** The entries that turn the values of `host` into those of Ansible's `json`. */
 function findUnattributed({ files }: ResolvedHost, json: string): readonly Entry[] {
   const layers = files?.listLayers() ?? [];
+  if (certainlyAgrees(layers, json)) return [];
   const final = new Map(entriesOf(parseJson(json)).map(({ key, value }) => [key, value]));
   const mayBeSecret = listFiles(files).some(({ isEncrypted }) => isEncrypted);
   const entries: Entry[] = [];

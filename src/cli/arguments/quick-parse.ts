@@ -27,7 +27,10 @@ export function quickParse(
   const parsed: Record<string, unknown> = {};
   for (const [flagName, values = []] of Object.entries(result.values)) {
     const flag = flags.get(flagName);
-    const isList = flag?.kind === 'names' || flag?.kind === 'texts';
+    const isList =
+      flag?.kind === 'names' ||
+      flag?.kind === 'texts' ||
+      (flagName === 'inventory' && values.length > 1);
     if (!isList && values.length > 1) return undefined;
     if (flag?.kind === 'choice' && !flag.choices.includes(String(values[0]))) return undefined;
     parsed[flagName] = isList ? values : values[0];

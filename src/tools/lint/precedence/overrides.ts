@@ -24,7 +24,7 @@ export interface Override extends LostValue {
 
 /** A value that no host ends up with. */
 export interface UnusedValue extends Setting {
-  /** For each host, the settings that replace it, lowest first. */
+  /** For the hosts with the same layers, the settings that replace it, lowest first. */
   readonly replacements: (readonly Setting[])[];
 }
 
@@ -45,32 +45,70 @@ export interface OverrideContext {
 export function collectOverrides(hosts: readonly HostLayers[]): Overrides {
   const overrides = new Map<string, Override>();
   const unused = new Map<string, UnusedValue>();
-  const effective = new Set<string>();
-  const seen = new Set<Entry>();
-  for (const { name, layers } of hosts) {
-    const lostWhole = new Set<Entry>();
-    for (const lost of findLostValues(layers)) {
+  const decide = (layers: readonly Layer[], variable: string): Contest => {
+    const contest: Contest = { overrides: [], lostWhole: [] };
+    for (const lost of findLostValues(layers, variable)) {
       const [high, low] = [settingOf(lost, 'winner'), settingOf(lost, 'loser')];
-      if (high.layer.kind === 'unattributed' || low.entry.key === 'ansible_group_priority')
-        continue;
+      if (high.layer.kind === 'unattributed' || variable === 'ansible_group_priority') continue;
       const id = [identify(high), identify(low), ...lost.keys].join('\n');
-      memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })).hosts.push(name);
+      contest.overrides.push(memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })));
       // Expressions and exports may read the value of a typed inventory.
       if (lost.keys.length > 1 || isTypedLayer(low.layer)) continue;
-      lostWhole.add(low.entry);
+      contest.lostWhole.push(low.entry);
       const { replacements } = memo(unused, identify(low), () => ({ ...low, replacements: [] }));
       replacements.push(listReplacements(layers, low));
     }
-    for (const layer of layers)
-      for (const entry of layer.vars.entries) {
-        if (lostWhole.has(entry) || seen.has(entry)) continue;
-        seen.add(entry);
-        effective.add(identify({ layer, entry }));
-      }
+    return contest;
+  };
+  const listContests = contestLister(decide);
+  const effective = new Set<string>();
+  const unproven = new Map<Layer, readonly Entry[]>();
+  for (const { name, layers } of hosts) {
+    const lostWhole = new Set<Entry>();
+    for (const contest of listContests(layers)) {
+      for (const override of contest.overrides) override.hosts.push(name);
+      for (const entry of contest.lostWhole) lostWhole.add(entry);
+    }
+    for (const layer of layers) {
+      const entries = unproven.get(layer) ?? layer.vars.entries;
+      for (const entry of entries)
+        if (!lostWhole.has(entry)) effective.add(identify({ layer, entry }));
+      unproven.set(
+        layer,
+        entries.filter((entry) => lostWhole.has(entry)),
+      );
+    }
   }
   return {
     overrides: [...overrides.values()],
     unused: [...unused].flatMap(([id, value]) => (effective.has(id) ? [] : [value])),
+  };
+}
+
+/** What happens to a variable that several layers set. */
+interface Contest {
+  readonly overrides: Override[];
+  readonly lostWhole: Entry[];
+}
+
+/** Returns a function that lists the contests of a host. Those between the same layers are decided once. */
+function contestLister(
+  decide: (setters: readonly Layer[], variable: string) => Contest,
+): (layers: readonly Layer[]) => readonly Contest[] {
+  const numbers = new Map<Layer, number>();
+  const number = (layer: Layer): number => memo(numbers, layer, () => numbers.size);
+  const contests = new Map<string, Contest>();
+  return (layers) => {
+    const [lowest, contested] = [new Map<string, Layer>(), new Map<string, Layer[]>()];
+    for (const layer of layers)
+      for (const { key } of layer.vars.entries) {
+        const first = lowest.get(key);
+        if (first === undefined) lowest.set(key, layer);
+        else memo(contested, key, () => [first]).push(layer);
+      }
+    return Array.from(contested, ([variable, setters]) =>
+      memo(contests, `${setters.map(number).join()} ${variable}`, () => decide(setters, variable)),
+    );
   };
 }
 

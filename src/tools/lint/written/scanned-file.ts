@@ -1,6 +1,6 @@
 /** An INI or YAML file as it is written, for the rules about what Ansible drops or misreads. */
-import type { Source } from '../../../base/source/source.js';
-import type { ScannedFile } from '../../../formats/inventory-text/item.js';
+import { startOf, type Source } from '../../../base/source/source.js';
+import { createItem, type ScannedFile } from '../../../formats/inventory-text/item.js';
 import { scanIni } from '../../../formats/inventory-text/scan-ini.js';
 import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
 import { allVarsFiles } from '../../../ansible/ask/source-files.js';
@@ -33,8 +33,20 @@ export function scanVarsFiles(
   const paths = allVarsFiles(folders).filter((path) => used.has(path) || !isNotForAnsible(path));
   return [...groupedBy(paths, (path) => files.system.realPath(path))].flatMap(([target, links]) => {
     const read = files.read(links.includes(target) ? target : links[0]);
-    return (read.ok ? scanFile(read.value, 'vars') : undefined) ?? [];
+    return (read.ok ? scanVarsFile(files, read.value) : undefined) ?? [];
   });
+}
+
+/**
+ * The rules look for repeated keys, a priority and ignore comments. Most files have none of these, and
+ * get no items: scanning would parse them a second time. Our own parser complains of a repeated key.
+ */
+function scanVarsFile({ texts }: Files, source: Source): LintedFile | undefined {
+  const hasNothing =
+    !/inventory-script:|ansible_group_priority/.test(source.text) &&
+    texts.parseTyped(source).diagnostics.length === 0;
+  if (!hasNothing) return scanFile(source, 'vars');
+  return { content: 'vars', root: createItem(startOf(source), {}), targets: [], comments: [] };
 }
 
 /** Like Ansible, this takes a file for INI unless it is a YAML map. Undefined for a script or TOML. */
