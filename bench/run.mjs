@@ -14,6 +14,7 @@ import { measureBinary } from './binary.mjs';
 import { faultyShapes, faultyText } from './faulty.mjs';
 import { generate } from './generate.mjs';
 import { measureLimits, measureStartUp } from './limits.mjs';
+import { measureLint } from './lint.mjs';
 import { maxRepeatedSeconds, table } from './measure.mjs';
 import { measureNetbox } from './netbox.mjs';
 import { measureOrdinary } from './ordinary.mjs';
@@ -70,6 +71,7 @@ const parts = {
   netbox: () => measureNetbox(bench, rounds),
   ordinary: () => measureOrdinary(bench, rounds),
   playbooks: () => measurePlaybooks(bench, rounds),
+  lint: () => measureLint(bench, rounds),
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,
