@@ -11,7 +11,7 @@ import { lineOf, type Project } from '../playbooks/model.js';
 import { canCreate, listCreated } from '../playbooks/run-time.js';
 import { type VarsFolder, varsKinds } from '../vars-files/vars-folder.js';
 import { findFileReaders, type FileReader } from './file-readers.js';
-import { findOtherInventories } from './other-inventories.js';
+import { findOtherInventories, type OtherInventory } from './other-inventories.js';
 import { openProjectText, type ProjectText } from './project-text.js';
 import { nameIdlePlugins } from '../unconverted/confine.js';
 import { openProject } from '../playbooks/project.js';
@@ -42,6 +42,8 @@ export interface FileUse {
   findInOthers(folder: string, name: string): Use | undefined;
   /** The inventory that reads the folder, but is taken for the source of an import; see `importedHosts`. */
   findReplaced(folder: string): string | undefined;
+  /** For one of several separate inventories that share the project. The rest then count as others. */
+  narrowTo(source: string): FileUse;
 }
 
 export interface FileUseOptions {
@@ -66,7 +68,8 @@ export function openFileUse(
   const listOthers = findOtherInventories(project, sources, importedHosts);
   const expected = once(() => listExpectedNames(project, text));
   const created = once(() => listCreated(project));
-  return {
+  const listAll = findOtherInventories(project, [], []);
+  const use: FileUse = {
     project,
     text,
     hasVarsPlugins: once(() => {
@@ -97,16 +100,28 @@ export function openFileUse(
       return span && { isCertain: false, reason: `${lineOf(span)} gets it from another inventory` };
     },
     findReplaced: (folder) => listOthers(folder).replaced?.source.name,
-    findInOthers(folder, name) {
-      const { others } = listOthers(folder);
-      const kind = folder.endsWith('host_vars') ? 'host_vars' : 'group_vars';
-      const certain = others.find((other) => other.mentions(kind, name));
-      const other = certain ?? others.find((one) => one.mayProvide(kind, name));
-      return (
-        other && { isCertain: other === certain, reason: `\`${other.source.name}\` provides it` }
-      );
-    },
+    findInOthers: (folder, name) => findProvider(listOthers(folder).others, folder, name),
+    narrowTo: (source) => ({
+      ...use,
+      findInOthers(folder, name) {
+        const own = system.realPath(source);
+        const others = listAll(folder).others.filter((other) => other.source.path !== own);
+        return findProvider(others, folder, name);
+      },
+    }),
   };
+  return use;
+}
+
+function findProvider(
+  others: readonly OtherInventory[],
+  folder: string,
+  name: string,
+): Use | undefined {
+  const kind = folder.endsWith('host_vars') ? 'host_vars' : 'group_vars';
+  const certain = others.find((other) => other.mentions(kind, name));
+  const other = certain ?? others.find((one) => one.mayProvide(kind, name));
+  return other && { isCertain: other === certain, reason: `\`${other.source.name}\` provides it` };
 }
 
 /** An inventory outside the project brings what lies beside its variables folders. */

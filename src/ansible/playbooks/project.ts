@@ -39,7 +39,7 @@ export interface ProjectRequest {
 export function openProject(all: Files, { services = [], ...request }: ProjectRequest): Project {
   const { inventories, playbooks = [], isSearched, inventoryFiles, root, otherRoots } = request;
   const key = [
-    inventories,
+    findSourceFolders(all.system, inventories),
     playbooks,
     isSearched,
     playbooks.length > 0 || inventoryFiles,

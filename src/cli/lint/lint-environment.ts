@@ -2,12 +2,18 @@
  * `lint` for an environment that Ansible reads, and for a project without any.
  * Loads late: `lint` of a typed inventory does not need it.
  */
+import { findMissingSource } from '../../ansible/environments/configured-sources.js';
+import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { settings as ansibleSettings } from '../../formats/ansible-config/settings.js';
 import { inReadingOrder } from '../../pipeline.js';
+import { findTypedInventory } from '../../tools/discover/find-environment.js';
+import type { FindRequest } from '../../tools/discover/find-inventory.js';
 import type { Member } from '../../tools/discover/member.js';
 import { lintUnconverted, lintWithoutHosts } from '../../tools/lint/lint-project.js';
 import { openLintedProject, type PlaybookChoice } from '../../tools/lint/plays/open-project.js';
+import { readConfiguredLevels } from '../../tools/lint/settings.js';
 import { resolveUnconverted } from '../inventory/with-inventory.js';
 import {
   explainAdvisory,
@@ -40,6 +46,23 @@ export function lintEnvironment(member: Member, opened: Opened, settings: Settin
     ],
     varsFiles: [...inventory.varsFiles.keys()],
   };
+}
+
+/**
+ * The environment of Ansible's `inventory` setting, if none of its sources exists and the project has
+ * given that finding a level. Otherwise, this is the error that there is no inventory.
+ */
+export function findExcusedEnvironment(
+  files: Files,
+  request: FindRequest,
+): Environment | undefined {
+  const { system } = files;
+  if (readConfiguredLevels(system).levelOf('import/ansible-failed') === undefined) return undefined;
+  const located = findTypedInventory(system, request);
+  const sources = files.config().get(ansibleSettings.DEFAULT_HOST_LIST)?.value ?? [];
+  return 'cause' in located && located.cause === 'nothing-named' && findMissingSource(system)
+    ? { sources, typed: [], origin: 'configured', config: undefined }
+    : undefined;
 }
 
 /** Adds what the rules that need no hosts find in `folders` to a report that there is no inventory. */

@@ -23,7 +23,11 @@ import {
   type CheckReport,
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
-import { addFindingsWithoutHosts, lintEnvironment } from './lint-environment.js';
+import {
+  addFindingsWithoutHosts,
+  findExcusedEnvironment,
+  lintEnvironment,
+} from './lint-environment.js';
 import { finishReport, type LintReport } from './lint-report.js';
 import { lintAllTyped, lintTyped, type TypedSettings } from './lint-typed.js';
 import { reconcileReports } from './reconcile-reports.js';
@@ -56,7 +60,7 @@ export async function runLint(system: System, request: LintRequest): Promise<Com
 
 async function lintOne(system: System, request: LintRequest): Promise<CheckReport> {
   const analysis = openAnalysis(system);
-  const { environment } = request;
+  const environment = request.environment ?? findExcusedEnvironment(analysis.files, request);
   if (environment?.typed.length === 0) {
     refuseFix(request);
     const opened = await analysis.open(environment, request.reading);

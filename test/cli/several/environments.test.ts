@@ -153,8 +153,34 @@ describe('lint without any inventory', () => {
       expect(stdout).to.include('the rules that need no hosts found 1 warning');
     });
 
+  it('passes if the configured source is missing, and that finding has a lower level', async () => {
+    const setting = '[defaults]\ninventory = generated.ini\n';
+    const level = '[inventory_script_lint]\nimport/ansible-failed = warning\n';
+    const lint = (text: string) => run(open({ ...project, 'ansible.cfg': text }), 'lint');
+    expect(await lint(setting)).to.include({ exitCode: 1 });
+    expect(await lint(setting + level)).to.include({
+      exitCode: 0,
+      stdout: 'generated.ini: 2 warnings, 1 hint\n',
+    });
+  });
+
   it('checks nothing else if a named file is missing', async () => {
     expect((await run(open(project), 'lint gone.ini')).stderr).to.not.include('duplicate-key');
+  });
+});
+
+describe('lint of typed inventories that share variables files', () => {
+  it('keeps a value that only one of them overrides', async () => {
+    const eu = (host: string): string => `tags: {eu: {}}\nhosts: [{name: ${host}, tags: [eu]}]\n`;
+    const project = {
+      'a/inventory.yaml': eu('a1'),
+      'site.yml': '- hosts: all\n',
+      'group_vars/eu.yml': vars,
+      'host_vars/a1.yml': 'port: 81\n',
+    };
+    expect((await run(open(project), 'lint -r')).stderr).to.include('import/unused-value');
+    const both = open({ ...project, 'b/inventory.yaml': eu('b1') });
+    expect((await run(both, 'lint -r')).stderr).to.equal('');
   });
 });
 

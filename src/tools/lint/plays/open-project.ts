@@ -3,7 +3,7 @@
  * Loads late: only the command needs it.
  */
 import { dirname } from 'node:path';
-import { openFileUse } from '../../../ansible/file-use/file-use.js';
+import { openFileUse, type FileUse } from '../../../ansible/file-use/file-use.js';
 import { openTyped, type OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { openProject, withServices } from '../../../ansible/playbooks/project.js';
 import { everything } from '../../../inventory/resolve/select.js';
@@ -45,18 +45,19 @@ export function openProjectRules(
     findTarget: findTargets(project.use),
     openInputs({ loaded, resolved }) {
       const inventory = openTyped(files, loaded, { whole: resolved });
+      const use = inventories.length > 1 ? project.use.narrowTo(inventory.path) : project.use;
       return openInputs(
         inventory,
         inventory.select(everything).value,
-        addServices(project, inventory),
+        addServices(project, use, inventory),
       );
     },
   };
 }
 
 /** Several inventories share a project, but each has its own services. */
-function addServices(linted: LintedProject, inventory: OpenInventory): LintedProject {
-  const { use, named } = linted;
+function addServices(linted: LintedProject, use: FileUse, inventory: OpenInventory): LintedProject {
+  const { named } = linted;
   const services = listServices(inventory);
   const project = withServices(use.project, services);
   return {
