@@ -14,13 +14,17 @@ import { openFiles, type Files } from '../files/files.js';
 import { openTyped, type OpenInventory } from '../layers/open-inventory.js';
 import type { UnconvertedRequest } from '../unconverted/ask-ansible.js';
 import type { KeptAnswers } from '../unconverted/kept-answers.js';
+import { loadMixed } from '../unconverted/load-mixed.js';
 import { loadUnconverted } from '../unconverted/load-unconverted.js';
 
 export interface Analysis {
   readonly files: Files;
   /** The environments below a folder, without those that Git ignores. */
   listEnvironments(folder: string): Promise<readonly Environment[]>;
-  /** Reads an environment with the settings of its `ansible.cfg`. The diagnostics are those of loading. */
+  /**
+   * Reads an environment with the settings of its `ansible.cfg`, and merges its sources as Ansible does.
+   * The diagnostics are those of loading.
+   */
   open(environment: Environment, options: OpenOptions): Promise<Outcome<OpenInventory>>;
   openTyped(path: string): Promise<Outcome<OpenInventory>>;
   openUnconverted(request: UnconvertedRequest): Promise<Outcome<OpenInventory>>;
@@ -28,7 +32,7 @@ export interface Analysis {
   change(path: string, text?: string): Analysis;
 }
 
-export type OpenOptions = Omit<UnconvertedRequest, 'sources'>;
+export type OpenOptions = Omit<UnconvertedRequest, 'sources' | 'standIns'>;
 
 export function openAnalysis(system: System): Analysis {
   return analyse(system, openFiles(system));
@@ -40,11 +44,20 @@ export function analyse(machine: System, files: Files, kept: KeptAnswers = new M
     files.keep(analyse, path, () => analyse(machine, files.withConfig(path), kept));
   const analysis: Analysis = {
     files,
-    open({ sources, typed: [typed], config }, options) {
-      const own = config === undefined ? analysis : withConfig(config);
-      return typed === undefined
-        ? own.openUnconverted({ ...options, sources })
-        : own.openTyped(typed);
+    open(environment, options) {
+      const {
+        sources,
+        typed: [typed],
+        config,
+      } = environment;
+      if (config !== undefined)
+        return withConfig(config).open({ ...environment, config: undefined }, options);
+      const request = { ...options, sources };
+      if (typed === undefined) return analysis.openUnconverted(request);
+      if (sources.every((source) => source === typed)) return analysis.openTyped(typed);
+      return files.keep(loadMixed, JSON.stringify([typed, request]), async () =>
+        loadMixed(await analysis.openTyped(typed), request, kept),
+      );
     },
     listEnvironments: (folder) =>
       files.keep(findEnvironments, folder, async () =>

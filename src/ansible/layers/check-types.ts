@@ -18,12 +18,16 @@ export function withFileWarnings(
   resolution: Resolution,
   playbookDir: string | undefined,
 ): Resolution {
-  const { loaded, valid, diagnostics, silencing } = resolution;
+  const { loaded, resolved, valid, diagnostics, silencing } = resolution;
   const declared = loaded.declarations?.variables.variables ?? [];
   if (!valid || declared.length === 0) return resolution;
-  const view = viewAsPlay(openTyped(openFiles(system), loaded), resolution.resolved, {
-    playbookDir,
-  });
+  const view = viewAsPlay(
+    openTyped(openFiles(system), loaded),
+    resolved.merged?.typed ?? resolved,
+    {
+      playbookDir,
+    },
+  );
   const hosts = view.value.hosts.filter(({ files }) => files !== undefined);
   const violations = checkDeclaredVariables(hosts, {
     declared,

@@ -6,13 +6,14 @@
 import { oncePerObject, memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { type HostFiles, listFiles } from '../../inventory/resolve/host-files.js';
+import { type HostFiles, type ValueSource, listFiles } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { ownValues } from '../../inventory/resolve/received-values.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
 import { foldBelow } from './fold.js';
 import type { OpenInventory } from './open-inventory.js';
+import { reduceLayers } from './reduce-layers.js';
 
 /** `findFiles` returns undefined for a host without other layers, and one object for hosts with the same. */
 export function addValues(
@@ -64,11 +65,33 @@ type ShownFiles = NonNullable<ResolvedHost['files']>;
 function showFiles(inventory: OpenInventory, listed: ResolvedHost, files: HostFiles): ShownFiles {
   const listLayers = (): readonly Layer[] => {
     const stages = inventory.listHostLayers(listed, files);
-    return files.sources.flatMap((source) =>
-      typeof source === 'string' ? (stages[source] ?? []) : source,
-    );
+    const expand = (source: ValueSource): readonly Layer[] =>
+      typeof source === 'string' ? (stages[source] ?? []) : [source];
+    return inventory.merged && files.mergesMaps
+      ? splitByOwner(files.sources).flatMap((run) =>
+          reduceLayers(run.flatMap(expand), (name) => files.names.has(name)),
+        )
+      : files.sources.flatMap(expand);
   };
   return { ...files, listed, listLayers };
+}
+
+/**
+ * Ansible combines what all sources set on a host before it merges the result into lower values, and
+ * likewise what they set on its groups. Each of these is one run, and every other source is its own.
+ */
+function splitByOwner(sources: readonly ValueSource[]): readonly (readonly ValueSource[])[] {
+  const findOwner = (source: ValueSource | undefined): unknown => {
+    if (typeof source !== 'object') return source;
+    if (source.kind === 'group' && source.name !== 'all') return 'groups';
+    return source.kind === 'host' ? 'host' : source;
+  };
+  const runs: ValueSource[][] = [];
+  for (const [index, source] of sources.entries()) {
+    if (findOwner(source) !== findOwner(sources[index - 1])) runs.push([]);
+    runs.at(-1)?.push(source);
+  }
+  return runs;
 }
 
 /** The values that are not simply those of a typed inventory, because Ansible combines a layer into them. */

@@ -24,7 +24,9 @@ export function explainLoss(
 ): { readonly rule: AnsibleRule['rule']; readonly why: string } | undefined {
   const winner = decidingIn(leaf).at(-1)?.layer;
   if (winner?.rank === undefined || layer.kind === 'role_defaults') return undefined;
-  const { rule, text } = findAnsibleRule(winner, layer);
+  // The layers of a typed inventory have no rank, and lose to inline values of other sources by their order.
+  const isMerged = layer.rank === undefined && (winner.kind === 'host' || winner.kind === 'group');
+  const { rule, text } = isMerged ? bySource : findAnsibleRule(winner, layer);
   const isWhole = winner.combines === 'replace' && (node.kind === 'map' || leaf.keys.length > 1);
   return { rule, why: isWhole ? `${text}, and the map is replaced whole` : text };
 }
@@ -54,6 +56,10 @@ export function findAnsibleRule(winner: Layer, loser: Layer): AnsibleRule {
   return { rule: 'alphabet', text: `${high.name} comes after ${low.name} in the alphabet` };
 }
 
+const bySource: AnsibleRule = {
+  rule: 'later',
+  text: 'another source of the inventory sets it later',
+};
 const bySetting: AnsibleRule = { rule: 'precedence', text: "by Ansible's precedence setting" };
 
 function findFolder({ kind, vars: { source } }: Layer): string {

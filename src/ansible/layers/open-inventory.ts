@@ -43,6 +43,8 @@ export interface OpenInventory {
    * without them. They are not among the diagnostics of loading, and no gate may pass with one.
    */
   readonly unreadSources: readonly Diagnostic[];
+  /** Set if Ansible merges a typed inventory with other sources. The other members then describe the result. */
+  readonly merged?: MergedSources;
   /** The variables files that have been read so far, by path. */
   readonly varsFiles: Map<string, VarsFile>;
   /**
@@ -64,6 +66,18 @@ export interface OpenInventory {
   /** What the inventory itself sets on a host. */
   listHostLayers(host: ResolvedHost, files: HostFiles): HostStages;
 }
+
+interface MergedSources {
+  /** The typed inventory alone. */
+  readonly typed: OpenInventory;
+  /** The files of the other sources. */
+  readonly sourceFiles: readonly Source[];
+  /** Undefined if the other sources set nothing on the host. Equal calls return the same layers. */
+  listHostLayers(host: string): OtherLayers | undefined;
+}
+
+/** Lowest first. They stand below and above what the typed inventory sets on a host, and above all files. */
+export type OtherLayers = Readonly<Record<'below' | 'above' | 'last', readonly Layer[]>>;
 
 interface TypedOptions {
   /** All hosts, if the caller has resolved them already. */
@@ -121,24 +135,31 @@ export function openTyped(
 }
 
 /**
- * What `group_variables` puts on each group. A listed host overrides all of it, unless Ansible
+ * A host of the inventory overrides all that `group_variables` puts on its groups, unless Ansible
  * merges maps, so only the variables that are a map somewhere count.
  */
 function listGroupMaps(resolved: ResolvedInventory): ReadonlyMap<string, readonly Layer[]> {
-  const groups = [...findGroupVariables(resolved)];
-  const maps = new Set(
-    groups.flatMap(([, values]) =>
-      [...values.keys()].filter((key) => values.get(key)?.kind === 'map'),
-    ),
-  );
+  const all = [...listGroupVariables(resolved, 'merge')];
+  const entries = all.flatMap(([, layers]) => layers.flatMap(({ vars }) => vars.entries));
+  const maps = new Set(entries.flatMap(({ key, value }) => (value.kind === 'map' ? key : [])));
+  const keepMaps = ({ vars, ...layer }: Layer): Layer => ({
+    ...layer,
+    vars: { ...vars, entries: vars.entries.filter(({ key }) => maps.has(key)) },
+  });
+  return new Map(all.map(([name, layers]) => [name, layers.map(keepMaps)]));
+}
+
+/** What `group_variables` puts on each group. */
+export function listGroupVariables(
+  resolved: ResolvedInventory,
+  combines: 'merge' | 'replace',
+): ReadonlyMap<string, readonly Layer[]> {
   return new Map(
-    groups.map(([listed, values]) => {
+    [...findGroupVariables(resolved)].map(([listed, values]) => {
       const name = resolved.hasRenamedGroups === true ? constructedGroup(listed) : listed;
-      const entries = [...values]
-        .filter(([key]) => maps.has(key))
-        .map(([key, value]) => ({ ...spanOf(value), key, value }));
+      const entries = [...values].map(([key, value]) => ({ ...spanOf(value), key, value }));
       const vars = { ...spanOf(entries[0] ?? nowhere), kind: 'map', entries } as const;
-      return [name, [{ kind: 'group', name, order: undefined, vars, combines: 'merge' }]];
+      return [name, [{ kind: 'group', name, order: undefined, vars, combines }]];
     }),
   );
 }

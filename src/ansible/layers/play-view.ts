@@ -29,7 +29,8 @@ import {
 } from '../vars-files/precedence.js';
 import { decryptVarsFile, type VarsPath, readVarsFile } from '../vars-files/read-vars-file.js';
 import { addValues } from './host-values.js';
-import type { OpenInventory } from './open-inventory.js';
+import { carrierPriority } from '../output/host-carriers.js';
+import type { OpenInventory, OtherLayers } from './open-inventory.js';
 import { reduceLayers } from './reduce-layers.js';
 import { warnAboutSettings } from './setting-warnings.js';
 import { findSpellings } from './spellings.js';
@@ -93,7 +94,7 @@ function planPlay(
   shown: ResolvedInventory,
   { playbookDir, addedGroups, playLayers }: PlayRequest,
 ): PlayPlan {
-  const { varsFiles, format, loaded } = inventory;
+  const { varsFiles } = inventory;
   const { system } = inventory.files;
   const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
   const resolved = shown.listed === undefined ? shown : { ...shown.listed, hosts: withoutFiles };
@@ -101,9 +102,9 @@ function planPlay(
   const folders = openPlayFolders(system, settings);
   const hasLayers =
     folders.all.length > 0 ||
-    format === 'ansible' ||
+    isReadByAnsible(inventory) ||
     playLayers !== undefined ||
-    (settings.mergesMaps && loaded.inventory.ansible.groupVariables !== undefined);
+    (settings.mergesMaps && resolved.inventory.ansible.groupVariables !== undefined);
   const names = withoutFiles.map(({ host }) => host.name);
   const hosts = hasLayers
     ? folders.planHosts(names, rankGroups(inventory.listGroups(), addedGroups))
@@ -119,6 +120,10 @@ function planPlay(
     ...reportUnlisted(system, folders),
   ];
   return { resolved, settings, hosts, files, warnings };
+}
+
+function isReadByAnsible({ format, merged }: OpenInventory): boolean {
+  return format === 'ansible' || merged !== undefined;
 }
 
 function reportUnlisted(system: System, { all }: PlayFolders): readonly Diagnostic[] {
@@ -154,11 +159,11 @@ function finish(
     const sources = [
       'unset' as const,
       ...(play?.below ?? []),
-      ...arrange(planned),
+      ...arrange(planned, inventory.merged?.listHostLayers(host)),
       ...(play?.above ?? []),
     ].map((source) => (typeof source === 'string' ? source : respell(source)));
     const layers = sources.filter((source) => typeof source !== 'string');
-    if (isTyped && layers.length === 0) return undefined;
+    if (layers.length === 0 && !isReadByAnsible(inventory)) return undefined;
     const names = isTyped ? new Map<string, string>() : allNames;
     for (const { vars } of layers) {
       if (named.has(vars)) continue;
@@ -174,7 +179,8 @@ function finish(
   const value = addValues(inventory, resolved, (host) => {
     const [planned, play] = [hosts.get(host), playLayers?.(host)];
     const carriers = new Set(inventory.findCarried(host).values());
-    const key = [number(planned), number(play), ...carriers].join();
+    const others = inventory.merged?.listHostLayers(host);
+    const key = [number(planned), number(play), number(others), ...carriers].join();
     return planned && memo(described, key, () => describe(host, planned, play));
   });
   return { value, diagnostics };
@@ -185,7 +191,7 @@ function createArranger(
   inventory: OpenInventory,
   settings: PlaySettings,
   files: ReadonlyMap<VarsPath, VarsFile>,
-): (plan: HostPlan) => readonly ValueSource[] {
+): (plan: HostPlan, others?: OtherLayers) => readonly ValueSource[] {
   const { mergesMaps } = settings;
   const fileLayers = new Map<VarsPath, FileLayer | undefined>();
   const toLayer = (planned: VarsPath, groups: readonly RankedGroup[]): FileLayer | undefined => {
@@ -199,7 +205,7 @@ function createArranger(
         order: undefined,
         combines: mergesMaps ? 'merge' : 'replace',
         isUnread: file.unread !== undefined,
-        ...(inventory.format === 'ansible' && { rank: { group } }),
+        ...(isReadByAnsible(inventory) && { rank: { group } }),
       }
     );
   };
@@ -207,15 +213,26 @@ function createArranger(
     mergesMaps && layers.length > 1 ? reduceLayers(layers) : layers;
   const listInline = (groups: readonly RankedGroup[]): readonly Layer[] =>
     reduce(groups.flatMap((group) => inventory.listGroupLayers(group, settings)));
-  return ({ groups, stages }) => [
+  const listGroups = (groups: readonly RankedGroup[]): readonly ValueSource[] => {
+    if (inventory.merged === undefined) return [...listInline(groups), 'groups'];
+    // Carrier groups are children of `all` with a high priority, which other sources can outrank.
+    const isAbove = ({ depth, priority }: RankedGroup): boolean =>
+      depth > 1 || priority > carrierPriority;
+    const listEach = (part: readonly RankedGroup[]): readonly Layer[] =>
+      part.flatMap((group) => listInline([group]));
+    const below = groups.filter((group) => !isAbove(group));
+    return [...listEach(below), 'groups', ...listEach(groups.filter(isAbove))];
+  };
+  return ({ groups, stages }, others) => [
     ...stages.flatMap((stage): readonly ValueSource[] => {
       if (stage === 'all') return listInline([rankOfAll]);
-      if (stage === 'groups') return [...listInline(groups), 'groups'];
-      if (stage === 'host') return ['host'];
+      if (stage === 'groups') return listGroups(groups);
+      if (stage === 'host') return [...(others?.below ?? []), 'host', ...(others?.above ?? [])];
       const listFolder = (folder: readonly VarsPath[]): readonly Layer[] =>
         reduce(folder.flatMap((file) => memo(fileLayers, file, () => toLayer(file, groups)) ?? []));
       return reduce(stage.flatMap(listFolder));
     }),
+    ...(others?.last ?? []),
     'last',
   ];
 }

@@ -17,6 +17,8 @@ import { selectCarriers } from './select-carriers.js';
 
 const priority = 'ansible_group_priority';
 
+export const carrierPriority = 1000;
+
 /** Moves shared values to groups. `groups` are the other groups of the hosts. */
 export function carriersOf(
   resolved: ResolvedInventory,
@@ -37,7 +39,7 @@ export function carriersOf(
         variables,
         names,
       });
-  const first = `"${priority}": 1000`;
+  const first = `"${priority}": ${carrierPriority}`;
   return {
     carriers: carriers.map(({ name, hosts: members, entries: shared }) => ({
       name,
@@ -114,6 +116,7 @@ export interface CarrierNames {
  * The carrier groups that Ansible receives, by name. Empty with `variables: hosts`.
  */
 export function carrierNames(resolved: ResolvedInventory): readonly CarrierNames[] {
+  if (resolved.merged) return carrierNames(resolved.merged.typed);
   if (resolved.inventory.ansible.variables === 'hosts') return [];
   const style = { unit: '', redact: false, markTemplates: true };
   const withoutUnknown = onlyKnown(resolved);

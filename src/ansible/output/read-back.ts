@@ -34,6 +34,7 @@ export function readBack(
   carriers: readonly Pick<ReadGroup, 'name' | 'hosts'>[] = [],
 ): ReadInventory {
   if (resolved.ordinaryGroups) return selectGroups(resolved.ordinaryGroups, resolved);
+  if (resolved.merged) return selectGroups(mergeGroups(resolved.merged, carriers), resolved);
   const outputGroups = [
     ...buildGroups(resolved),
     ...carriers.map(({ name, hosts }) => ({
@@ -64,16 +65,39 @@ export function readBack(
   return { groups, hosts, membersOf: memberFinder(groups) };
 }
 
-/** The groups that Ansible has read from an unconverted inventory, with only the selected hosts. */
+/** Ansible was told neither the variables of a typed inventory's groups, nor its carrier groups. */
+function mergeGroups(
+  { typed, whole }: NonNullable<ResolvedInventory['merged']>,
+  carriers: readonly Pick<ReadGroup, 'name' | 'hosts'>[],
+): readonly ReadGroup[] {
+  const own = readBack(typed).groups;
+  const names = carriers.map(({ name }) => name);
+  return [
+    ...(whole.ordinaryGroups ?? []).map(({ name, hosts, children }) => ({
+      name,
+      hosts,
+      children: name === 'all' ? [...children, ...names] : children,
+      vars: own.get(name)?.vars,
+    })),
+    ...carriers.map(({ name, hosts }) => ({ name, hosts, children: [], vars: undefined })),
+  ];
+}
+
+/** The groups that Ansible has read, with only the selected hosts. */
 function selectGroups(
-  read: readonly UnconvertedGroup[],
+  read: readonly (UnconvertedGroup | ReadGroup)[],
   resolved: ResolvedInventory,
 ): ReadInventory {
   const hosts = new Set(resolved.hosts.map(({ host }) => host.name));
   const groups = new Map(
-    read.map(({ name, children, hosts: own }) => [
+    read.map(({ name, children, hosts: own, ...rest }) => [
       name,
-      { name, children, hosts: own.filter((host) => hosts.has(host)), vars: undefined },
+      {
+        name,
+        children,
+        hosts: own.filter((host) => hosts.has(host)),
+        vars: 'vars' in rest ? rest.vars : undefined,
+      },
     ]),
   );
   return { groups, hosts, membersOf: memberFinder(groups) };

@@ -101,11 +101,11 @@ interface OtherHosts {
 
 function createOtherHosts(start: OpenInventory, options: PlaybookOptions): OtherHosts {
   const { openKeyring } = options;
-  const { loaded, format } = start;
-  const files =
-    format === 'typed'
-      ? [loaded.inventory.path]
-      : loaded.workspace.documents.map(({ source }) => source.path);
+  const { format, path, merged, sourceFiles } = start;
+  const others = (format === 'typed' ? (merged?.sourceFiles ?? []) : sourceFiles).map(
+    (source) => source.path,
+  );
+  const files = format === 'typed' ? [path, ...others] : others;
   let inventory = start;
   const selectAll = oncePerObject((own: OpenInventory) => own.select(everything).value);
   const listAll = (): ResolvedInventory => selectAll(inventory);

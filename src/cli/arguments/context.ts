@@ -1,5 +1,6 @@
 /** The part of the command line that is common to all commands. */
 import type { System } from '../../base/platform/system.js';
+import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { UnconvertedSources } from '../../tools/discover/find-environment.js';
 import type { UnconvertedRequest } from '../../ansible/unconverted/ask-ansible.js';
@@ -22,6 +23,8 @@ export interface CommandRequest {
   readonly takesUnconverted?: boolean;
   /** Set by `detectUnconverted`, unless there is none or the command searches for several. */
   readonly environment?: Environment | undefined;
+  /** Set by `detectUnconverted` if `environment` has a typed inventory and maybe other sources: how to read those. */
+  readonly mixed?: OpenOptions | undefined;
   /** Set by `detectUnconverted` for an inventory in Ansible's own formats. */
   readonly unconverted?: UnconvertedRequest & UnconvertedSources;
 }

@@ -32,7 +32,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import type { Selection } from '../../inventory/resolve/select.js';
 import { originOf } from '../files/derived-file.js';
-import { withResolvedInventory } from '../inventory/with-inventory.js';
+import { listUnmerged, withResolvedInventory } from '../inventory/with-inventory.js';
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 
@@ -118,9 +118,14 @@ async function runGraph(
     if (typeof drawing !== 'string')
       return 'exitCode' in drawing ? drawing : failure(system, [drawing], request.colour);
     const { inventory, resolved } = resolution;
-    const showsFiles = options.variables && inventory.format === 'ansible';
+    const showsFiles =
+      options.variables && (inventory.format === 'ansible' || inventory.merged !== undefined);
     const unread = showsFiles ? viewAsPlay(inventory, resolved).diagnostics : undefined;
-    const stderr = notAppliedText(system, unread ?? resolution.diagnostics, request.colour);
+    const stderr = notAppliedText(
+      system,
+      unread ?? [...resolution.diagnostics, ...listUnmerged(inventory)],
+      request.colour,
+    );
     return await writeOutput(
       system,
       {

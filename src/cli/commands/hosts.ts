@@ -37,7 +37,7 @@ import { evaluateShownHosts, type Subject } from '../inventory/evaluate-template
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { originOf } from '../files/derived-file.js';
-import { withOpenInventory } from '../inventory/with-inventory.js';
+import { listUnmerged, withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
@@ -176,7 +176,11 @@ async function runHosts(
     const noMatchMessage =
       matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
     const stderr =
-      (usesValues(request, options) ? notAppliedText(system, diagnostics, request.colour) : '') +
+      notAppliedText(
+        system,
+        usesValues(request, options) ? diagnostics : listUnmerged(inventory),
+        request.colour,
+      ) +
       besideValuesText(system, warnings, request.colour) +
       matches.notes +
       noMatchMessage;

@@ -145,11 +145,31 @@ async function runReport(
       stderr,
     };
   };
-  return request.unconverted === undefined
+  return (request.unconverted ?? request.mixed) === undefined
     ? await withInventoryPath(system, request, async (path) =>
         write(openResolution(system, await validateApplied(system, path, request))),
       )
-    : await withResolvedInventory(system, request, request, write);
+    : await withResolvedInventory(system, request, request, async (resolution) =>
+        write(await addValidation(system, resolution, request)),
+      );
+}
+
+/** Adds what only `validate` says about a typed inventory that is one of several sources. */
+async function addValidation(
+  system: System,
+  resolution: OpenResolution,
+  selection: Selection,
+): Promise<OpenResolution> {
+  const { inventory, diagnostics: own } = resolution;
+  if (inventory.format !== 'typed') return resolution;
+  const { diagnostics, silencing } = await validateApplied(system, inventory.path, selection);
+  // The other sources may have the hosts that the typed inventory lacks.
+  const isSelection = ({ code }: Diagnostic): boolean => code === 'resolve/unknown-selection';
+  return {
+    ...resolution,
+    ...(silencing && { silencing }),
+    diagnostics: [...own.filter(isSelection), ...diagnostics.filter((each) => !isSelection(each))],
+  };
 }
 
 /** Writes nothing if an inventory is missing, or if a file that is not a report is in the way. */

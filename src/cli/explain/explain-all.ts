@@ -22,7 +22,7 @@ import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure, notAppliedText, besideValuesText } from '../terminal/report-failure.js';
-import { withResolvedInventory } from '../inventory/with-inventory.js';
+import { listUnmerged, withResolvedInventory } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
 
@@ -78,7 +78,7 @@ async function explainInventory(
     const view =
       play && (await viewAsNamed(resolution.inventory, resolution.resolved, play, play.isUsed));
     const { valid } = resolution;
-    const unread = view?.diagnostics ?? [];
+    const unread = view?.diagnostics ?? listUnmerged(resolution.inventory);
     const diagnostics = [...resolution.diagnostics, ...unread];
     const stdout = explain({ ...resolution, resolved: view?.value ?? resolution.resolved });
     if (typeof stdout !== 'string')

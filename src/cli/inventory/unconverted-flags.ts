@@ -64,7 +64,9 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
     last = undefined;
     return read;
   };
-  return { ...context, environment, system: overlay(system, { readFile }) };
+  const isMixed = environment?.sources.some((source) => source !== environment.typed[0]) === true;
+  const mixed = isMixed ? readOpenOptions(system, options) : undefined;
+  return { ...context, environment, mixed, system: overlay(system, { readFile }) };
 }
 
 function listUnconverted(environment: Environment | undefined): UnconvertedSources | undefined {
@@ -83,10 +85,13 @@ export function readOpenOptions(system: System, options: UnconvertedFlagValues):
  * hosts values that only Ansible knows, and a prompt must not be repeated, so all are read at once.
  */
 export function narrowToHost(context: Context, host: string): Context {
-  const { unconverted } = context;
-  if (unconverted === undefined || unconverted.runsSources) return context;
-  const isAsked = unconverted.vault.some((option) => /^--ask-|[=@]prompt$/.test(option));
-  return isAsked ? context : { ...context, unconverted: { ...unconverted, host } };
+  const { unconverted, mixed } = context;
+  const options = unconverted ?? mixed;
+  if (options === undefined || options.runsSources) return context;
+  if (options.vault.some((option) => /^--ask-|[=@]prompt$/.test(option))) return context;
+  return unconverted === undefined
+    ? { ...context, mixed: { ...options, host } }
+    : { ...context, unconverted: { ...unconverted, host } };
 }
 
 export function listVaultOptions(options: UnconvertedFlagValues): readonly string[] {

@@ -2,8 +2,8 @@
  * The preamble of commands. A command says what it needs (a path, a loaded or a resolved inventory)
  * and runs only if the inventory exists. Errors inside the inventory are left to the command.
  */
-import { hasErrors, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import { resolveApplied, type Resolution } from '../../pipeline.js';
+import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { inReadingOrder, resolveApplied, type Resolution } from '../../pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import type { CommandRequest } from '../arguments/context.js';
@@ -43,9 +43,14 @@ export async function withOpenInventory(
       return failure(system, diagnostics, request.colour);
     return await run({ value, diagnostics });
   }
-  return await withInventoryPath(system, request, async (path) =>
-    run(await openAnalysis(system).openTyped(path)),
-  );
+  return await withInventoryPath(system, request, async (path) => {
+    const [analysis, { environment, mixed }] = [openAnalysis(system), request];
+    return await run(
+      await (mixed && environment?.typed[0] === path
+        ? analysis.open(environment, mixed)
+        : analysis.openTyped(path)),
+    );
+  });
 }
 
 /** The selected hosts of an inventory, with the diagnostics of loading and resolving. */
@@ -59,7 +64,7 @@ export async function withResolvedInventory(
   selection: Selection,
   run: Run<OpenResolution>,
 ): Promise<CommandResult> {
-  if (request.unconverted !== undefined)
+  if ((request.unconverted ?? request.mixed) !== undefined)
     return await withOpenInventory(system, request, (opened) =>
       run(resolveUnconverted(opened, selection)),
     );
@@ -78,7 +83,13 @@ export function resolveUnconverted(
   selection: Selection = everything,
 ): OpenResolution {
   const { value: resolved, diagnostics: later } = inventory.select(selection);
-  const diagnostics = [...new Set([...inventory.unreadSources, ...earlier, ...later])];
+  const all = [...new Set([...inventory.unreadSources, ...earlier, ...later])];
   const { loaded } = inventory;
+  const diagnostics = inventory.format === 'typed' ? inReadingOrder(loaded, all) : all;
   return { inventory, loaded, resolved, diagnostics, valid: !hasErrors(diagnostics) };
+}
+
+/** The warnings about the sources beside a typed inventory, for an answer that shows hosts but no values. */
+export function listUnmerged({ format, warnings }: OpenInventory): readonly Diagnostic[] {
+  return format === 'typed' ? warnings : [];
 }

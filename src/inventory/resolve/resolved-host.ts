@@ -65,4 +65,9 @@ export interface ResolvedInventory {
   readonly hasRenamedGroups?: boolean;
   /** Set for an inventory in Ansible's own formats: its groups in Ansible's order, which the tags stand for. */
   readonly ordinaryGroups?: readonly UnconvertedGroup[];
+  /**
+   * Set if Ansible merges a typed inventory with other sources. `typed` has all its own hosts. `whole`
+   * has the hosts and groups of all sources, as an inventory in Ansible's own formats.
+   */
+  readonly merged?: { readonly typed: ResolvedInventory; readonly whole: ResolvedInventory };
 }

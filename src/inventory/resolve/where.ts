@@ -13,6 +13,7 @@ import {
   type Raw,
 } from '../expr/expressions.js';
 import { rawOfData } from '../expr/convert.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { spanWithin } from '../../base/source/span-within.js';
 import type { Spanned } from '../../base/source/source.js';
@@ -23,10 +24,11 @@ import type { ResolvedHost, ResolvedInventory } from './resolve.js';
 
 /** Returns the hosts for which the condition is true, in order; none if it does not parse. */
 export function hostsWhere(
-  { inventory, names, hosts }: ResolvedInventory,
+  resolved: ResolvedInventory,
   condition: Spanned<string>,
   strict: boolean,
 ): Outcome<readonly ResolvedHost[]> {
+  const { inventory, names, hosts } = resolved;
   const parsed = conditionAt(condition);
   if (!parsed.ok) return { value: [], diagnostics: [invalidCondition(condition, parsed.error)] };
   const faults = faultCollector(strict, false, false);
@@ -35,7 +37,7 @@ export function hostsWhere(
   const undecidedHosts: string[] = [];
   const failures: ConditionFailure[] = [];
   const value = hosts.filter((host) => {
-    const scope = withAllGroups(scopeOf(host, composedOf(host)), host, inventory);
+    const scope = withAllGroups(scopeOf(host, composedOf(host)), host, resolved);
     const result = evaluateCondition(parsed.value, scope);
     if (result.kind === 'condition') return result.isTrue;
     if (result.kind === 'unknown') undecidedHosts.push(host.host.name);
@@ -125,19 +127,26 @@ function failsInAnsible({ kind }: ExpressionError): boolean {
   return kind !== 'unsupported' && kind !== 'limit';
 }
 
-/** Wraps a scope so that `group_names` includes the constructed groups. */
+const indexHosts = /* @__PURE__ */ oncePerObject(
+  ({ hosts }: ResolvedInventory) => new Map(hosts.map((host) => [host.host.name, host])),
+);
+
+/** Wraps a scope so that `group_names` includes the groups that expressions or other sources add. */
 function withAllGroups(
   scope: HostScope,
   host: ResolvedHost,
-  inventory: ResolvedInventory['inventory'],
+  { inventory, merged }: ResolvedInventory,
 ): HostScope {
-  const constructedGroups = host.constructedGroups().map(({ group }) => group);
-  if (constructedGroups.length === 0) return scope;
+  const inAllSources = merged && indexHosts(merged.whole).get(host.host.name);
+  const added =
+    inAllSources?.tags.map(({ name }) => name) ??
+    host.constructedGroups().map(({ group }) => group);
+  if (added.length === 0) return scope;
   const groups: Raw = rawOfData(
     [
       ...new Set([
         ...groupNames(host, inventory.ansible).filter((name) => name !== 'ungrouped'),
-        ...constructedGroups,
+        ...added,
       ]),
     ].sort(byCodePoint),
   );

@@ -1,7 +1,7 @@
 /**
  * Explains which hosts are in an Ansible group, and why: through a tag, a service or an expression.
  */
-import type { ReadInventory } from '../../../ansible/output/read-back.js';
+import { readBack, type ReadInventory } from '../../../ansible/output/read-back.js';
 import { serviceGroup, tagGroup } from '../../../inventory/model/safe-name.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolve.js';
 import { counted } from '../../../base/text/counted.js';
@@ -29,9 +29,19 @@ export function explainGroup(
   asJson: boolean,
 ): string {
   const names = new Set(read.membersOf(group));
+  const { typed, whole } = resolved.merged ?? {};
+  const typedMembers = new Set(typed && readBack(typed).membersOf(group));
+  const merged = new Map(whole?.hosts.map((host) => [host.host.name, host]));
+  const findReason = (host: ResolvedHost): GroupReason => {
+    const other = typedMembers.has(host.host.name) ? undefined : merged.get(host.host.name);
+    if (whole === undefined || other === undefined) return reasonOf(host, resolved, group);
+    // Only the other sources have places here, so a link between typed groups has none.
+    const { text, span } = reasonOf(other, whole, group);
+    return { text, span: span.source.text === '' ? other.host.definition.name : span };
+  };
   const reasons = resolved.hosts
     .filter(({ host }) => names.has(host.name))
-    .map((host) => ({ name: host.host.name, ...reasonOf(host, resolved, group) }));
+    .map((host) => ({ name: host.host.name, ...findReason(host) }));
   const members = [
     ...groupedBy(reasons, ({ text, span }) => `${text} ${formatLocation(span)}`).values(),
   ].map((sameReason) => ({ ...sameReason[0], hosts: sameReason.map(({ name }) => name) }));

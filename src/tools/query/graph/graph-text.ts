@@ -227,12 +227,14 @@ const internal: ReadonlySet<string> = new Set(
 /** The variables that `--list` sets on the host itself. */
 function ownVariables(
   host: ResolvedHost,
-  { inventory, names, ordinaryGroups }: ResolvedInventory,
+  { inventory, names, ordinaryGroups, merged: sources }: ResolvedInventory,
 ): (readonly [string, string])[] {
   const merged = host
     .variables()
     .map(({ rank, value }) => [names[rank] ?? '', pythonText(value)] as const);
-  if (ordinaryGroups !== undefined) return merged;
+  const isOnlyInOtherSources =
+    sources && !host.files?.listLayers().some(({ kind }) => kind === 'tool');
+  if (ordinaryGroups !== undefined || isOnlyInOtherSources === true) return merged;
   return [
     ...merged,
     ...transportVariables(host.host).map(({ name, value }) => [name, pythonText(value)] as const),

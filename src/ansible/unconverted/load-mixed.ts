@@ -1,0 +1,129 @@
+/**
+ * Opens a typed inventory together with the other sources of its environment. Ansible reads those, and
+ * gets the typed inventory's groups from us, so that nothing of the project runs. A source that cannot
+ * be merged is a warning, because Ansible goes on without it too.
+ * Loads late: most typed inventories are the only source.
+ */
+import { isAbsolute } from 'node:path';
+import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { someNames } from '../../base/text/some-names.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { fileStart } from '../ask/log-diagnostics.js';
+import type { StandIn } from '../ask/session.js';
+import { defaultIgnoredNames, findSourceFiles } from '../ask/source-files.js';
+import { listTypedSources } from '../environments/configured-sources.js';
+import { findKind } from '../files/file-kind.js';
+import type { OpenInventory } from '../layers/open-inventory.js';
+import { buildGroups, groupOfAll } from '../output/groups.js';
+import { emitHost } from '../output/list.js';
+import type { UnconvertedRequest } from './ask-ansible.js';
+import type { KeptAnswers } from './kept-answers.js';
+import { loadUnconverted } from './load-unconverted.js';
+import { mergeSources } from './merge-sources.js';
+import { findUnreadSources } from './unread-sources.js';
+
+/** `request` has all sources. Ansible is started only if it can read one of the others. */
+export async function loadMixed(
+  opened: Outcome<OpenInventory>,
+  request: UnconvertedRequest,
+  kept: KeptAnswers,
+): Promise<Outcome<OpenInventory>> {
+  const { value: typed, diagnostics } = opened;
+  if (!typed.isSound) return opened;
+  const { files } = typed;
+  const roles = assignRoles(typed, request.sources);
+  const list = (...wanted: readonly Role[]): readonly string[] =>
+    [...roles].flatMap(([path, role]) => (wanted.includes(role) ? path : []));
+  const others = list('other');
+  const unread = findUnreadSources(files.system, others, request);
+  const separate = list('other-typed').map((path) =>
+    reportUnmerged(typed, [path], { message: 'only one typed inventory is read at a time' }),
+  );
+  const alone = (warnings: readonly Diagnostic[]): Outcome<OpenInventory> => ({
+    value: { ...typed, warnings: [...separate, ...warnings] },
+    diagnostics,
+  });
+  if (unread.length === others.length)
+    return others.length + separate.length === 0 ? opened : alone(unread.map(asWarning));
+  const own = describeTyped(typed.select(everything).value, request.runsSources);
+  const standIns = Object.fromEntries<StandIn>([
+    ...list('other-typed', 'no-inventory').map((path) => [path, { groups: [] }] as const),
+    ...list('typed').map((path) => [path, own] as const),
+  ]);
+  const playbookDir = typed.readSettings(request.playbookDir).playbookFolder;
+  const other = await loadUnconverted(files, { ...request, playbookDir, standIns }, kept);
+  if (!other.value.isSound)
+    return alone(other.diagnostics.map((error) => reportUnmerged(typed, others, error)));
+  const warnings = [
+    ...separate,
+    ...other.value.unreadSources.map(asWarning),
+    ...other.value.warnings,
+  ];
+  const paths = [...roles.keys()];
+  const earlier = new Set(paths.slice(0, [...roles.values()].lastIndexOf('typed')));
+  return {
+    value: { ...mergeSources(typed, other.value, earlier), warnings },
+    diagnostics: [...diagnostics, ...other.diagnostics],
+  };
+}
+
+/** `no-inventory` is for the other files in a folder, such as those that the typed inventory includes. */
+type Role = 'typed' | 'other-typed' | 'other' | 'no-inventory';
+
+/** By the path of each file that the sources are or hold, in Ansible's order. */
+function assignRoles(
+  { files, path: own, sourceFiles }: OpenInventory,
+  sources: readonly string[],
+): ReadonlyMap<string, Role> {
+  const { system } = files;
+  const parts = new Set(sourceFiles.map(({ path }) => system.realPath(path)));
+  const findRole = (path: string): Role => {
+    const target = system.realPath(listTypedSources(system, [path])[0] ?? path);
+    if (target === system.realPath(own)) return 'typed';
+    if (parts.has(target)) return 'no-inventory';
+    if (listTypedSources(system, [path]).length > 0) return 'other-typed';
+    if (sources.includes(path)) return 'other';
+    const read = files.read(path);
+    const isSource = read.ok && ['static', 'dynamic', 'encrypted'].includes(findKind(read.value));
+    return isSource ? 'other' : 'no-inventory';
+  };
+  const paths = sources.flatMap((source) =>
+    isAbsolute(source) && system.kindOf(source) === 'folder'
+      ? findSourceFiles(system, [source], defaultIgnoredNames).read
+      : source,
+  );
+  return new Map(paths.map((path) => [path, isAbsolute(path) ? findRole(path) : 'other']));
+}
+
+/** Only a plugin such as `constructed` needs the values. */
+function describeTyped(resolved: ResolvedInventory, withValues: boolean): StandIn {
+  const own = buildGroups(resolved);
+  const groups = [...own, groupOfAll(resolved, own)]
+    .sort((left, right) => byCodePoint(left.name, right.name))
+    .map(({ name, hosts, children }) => ({ name, hosts, children }));
+  if (!withValues) return { groups };
+  const members = resolved.hosts.map(
+    (host) => `${JSON.stringify(host.host.name)}: ${emitHost(resolved, host, true)}`,
+  );
+  return { groups, values: `{${members.join()}}` };
+}
+
+function reportUnmerged(
+  { files: { system } }: OpenInventory,
+  paths: readonly string[],
+  { message, help }: Pick<Diagnostic, 'message'> & Partial<Pick<Diagnostic, 'help'>>,
+): Diagnostic {
+  const names = someNames(paths.map((path) => fileStart(system, path).source.name));
+  return diagnostic(
+    'ansible/uncertain-value',
+    fileStart(system, paths[0] ?? ''),
+    `the hosts and values of ${names} are left out: ${message}`,
+    { help },
+  );
+}
+
+function asWarning(error: Diagnostic): Diagnostic {
+  return { ...error, severity: 'warning' };
+}

@@ -1,0 +1,139 @@
+/** The commands on a typed inventory that `ansible.cfg` names together with other sources. */
+import { chmodSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'chai';
+import type { System } from '../../../src/base/platform/system.js';
+import { temporaryFolder } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { importServers } from '../../support/import.js';
+import { writeFiles, type Files } from '../../support/repository.js';
+
+const servers = await importServers();
+
+const typed = `#!/usr/bin/env inventory-script
+plugin: inventory-script
+vars: {base: 1, url: "{{ db }}/{{ groups.web | join(',') }}"}
+tags:
+  prod: {}
+  web: {order: 1, includes: [prod], vars: {db: new}}
+hosts:
+  - {name: web1, tags: [web]}
+  - {name: web2, tags: [web]}
+`;
+const project = {
+  'inventory.yaml': typed,
+  'legacy.ini': '[old]\nweb1 db=old\nold1\n[web]\nold2\n[old:vars]\nzone=a\n[prod:vars]\ntier=1\n',
+  'group_vars/old.yml': 'zone: b\n',
+  'cloud.sh': '#!/bin/sh\ntouch ran\n',
+};
+
+function create(sources: string, files: Files = {}, server = servers[0]): System {
+  const folder = temporaryFolder('mixed');
+  writeFiles(folder, {
+    ...project,
+    'ansible.cfg': `[defaults]\ninventory = ${sources}\n`,
+    ...files,
+  });
+  chmodSync(join(folder, 'cloud.sh'), 0o755);
+  const system = server.systemIn(folder);
+  return { ...system, env: { ...system.env, ANSIBLE_CONFIG: undefined } };
+}
+
+const run = (system: System, line: string) => runCommandLine(system, line.split(' '));
+const both = 'inventory.yaml,legacy.ini';
+
+describe('a typed inventory beside other sources', function () {
+  this.timeout(120_000);
+  const system = create(both);
+
+  for (const [line, expected] of [
+    ['get web1 db', /^old\n$/],
+    ['get web2 tier', /^1\n$/],
+    ['get old1 zone', /^b\n$/],
+    ['get web1 url --evaluate', /^old\/web1,web2,old2\n$/],
+    ['hosts', /^web1\nweb2\nold1\nold2\n$/],
+    ['hosts prod:!old', /^web2\nold2\n$/],
+    ['hosts --tag web', /^web1\nweb2\n$/],
+    ["hosts --where 'old'in(group_names)", /^web1\nold1\n$/],
+    ['explain web1 db', /wins +"old" +legacy.ini:2:9.*\n.*"new" +inventory.yaml:6:48 +tag web/],
+    ['explain old1', /^zone = "b" +group_vars\/old.yml:1:7.*\n$/],
+    ['explain --group prod', /web\[1:2] .* tag prod from tag web\n +old2 +legacy.ini:5:1/],
+    ['explain --at inventory.yaml:6:45', /web1 +db +lost +legacy.ini:2:9/],
+    ['graph old --vars', /--old1\n.*\{zone = b}\n$/],
+    ['report -o - --host old1', /legacy.ini/],
+  ] as const)
+    it(`merges them for \`${line}\``, async () => {
+      const { stdout, stderr, exitCode } = await run(system, line);
+      expect(stderr).to.not.match(/warning|error/);
+      expect(stdout).to.match(expected);
+      expect(exitCode).to.equal(0);
+    });
+
+  for (const [index, server] of servers.entries())
+    it(`lets the later source win, on core ${index + 1}`, async () => {
+      const files = { 'legacy.ini': '[old]\nweb1 db=old\n' };
+      const last = create('legacy.ini,inventory.yaml', files, server);
+      expect((await run(last, 'get web1 db')).stdout).to.equal('new\n');
+      expect((await run(create(both, files, server), 'get web1 db')).stdout).to.equal('old\n');
+    });
+
+  for (const line of [
+    'get web1 db -i inventory.yaml',
+    'show --host web1',
+    '--list',
+    '--host web1',
+    'validate',
+  ])
+    it(`reads the typed file alone for \`${line}\``, async () => {
+      const run = (): never => expect.fail('a program was started');
+      const { stdout, exitCode } = await runCommandLine({ ...system, run }, line.split(' '));
+      expect(stdout)
+        .to.match(/new|2 hosts/)
+        .and.not.match(/\bold/);
+      expect(exitCode).to.equal(0);
+    });
+
+  const inFolder = { 'all/a.yaml': typed, 'all/b': '[old]\nweb1 db=old\n', 'all/c.csv': 'a,b\n' };
+  const plugin = { 'own.yml': 'plugin: inventory_script.core.inventory\n' };
+  for (const [sources, files, value, warning] of [
+    [`${both},cloud.sh`, {}, 'old', /^cloud.sh:1:1: warning: .* is an inventory script/],
+    ['inventory.yaml,cloud.sh', {}, 'new', /^cloud.sh:1:1: warning: .* is an inventory script/],
+    ['inventory.yaml,gone.ini', {}, 'new', /^gone.ini:1:1: warning: .* does not exist/],
+    [
+      both,
+      { 'legacy.ini': '[a:b]\n' },
+      'new',
+      /warning: .*`legacy.ini` are left out: Ansible cannot/,
+    ],
+    ['inventory.yaml,b.yaml', { 'b.yaml': typed }, 'new', /warning: .*only one typed inventory/],
+    ['own.yml,legacy.ini', plugin, 'old', /^$/],
+    ['all', { ...inFolder, 'inventory.yaml': '- hosts: all\n' }, 'old', /^$/],
+  ] as const)
+    it(`with ${sources}, runs nothing, gives ${value} and warns ${warning}`, async () => {
+      const own = create(sources, files);
+      const [got, listed] = [await run(own, 'get web1 db'), await run(own, 'hosts')];
+      expect(got.stdout).to.equal(`${value}\n`);
+      for (const { stderr, exitCode } of [got, listed]) {
+        expect(stderr).to.match(warning);
+        expect(exitCode).to.equal(0);
+      }
+      expect(existsSync(join(own.cwd, 'ran'))).to.equal(false);
+    });
+
+  it('answers from the typed inventory, with a warning, if Ansible is missing', async () => {
+    const without = { ...servers[0].realSystemIn(system.cwd), env: { PATH: '' } };
+    const { stdout, stderr, exitCode } = await run(without, 'get web1 db');
+    expect([stdout, exitCode]).to.deep.equal(['new\n', 0]);
+    expect(stderr).to.match(/`legacy.ini` are left out: .* is not on the PATH/);
+  });
+
+  it('gives a plugin the typed values with --run-sources', async () => {
+    const groups = 'plugin: constructed\ncompose: {copy: db}\ngroups: {fresh: db == "new"}\n';
+    const own = create('inventory.yaml,groups.yml', { 'groups.yml': groups });
+    const { stdout } = await run(
+      own,
+      'hosts fresh --run-sources --format csv --columns vars.copy,vars.base',
+    );
+    expect(stdout).to.match(/\nnew,1\r?\nnew,1\r?\n$/);
+  });
+});
