@@ -4,7 +4,7 @@ name: inventory-script
 description: Check the Ansible inventories that a change affects, and comment on what changes for their hosts
 inputs:
   file:
-    description: inventories, or folders that contain them, one on each line; sources in Ansible's own formats are merged into one
+    description: inventories, or folders that contain them, one on each line; each environment in a folder is checked on its own, and files in Ansible's own formats are merged into one
     default: .
   playbook:
     description: playbooks, one on each line; lint and the comment then use all variables of their plays and roles
@@ -67,4 +67,12 @@ runs:
         INPUT_SARIF: ${{ inputs.sarif }}
         INPUT_REPORT: ${{ inputs.report }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}
-      run: node "$FOLDER/scripts/action/check.mjs"
+      # Only this step sees the Ansible that it installs.
+      run: |
+        if ! command -v ansible-inventory > /dev/null && node "$FOLDER/scripts/action/needs-ansible.mjs"; then
+          ansible="$RUNNER_TEMP/inventory-script-ansible"
+          python3 -m venv "$ansible" && "$ansible/bin/pip" install --quiet --no-cache-dir ansible-core ||
+            echo "::warning::ansible-core could not be installed"
+          PATH="$PATH:$ansible/bin"
+        fi
+        node "$FOLDER/scripts/action/check.mjs"

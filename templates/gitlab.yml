@@ -51,8 +51,8 @@ inventory-script:
     - folder=$(node "$sources/scripts/action/install.mjs" install .inventory-script)
     - |
       if ! command -v ansible-inventory > /dev/null && node "$folder/scripts/action/needs-ansible.mjs"; then
-        apt-get update -qq
-        apt-get install -y -qq --no-install-recommends ansible-core
+        apt-get update -qq && apt-get install -y -qq --no-install-recommends ansible-core ||
+          echo "warning: ansible-core could not be installed"
       fi
     - node "$folder/scripts/action/check.mjs"
   artifacts:

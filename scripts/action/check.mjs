@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { files, input, isOrdinary } from './inputs.mjs';
+import { files, findFormats, input, isOrdinary } from './inputs.mjs';
 import { reviewOf, updateComment } from './review-comment.mjs';
 
 const program = fileURLToPath(new URL('../../bin/inventory-script', import.meta.url));
@@ -20,7 +20,7 @@ const playbooks = input('PLAYBOOK')
   .map((line) => line.trim())
   .filter(Boolean)
   .map((file) => `--playbook=${file}`);
-/** An inventory in Ansible's own formats has no `validate`, but `lint` reports its errors too. */
+/** For an inventory in Ansible's own formats, `lint` reports all that `validate` does, and its unused files. */
 const validate = isOrdinary ? 'lint' : 'validate';
 const strict = input('STRICT') === 'true' ? ['--strict'] : [];
 const annotations = isGithub ? ['--format', 'github'] : [];
@@ -38,11 +38,7 @@ const checks = input('CHECKS')
   .map((check) => (check === 'validate' ? validate : check));
 const exitCodes = [...new Set(checks)].map(runCheck);
 if (input('SARIF') !== '') exitCodes.push(writeSarif(input('SARIF')));
-if (input('REPORT') !== '') {
-  // The checks report errors in inventories; this step only fails if no report was written.
-  const { stdout, stderr } = run(['report', `--index=${input('REPORT')}`], 'pipe');
-  if (stdout === '') exitCodes.push(fail(`the report was not written: ${stderr}`));
-}
+if (input('REPORT') !== '') exitCodes.push(await writeReport(input('REPORT')));
 if (range !== undefined && input('COMMENT') === 'true') await comment();
 if (input('COMMENT') === 'true' && env.CI_OPEN_MERGE_REQUESTS && !env.CI_MERGE_REQUEST_IID)
   log(
@@ -64,13 +60,23 @@ function runProgram(args, output) {
   });
 }
 
+/** The checks report errors in inventories; this step only fails if no report was written. */
+async function writeReport(folder) {
+  const { stdout, stderr } = run(['report', `--index=${folder}`], 'pipe');
+  if (stdout !== '') return 0;
+  const { hasTyped, needsAnsible } = await findFormats();
+  if (hasTyped || isOrdinary || !needsAnsible) return fail(`the report was not written: ${stderr}`);
+  log('warning', 'no report was written; name one environment in `file` or in `ansible.cfg`');
+  return 0;
+}
+
 function runCheck(check) {
   const flags = flagsByCheck.get(check);
   if (flags === undefined)
     return fail(`unknown check ${check}; expected ${[...flagsByCheck.keys()].join(', ')}`);
   console.log(`inventory-script ${check}`);
   // A change of a play or role can cause a finding in any inventory.
-  const checksAll = range === undefined || (check === 'lint' && playbooks.length > 0);
+  const checksAll = range === undefined || isOrdinary || (check === 'lint' && playbooks.length > 0);
   return (
     run([check, ...flags, ...(checksAll ? [] : [`--affected=${range}`])], 'inherit').status ?? 1
   );
@@ -114,18 +120,20 @@ function rangeOfChange() {
  */
 async function comment() {
   const { status, stdout, stderr } = run(['diff', '--git', range, '--markdown'], 'pipe');
+  const isIncomplete = stdout.endsWith('\n<!-- inventory-script: incomplete -->\n');
   if (stdout === '') log('warning', `the revisions cannot be compared: ${stderr}`);
-  else if (status === 2)
+  else if (status === 2 || isIncomplete)
     log(
       'warning',
       `the comment is incomplete, because not every inventory could be compared: ${stderr}`,
     );
   const text = stdout || 'The inventories could not be compared. See the log of the job.\n';
   if (env.GITHUB_STEP_SUMMARY) appendFileSync(env.GITHUB_STEP_SUMMARY, text);
+  const hasChanges = status !== 0 || isIncomplete;
   const review = reviewOf(env);
   if (review === undefined) return;
   try {
-    await updateComment(review, { subject: files.join('\n'), text, hasChanges: status !== 0 });
+    await updateComment(review, { subject: files.join('\n'), text, hasChanges });
   } catch (error) {
     log('warning', `the comment was not written: ${error.message}; ${review.help}`);
   }

@@ -1,5 +1,5 @@
 /** The inputs of `action.yml` and `templates/gitlab.yml`, which arrive as `INPUT_*` variables. */
-import { isOrdinaryInventory, nodeSystem } from '../../dist/index.js';
+import { findInventoryFormats, isOrdinaryInventory, nodeSystem } from '../../dist/index.js';
 
 export const input = (name) => (process.env[`INPUT_${name}`] ?? '').trim();
 
@@ -8,5 +8,7 @@ export const files = input('FILE')
   .map((line) => line.trim())
   .filter(Boolean);
 
-/** True for an inventory in Ansible's own formats, which only Ansible can read. */
+/** True if the inputs, or else `ansible.cfg`, name an inventory in Ansible's own formats, and none is typed. */
 export const isOrdinary = isOrdinaryInventory(nodeSystem, files);
+
+export const findFormats = () => findInventoryFormats(nodeSystem, files);

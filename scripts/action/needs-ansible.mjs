@@ -1,4 +1,4 @@
-/** Exits with 0 if the job needs ansible-core, so that `templates/gitlab.yml` installs it only then. */
-import { isOrdinary } from './inputs.mjs';
+/** Exits with 0 if any environment needs ansible-core, so that a job installs it only then. */
+import { findFormats } from './inputs.mjs';
 
-process.exitCode = isOrdinary ? 0 : 1;
+process.exitCode = (await findFormats()).needsAnsible ? 0 : 1;

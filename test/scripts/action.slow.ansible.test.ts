@@ -194,6 +194,20 @@ describe('in the CI of examples/company,', function () {
     expect(server.comments).to.deep.equal([]);
   });
 
+  it('GitHub installs Ansible for a second environment, and comments if it cannot be read', async () => {
+    repository.commit({ 'inventories/lab/hosts': '[web]\nlab1\n' });
+    const tools = temporaryFolder('tools');
+    writeFiles(tools, { python3: `#!/bin/sh\necho "$@" > '${tools}/python.log'\nexit 1\n` });
+    const programs = ['node', 'git', 'bash'].join(' ');
+    await shell(`for name in ${programs}; do ln -s "$(command -v $name)" '${tools}'; done`, {});
+    await runAction({ checks: '' });
+    const { exitCode, log } = await runAction({ base: 'HEAD~1', comment: 'true' }, { PATH: tools });
+    expect(exitCode, log).to.equal(0);
+    expect(textOf(tools, 'python.log')).to.match(/^-m venv /);
+    expect(log).to.include('::warning::ansible-core could not be installed');
+    expect(server.comments[0]?.body).to.include('`inventories/lab/hosts`: not compared');
+  });
+
   it('GitHub warns if a live source has not been fetched, so that nothing is compared', async () => {
     const live = (port: number): Values => ({
       'live/inventory.yaml': `host_sources: {api: {type: json, command: [cat, a], max_age: 5m, fields: {name: hostname}}}\nhosts: [{each: api, name: "\${api.name}", vars: {port: ${port}}}]\n`,

@@ -43,7 +43,8 @@ async function walkUnignored(files: Files, folder: string): Promise<readonly str
   const ignored = new Set<string>();
   const asked = new Set<string>();
   // Each repository has its own rules, and may ignore the repositories inside it.
-  for (let repositories = [folder]; ;) {
+  // A revision has no ignored files of its own repository.
+  for (let repositories = files.revision ? [] : [folder]; ;) {
     for (const repository of repositories) {
       asked.add(repository);
       for (const path of await ignoredFiles(files.system, repository)) ignored.add(path);

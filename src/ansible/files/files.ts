@@ -97,10 +97,9 @@ function unread(): Pick<State, 'contents' | 'bytes'> {
 }
 
 function present(state: State): Files {
-  const { disk, revision, texts, folders, contents, bytes, unsaved, decrypted } = state;
+  const { disk, revision, texts, folders, contents, unsaved, decrypted } = state;
   const { listFolder, kindOf, realPath } = folders;
-  const readFile = (path: string): FileRead =>
-    /\.ya?ml$/.test(path) ? memo(bytes, path, () => disk.readFile(path)) : disk.readFile(path);
+  const readFile = (path: string): FileRead => readKeepingYaml(state, path);
   const saved = overlay(disk, { cwd: disk.cwd, listFolder, kindOf, realPath, readFile });
   const system = withUnsavedTexts(saved, unsaved);
   const kept = new Map<object, Map<string, unknown>>();
@@ -173,10 +172,17 @@ function nameConfig(state: State, path: string): State {
   };
 }
 
+/** A revision may still fetch a file that it could not read. */
+function readKeepingYaml({ disk, revision, bytes }: State, path: string): FileRead {
+  const read = bytes.get(path) ?? disk.readFile(path);
+  if (/\.ya?ml$/.test(path) && (revision === undefined || 'bytes' in read)) bytes.set(path, read);
+  return read;
+}
+
 const tooLarge = fail<NotRead>({ failure: 'too-large', detail: 'it is too large' });
 
 function readSaved(
-  { disk, folders, contents, bytes }: State,
+  { disk, revision, folders, contents, bytes }: State,
   path: string,
   maxBytes: number,
   toSource: (path: string, text: string) => Source,
@@ -186,6 +192,7 @@ function readSaved(
     return text.length > maxBytes ? tooLarge : memo(contents, path, () => ok(toSource(path, text)));
   const read = bytes.get(path) ?? disk.readFile(path);
   if ('bytes' in read && read.bytes.length > maxBytes) return tooLarge;
+  if (revision !== undefined && !('bytes' in read)) return fail(read);
   return memo(contents, path, () => {
     if (!('bytes' in read)) return fail(read);
     const decoded = decodeText(read.bytes);

@@ -126,20 +126,31 @@ async function withoutFilters(repository: Repository): Promise<readonly string[]
     : keys.flatMap((key) => ['-c', `${key}=`]);
 }
 
-/** Uncommitted changes in the submodules that are checked out. */
-async function changedInSubmodules(
+/** The submodules that are checked out. */
+export async function listSubmodules(
   system: System,
   repository: Repository,
-): Promise<readonly string[]> {
+): Promise<readonly Repository[]> {
   if (system.kindOf(join(repository.root, '.gitmodules')) === undefined) return [];
-  const changes: (readonly string[])[] = [];
+  const submodules: Repository[] = [];
   for (const entry of (await namesFrom(repository, ['ls-files', '-z', '--stage'])) ?? []) {
     if (!entry.startsWith('160000 ')) continue;
     const folder = join(repository.root, entry.slice(entry.indexOf('\t') + 1));
     const submodule = await openRepository(system, folder);
-    if (!submodule.ok || submodule.value.root !== folder) continue;
-    const paths = await changedFiles(system, submodule.value, 'HEAD');
-    changes.push(paths.ok ? paths.value : [folder]);
+    if (submodule.ok && submodule.value.root === folder) submodules.push(submodule.value);
+  }
+  return submodules;
+}
+
+/** Uncommitted changes in the submodules. */
+async function changedInSubmodules(
+  system: System,
+  repository: Repository,
+): Promise<readonly string[]> {
+  const changes: (readonly string[])[] = [];
+  for (const submodule of await listSubmodules(system, repository)) {
+    const paths = await changedFiles(system, submodule, 'HEAD');
+    changes.push(paths.ok ? paths.value : [submodule.root]);
   }
   return changes.flat();
 }

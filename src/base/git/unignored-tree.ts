@@ -1,32 +1,49 @@
 /** Exposes a work tree without the files that Git ignores, which are part of no commit. */
-import { join, resolve } from 'node:path';
+import { dirname, resolve, sep } from 'node:path';
+import { memo } from '../data/memo.js';
 import { overlay, type System } from '../platform/system.js';
-import { pathAndParents } from '../source/path-and-parents.js';
-import { ignoredFiles } from './changed-files.js';
+import { ignoredFiles, listSubmodules } from './changed-files.js';
+import type { Repository } from './repository.js';
 import type { RevisionTree } from './revision-tree.js';
 
-/** Undefined if Git ignores nothing in the work tree at `root`. */
-export async function openUnignored(base: System, root: string): Promise<RevisionTree | undefined> {
-  const ignored = new Set(await ignoredFiles(base, root));
+/** Whether Git ignores an absolute path, or a folder above it. Links are not followed. */
+export type IgnoreTest = (path: string) => boolean;
+
+/** Undefined if Git ignores nothing in the work tree and its submodules. */
+export async function readIgnored(
+  system: System,
+  repository: Repository,
+): Promise<IgnoreTest | undefined> {
+  const ignored = new Set<string>();
+  for (const { root } of [repository, ...(await listSubmodules(system, repository))])
+    for (const path of await ignoredFiles(system, root)) ignored.add(path);
   if (ignored.size === 0) return undefined;
+  const folders = new Map<string, boolean>();
+  const isIgnored: IgnoreTest = (path) =>
+    ignored.has(path) || (dirname(path) !== path && memo(folders, dirname(path), isIgnored));
+  return isIgnored;
+}
+
+/** `disk` should remember where links lead. */
+export function hideIgnored(disk: System, test: IgnoreTest): RevisionTree {
   const isIgnored = (path: string): boolean => {
-    const absolute = resolve(base.cwd, path);
-    return [absolute, base.realPath(absolute)].some((spelling) =>
-      pathAndParents(spelling).some((each) => ignored.has(each)),
-    );
+    const absolute = resolve(disk.cwd, path);
+    const target = disk.realPath(absolute);
+    return test(absolute) || (target !== absolute && test(target));
   };
   const missing = { failure: 'missing', detail: 'Git ignores it' } as const;
   return {
-    system: overlay(base, {
-      readFile: (path) => (isIgnored(path) ? missing : base.readFile(path)),
-      stampOf: (path) => (isIgnored(path) ? missing : base.stampOf(path)),
-      kindOf: (path) => (isIgnored(path) ? undefined : base.kindOf(path)),
-      listFolder: (path) =>
-        isIgnored(path)
-          ? undefined
-          : base.listFolder(path)?.filter((name) => !ignored.has(join(base.realPath(path), name))),
+    system: overlay(disk, {
+      readFile: (path) => (isIgnored(path) ? missing : disk.readFile(path)),
+      stampOf: (path) => (isIgnored(path) ? missing : disk.stampOf(path)),
+      kindOf: (path) => (isIgnored(path) ? undefined : disk.kindOf(path)),
+      listFolder(path) {
+        if (isIgnored(path)) return undefined;
+        const folder = disk.realPath(path) + sep;
+        return disk.listFolder(path)?.filter((name) => !test(folder + name));
+      },
     }),
-    withUntracked: base,
+    withUntracked: disk,
     fetchMissing: () => Promise.resolve(false),
     prefetch: () => Promise.resolve(),
   };

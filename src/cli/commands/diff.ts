@@ -7,8 +7,7 @@ import { runDiff } from '../diff/run-diff.js';
 import { flags, formatFlag, printsByJson } from '../flags.js';
 import { filesOperand, targetFlags } from '../several/targets.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
-import { unconvertedFlags } from '../inventory/unconverted-flags.js';
-import { findUnconvertedSides } from '../diff/unconverted-sides.js';
+import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
 
 export const diffCommand = defineCommand({
   name: 'diff',
@@ -65,10 +64,14 @@ export const diffCommand = defineCommand({
   run(context, options) {
     const { OLD, NEW, PATH, git, recursive, consumers, format } = options;
     const operands = [OLD, NEW, ...PATH].filter((operand) => operand !== undefined);
-    const targets = { operands, files: context.files, git, recursive };
+    const open = readOpenOptions(context.system, options);
     return runDiff(context.system, context, {
-      ...targets,
-      unconverted: findUnconvertedSides(context, targets, options),
+      operands,
+      files: context.files,
+      git,
+      recursive,
+      hasPassword: open.vault.length > 0 || open.runsSources,
+      open,
       format,
       play: readPlayFlags(context.system, options),
       consumers: consumers.length === 0 ? undefined : consumers,

@@ -1,42 +1,34 @@
 /** Loads both sides of one inventory, compares them, and reports their errors. */
-import { comparePlays } from '../../tools/diff/plays/compare-plays.js';
 import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
-import { join } from 'node:path';
-import { compareInventories } from '../../tools/diff/compare.js';
-import type { Compared } from '../../tools/diff/render-several.js';
+import { ok, type Result } from '../../base/data/result.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
+import { startOf } from '../../base/source/source.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
+import { awaitBoth, type Both } from '../../tools/diff/both.js';
+import { compareInventories } from '../../tools/diff/compare.js';
 import { findUses } from '../../tools/diff/consumers.js';
-import { findEntry, loadSide, type LoadedSide, type SideOrigin } from '../../tools/diff/side.js';
-import { ok, type Result } from '../../base/data/result.js';
-import { memo } from '../../base/data/memo.js';
-import type { RevisionTree } from '../../base/git/revision-tree.js';
-import { openUnignored } from '../../base/git/unignored-tree.js';
-import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { comparePlays } from '../../tools/diff/plays/compare-plays.js';
 import type { OpenSide } from '../../tools/diff/plays/play-side.js';
-import type { Files } from '../../ansible/files/files.js';
+import type { Compared } from '../../tools/diff/render-several.js';
+import {
+  loadSide,
+  type LoadedSide,
+  type LoadOptions,
+  type SideOrigin,
+} from '../../tools/diff/side.js';
+import type { Machine } from '../../tools/diff/snapshots.js';
+import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
 
-export interface Origins {
-  readonly old: SideOrigin;
-  readonly new: SideOrigin;
-}
-
-export interface CompareSettings {
-  /** The files on this machine. */
-  readonly machine: Files;
+export interface CompareSettings extends LoadOptions {
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
   readonly play: PlaybookOptions;
-  /** The work trees that were opened in this run, by their roots. */
-  readonly workTrees: Map<string, Promise<RevisionTree | undefined>>;
-  /** Loads a side of an inventory that is not in our format. */
-  readonly load?: ((origin: SideOrigin, machine: Files) => Promise<LoadedSide>) | undefined;
 }
 
-export type SideOutcome = Pick<LoadedSide, 'name' | 'valid' | 'diagnostics'>;
+export type SideOutcome = Omit<LoadedSide, 'side' | 'inventory'>;
 
 interface ComparedSides {
   readonly result: Compared | 'errors';
@@ -48,80 +40,63 @@ interface ComparedSides {
 
 /** Undefined if the inventory does not exist on either side. */
 export async function compareOrigins(
-  system: System,
-  origins: Origins,
+  { system, analysis }: Machine,
+  origins: Both<SideOrigin>,
   settings: CompareSettings,
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
-  const visible = await withoutIgnored(system, origins, settings);
-  const loaded = await loadSides(system, visible, settings);
-  if (!loaded.ok) return loaded;
-  const [before, after] = loaded.value;
-  const path = after.path ?? before.path;
-  if (path === undefined) return undefined;
-  const { machine, consumers } = settings;
-  const sides = [before, after].map(({ name, valid, diagnostics }) => ({
+  const environment = origins.new.environment ?? origins.old.environment;
+  if (environment === undefined) return undefined;
+  const { old: before, new: after } = await loadSides(system, origins, settings);
+  const sides = [before, after].map(({ name, valid, diagnostics, unreadSources }) => ({
     name,
     valid,
     diagnostics,
+    unreadSources,
   }));
   if (!before.valid || !after.valid) return ok({ result: 'errors', sides, files: [] });
-  const uses =
-    consumers && (await findUses(machine, { folders: consumers, tree: origins.new.tree }, path));
+  const { consumers } = settings;
+  const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
+  const path = environment.typed[0] ?? origins.new.target;
+  const uses = consumers && (await findUses(analysis.files, { folders: consumers, tree }, path));
   if (uses?.ok === false) return uses;
-  const [old, current] = [openSide(before, visible.old), openSide(after, visible.new)];
+  const [old, current] = [openSide(before, origins.old), openSide(after, origins.new)];
   const inPlays =
     old && current && (await comparePlays(system, { old, new: current }, settings.play));
   const listed = compareInventories(before.side, after.side, uses?.value);
   const diff = inPlays?.amend(listed) ?? listed;
-  const warned = { name: after.name, valid: true, diagnostics: inPlays?.warnings ?? [] };
+  const diagnostics = inPlays?.warnings ?? [];
   return ok({
     result: { diff, names: { old: before.name, new: after.name } },
-    sides: [...sides, warned],
+    sides: [...sides, { name: after.name, valid: true, diagnostics, unreadSources: [] }],
     files: [before, after].flatMap(({ side }) => side.documents.map(({ source }) => source.path)),
   });
 }
 
-function openSide({ side, inventory }: LoadedSide, { tree }: SideOrigin): OpenSide | undefined {
-  return inventory && { side, inventory, tree };
-}
-
-/**
- * Beside a revision, the working tree lacks the files that Git ignores, so that a clean one has no
- * differences. An ignored inventory is only read if the revision's side names another path.
- */
-async function withoutIgnored(
-  system: System,
-  origins: Origins,
-  { workTrees }: CompareSettings,
-): Promise<Origins> {
-  const hide = async (origin: SideOrigin, other: SideOrigin): Promise<SideOrigin> => {
-    if (origin.kind !== 'working tree' || other.kind !== 'revision') return origin;
-    const root = pathAndParents(origin.target).find(
-      (folder) => system.kindOf(join(folder, '.git')) !== undefined,
-    );
-    if (root === undefined) return origin;
-    const tree = await memo(workTrees, root, () => openUnignored(system, root));
-    const isNamed =
-      origin.target !== other.target && tree?.system.kindOf(origin.target) === undefined;
-    return isNamed ? origin : { ...origin, tree };
-  };
-  return { old: await hide(origins.old, origins.new), new: await hide(origins.new, origins.old) };
-}
-
+/** What a typed inventory has replaced need not be readable. The typed one then counts as added. */
 async function loadSides(
   system: System,
-  origins: Origins,
-  { machine, play, load }: CompareSettings,
-): Promise<Result<readonly [LoadedSide, LoadedSide], GitFailure>> {
-  if (load !== undefined)
-    return ok([await load(origins.old, machine), await load(origins.new, machine)]);
-  const [oldEntry, newEntry] = [findEntry(system, origins.old), findEntry(system, origins.new)];
-  if (!oldEntry.ok) return oldEntry;
-  if (!newEntry.ok) return newEntry;
-  return ok([
-    await loadSide(machine, origins.old, oldEntry.value, play),
-    await loadSide(machine, origins.new, newEntry.value, play),
-  ]);
+  origins: Both<SideOrigin>,
+  options: LoadOptions,
+): Promise<Both<LoadedSide>> {
+  const sides = await awaitBoth(origins, (origin) => loadSide(system, origin, options));
+  const [old, current] = [origins.old.environment, origins.new.environment];
+  const isOptional = old?.typed.length === 0 && old.origin !== 'named';
+  const successor = current?.typed[0];
+  const error = sides.old.diagnostics.find(({ severity }) => severity === 'error');
+  if (!isOptional || successor === undefined || error === undefined) return sides;
+  const absent = { ...origins.old, target: successor, environment: undefined };
+  const message = `\`${sides.old.name.path}\` is not compared: ${error.message}`;
+  const span = startOf({ path: old.sources[0] ?? '', name: sides.old.name.path, text: '' });
+  const warnings = [diagnostic('ansible/uncertain-value', span, message)];
+  const empty = await loadSide(system, absent, options);
+  return { ...sides, old: { ...empty, diagnostics: warnings, unreadSources: warnings } };
+}
+
+function openSide(
+  { side, inventory }: LoadedSide,
+  { tree, isInstalled }: SideOrigin,
+): OpenSide | undefined {
+  return inventory && { side, inventory, tree, isInstalled };
 }
 
 /**

@@ -4,12 +4,10 @@
  * nobody has named.
  * Loads late: most projects with typed inventories have no such environment.
  */
-import { dirname } from 'node:path';
 import type { Analysis, OpenOptions } from '../../ansible/analysis/analysis.js';
-import type { Environment } from '../../ansible/environments/environment.js';
+import { findPlaybookFolder } from '../../ansible/environments/playbook-folder.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
-import { settings } from '../../formats/ansible-config/settings.js';
 import type { Member } from '../../tools/discover/member.js';
 import type { InventoryReport } from '../terminal/check-result.js';
 
@@ -28,7 +26,8 @@ export async function openUnconverted(
   const opened = new Map<Member, Opened>();
   const work = async (): Promise<void> => {
     for (const member of waiting) {
-      const playbookDir = options.playbookDir ?? findPlaybookFolder(analysis, member.environment);
+      const playbookDir =
+        options.playbookDir ?? findPlaybookFolder(analysis.files, member.environment);
       opened.set(member, await analysis.open(member.environment, { ...options, playbookDir }));
     }
   };
@@ -36,12 +35,6 @@ export async function openUnconverted(
   const isSerial = options.runsSources || options.vault.length > 0;
   await Promise.all(Array.from({ length: isSerial ? 1 : maxProcesses }, work));
   return opened;
-}
-
-/** Ansible finds an `ansible.cfg` by being started in its folder. */
-function findPlaybookFolder({ files }: Analysis, { config }: Environment): string | undefined {
-  if (config === undefined || config === files.config().file?.path) return undefined;
-  return files.withConfig(config).config().get(settings.PLAYBOOK_DIR)?.value ?? dirname(config);
 }
 
 /** Undefined unless Ansible is missing, and the check does not depend on it. */

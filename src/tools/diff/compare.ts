@@ -10,7 +10,8 @@ import { compareChildOrder, compareGroupVariables } from './group-settings.js';
 import { compareGroups, compareOptions } from './groups.js';
 import { hidePlainText } from './hide-plain-text.js';
 import { matchHosts, movedHosts, type HostMatches } from './match-hosts.js';
-import { findTagRenames } from './match-tags.js';
+import { findTagRenames, type TagRenames } from './match-tags.js';
+import { compareMemberships } from './memberships.js';
 import type { Change, Diff, Side, SideKey } from './model.js';
 import { compareSecretSources, compareServices } from './services.js';
 import { displayText } from './display.js';
@@ -24,20 +25,34 @@ import { addDerivedValues } from './derived/add-derived.js';
 /** `uses` are the references from other inventories to the exports, if they were looked up. */
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
   const matches = matchHosts(old.resolved, current.resolved);
-  const renames = findTagRenames(old.resolved, current.resolved);
-  const { pairs } = matches;
-  const variables = compareVariables(old, current, pairs, renames);
-  const tags = compareTags(old, current, pairs, renames);
+  const formats = new Set(
+    [old, current].flatMap(({ resolved, documents }) =>
+      documents.length === 0 ? [] : resolved.ordinaryGroups === undefined,
+    ),
+  );
+  const isConversion = formats.size === 2;
   const isUnconverted = [old, current].some(
     ({ resolved }) => resolved.ordinaryGroups !== undefined,
   );
+  const renames: TagRenames = isConversion
+    ? new Map()
+    : findTagRenames(old.resolved, current.resolved);
+  const { pairs } = matches;
+  const variables = compareVariables(old, current, pairs, renames);
+  const compareDefinitions = (): readonly Change[] => {
+    const tags = compareTags(old, current, pairs, renames);
+    return [
+      ...(isUnconverted ? tags.flatMap(asGroupChange) : tags),
+      ...compareGroups(old, current, pairs, renames),
+      ...compareChildOrder(old, current, renames),
+      ...compareGroupVariables(old, current, renames, variables.changes),
+    ];
+  };
+  const sides = { old: old.resolved, new: current.resolved };
   let changes: readonly Change[] = [
-    ...compareOptions(old, current),
+    ...(isConversion ? [] : compareOptions(old, current)),
     ...compareHosts(matches, old),
-    ...(isUnconverted ? tags.flatMap(asGroupChange) : tags),
-    ...compareGroups(old, current, pairs, renames),
-    ...compareChildOrder(old, current, renames),
-    ...compareGroupVariables(old, current, renames, variables.changes),
+    ...(isConversion ? compareMemberships(sides, pairs) : compareDefinitions()),
     ...compareServices(old, current, pairs, renames),
     ...compareSecretSources(old, current),
     ...compareExports(old, current, uses),

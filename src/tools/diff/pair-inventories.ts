@@ -1,34 +1,37 @@
 /**
- * Pairs up the inventories of two revisions or two folders by path, for a `diff` of several
- * inventories. An inventory may exist on one side only.
+ * Pairs up the environments of two revisions or two folders, for a `diff` of several. Each side is
+ * searched on its own, and an environment may exist on one side only.
  */
-import { basename, dirname, join, relative, resolve } from 'node:path';
-import {
-  findRepository,
-  resolveRevision,
-  type Commit,
-  type GitFailure,
-  type Repository,
-} from '../../base/git/repository.js';
-import { openRevision } from '../../base/git/revision-tree.js';
-import type { System } from '../../base/platform/system.js';
-import { pushAll } from '../../base/data/arrays.js';
-import { displayName } from '../../base/source/display-name.js';
+import { isAbsolute, join, resolve } from 'node:path';
+import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
+import { resolveSources } from '../../ansible/environments/source-format.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { affectedInventories, type AffectingFile } from '../discover/affected-inventories.js';
-import type { Targets } from '../discover/targets.js';
-import { searchFolders, searchUnignored } from '../../ansible/environments/search-folders.js';
-import { resolveRange } from './revision-range.js';
-import { findEntry, type SideOrigin } from './side.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import type { Files } from '../../ansible/files/files.js';
-import { openRevisionFiles, readFetching } from '../../ansible/files/revision-files.js';
+import { findRepository, resolveRevision, type GitFailure } from '../../base/git/repository.js';
+import type { System } from '../../base/platform/system.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { affectedEnvironments, type AffectingFile } from '../discover/affected-inventories.js';
+import { expandOperands, type Operands } from '../discover/expand-operands.js';
+import { locateQuietly } from '../discover/locate-quietly.js';
+import { narrowEnvironment, type Member } from '../discover/member.js';
+import { awaitBoth, mapBoth, type Both } from './both.js';
+import { pairMembers } from './pair-members.js';
+import { resolveRange } from './revision-range.js';
+import {
+  borrowEnvironment,
+  describeAmbiguity,
+  dropMissingSources,
+  followFolders,
+  type Origins,
+} from './side-environments.js';
+import { openSnapshots, snapshotOfDisk, type Machine, type Snapshot } from './snapshots.js';
 
-export interface InventoryPair {
+export interface InventoryPair extends Origins {
   /** The display name of the inventory. */
   readonly file: string;
-  readonly old: SideOrigin;
-  readonly new: SideOrigin;
+  /** That of the new side, if it has one. */
+  readonly member: Member;
   /**
    * The changed files that affect the inventory; undefined if there are none. Always empty when
    * comparing folders, whose changed files are unknown.
@@ -44,47 +47,32 @@ export interface PairOptions {
   readonly recursive: boolean;
   /** True if an operand that is both a revision and a path means the revision. */
   readonly git: boolean;
-  /** The values of `--playbook`. */
-  readonly playbooks?: readonly string[];
+  /** Without a password, an encrypted `inventory.yaml` counts as ours. */
+  readonly hasPassword: boolean;
 }
 
-/**
- * Returns the pairs, sorted by path; undefined if the command line specifies a single inventory.
- */
-export async function pairInventories(
-  machine: Files,
-  options: PairOptions,
-): Promise<Result<readonly InventoryPair[], GitFailure> | undefined> {
-  const { system } = machine;
-  const { operands, files, recursive, git } = options;
-  const words = [...operands, ...files];
+export interface SortedOperands {
+  readonly paths: readonly string[];
+  readonly revisions: readonly string[];
+  /** True if the two `paths` are the sides. */
+  readonly areSides: boolean;
+  /** True if the command line names more than a single inventory and its sides. */
+  readonly areSeveral: boolean;
+}
+
+export async function sortOperands(
+  system: System,
+  { operands, files, recursive, git }: PairOptions,
+): Promise<SortedOperands> {
   const paths: string[] = [];
   const revisions: string[] = [];
   for (const word of operands) ((await isPath(system, word, git)) ? paths : revisions).push(word);
-  const [oldFolder, newFolder] = paths;
-  if (oldFolder !== undefined && newFolder !== undefined && words.length === 2 && !git)
-    return recursive ? await pairFolders(machine, oldFolder, newFolder) : undefined;
-  pushAll(paths, files);
+  const areSides = paths.length === 2 && operands.length + files.length === 2 && !git;
   // A range counts as two operands, so a path next to it selects an inventory.
   const ranges = revisions.filter((revision) => /^[^:]*\.\./.test(revision));
-  if (!recursive && new Set(paths).size < 2 && operands.length + ranges.length < 3)
-    return undefined;
-  return await pairRevisions(
-    machine,
-    { operands: paths.length === 0 ? ['.'] : paths, isRecursive: recursive, revisions },
-    options.playbooks,
-  );
-}
-
-/** The side of a comparison that is a file or folder on disk. */
-export function pathOrigin(system: System, name: string): SideOrigin {
-  return {
-    kind: 'path',
-    name,
-    commit: undefined,
-    target: resolve(system.cwd, name),
-    tree: undefined,
-  };
+  const namesSeveral =
+    new Set([...paths, ...files]).size > 1 || operands.length + ranges.length > 2;
+  return { paths, revisions, areSides, areSeveral: recursive || (namesSeveral && !areSides) };
 }
 
 async function isPath(system: System, word: string, prefersRevisions: boolean): Promise<boolean> {
@@ -95,118 +83,164 @@ async function isPath(system: System, word: string, prefersRevisions: boolean): 
   return !lookup.ok || !(await resolveRevision(lookup.value.repository, word)).ok;
 }
 
-async function pairFolders(
-  files: Files,
-  oldFolder: string,
-  newFolder: string,
-): Promise<Result<readonly InventoryPair[], GitFailure>> {
-  const { system } = files;
-  const names = new Set<string>();
-  for (const argument of [oldFolder, newFolder]) {
-    const root = resolve(system.cwd, argument);
-    if (system.kindOf(root) !== 'folder')
-      return fail({ problem: `\`${argument}\` is not a folder` });
-    for (const path of await searchUnignored(files, root)) names.add(relative(root, path));
-  }
-  if (names.size === 0)
-    return fail({ problem: `no inventory found below \`${oldFolder}\` or \`${newFolder}\`` });
-  const pairs = [...names].sort(byCodePoint).map((file) => ({
-    file,
-    old: pathOrigin(system, join(oldFolder, file)),
-    new: pathOrigin(system, join(newFolder, file)),
-    causes: [],
-  }));
-  return ok(pairs);
-}
-
-/** A revision or the working tree. */
-type Snapshot = Omit<SideOrigin, 'target'>;
-
-async function pairRevisions(
-  machine: Files,
-  { operands, isRecursive, revisions = [] }: Targets,
-  playbooks: readonly string[] = [],
+/** The pairs are sorted by path. `playbooks` are the values of `--playbook`. */
+export async function pairInventories(
+  machine: Machine,
+  { paths, revisions, areSides }: SortedOperands,
+  options: PairOptions,
+  playbooks: readonly string[],
 ): Promise<Result<readonly InventoryPair[], GitFailure>> {
   const { system } = machine;
-  const resolved = await resolveRange(system, operands, revisions);
-  if (!resolved.ok) return resolved;
-  const range = resolved.value;
-  const before = await openSnapshot(system, range.repository, range.old);
-  if (!before.ok) return before;
-  const after = await openSnapshot(system, range.repository, range.new);
-  if (!after.ok) return after;
-  const inventories = new Set<string>();
-  for (const operand of operands) {
-    const target = throughFolderLinks(system, resolve(system.cwd, operand));
-    const paths = [
-      ...(await inventoriesAt(machine, { ...before.value, target }, isRecursive)),
-      ...(await inventoriesAt(machine, { ...after.value, target }, isRecursive)),
-    ];
-    if (paths.length === 0)
-      return fail({
-        problem: `no inventory found at \`${operand}\` on either side`,
-        help: isRecursive ? undefined : 'use --recursive to search subfolders',
-      });
-    for (const path of paths) inventories.add(path);
-  }
-  const targets = [...inventories].sort(byCodePoint);
-  const causes = await readingFrom(machine, after.value, (files) =>
-    affectedInventories(files.store(), targets, range.changed, { playbooks, machine: system }),
+  const { files, recursive: isRecursive, hasPassword } = options;
+  const [oldFolder = '', newFolder = ''] = paths;
+  if (areSides) return await pairFolders(machine, { old: oldFolder, new: newFolder }, hasPassword);
+  const words = files.length + paths.length === 0 ? ['.'] : [...files, ...paths];
+  const range = await resolveRange(system, words, revisions);
+  if (!range.ok) return range;
+  const { repository, changed } = range.value;
+  const snapshots = await openSnapshots(machine, repository, range.value);
+  if (!snapshots.ok) return snapshots;
+  const operands = resolveSources(system, words).map((path) => followFolders(system, path));
+  const search = { operands, flagCount: files.length, isRecursive, hasPassword };
+  const listed = await awaitBoth(snapshots.value, (snapshot) => listMembers(snapshot, search));
+  const failure =
+    listed.old.failure ??
+    listed.new.failure ??
+    (listed.old.isComplete || listed.new.isComplete
+      ? undefined
+      : await findEmptyOperand(snapshots.value, search, words));
+  if (failure !== undefined) return fail(failure);
+  const members = mapBoth(listed, (side) => side.members);
+  const pairs = await openPairs(snapshots.value, members, { old: system.cwd, new: system.cwd });
+  const all = pairs.flatMap(listEnvironments);
+  const affected = await snapshots.value.new.ask((analysis) =>
+    affectedEnvironments(analysis.files, all, changed, { playbooks, machine: system }),
   );
-  const pairs = targets.map((target) => ({
-    file: displayName(system.cwd, target),
-    old: { ...before.value, target },
-    new: { ...after.value, target },
-    causes: causes.get(target),
+  return ok(pairs.map((pair) => ({ ...pair, causes: joinCauses(pair, affected) })));
+}
+
+async function pairFolders(
+  machine: Machine,
+  folders: Both<string>,
+  hasPassword: boolean,
+): Promise<Result<readonly InventoryPair[], GitFailure>> {
+  const { system } = machine;
+  const roots = mapBoth(folders, (folder) => resolve(system.cwd, folder));
+  for (const key of ['old', 'new'] as const)
+    if (system.kindOf(roots[key]) !== 'folder')
+      return fail({ problem: `\`${folders[key]}\` is not a folder` });
+  const snapshots = mapBoth(folders, (folder) => snapshotOfDisk(machine, 'path', folder));
+  const members = await awaitBoth(snapshots, async (snapshot, key) => {
+    const search = { operands: [roots[key]], isRecursive: true, hasPassword };
+    return (await listMembers(snapshot, search)).members;
+  });
+  if (members.old.length + members.new.length === 0)
+    return fail({ problem: `no inventory found below \`${folders.old}\` or \`${folders.new}\`` });
+  const pairs = (await openPairs(snapshots, members, roots)).map((pair) => ({
+    ...pair,
+    ...mapBoth(pair, (origin, key) => ({
+      ...origin,
+      name: join(origin.name, relativePath(roots[key], origin.target)),
+    })),
   }));
   return ok(pairs);
 }
 
-/**
- * Resolves links to folders, to get the path that Git uses. A link to a file is kept, because it
- * counts as a separate inventory.
- */
-function throughFolderLinks(system: System, path: string): string {
-  return system.kindOf(path) === 'folder'
-    ? system.realPath(path)
-    : join(system.realPath(dirname(path)), basename(path));
+type Search = Omit<Operands, 'locate'>;
+
+interface Listing {
+  readonly members: readonly Member[];
+  /** False if an operand leads to no inventory. */
+  readonly isComplete: boolean;
+  readonly failure: GitFailure | undefined;
 }
 
-async function openSnapshot(
-  system: System,
-  repository: Repository,
-  commit: Commit | undefined,
-): Promise<Result<Snapshot, GitFailure>> {
-  if (commit === undefined) return ok({ kind: 'working tree', name: '', commit, tree: undefined });
-  const tree = await openRevision(system, repository, commit);
-  return tree.ok
-    ? ok({ kind: 'revision', name: commit.revision, commit: commit.id, tree: tree.value })
-    : tree;
-}
-
-async function inventoriesAt(
-  machine: Files,
-  origin: SideOrigin,
-  isRecursive: boolean,
-): Promise<readonly string[]> {
-  const { target, tree } = origin;
-  if (isRecursive && (tree ?? machine).system.kindOf(target) === 'folder') {
-    return await readingFrom(machine, origin, async (files) =>
-      tree === undefined
-        ? await searchUnignored(files, target)
-        : searchFolders(files, [target]).paths,
+function listMembers({ ask }: Snapshot, search: Search): Promise<Listing> {
+  return ask(async (analysis) => {
+    const { system } = analysis.files;
+    let failure: GitFailure | undefined;
+    const locate = locateQuietly(system, (notFound) => {
+      if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
+    });
+    const expanded = await expandOperands(analysis, { ...search, locate, takesUnconverted: true });
+    const members = [...groupedBy(expanded.value, ({ name }) => name).values()].map(
+      ([first]) => first,
     );
-  }
-  const entry = findEntry(machine.system, origin);
-  // Keep an ambiguous folder, so that the comparison reports the problem.
-  if (!entry.ok) return [target];
-  return entry.value === undefined ? [] : [entry.value];
+    return { members, isComplete: expanded.diagnostics.length === 0, failure };
+  });
 }
 
-function readingFrom<T>(
-  machine: Files,
-  { tree }: Snapshot,
-  read: (files: Files) => T | Promise<T>,
-): Promise<T> {
-  return readFetching(tree, openRevisionFiles(machine, tree), read);
+/** `words` are the operands as the user wrote them. */
+async function findEmptyOperand(
+  snapshots: Both<Snapshot>,
+  search: Search,
+  words: readonly string[],
+): Promise<GitFailure | undefined> {
+  for (const [index, operand] of search.operands.entries()) {
+    const own = await awaitBoth(snapshots, (snapshot) =>
+      listMembers(snapshot, { ...search, operands: [operand] }),
+    );
+    if (own.old.isComplete || own.new.isComplete) continue;
+    return {
+      problem: `no inventory found at \`${words[index] ?? ''}\` on either side`,
+      help: search.isRecursive ? undefined : 'use --recursive to search subfolders',
+    };
+  }
+  return undefined;
+}
+
+/** What the search finds on one side only may still be there on the other, such as a file without hosts. */
+async function openPairs(
+  snapshots: Both<Snapshot>,
+  members: Both<readonly Member[]>,
+  roots: Both<string>,
+): Promise<readonly InventoryPair[]> {
+  const pairs: InventoryPair[] = [];
+  for (const pair of pairMembers(members, roots)) {
+    const member = pair.new ?? pair.old;
+    if (member === undefined) continue;
+    const root = roots[pair.new ? 'new' : 'old'];
+    const origins = await awaitBoth(snapshots, async (snapshot, key) => {
+      const own = pair[key];
+      const expected = own
+        ? narrowEnvironment(own)
+        : move(narrowEnvironment(member), root, roots[key]);
+      const environment = own
+        ? expected
+        : await snapshot.ask(({ files }) => borrowEnvironment(files, expected));
+      return { ...snapshot, target: expected.typed[0] ?? expected.sources[0] ?? '', environment };
+    });
+    const { path, environment } = member;
+    const file = describeEnvironment(root, path ? { sources: [path] } : environment);
+    pairs.push({ ...(await dropMissingSources(origins)), file, member, causes: [] });
+  }
+  return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));
+}
+
+function move(environment: Environment, from: string, to: string): Environment {
+  const { sources, typed, config } = environment;
+  const moved = (path: string): string =>
+    isAbsolute(path) && isWithin(from, path) ? join(to, relativePath(from, path)) : path;
+  return {
+    ...environment,
+    sources: sources.map(moved),
+    typed: typed.map(moved),
+    config: config && moved(config),
+  };
+}
+
+function listEnvironments(pair: Origins): readonly Environment[] {
+  const [old, current] = [pair.old.environment, pair.new.environment];
+  const areEqual = JSON.stringify(old) === JSON.stringify(current);
+  return [current, areEqual ? undefined : old].filter((environment) => environment !== undefined);
+}
+
+function joinCauses(
+  pair: Origins,
+  affected: ReadonlyMap<Environment, readonly AffectingFile[]>,
+): readonly AffectingFile[] | undefined {
+  const environments = listEnvironments(pair);
+  const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
+  const distinct = [...groupedBy(causes, ({ file }) => file).values()].map(([first]) => first);
+  return distinct.length === 0 ? undefined : distinct.sort((a, b) => byCodePoint(a.file, b.file));
 }

@@ -17,10 +17,19 @@ type Pairs = readonly (readonly [string, string])[];
 
 /** The JSON text with a final newline. Diffs in one document share their `allowance`. */
 export function renderDiffJson(
+  diff: Diff,
+  names: SideNames,
+  allowance = createAllowance(),
+): string {
+  return `${jsonObject(listDiffFields(diff, names, allowance), style, '')}\n`;
+}
+
+/** The fields of the document, each with its JSON. */
+export function listDiffFields(
   { changes, hosts }: Diff,
   { old, new: current }: SideNames,
   allowance = createAllowance(),
-): string {
+): Pairs {
   const setOf = hostSets();
   const sets: (readonly string[])[] = [];
   const numberOf = (names: readonly string[]): number => {
@@ -31,34 +40,29 @@ export function renderDiffJson(
   // The sets of the changes themselves keep their numbers, whatever their templates add.
   for (const change of changes) if (change.hosts !== undefined) numberOf(change.hosts);
   const texts = changes.map((change) => changeJson(change, numberOf, allowance));
-  const text = jsonObject(
+  return [
+    ['format', '1'],
+    ['equal', String(changes.length === 0)],
+    ['old', sideJson(old)],
+    ['new', sideJson(current)],
     [
-      ['format', '1'],
-      ['equal', String(changes.length === 0)],
-      ['old', sideJson(old)],
-      ['new', sideJson(current)],
-      [
-        'hosts',
-        object([
-          ['old', String(hosts.old)],
-          ['new', String(hosts.new)],
-          ['touched', String(hosts.touched)],
-        ]),
-      ],
-      ['changes', jsonList(texts, style, '  ')],
-      [
-        'host_sets',
-        jsonList(
-          sets.map((names) => JSON.stringify(names)),
-          style,
-          '  ',
-        ),
-      ],
+      'hosts',
+      object([
+        ['old', String(hosts.old)],
+        ['new', String(hosts.new)],
+        ['touched', String(hosts.touched)],
+      ]),
     ],
-    style,
-    '',
-  );
-  return `${text}\n`;
+    ['changes', jsonList(texts, style, '  ')],
+    [
+      'host_sets',
+      jsonList(
+        sets.map((names) => JSON.stringify(names)),
+        style,
+        '  ',
+      ),
+    ],
+  ];
 }
 
 function sideJson({ kind, name, commit, path, exists }: SideName): string {

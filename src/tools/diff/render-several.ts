@@ -9,7 +9,7 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { sectionsOf, summaryOf } from './lines.js';
 import type { Diff } from './model.js';
 import { createAllowance } from './derived/allowance.js';
-import { renderDiffJson } from './render-json.js';
+import { listDiffFields, renderDiffJson } from './render-json.js';
 import { codeSpan, maxMarkdownLength, renderDiffMarkdown, sharesOf } from './render-markdown.js';
 import { renderDiffText, type DiffPaint, type SideNames } from './render-text.js';
 
@@ -18,9 +18,28 @@ export interface InventoryDiff {
   readonly file: string;
   /** The changed files that the inventory depends on, with their roles. */
   readonly causes: readonly { readonly file: string; readonly role: string }[];
-  /** Undefined if the change cannot affect it; `errors` if a side has errors. */
-  readonly result: Compared | 'errors' | undefined;
+  /** Undefined if the change cannot affect it. */
+  readonly result: Compared | NotCompared | undefined;
+  /** The sources without which it was compared. */
+  readonly leftOut: readonly LeftOut[];
+  /** True if JSON has the fields of its diff at the top level too. */
+  readonly isMain: boolean;
 }
+
+export interface LeftOut {
+  readonly file: string;
+  readonly reason: string;
+}
+
+export interface NotCompared {
+  /** Why it cannot be read; undefined if a side has errors. */
+  readonly reason: string | undefined;
+  /** True if the command fails because of that. */
+  readonly isFailure: boolean;
+}
+
+/** Ends a review comment that lacks an inventory which the change affects, so that the action posts it. */
+const incompleteMarker = '<!-- inventory-script: incomplete -->\n';
 
 export interface Compared {
   readonly diff: Diff;
@@ -44,23 +63,29 @@ export function renderSeveralText(inventories: readonly InventoryDiff[], paint: 
   return `${[...diffs, ...lines, totalOf(inventories)].join('\n')}\n`;
 }
 
-/** `{format, equal, inventories: [{file, status, causes, diff?}]}`; `diff` as for one inventory. */
+/** `{format, equal, inventories: [{file, status, causes, reason?, left_out?, diff?}]}`; `diff` as for one inventory. */
 export function renderSeveralJson(inventories: readonly InventoryDiff[]): string {
   const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
   const allowance = createAllowance();
   const items = inventories.map((inventory) => {
-    const { file, causes, result } = inventory;
-    const fields = Object.entries({ file, status: statusOf(inventory), causes }).map(
-      ([key, value]) => [key, JSON.stringify(value)] as const,
-    );
-    if (typeof result === 'object')
+    const { file, causes, result, leftOut } = inventory;
+    const fields = Object.entries({
+      file,
+      status: statusOf(inventory),
+      causes,
+      ...(result && 'reason' in result && result.reason !== undefined && { reason: result.reason }),
+      ...(leftOut.length > 0 && { left_out: leftOut }),
+    }).map(([key, value]) => [key, JSON.stringify(value)] as const);
+    if (isCompared(result))
       fields.push([
         'diff',
         renderDiffJson(result.diff, result.names, allowance).trimEnd().replaceAll('\n', '\n      '),
       ]);
     return jsonObject(fields, style, '    ');
   });
+  const main = inventories.find(({ isMain }) => isMain)?.result;
   const fields = {
+    ...(isCompared(main) && Object.fromEntries(listDiffFields(main.diff, main.names))),
     format: '1',
     equal: String(exitCodeOf(inventories) === 0),
     inventories: jsonList(items, style, '  '),
@@ -74,7 +99,7 @@ export function renderSeveralMarkdown(
   command: string,
 ): string {
   const code = (text: string): string => codeSpan(escapeControls(text));
-  const items = (['errors', 'changed', 'equal'] as const)
+  const items = (['errors', 'not_compared', 'changed', 'equal'] as const)
     .flatMap((status) => inventories.filter((inventory) => statusOf(inventory) === status))
     .map((inventory) => `- ${summaryLine(inventory, code)}\n`);
   const listed = leadingWithin(items, maxMarkdownLength / 3);
@@ -84,7 +109,13 @@ export function renderSeveralMarkdown(
   const note = (count: number): string =>
     `\n… and the changes of ${counted(count, 'more inventory', 'more inventories')}. To see all changes, run ${code(command)}.\n`;
   const changed = withChanges(inventories);
-  const room = maxMarkdownLength - head.length - note(inventories.length).length;
+  const isIncomplete = inventories.some(({ result, causes, leftOut }) =>
+    isCompared(result)
+      ? causes.some(({ file }) => leftOut.some((source) => source.file === file))
+      : causes.length > 0,
+  );
+  const end = isIncomplete ? `\n${incompleteMarker}` : '';
+  const room = maxMarkdownLength - head.length - note(inventories.length).length - end.length;
   const section = ({ diff, names }: Compared, limit: number): string =>
     `\n${renderDiffMarkdown(diff, names, { limit, command })}`;
   const fullTexts = changed.map((compared) => section(compared, Infinity));
@@ -100,13 +131,14 @@ export function renderSeveralMarkdown(
   return (
     head +
     sections.join('') +
-    (sections.length < texts.length ? note(texts.length - sections.length) : '')
+    (sections.length < texts.length ? note(texts.length - sections.length) : '') +
+    end
   );
 }
 
-/** 2 if an inventory cannot be compared, otherwise 1 if one has changes. */
+/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes. */
 export function exitCodeOf(inventories: readonly InventoryDiff[]): 0 | 1 | 2 {
-  if (inventories.some(({ result }) => result === 'errors')) return 2;
+  if (inventories.some((inventory) => statusOf(inventory) === 'errors')) return 2;
   return withChanges(inventories).length > 0 ? 1 : 0;
 }
 
@@ -116,19 +148,26 @@ function leadingWithin(texts: readonly string[], maxLength: number): readonly st
   return texts.filter((text) => (length += text.length) <= maxLength);
 }
 
-function statusOf({ result }: InventoryDiff): 'unaffected' | 'errors' | 'equal' | 'changed' {
-  if (typeof result !== 'object') return result ?? 'unaffected';
+function isCompared(result: InventoryDiff['result']): result is Compared {
+  return result !== undefined && 'diff' in result;
+}
+
+type Status = 'unaffected' | 'errors' | 'not_compared' | 'equal' | 'changed';
+
+function statusOf({ result }: InventoryDiff): Status {
+  if (result === undefined) return 'unaffected';
+  if (!isCompared(result)) return result.isFailure ? 'errors' : 'not_compared';
   return result.diff.changes.length === 0 ? 'equal' : 'changed';
 }
 
 function withChanges(inventories: readonly InventoryDiff[]): readonly Compared[] {
   return inventories.flatMap(({ result }) =>
-    typeof result === 'object' && result.diff.changes.length > 0 ? [result] : [],
+    isCompared(result) && result.diff.changes.length > 0 ? [result] : [],
   );
 }
 
 function summaryLine(
-  { file, causes, result }: InventoryDiff,
+  { file, causes, result, leftOut }: InventoryDiff,
   quote: (name: string) => string,
 ): string {
   const causeNames = causes
@@ -138,12 +177,16 @@ function summaryLine(
     );
   const rest =
     causes.length > causeNames.length ? ` and ${causes.length - causeNames.length} more` : '';
-  return `${quote(file)}: ${resultText(result)}${causeNames.length === 0 ? '' : `; affected by ${causeNames.join(', ')}${rest}`}`;
+  const without = leftOut.map((source) => `; ${quote(source.file)} is not compared`);
+  return `${quote(file)}: ${resultText(result, quote)}${without.join('')}${causeNames.length === 0 ? '' : `; affected by ${causeNames.join(', ')}${rest}`}`;
 }
 
-function resultText(result: InventoryDiff['result']): string {
+function resultText(result: InventoryDiff['result'], quote: (text: string) => string): string {
   if (result === undefined) return 'not affected';
-  if (result === 'errors') return 'has errors, not compared';
+  if (!isCompared(result))
+    return result.reason === undefined
+      ? 'has errors, not compared'
+      : `not compared: ${quote(result.reason.replaceAll('`', ''))}`;
   const { diff, names } = result;
   if (!names.old.exists) return `added with ${counted(diff.hosts.new, 'host')}`;
   if (!names.new.exists) return `removed with ${counted(diff.hosts.old, 'host')}`;
@@ -151,8 +194,13 @@ function resultText(result: InventoryDiff['result']): string {
 }
 
 function totalOf(inventories: readonly InventoryDiff[]): string {
-  const changed = withChanges(inventories).length;
-  const failed = inventories.filter(({ result }) => result === 'errors').length;
-  const counts = `${changed} changed, ${inventories.length - changed - failed} unchanged`;
-  return `${counted(inventories.length, 'inventory', 'inventories')}: ${counts}${failed === 0 ? '' : `, ${failed} with errors`}`;
+  const count = (status: Status): number =>
+    inventories.filter((inventory) => statusOf(inventory) === status).length;
+  const counts = [
+    `${count('changed')} changed`,
+    `${count('equal') + count('unaffected')} unchanged`,
+    ...(count('errors') === 0 ? [] : [`${count('errors')} with errors`]),
+    ...(count('not_compared') === 0 ? [] : [`${count('not_compared')} not compared`]),
+  ];
+  return `${counted(inventories.length, 'inventory', 'inventories')}: ${counts.join(', ')}`;
 }

@@ -1,78 +1,112 @@
 /**
- * Finds, loads and resolves one side of `diff`. All files of a revision are read from its commit.
- * States that Git does not track are read from this machine.
+ * Loads and resolves one side of `diff`, whatever the formats of its sources. All files of a revision
+ * are read from its commit. States that Git does not track are read from this machine.
  */
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
+import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
+import { findPlaybookFolder } from '../../ansible/environments/playbook-folder.js';
+import { readFetching } from '../../ansible/files/revision-files.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { viewAsPlayDecrypted, type PlayOptions } from '../../ansible/layers/play-view.js';
+import { readController } from '../../ansible/templates/controller.js';
+import { findUnreadSources } from '../../ansible/unconverted/unread-sources.js';
+import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { RevisionTree } from '../../base/git/revision-tree.js';
+import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
-import type { Side } from './model.js';
-import type { SideName } from './render-text.js';
-import { type RevisionTree, readFully } from '../../base/git/revision-tree.js';
-import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
+import { startOf, type Source, type Span } from '../../base/source/source.js';
+import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
-import { findApplied } from '../../inventory/state/state.js';
 import { readState } from '../../inventory/state/read-state.js';
-import type { System } from '../../base/platform/system.js';
-import { displayName } from '../../base/source/display-name.js';
-import { inventoryNames } from '../../base/text/inventory-names.js';
-import { startOf, type Source, type Span } from '../../base/source/source.js';
+import { findApplied } from '../../inventory/state/state.js';
 import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
-import { readController } from '../../ansible/templates/controller.js';
-import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { viewAsPlayDecrypted, type PlayOptions } from '../../ansible/layers/play-view.js';
-import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
-import { readTemplates } from './templates.js';
-import type { GitFailure } from '../../base/git/repository.js';
-import { fail, ok, type Result } from '../../base/data/result.js';
-import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { inReadingOrder, type LoadedInventory } from '../../pipeline.js';
+import type { Side } from './model.js';
+import type { SideName } from './render-text.js';
 import { readServiceTasks } from './service-tasks.js';
-import type { Files } from '../../ansible/files/files.js';
-import { openRevisionFiles, readFetching } from '../../ansible/files/revision-files.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { Snapshot } from './snapshots.js';
+import { readTemplates } from './templates.js';
 
-/** The origin of a side. */
-export interface SideOrigin {
-  readonly kind: SideName['kind'];
-  readonly name: string;
-  readonly commit: string | undefined;
-  /** The inventory, or the folder in which to look for it. */
+/** Where a side comes from. */
+export interface SideOrigin extends Snapshot {
+  /** The inventory, or the place where it would be. */
   readonly target: string;
-  /** Undefined to read all files on this machine. */
-  readonly tree: RevisionTree | undefined;
+  /** Undefined if the side has no inventory. */
+  readonly environment: Environment | undefined;
+}
+
+export interface LoadOptions {
+  readonly open: OpenOptions;
+  readonly play: PlayOptions;
 }
 
 export interface LoadedSide {
   readonly name: SideName;
   readonly side: Side;
-  /** Undefined if there is no inventory. */
+  /** Undefined if there is no inventory, or it cannot be read. */
   readonly inventory?: OpenInventory | undefined;
   /** If the side is a revision, file names are prefixed with it. */
   readonly diagnostics: readonly Diagnostic[];
+  /** Those among them about sources that were not read. Beside a typed inventory, they are warnings. */
+  readonly unreadSources: readonly Diagnostic[];
   readonly valid: boolean;
-  /** Undefined if there is no inventory. */
-  readonly path: string | undefined;
 }
 
-/**
- * Finds the inventory of a side. Returns undefined if there is none, or a problem if there are two.
- */
-export function findEntry(
+export async function loadSide(
   system: System,
-  { target, tree }: SideOrigin,
-): Result<string | undefined, GitFailure> {
-  const files = tree?.system ?? system;
-  if (files.kindOf(target) !== 'folder')
-    return ok(files.kindOf(target) === undefined ? undefined : target);
-  const [first, second] = inventoryNames
-    .map((name) => join(target, name))
-    .filter((path) => files.kindOf(path) !== undefined);
-  if (second === undefined) return ok(first);
-  return fail({
-    problem: `\`${displayName(system.cwd, target)}\` contains both \`${inventoryNames.join('` and `')}\``,
-    help: 'remove one of them, or specify the file',
+  origin: SideOrigin,
+  options: LoadOptions,
+): Promise<LoadedSide> {
+  const { kind, name, commit, target, tree, environment } = origin;
+  const first = environment?.typed[0] ?? environment?.sources[0] ?? target;
+  const path = describeEnvironment(system.cwd, { sources: [first] });
+  const describe = (
+    { value, diagnostics }: Outcome<Pick<LoadedSide, 'side' | 'inventory'>>,
+    unreadSources: readonly Diagnostic[],
+  ): LoadedSide => ({
+    ...value,
+    name: { kind, name, commit, path, exists: environment !== undefined },
+    diagnostics: [...new Set([...unreadSources, ...diagnostics])].map((diagnostic) =>
+      tree === undefined || kind !== 'revision' ? diagnostic : withRevision(diagnostic, name, tree),
+    ),
+    unreadSources,
+    valid: !hasErrors(unreadSources) && !hasErrors(diagnostics),
   });
+  const empty = { side: emptySide(target) };
+  const refusals = await listRefusals(origin, options.open);
+  if (environment === undefined || refusals.length > 0)
+    return describe({ value: empty, diagnostics: [] }, refusals);
+  const opened = await openEnvironment(origin, environment, options.open);
+  const { isSound, format } = opened.value;
+  const unreadSources = listUnread(opened.value, environment);
+  if (format !== 'typed' && !isSound) return describe({ ...opened, value: empty }, unreadSources);
+  const { value, diagnostics } = await readFetching(tree, opened.value.files, (files) =>
+    readSide(system, { ...opened.value, files }, options.play),
+  );
+  const all = inReadingOrder(opened.value.loaded, [...opened.diagnostics, ...diagnostics]);
+  return describe({ value, diagnostics: all }, unreadSources);
+}
+
+function listUnread(inventory: OpenInventory, { sources }: Environment): readonly Diagnostic[] {
+  const read = new Set(inventory.sourceFiles.map(({ path }) => path));
+  const isUnread = ({ span: { source } }: Diagnostic): boolean =>
+    source.path !== '' &&
+    !read.has(source.path) &&
+    sources.some((path) => isWithin(path, source.path));
+  return [...inventory.unreadSources, ...inventory.warnings.filter(isUnread)];
+}
+
+/** The errors that are certain before Ansible starts. A part of an environment is not compared. */
+export async function listRefusals(
+  { environment, ask }: SideOrigin,
+  options: OpenOptions,
+): Promise<readonly Diagnostic[]> {
+  return environment?.typed.length === 0
+    ? await ask(({ files }) => findUnreadSources(files.system, environment.sources, options))
+    : [];
 }
 
 /**
@@ -81,84 +115,51 @@ export function findEntry(
  */
 const maxPrefetchedFiles = 500;
 
-/** Loads and resolves the inventory at `path`. */
-export async function loadSide(
-  machine: Files,
-  origin: SideOrigin,
-  path: string | undefined,
-  play: PlayOptions,
-): Promise<LoadedSide> {
-  const { system } = machine;
-  const { kind, name, commit, target, tree } = origin;
-  const shown = displayName(system.cwd, path ?? target);
-  const sideName: SideName = { kind, name, commit, path: shown, exists: path !== undefined };
-  if (path === undefined)
-    return { name: sideName, side: emptySide(target), diagnostics: [], valid: true, path };
-  const files = tree?.system ?? system;
-  const isOwn = (file: string): boolean => isWithin(dirname(path), file);
-  await tree?.prefetch((file) => isOwn(file) && /\.(?:ya?ml|json)$/.test(file), maxPrefetchedFiles);
-  const states = tree?.withUntracked ?? system;
-  const { loaded, applied } = await readFully(tree, async () => {
-    const outcome = await loadApplied(files, path, system, {
-      parse: machine.texts.parseTyped,
-      states,
-    });
-    return { loaded: outcome, applied: await withApplied(states, outcome.value) };
+/** A revision first fetches the settings and the typed inventory, so that Ansible is asked only once. */
+async function openEnvironment(
+  { tree, ask }: Snapshot,
+  environment: Environment,
+  given: OpenOptions,
+): Promise<Outcome<OpenInventory>> {
+  const { typed } = environment;
+  for (const path of typed) {
+    const isOwn = (file: string): boolean =>
+      /\.(?:ya?ml|json)$/.test(file) && isWithin(dirname(path), file);
+    await tree?.prefetch(isOwn, maxPrefetchedFiles);
+  }
+  const playbookDir = await ask(({ files }) => {
+    files.config();
+    return findPlaybookFolder(files, environment);
   });
-  const { value: whole, diagnostics } = resolveHosts(loaded.value, everything);
-  // An `ansible.cfg` that Git does not track applies to both sides.
-  const settings = await readFully(tree, () => readPlaySettings(states, [path], play.playbookDir));
-  const start = openRevisionFiles(machine, tree);
-  const { inventory, view, serviceTasks } = await readFetching(tree, start, (own) =>
-    readAround(openTyped(own, loaded.value, { whole, settings }), play),
-  );
-  const unsorted = [
-    ...loaded.diagnostics,
-    ...diagnostics,
-    ...applied.diagnostics,
-    ...view.diagnostics,
-  ];
-  const allDiagnostics = inReadingOrder(loaded.value, unsorted);
-  const { documents, upstreams } = loaded.value.workspace;
-  return {
-    name: sideName,
-    inventory,
-    side: {
-      resolved: view.value,
-      documents,
-      exports: applied.exports,
-      uses: upstreams?.uses ?? [],
-      folder: dirname(path),
-      controller: readController(system, settings),
-      serviceTasks,
-      templates: await readFully(tree, () =>
-        readTemplates(files, whole.inventory, settings.playbookFolder),
-      ),
-    },
-    diagnostics:
-      tree === undefined || kind !== 'revision'
-        ? allDiagnostics
-        : allDiagnostics.map((diagnostic) => withRevision(diagnostic, name, tree)),
-    valid: allDiagnostics.every(({ severity }) => severity !== 'error'),
-    path,
-  };
+  const options = { ...given, playbookDir: given.playbookDir ?? playbookDir };
+  if (typed.length > 0 && environment.sources.some((source) => source !== typed[0]))
+    await ask((analysis) => analysis.open({ ...environment, sources: typed }, options));
+  return await ask((analysis) => analysis.open(environment, options));
 }
 
-/** The variables files of an inventory, and the roles and tasks of its services. */
-async function readAround(
+/** The hosts with their variables files, and what the services and exports of a typed inventory read. */
+async function readSide(
+  system: System,
   inventory: OpenInventory,
   play: PlayOptions,
-): Promise<
-  { inventory: OpenInventory; view: Outcome<ResolvedInventory> } & Required<
-    Pick<Side, 'serviceTasks'>
-  >
-> {
-  const view = await viewAsPlayDecrypted(inventory, inventory.select(everything).value, play);
-  return {
-    inventory,
-    view,
-    serviceTasks: readServiceTasks(inventory.files, inventory.loaded.inventory),
+): Promise<Outcome<Pick<LoadedSide, 'side' | 'inventory'>>> {
+  const { files, loaded } = inventory;
+  const whole = inventory.select(everything);
+  const view = await viewAsPlayDecrypted(inventory, whole.value, play);
+  const settings = inventory.readSettings(play.playbookDir);
+  const applied = await withApplied(files.revision?.withUntracked ?? system, loaded);
+  const side: Side = {
+    resolved: view.value,
+    documents: loaded.workspace.documents,
+    exports: applied.exports,
+    uses: loaded.workspace.upstreams?.uses ?? [],
+    folder: dirname(inventory.path),
+    controller: readController(system, settings),
+    serviceTasks: readServiceTasks(files, loaded.inventory),
+    templates: readTemplates(files.system, whole.value.inventory, settings.playbookFolder),
   };
+  const diagnostics = [whole, applied, view].flatMap((step) => step.diagnostics);
+  return { value: { side, inventory }, diagnostics };
 }
 
 interface AppliedExports {

@@ -1,14 +1,12 @@
 /** Turns files, folders and a list of changed files into the inventories that a command works on. */
 import type { Analysis } from '../../ansible/analysis/analysis.js';
-import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { isWithin } from '../../base/source/relative-path.js';
 import type { FileStore } from '../../inventory/load/file-store.js';
 import { affectedEnvironments, type AffectingFile } from './affected-inventories.js';
 import { expandOperands, type Operands } from './expand-operands.js';
-import type { Member } from './member.js';
+import { narrowEnvironment, type Member } from './member.js';
 
 export interface Inventories {
   /** In the order of the operands. Those below one folder are sorted by code point. */
@@ -58,7 +56,10 @@ function findCauses(
   changed: readonly string[],
   { playbooks = [] }: Choice,
 ): ReadonlyMap<Member, readonly AffectingFile[]> {
-  const parts = alike.map((same) => ({ member: same[0], environments: same.map(narrow) }));
+  const parts = alike.map((same) => ({
+    member: same[0],
+    environments: same.map(narrowEnvironment),
+  }));
   const all = parts.flatMap(({ environments }) => environments);
   const affected = affectedEnvironments(files, all, changed, { playbooks });
   return new Map(
@@ -68,14 +69,4 @@ function findCauses(
       return distinct.length === 0 ? [] : [[member, distinct] as const];
     }),
   );
-}
-
-/** Leaves out the other typed inventories of the environment, which are members themselves. */
-function narrow({ environment, path }: Member): Environment {
-  if (path === undefined) return environment;
-  const others = environment.typed.filter((other) => other !== path);
-  const sources = environment.sources.filter(
-    (source) => !others.some((other) => isWithin(source, other)),
-  );
-  return { ...environment, sources: sources.length > 0 ? sources : [path], typed: [path] };
 }

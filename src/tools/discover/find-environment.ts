@@ -75,7 +75,7 @@ export function findTypedInventory(system: System, request: FindRequest): Found 
   return findInventory(system, request, (path) => yieldsToSetting(system, path));
 }
 
-function listNamed({ env }: System, files: readonly string[]): readonly string[] {
+export function listNamed({ env }: System, files: readonly string[]): readonly string[] {
   const fromEnvironment = env[fileVariable] ?? '';
   return files.length > 0 || fromEnvironment === '' ? files : [fromEnvironment];
 }

@@ -1,6 +1,7 @@
 /** One of several inventories that a command works on. */
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
 
 /** A typed inventory, or an environment that has none. */
 export interface Member {
@@ -27,4 +28,14 @@ export function unconvertedMember(
 ): Member {
   const name = describeEnvironment(cwd, environment);
   return { name, path: undefined, environment, isBesideTyped };
+}
+
+/** Leaves out the other typed inventories of the environment, which are members themselves. */
+export function narrowEnvironment({ environment, path }: Member): Environment {
+  if (path === undefined) return environment;
+  const others = environment.typed.filter((other) => other !== path);
+  const sources = environment.sources.filter(
+    (source) => !others.some((other) => isWithin(source, other)),
+  );
+  return { ...environment, sources: sources.length > 0 ? sources : [path], typed: [path] };
 }

@@ -6,7 +6,7 @@ import { exposedSides } from '../exposed-sides.js';
 import { hidePlainText } from '../hide-plain-text.js';
 import type { Change, Diff, Side } from '../model.js';
 import type { Difference } from '../node-differences.js';
-import type { Both } from './play-side.js';
+import type { Both } from '../both.js';
 
 interface Additions {
   /** What the layers of plays show. */

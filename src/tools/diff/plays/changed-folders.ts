@@ -3,7 +3,8 @@ import { dirname, join } from 'node:path';
 import { openVarsFolders } from '../../../ansible/vars-files/vars-folder.js';
 import { decodeLeniently } from '../../../base/source/decode.js';
 import type { VarsKind } from '../../../inventory/resolve/layer.js';
-import { mapBoth, type Both, type PlaySide } from './play-side.js';
+import { mapBoth, type Both } from '../both.js';
+import type { PlaySide } from './play-side.js';
 import { outlineProject } from '../../../ansible/playbooks/project-walk.js';
 
 /** The files of one group or host in one folder. */

@@ -10,7 +10,8 @@ import { displaySide, redactedDisplay } from '../display.js';
 import { actionOf, type Cause, type Change } from '../model.js';
 import { differences, type Difference } from '../node-differences.js';
 import { haveSameText } from './changed-folders.js';
-import { mapBoth, type Both, type PlaySide } from './play-side.js';
+import { mapBoth, type Both } from '../both.js';
+import type { PlaySide } from './play-side.js';
 import type { ParsedFile } from '../../../ansible/playbooks/project-files.js';
 import { readVarsFile } from '../../../ansible/vars-files/read-vars-file.js';
 import { asSensitive } from '../../../base/secrecy/secrecy.js';
@@ -115,5 +116,7 @@ function parseShown(side: PlaySide, path: string): ParsedFile {
     : undefined;
   if (own !== undefined && own.unread === undefined) return { root: own.vars };
   const parsed = files.parseIf(path);
-  return parsed.root && files.isInstalled(path) ? { root: asSensitive(parsed.root) } : parsed;
+  return parsed.root && (files.isInstalled(path) || side.isInstalled(path))
+    ? { root: asSensitive(parsed.root) }
+    : parsed;
 }

@@ -19,7 +19,8 @@ import { compareVariables } from '../variables.js';
 import { findChangedNames } from './changed-names.js';
 import { createTemplateFollower, type TemplateFollower } from './follow-templates.js';
 import { collectCases, listEntries, viewCase, type Case, type Entry } from './play-cases.js';
-import { mapBoth, type Both, type PlaySide } from './play-side.js';
+import { mapBoth, type Both } from '../both.js';
+import type { PlaySide } from './play-side.js';
 
 export interface Comparison {
   readonly sides: Both<PlaySide>;
@@ -170,7 +171,7 @@ function layerRestrictor(
       : layer.vars.entries;
     if (entries.length === 0) return [];
     const vars = names ? { ...layer.vars, entries } : layer.vars;
-    const isInstalled = files.isInstalled(vars.source.path);
+    const isInstalled = files.isInstalled(vars.source.path) || side.isInstalled(vars.source.path);
     return [
       { ...layer, vars: isInstalled ? { ...asSensitive(vars), sensitive: undefined } : vars },
     ];

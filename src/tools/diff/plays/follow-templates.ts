@@ -13,7 +13,8 @@ import type { HostPair } from '../match-hosts.js';
 import type { Change, SideKey } from '../model.js';
 import { listNames, listUnshared } from './changed-names.js';
 import type { Case, CaseViews } from './play-cases.js';
-import { mapBoth, type Both, type PlaySide } from './play-side.js';
+import { mapBoth, type Both } from '../both.js';
+import type { PlaySide } from './play-side.js';
 
 /** Takes the changes that a case sees, and returns them with `derived`. The layers of the case must be complete. */
 export type TemplateFollower = (

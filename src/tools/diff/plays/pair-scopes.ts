@@ -4,7 +4,8 @@ import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { mapBoth, type Both, type PlaySide } from './play-side.js';
+import { mapBoth, type Both } from '../both.js';
+import type { PlaySide } from './play-side.js';
 
 type Pair<T> = Both<T | undefined>;
 

@@ -8,7 +8,8 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { HostPair } from '../match-hosts.js';
 import type { Side, SideKey } from '../model.js';
-import { mapBoth, type Both, type PlaySide } from './play-side.js';
+import { mapBoth, type Both } from '../both.js';
+import type { PlaySide } from './play-side.js';
 
 /** What one side adds to the inventory for a host. */
 interface Context {

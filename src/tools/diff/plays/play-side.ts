@@ -8,19 +8,15 @@ import type { RevisionTree } from '../../../base/git/revision-tree.js';
 import type { System } from '../../../base/platform/system.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
-import { readAnsibleConfig } from '../../../formats/ansible-config/read-config.js';
+import { mapBoth, type Both } from '../both.js';
 import type { Side, SideKey } from '../model.js';
-
-export type Both<T> = Readonly<Record<SideKey, T>>;
-
-export function mapBoth<T, U>(both: Both<T>, map: (item: T, key: SideKey) => U): Both<U> {
-  return { old: map(both.old, 'old'), new: map(both.new, 'new') };
-}
 
 export interface OpenSide {
   readonly side: Side;
   readonly inventory: OpenInventory;
   readonly tree: RevisionTree | undefined;
+  /** Whether a path is in a role or collection that Git ignores. */
+  readonly isInstalled: (path: string) => boolean;
 }
 
 export interface PlaySide extends OpenSide {
@@ -73,9 +69,10 @@ export function openPlaySides(
  * have their own root. Two inventories of one project, which have no playbooks of their own, share it.
  */
 function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
-  const config = readAnsibleConfig(system);
   const folders = mapBoth(sides, ({ side }) => system.realPath(side.folder));
-  const roots = mapBoth(folders, (folder) => findRoot(system, folder, config));
+  const roots = mapBoth(folders, (folder, key) =>
+    findRoot(system, folder, sides[key].inventory.files.config()),
+  );
   const areApart =
     roots.old !== roots.new && isWithin(roots.old, folders.old) && isWithin(roots.new, folders.new);
   if (folders.old === folders.new || areApart) return roots;

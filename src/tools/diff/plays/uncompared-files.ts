@@ -15,7 +15,7 @@ import { relativePath } from '../../../base/source/relative-path.js';
 import { fileWord } from '../../../base/text/shell-word.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import type { SideOrigin } from '../side.js';
-import type { Both } from './play-side.js';
+import type { Both } from '../both.js';
 import type { Files } from '../../../ansible/files/files.js';
 
 /** Hidden folders, the folders that are compared anyway, and the parts of roles without variables. */

@@ -1,0 +1,155 @@
+/** `diff` for several environments. One that cannot be compared does not stop the others. */
+import { resolve } from 'node:path';
+import { defaultIgnoredNames, findSourceFiles } from '../../ansible/ask/source-files.js';
+import { findAnsible } from '../../ansible/ask/start-driver.js';
+import { findUnreadSources } from '../../ansible/unconverted/unread-sources.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import type { GitFailure } from '../../base/git/repository.js';
+import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { InventoryPair } from '../../tools/diff/pair-inventories.js';
+import { listChangedYaml, noteUncompared } from '../../tools/diff/plays/uncompared-files.js';
+import type { InventoryDiff, LeftOut, NotCompared } from '../../tools/diff/render-several.js';
+import { listRefusals } from '../../tools/diff/side.js';
+import type { Machine } from '../../tools/diff/snapshots.js';
+import {
+  compareOrigins,
+  sideMessages,
+  type CompareSettings,
+  type SideOutcome,
+} from './compare-origins.js';
+
+export interface SeveralSettings extends CompareSettings {
+  readonly colour: boolean | undefined;
+  /** The sources in Ansible's formats that the command line or the settings in use name, if none is typed. */
+  readonly mainSources: readonly string[] | undefined;
+  /** True if the output has the fields of a single diff for these sources. */
+  readonly showsMain: boolean;
+}
+
+export interface SeveralDiffs {
+  readonly inventories: readonly InventoryDiff[];
+  readonly stderr: string;
+}
+
+export async function diffSeveral(
+  machine: Machine,
+  pairs: readonly InventoryPair[],
+  settings: SeveralSettings,
+): Promise<Result<SeveralDiffs, GitFailure>> {
+  const { system } = machine;
+  const main = settings.showsMain ? pairs.find((pair) => isMain(pair, settings)) : undefined;
+  const inventories: InventoryDiff[] = [];
+  const sides: Record<'counted' | 'advisory', SideOutcome[]> = { counted: [], advisory: [] };
+  for (const pair of pairs) {
+    const { file, causes } = pair;
+    const isCompared =
+      causes !== undefined || pair === main || (await mayBeUnread(machine, pair, settings));
+    const compared = isCompared ? await compareOrigins(machine, pair, settings) : undefined;
+    if (compared?.ok === false) return fail(compared.error);
+    const { result, sides: own = [] } = compared?.value ?? {};
+    const entry = { file, causes: causes ?? [], isMain: pair === main };
+    if (result === 'errors' || isAbsent(pair)) {
+      const refusal = explainRefusal(pair, own, settings);
+      inventories.push({ ...entry, leftOut: [], result: refusal });
+      if (refusal.isFailure) pushAll(sides.counted, own);
+      else if (refusal.reason === undefined) pushAll(sides.advisory, own);
+    } else {
+      inventories.push({ ...entry, result, leftOut: listLeftOut(machine, pair, own) });
+      pushAll(sides.counted, own);
+    }
+  }
+  const messages = [sides.counted, sides.advisory].map((own) =>
+    sideMessages(system, own, settings.colour),
+  );
+  const note = await noteForSeveral(machine, pairs, settings);
+  return ok({ inventories, stderr: messages.join('') + note });
+}
+
+function isAbsent({ old, new: current }: InventoryPair): boolean {
+  return old.environment === undefined && current.environment === undefined;
+}
+
+function explainRefusal(
+  pair: InventoryPair,
+  sides: readonly SideOutcome[],
+  settings: SeveralSettings,
+): NotCompared {
+  const reason = isAbsent(pair) ? 'its sources do not exist' : findReason(sides);
+  const hasErrors = reason === undefined && !pair.member.isBesideTyped;
+  return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
+}
+
+function listLeftOut(
+  { system }: Machine,
+  { missing }: InventoryPair,
+  sides: readonly SideOutcome[],
+): readonly LeftOut[] {
+  const reasons = new Map([
+    ...missing.map((path) => [path, 'it exists on neither side'] as const),
+    ...sides
+      .flatMap(({ unreadSources }) => unreadSources)
+      .map(({ span, message }) => [span.source.path, message] as const),
+  ]);
+  return [...reasons].map(([path, reason]) => ({ file: displayName(system.cwd, path), reason }));
+}
+
+function isMain({ member }: InventoryPair, { mainSources = [] }: SeveralSettings): boolean {
+  return member.environment.sources.some((source) =>
+    mainSources.some((main) => isWithin(main, source)),
+  );
+}
+
+/**
+ * Whether the command fails without this environment. A project may rely on a comparison that
+ * passes as long as its typed inventories, or else those that it names, can be read.
+ */
+function mustBeRead(pair: InventoryPair, settings: SeveralSettings): boolean {
+  const { path, environment, isBesideTyped } = pair.member;
+  if (path !== undefined || environment.origin === 'named') return true;
+  return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
+}
+
+/** Whether an environment that no change affects has to be named as not compared. Ansible is not asked. */
+async function mayBeUnread(
+  { system }: Machine,
+  pair: InventoryPair,
+  settings: SeveralSettings,
+): Promise<boolean> {
+  const { environment, ask } = pair.new;
+  if (environment?.typed.length !== 0) return false;
+  if ((await listRefusals(pair.new, settings.open)).length > 0) return true;
+  if (!mustBeRead(pair, settings)) return false;
+  const inFolders = await ask(({ files }) => {
+    const { read } = findSourceFiles(files.system, environment.sources, defaultIgnoredNames);
+    return findUnreadSources(files.system, read, settings.open);
+  });
+  return inFolders.length > 0 || findAnsible(system) === undefined;
+}
+
+/** Undefined if the files themselves have errors. */
+function findReason(sides: readonly SideOutcome[]): string | undefined {
+  const errors = sides.flatMap(({ diagnostics, unreadSources }) => [
+    ...unreadSources.filter(({ severity }) => severity === 'error'),
+    ...diagnostics.filter(({ code }) => code === 'import/no-ansible'),
+  ]);
+  return errors[0]?.message;
+}
+
+async function noteForSeveral(
+  { system, analysis }: Machine,
+  pairs: readonly InventoryPair[],
+  { play }: SeveralSettings,
+): Promise<string> {
+  const [first] = pairs;
+  if (first === undefined || play.playbooks.length > 0) return '';
+  const compared = pairs.flatMap(({ causes = [] }) =>
+    causes.map(({ file }) => resolve(system.cwd, file)),
+  );
+  const changed = await listChangedYaml(system, {
+    old: first.old,
+    new: { ...first.new, target: first.old.target },
+  });
+  return noteUncompared(analysis.files, first.new.target, changed, compared);
+}
