@@ -195,12 +195,13 @@ describe('in the CI of examples/company,', function () {
   });
 
   it('GitHub installs Ansible for a second environment, and comments if it cannot be read', async () => {
+    // The build needs programs that are not among the `tools` below.
+    await runAction({ checks: '' });
     repository.commit({ 'inventories/lab/hosts': '[web]\nlab1\n' });
     const tools = temporaryFolder('tools');
     writeFiles(tools, { python3: `#!/bin/sh\necho "$@" > '${tools}/python.log'\nexit 1\n` });
     const programs = ['node', 'git', 'bash'].join(' ');
     await shell(`for name in ${programs}; do ln -s "$(command -v $name)" '${tools}'; done`, {});
-    await runAction({ checks: '' });
     const { exitCode, log } = await runAction({ base: 'HEAD~1', comment: 'true' }, { PATH: tools });
     expect(exitCode, log).to.equal(0);
     expect(textOf(tools, 'python.log')).to.match(/^-m venv /);

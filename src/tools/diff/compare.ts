@@ -11,7 +11,7 @@ import { compareGroups, compareOptions } from './groups.js';
 import { hidePlainText } from './hide-plain-text.js';
 import { matchHosts, movedHosts, type HostMatches } from './match-hosts.js';
 import { findTagRenames, type TagRenames } from './match-tags.js';
-import { compareMemberships } from './memberships.js';
+import { compareMemberships, compareMergedGroups } from './memberships.js';
 import type { Change, Diff, Side, SideKey } from './model.js';
 import { compareSecretSources, compareServices } from './services.js';
 import { displayText } from './display.js';
@@ -39,6 +39,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     : findTagRenames(old.resolved, current.resolved);
   const { pairs } = matches;
   const variables = compareVariables(old, current, pairs, renames);
+  const sides = { old: old.resolved, new: current.resolved };
   const compareDefinitions = (): readonly Change[] => {
     const tags = compareTags(old, current, pairs, renames);
     return [
@@ -46,9 +47,9 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
       ...compareGroups(old, current, pairs, renames),
       ...compareChildOrder(old, current, renames),
       ...compareGroupVariables(old, current, renames, variables.changes),
+      ...compareMergedGroups(sides, pairs),
     ];
   };
-  const sides = { old: old.resolved, new: current.resolved };
   let changes: readonly Change[] = [
     ...(isConversion ? [] : compareOptions(old, current)),
     ...compareHosts(matches, old),

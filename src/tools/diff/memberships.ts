@@ -13,6 +13,16 @@ import { mapBoth, type Both } from './both.js';
 import type { HostPair } from './match-hosts.js';
 import { addedOrRemoved, type Change } from './model.js';
 
+/** What the other sources beside a typed inventory change about its groups and their own. */
+export function compareMergedGroups(
+  sides: Both<ResolvedInventory>,
+  pairs: readonly HostPair[],
+): readonly Change[] {
+  if (sides.old.merged === undefined && sides.new.merged === undefined) return [];
+  const typed = mapBoth(sides, (side) => side.merged?.typed ?? side);
+  return compareMemberships(sides, pairs, typed);
+}
+
 /** What also differs between the `parts` of the sides has been reported, and is left out. */
 export function compareMemberships(
   sides: Both<ResolvedInventory>,
@@ -64,9 +74,9 @@ export function compareMemberships(
 /** A group that no tag defines gets the start of the inventory. */
 function locateGroups(resolved: ResolvedInventory): (group: string) => Span {
   const spans = new Map<string, Span>();
-  const { inventory } = resolved;
-  for (const tag of inventory.tags.values())
-    memo(spans, tagGroup(tag.name, inventory.ansible), () => tag);
-  const { path } = inventory;
+  for (const { inventory } of [resolved, resolved.merged?.whole ?? resolved])
+    for (const tag of inventory.tags.values())
+      memo(spans, tagGroup(tag.name, inventory.ansible), () => tag);
+  const { path } = resolved.inventory;
   return (group) => spans.get(group) ?? startOf({ path, name: basename(path), text: '' });
 }

@@ -204,6 +204,36 @@ describe('diff across a conversion', () => {
   });
 });
 
+describe('diff with a typed inventory and another source', () => {
+  const mixed = {
+    'ansible.cfg': setting('inventory.yaml,rest.ini'),
+    'inventory.yaml': typed('{name: a, tags: [web]}', 'tags: {web: {}}\n'),
+    'rest.ini': '[web]\nb size=1\n[db]\nc\n',
+  };
+  const edit = { 'rest.ini': '[web]\nb size=2\n[db]\nc\na\n' };
+
+  for (const line of ['HEAD~1', '-r HEAD~1 HEAD'])
+    it(`${line} shows the values and groups that the other source changes`, async () => {
+      const { stdout, starts } = await diff(mixed, edit, line);
+      expect(stdout).to.include('2 of 3 hosts touched, 2 changes').and.include('size  1 → 2');
+      expect(stdout).to.include('+ group db  on 1 host: a');
+      expect(starts).to.equal(2);
+    });
+
+  it('shows only the new tag of a host that moves into the typed inventory', async () => {
+    const hosts = '{name: a, tags: [web]}, {name: b, tags: [web], vars: {size: 1}}';
+    const moved = { 'inventory.yaml': typed(hosts, 'tags: {web: {}}\n'), 'rest.ini': '[db]\nc\n' };
+    const { stdout } = await diff(mixed, moved, 'HEAD~1');
+    expect(stdout).to.include('1 change').and.include('+ tag web  on 1 host: b');
+  });
+
+  it('names the other source if Ansible is missing, and passes', async () => {
+    const { exitCode, stdout } = await diff(mixed, edit, '-r HEAD~1 --markdown', false);
+    expect(stdout).to.include('`rest.ini` is not compared').and.include('<!--');
+    expect(exitCode).to.equal(0);
+  });
+});
+
 describe('a CI job', () => {
   for (const [title, files, needsAnsible] of [
     ['a typed inventory', {}, false],
