@@ -8,21 +8,26 @@ import type { CheckResult, CheckLevel } from '../../tools/doctor/finding.js';
 import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
 import type { System } from '../../base/platform/system.js';
 import { pushAll } from '../../base/data/arrays.js';
-import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { fileVariable } from '../../tools/discover/find-inventory.js';
-import type { CommandRequest } from '../arguments/context.js';
-import { locateInventory } from '../inventory/locate.js';
+import type { Context } from '../arguments/context.js';
+import { explainNotFound } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
-import { chooseInventories } from '../several/choose-inventories.js';
+import { chooseInventories, takeUnconverted } from '../several/choose-inventories.js';
 import type { Targets } from '../../tools/discover/targets.js';
 import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import { totalOf } from '../terminal/check-result.js';
 import { nodeVersion } from '../../base/platform/version.js';
 import { counted } from '../../base/text/counted.js';
-import { playbookFlag } from '../inventory/play-flags.js';
+import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { openAnalysis, type Analysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
+import { findEnvironment } from '../../tools/discover/find-environment.js';
+import { unconvertedMember, type Member } from '../../tools/discover/member.js';
+import { inspectInventoryFolders } from '../../tools/doctor/inventory-folder.js';
+import { inspectUnconverted } from '../../tools/doctor/unconverted.js';
+import { isAdvisory, openUnconverted, type Opened } from '../several/check-unconverted.js';
 
 export const doctorCommand = defineCommand({
   name: 'doctor',
@@ -30,7 +35,7 @@ export const doctorCommand = defineCommand({
   operands: { FILE: filesOperand },
   flags: {
     ...targetFlags,
-    ...playbookFlag,
+    ...unconvertedFlags,
     'with-inventory': {
       kind: 'names',
       value: 'FILE',
@@ -46,6 +51,7 @@ export const doctorCommand = defineCommand({
     const request = {
       ...context,
       ...options,
+      reading: readOpenOptions(context.system, options),
       playbookFolder: options['playbook-dir'],
       otherInventories: options['with-inventory'],
     };
@@ -57,29 +63,60 @@ export const doctorCommand = defineCommand({
 });
 
 /** The request of `doctor`. */
-interface DoctorCommandRequest extends CommandRequest {
+interface DoctorCommandRequest extends Context {
+  readonly reading: OpenOptions;
   readonly playbookFolder: string | undefined;
   readonly otherInventories: readonly string[];
   readonly strict: boolean;
   readonly format: 'text' | 'json';
 }
 
-async function runDoctor(system: System, request: DoctorCommandRequest): Promise<CommandResult> {
-  const located = locateInventory(system, request);
-  const inventory = located.ok
-    ? { path: located.value }
-    : { missing: located.error.message, remedy: located.error.help };
+/** If Ansible would use another inventory, that is a finding, and so no notice is printed. */
+async function examineOne(
+  system: System,
+  request: DoctorCommandRequest,
+): Promise<readonly CheckResult[]> {
+  const located = findEnvironment(system, { ...request, ...takeUnconverted(request.reading) });
   const fromEnvironment = system.env[fileVariable] ?? '';
   const named = request.file ?? (fromEnvironment === '' ? undefined : fromEnvironment);
-  const { playbookFolder, otherInventories } = request;
-  const findings = await examine(system, {
-    inventory,
-    named,
-    playbookFolder,
-    otherInventories,
-    node: nodeVersion,
-    disk: nodeDisk,
-  });
+  const common = { ...request, named, node: nodeVersion, disk: nodeDisk };
+  if (!located.ok) {
+    const { message, help } = explainNotFound(system, located.error, request);
+    return await examine(system, { ...common, inventory: { missing: message, remedy: help } });
+  }
+  const [path] = located.value.typed;
+  if (path !== undefined) return await examine(system, { ...common, inventory: { path } });
+  const analysis = openAnalysis(system);
+  const member = unconvertedMember(system.cwd, located.value);
+  const opened = await analysis.open(member.environment, request.reading);
+  return bySubject([
+    ...examineUnconverted(analysis, member, opened),
+    ...examineMachine(system, common, false),
+  ]);
+}
+
+/** Beside a typed inventory, an environment fails the check only if it is named and Ansible rejects it. */
+function examineUnconverted(
+  { files }: Analysis,
+  member: Member,
+  opened: Opened | undefined,
+): readonly CheckResult[] {
+  if (opened === undefined) {
+    const message = `\`${member.name}\` was not checked, because \`ansible-inventory\` is not on the PATH`;
+    return [{ subject: 'inventory', level: 'note', message }];
+  }
+  const folder = member.environment.sources.find((path) => files.system.kindOf(path) === 'folder');
+  const findings = [
+    ...inspectUnconverted(member.name, opened, member.isBesideTyped ? 'warning' : 'error'),
+    ...inspectInventoryFolders(files.system, folder, undefined),
+  ];
+  return isAdvisory(member)
+    ? findings.map((finding) => (finding.level === 'ok' ? finding : { ...finding, level: 'note' }))
+    : findings;
+}
+
+async function runDoctor(system: System, request: DoctorCommandRequest): Promise<CommandResult> {
+  const findings = await examineOne(system, request);
   const stdout =
     request.format === 'json'
       ? jsonForTerminals({ findings, ...countsOf(findings) })
@@ -96,7 +133,10 @@ async function examineSeveral(
   targets: Targets,
   request: DoctorCommandRequest,
 ): Promise<CommandResult> {
-  const chosen = await chooseInventories(system, targets);
+  const chosen = await chooseInventories(system, targets, takeUnconverted(request.reading));
+  const { analysis, members, allMembers, allPaths } = chosen;
+  const opened = await openUnconverted(analysis, members, request.reading);
+  const hasTyped = allPaths.length > 0 || allMembers.length === 0;
   const general = bySubject([
     ...chosen.errors.map(({ message, help }): CheckResult => ({
       subject: 'inventory',
@@ -104,15 +144,17 @@ async function examineSeveral(
       message,
       ...(help === undefined ? {} : { remedy: help }),
     })),
-    ...examineMachine(system, { named: undefined, node: nodeVersion, disk: nodeDisk }),
+    ...examineMachine(system, { named: undefined, node: nodeVersion, disk: nodeDisk }, hasTyped),
   ]);
   const inventories: { readonly file: string; readonly findings: readonly CheckResult[] }[] = [];
   const problems = new Map<string, CheckResult>();
   const lines = [...linesOf(general), ''];
-  for (const path of chosen.paths) {
-    const file = displayName(system.cwd, path);
+  for (const member of members) {
+    const { name: file, path } = member;
     const findings = bySubject(
-      await examineInventory(chosen.store, path, { ...request, named: file }),
+      path === undefined
+        ? examineUnconverted(analysis, member, opened.get(member))
+        : await examineInventory(chosen.files, path, { ...request, named: file }),
     );
     inventories.push({ file, findings, ...countsOf(findings) });
     lines.push(`${escapeControls(file)}: ${countsText(findings)}`);

@@ -94,7 +94,7 @@ export function narrowToHost(context: Context, host: string): Context {
     : { ...context, unconverted: { ...unconverted, host } };
 }
 
-export function listVaultOptions(options: UnconvertedFlagValues): readonly string[] {
+function listVaultOptions(options: UnconvertedFlagValues): readonly string[] {
   return [
     ...options['vault-id'].map((id) => `--vault-id=${id}`),
     ...options['vault-password-file'].map((file) => `--vault-password-file=${file}`),

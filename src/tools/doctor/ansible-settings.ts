@@ -18,7 +18,12 @@ import { shortPluginName } from '../../base/text/ansible-names.js';
 const program = 'ansible-config';
 const configVariable = 'ANSIBLE_CONFIG';
 
-export function inspectAnsible(system: System, command: CommandFor): readonly CheckResult[] {
+/** Which plugins are enabled matters only to a typed inventory. */
+export function inspectAnsible(
+  system: System,
+  command: CommandFor,
+  hasTyped: boolean,
+): readonly CheckResult[] {
   const ignored = inspectIgnoredConfig(system);
   if ((findBesideWheel(system, program) ?? findProgram(system, program)) === undefined) {
     return [
@@ -33,7 +38,8 @@ export function inspectAnsible(system: System, command: CommandFor): readonly Ch
   }
   const config = readAnsibleConfig(system);
   const refused = findRefusedSetting(config);
-  if (refused === undefined) return [inspectUnparsed(config), inspectPlugins(config), ...ignored];
+  if (refused === undefined)
+    return [inspectUnparsed(config), ...(hasTyped ? [inspectPlugins(config)] : []), ...ignored];
   return [
     ...ignored,
     {

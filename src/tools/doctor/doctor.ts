@@ -5,7 +5,6 @@
 import { resolve } from 'node:path';
 import { cacheFolder, planCache } from '../cache/cache.js';
 import type { Disk } from '../cache/disk.js';
-import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
 import { validatePath, type Resolution } from '../../pipeline.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -28,7 +27,8 @@ import { refusePluginConfig } from './plugin.js';
 import { openTyped } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { inspectSlowPlays } from './slow-plays.js';
-import { openFiles } from '../../ansible/files/files.js';
+import { openFiles, type Files } from '../../ansible/files/files.js';
+import { inspectInventorySetting } from './inventory-setting.js';
 
 export interface DoctorRequest {
   /**
@@ -55,7 +55,7 @@ export async function examine(
   const { inventory } = request;
   const findings = [
     ...('path' in inventory
-      ? await examineInventory(createFileStore(system), inventory.path, request)
+      ? await examineInventory(openFiles(system), inventory.path, request)
       : [
           {
             subject: 'inventory',
@@ -70,15 +70,16 @@ export async function examine(
   return bySubject(findings);
 }
 
-/** The findings that are the same for all inventories: Ansible's settings, Node and the cache. */
+/** The findings that are the same for all inventories: Ansible's settings, Node and the cache, which only typed inventories use. */
 export function examineMachine(
   system: System,
   { named, node, disk }: Pick<DoctorRequest, 'named' | 'node' | 'disk'>,
+  hasTyped = true,
 ): readonly CheckResult[] {
   return [
-    ...inspectAnsible(system, commandFor(named)),
+    ...inspectAnsible(system, commandFor(hasTyped ? named : undefined), hasTyped),
     ok('node', `Node ${node}`),
-    ...inspectCache(system, disk),
+    ...(hasTyped ? inspectCache(system, disk) : []),
   ];
 }
 
@@ -89,7 +90,7 @@ export function bySubject(findings: readonly CheckResult[]): readonly CheckResul
 
 /** The findings about the inventory at an absolute path and the files around it. */
 export async function examineInventory(
-  store: FileStore,
+  files: Files,
   path: string,
   {
     named,
@@ -97,20 +98,21 @@ export async function examineInventory(
     otherInventories = [],
   }: Omit<DoctorRequest, 'inventory' | 'node' | 'disk'>,
 ): Promise<readonly CheckResult[]> {
+  const store = files.store();
   const { system } = store;
   const pluginConfig = readPluginConfig(system, path);
   if (pluginConfig !== undefined) {
     const refusal = refusePluginConfig(system, pluginConfig);
     if (refusal !== undefined) return [refusal];
     const request = { named: undefined, playbookFolder, otherInventories };
-    return examineInventory(store, pluginConfig.inventory, request);
+    return examineInventory(files, pluginConfig.inventory, request);
   }
   const settings = readPlaySettings(system, [path], playbookFolder);
   const source = store.open(path).value?.source;
   const namedFolder = findNamedFolder(system, named);
   const resolution = validatePath(system, path, everything, { store });
   const { loaded, resolved, valid } = resolution;
-  const inventory = openTyped(openFiles(system), loaded, { whole: resolved, settings });
+  const inventory = openTyped(files, loaded, { whole: resolved, settings });
   const inPlay = valid ? { inventory, view: viewAsPlay(inventory, resolved).value } : undefined;
   return [
     inspectValidity(
@@ -132,6 +134,7 @@ export async function examineInventory(
     ...inspectVarsFiles(system, settings, inPlay),
     ...(inPlay ? inspectConnections(resolution.resolved, inPlay.view) : []),
     ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
+    ...inspectInventorySetting(files, path, inventory.listHosts()),
     ...inspectHostSources(resolution),
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),
