@@ -114,7 +114,12 @@ describe('an ordinary inventory', function () {
   };
   const withSetting = (line: string): Files => ({ 'ansible.cfg': `[defaults]\n${line}\n` });
   for (const [line, files, exitCode, expected] of [
-    ['hosts', { 'inventory.yaml': own }, 0, /^mine\n$/],
+    [
+      'hosts',
+      { 'inventory.yaml': own },
+      0,
+      /^mine\n.*using `inventory.yaml`, but Ansible uses `hosts.ini`.*\n$/,
+    ],
     ['lint --recursive', { 'sub/inventory.yaml': own }, 0, /2 inventories: 2 passed/],
     ['explain --at sub/inventory.yaml:2', { 'sub/inventory.yaml': own }, 0, /host mine/],
     ['lint --recursive .', { 'site.yml': '- hosts: all\n' }, 0, /^hosts.ini: /],
