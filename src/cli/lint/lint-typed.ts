@@ -1,6 +1,9 @@
 /** `lint` and `lint --fix` for inventories in our format. */
+import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
-import { memo } from '../../base/data/memo.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -23,29 +26,38 @@ import {
   openProjectsOf,
   type PlaybookChoice,
 } from '../../tools/lint/plays/open-project.js';
+import { readConfiguredLevels } from '../../tools/lint/settings.js';
 import { writeFixed } from '../files/write-fixed.js';
+import { mergeOtherSources, type OtherSources } from './lint-mixed.js';
 import { applyStrict, summarize, type LintReport } from './lint-report.js';
 
 export interface TypedSettings extends PlaybookChoice {
   readonly strict: boolean;
   readonly fix: boolean;
   readonly dryRun: boolean;
+  /** How Ansible reads the sources in its own formats. */
+  readonly reading: OpenOptions;
   /** Absolute paths of folders with inventories that use exports or files of this one. */
   readonly consumers: readonly string[];
 }
 
-type TypedOptions = TypedSettings & { readonly project: ProjectRules };
+interface TypedOptions extends TypedSettings {
+  readonly project: ProjectRules;
+  /** With the settings of the environment. */
+  readonly files: Files;
+  readonly environment?: Environment | undefined;
+}
 
 /** Fixes are written through `system`. */
 export async function lintTyped(
   system: System,
   files: Files,
   path: string,
-  settings: TypedSettings,
+  settings: TypedSettings & Pick<TypedOptions, 'environment'>,
 ): Promise<LintReport> {
-  const project = openProjectRules(files, [path], settings);
-  if (!settings.fix) return check(system, validatePath(system, path), { ...settings, project });
-  const { report, edited } = planFixes(system, path, { ...settings, project });
+  const options = { ...settings, files, project: openProjectRules(files, [path], settings) };
+  if (!settings.fix) return await check(system, validatePath(system, path), options);
+  const { report, edited } = planFixes(system, path, options);
   const failure = await write(system, edited, settings);
   return failure === undefined ? report : notFixed(report.file, failure);
 }
@@ -56,23 +68,55 @@ export async function lintTyped(
  */
 export async function lintAllTyped(
   system: System,
-  { files, store, paths, allPaths }: Inventories,
+  inventories: Inventories,
   settings: TypedSettings,
 ): Promise<readonly LintReport[]> {
+  const { store, allPaths } = inventories;
   const peers = peersOf(store, allPaths);
-  const projects = openProjectsOf(files, paths, settings);
-  const settingsOf = (path: string): TypedOptions => ({ ...settings, project: projects(path) });
-  if (!settings.fix)
-    return paths.map((path) => check(store.system, peers.resolve(path), settingsOf(path), peers));
+  const members = listTypedMembers(inventories, settings);
+  if (!settings.fix) {
+    const checked: LintReport[] = [];
+    for (const { path, open } of members)
+      checked.push(await check(store.system, peers.resolve(path), open(), peers));
+    return checked;
+  }
   let run: FixRun = { peers, edited: editedFiles(store.system) };
-  const reports = paths.map((path) => {
-    const { report, edited } = planFixes(run.peers.system, path, settingsOf(path), run);
+  const reports = members.map(({ path, open }) => {
+    const { report, edited } = planFixes(run.peers.system, path, open(), run);
     if (edited !== run.edited)
       run = { peers: peersOf(createFileStore(edited.system), allPaths), edited };
     return report;
   });
   const failure = await write(system, run.edited, settings);
   return failure === undefined ? reports : reports.map(({ file }) => notFixed(file, failure));
+}
+
+/** Each is read with its own `ansible.cfg`, but the levels are those of the working directory. */
+function listTypedMembers(
+  { files: general, members }: Inventories,
+  settings: TypedSettings,
+): readonly { readonly path: string; readonly open: () => TypedOptions }[] {
+  const typed = members.flatMap(({ path, environment }) => {
+    const { config } = environment;
+    const isGeneral = config === undefined || config === general.config().file?.path;
+    return path
+      ? { path, environment, files: isGeneral ? general : general.withConfig(config) }
+      : [];
+  });
+  const alike = groupedBy(typed, ({ files }) => files);
+  const projects = oncePerObject((files: Files) =>
+    openProjectsOf(files, alike.get(files)?.map(({ path }) => path) ?? [], settings),
+  );
+  const levels = once(() => readConfiguredLevels(general.system));
+  return typed.map(({ path, environment, files }) => ({
+    path,
+    open: () => ({
+      ...settings,
+      environment,
+      files,
+      project: { ...projects(files)(path), levels: levels() },
+    }),
+  }));
 }
 
 function peersOf(store: FileStore, paths: readonly string[]): RelatedInventories {
@@ -85,40 +129,49 @@ function peersOf(store: FileStore, paths: readonly string[]): RelatedInventories
   };
 }
 
-function check(
+async function check(
   system: System,
   resolution: Resolution,
-  { consumers, strict, project }: TypedOptions,
+  { consumers, strict, project, files, environment, reading }: TypedOptions,
   peers?: RelatedInventories,
-): LintReport {
+): Promise<LintReport> {
+  const { valid, loaded } = resolution;
+  const others =
+    valid && environment?.sources.some((source) => !environment.typed.includes(source)) === true
+      ? await mergeOtherSources(files, resolution, environment, reading)
+      : undefined;
   const options = lintOptionsFor(system, resolution, consumers, peers);
-  const watched = watchVarsFiles(project);
-  const findings = findingsWithAdopted(resolution, { ...options, project: watched.project });
+  const adapted = adaptRules(project, others);
+  const findings = findingsWithAdopted(resolution, { ...options, project: adapted.project });
   const removable = findings.filter(({ fix }) => fix !== undefined).length;
   const hint =
     (removable === 0 ? '' : `; --fix may remove ${removable}`) +
     describeSkipped(system, options.neighbours);
-  const { valid, loaded } = resolution;
   const file = displayName(system.cwd, loaded.workspace.path);
-  const diagnostics = findings.map(({ diagnostic }) => diagnostic);
+  const name = [
+    file,
+    ...(others?.merged?.merged?.sourceFiles ?? []).map((source) => source.name),
+  ].join(', ');
+  const diagnostics = [...findings.map(({ diagnostic }) => diagnostic), ...(others?.gaps ?? [])];
   return {
     file,
     diagnostics: applyStrict(diagnostics, strict),
-    describe: (left) => [`${file}: ${summarize(valid, left)}${valid ? hint : ''}`],
-    varsFiles: watched.list(),
+    describe: (left) => [`${name}: ${summarize(valid, left)}${valid ? hint : ''}`],
+    varsFiles: adapted.list(),
   };
 }
 
-/** Notes which variables files the rules read for the hosts of an inventory. */
-function watchVarsFiles(original: ProjectRules): {
-  readonly project: ProjectRules;
-  readonly list: () => readonly string[];
-} {
+/** Gives the rules the other sources, and notes which variables files they read for the hosts. */
+function adaptRules(
+  original: ProjectRules,
+  { merged, warnings = [] }: Partial<OtherSources> = {},
+): { readonly project: ProjectRules; readonly list: () => readonly string[] } {
   let read: ReadonlyMap<string, unknown> | undefined;
   const openInputs: ProjectRules['openInputs'] = (resolution) => {
-    const inputs = original.openInputs(resolution);
+    const { files, ...inputs } = original.openInputs(resolution, merged);
     read = inputs.hosts?.inventory.varsFiles;
-    return inputs;
+    const listUnread = (): readonly Diagnostic[] => [...warnings, ...files.listUnread()];
+    return { ...inputs, files: { ...files, listUnread } };
   };
   return { project: { ...original, openInputs }, list: () => [...(read?.keys() ?? [])] };
 }
@@ -139,14 +192,14 @@ function planFixes(
   { consumers, strict, dryRun, project }: TypedOptions,
   run?: FixRun,
 ): { readonly report: LintReport; readonly edited: EditedFiles } {
-  const watched = watchVarsFiles(project);
+  const adapted = adaptRules(project);
   const {
     edited,
     done,
     resolution: { valid },
     left,
     neighbours,
-  } = fixInventory(system, path, consumers, { run, project: watched.project });
+  } = fixInventory(system, path, consumers, { run, project: adapted.project });
   const file = displayName(system.cwd, path);
   const findings = left.map(({ diagnostic }) => diagnostic);
   const verb = dryRun ? 'would remove' : 'removed';
@@ -156,7 +209,7 @@ function planFixes(
     `${file}: ${valid ? head : ''}${summarize(valid, diagnostics)}${valid ? describeSkipped(system, neighbours) : ''}`,
   ];
   const diagnostics = applyStrict(findings, strict);
-  const report = { file, diagnostics, describe, fixed: done.length, varsFiles: watched.list() };
+  const report = { file, diagnostics, describe, fixed: done.length, varsFiles: adapted.list() };
   return { report, edited };
 }
 

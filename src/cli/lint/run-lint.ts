@@ -5,7 +5,7 @@
  * Loads late: only `lint` needs it.
  */
 import { resolve } from 'node:path';
-import { openAnalysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
+import { openAnalysis } from '../../ansible/analysis/analysis.js';
 import type { System } from '../../base/platform/system.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { unconvertedMember } from '../../tools/discover/member.js';
@@ -36,8 +36,6 @@ export interface LintRequest extends CommandRequest, TypedSettings {
   readonly format: 'text' | 'json' | 'sarif' | 'github';
   /** Undefined for a single inventory. */
   readonly targets: Targets | undefined;
-  /** How Ansible reads the sources in its own formats. */
-  readonly reading: OpenOptions;
 }
 
 /** The maximum number of findings printed in one run. */

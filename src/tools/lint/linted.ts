@@ -2,6 +2,7 @@
  * The input of lint rules: a valid inventory, and the known inventories that read the same files or
  * use its exports. A definition counts as used if any of them uses it.
  */
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { dirname, join } from 'node:path';
 import type { FileDefinitions, Inventory, Service, Tag } from '../../inventory/model/inventory.js';
 import type { Resolution } from '../../pipeline.js';
@@ -29,7 +30,8 @@ export interface ProjectRules {
   readonly levels: LintSettings;
   /** Where a play targets a group, or a task fills or reads it. */
   readonly findTarget: (group: string) => Span | undefined;
-  readonly openInputs: (resolution: Resolution) => ProjectInputs;
+  /** `merged` is the inventory together with the other sources of `ansible.cfg`. */
+  readonly openInputs: (resolution: Resolution, merged?: OpenInventory) => ProjectInputs;
 }
 
 export interface Linted {

@@ -1,6 +1,5 @@
 /** Gives the rules the files and hosts of a project, in the same way for both kinds of inventory. */
 import type { FileUse } from '../../ansible/file-use/file-use.js';
-import { isFileLayer } from '../../ansible/file-use/other-uses.js';
 import { isNotForAnsible } from '../../ansible/file-use/project-text.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
@@ -16,7 +15,7 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js
 import type { ProjectInputs } from './inputs.js';
 import { openPlayViews } from './play-views.js';
 import { collectOverrides } from './precedence/overrides.js';
-import { rankTypedLayers } from './precedence/typed-layers.js';
+import { isOwnLayer, rankTypedLayers } from './precedence/typed-layers.js';
 import { describeUnread, listSourceTexts } from './unread-sources.js';
 import { scanInventories, scanVarsFiles } from './written/scanned-file.js';
 
@@ -43,10 +42,10 @@ export function openInputs(
     playFolders.map((folder) => inventory.readSettings(folder)),
   );
   // A large typed inventory would cost much here, and has nothing for these rules.
-  const ownViews = isTyped && folders.length === 0 ? [] : views.all;
+  const ownViews = isTyped && folders.length === 0 && !inventory.merged ? [] : views.all;
   const listHosts = once(() => ownViews.flatMap((view) => view.listHosts()));
   const ofHosts = new Set(listHosts().flatMap(({ layers }) => layers));
-  const layers = [...ofHosts].filter((layer) => !isTyped || isFileLayer(layer));
+  const layers = [...ofHosts].filter((layer) => !isTyped || !isOwnLayer(layer));
   const paths = new Set(layers.map(({ vars }) => vars.source.path));
   const { unread, findUnread } = describeUnread(inventory);
   const others = once(() => (unread === undefined ? [] : readVarsFiles(files, folders, paths)));
@@ -56,7 +55,7 @@ export function openInputs(
       folders,
       sources: listSourceTexts(inventory),
       scanned: [
-        ...(isTyped ? [] : scanInventories(inventory)),
+        ...scanInventories(isTyped ? (inventory.merged ?? { sourceFiles: [] }) : inventory),
         ...scanVarsFiles(files, folders, paths),
       ],
       listLayers: () => [...layers, ...others()],

@@ -14,10 +14,13 @@ export function describeUnread({
   path,
   loaded,
   unreadSources,
+  merged,
 }: OpenInventory): Pick<LintedHosts, 'unread' | 'findUnread'> {
+  const isUnread = (name: string): boolean =>
+    merged?.sourceFiles.some((source) => source.name === name) !== true;
   const names = [
     ...unreadSources.map(({ span }) => span.source.name),
-    ...(format === 'typed' ? findOtherSources(files.system, path) : []),
+    ...(format === 'typed' ? findOtherSources(files.system, path).filter(isUnread) : []),
   ];
   const sources = names.map((name) => {
     const read = files.read(resolve(files.system.cwd, name));

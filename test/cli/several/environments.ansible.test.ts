@@ -9,7 +9,9 @@ const [server] = await importServers();
 function open(files: Files) {
   const { root, write } = testRepository();
   write(files);
-  return (line: string) => runCommandLine(server.systemIn(root), line.split(' '));
+  const system = server.systemIn(root);
+  const env = { ...system.env, ANSIBLE_CONFIG: undefined };
+  return (line: string) => runCommandLine({ ...system, env }, line.split(' '));
 }
 
 const codesIn = (stderr: string): readonly string[] =>
@@ -87,6 +89,25 @@ inventories/test/hosts: not affected
 `,
     });
     expect((await run('validate --changed inventories/test/hosts')).exitCode).to.equal(1);
+  });
+
+  it('include the sources that ansible.cfg names beside a typed inventory', async () => {
+    const run = open({
+      ...naming('inventory.yaml,old.ini,aws.yml'),
+      'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: new1}]\n',
+      'old.ini': '# inventory-script: ignore import/ansible-warning\n[old-db]\nold1 port=1\n',
+      'aws.yml': 'plugin: amazon.aws.aws_ec2\n',
+      'host_vars/old1.yml': 'port: 2\n',
+    });
+    for (const line of ['lint', 'lint --changed old.ini']) {
+      const { exitCode, stdout, stderr } = await run(line);
+      expect(codesIn(stderr), stderr).to.have.members([
+        'warning import/needs-running',
+        'warning import/unused-value',
+      ]);
+      expect([exitCode, stdout.split(':')[0]]).to.deep.equal([0, 'inventory.yaml, old.ini']);
+    }
+    expect(await run('validate -r')).to.include({ exitCode: 0, stderr: '' });
   });
 
   const missing = naming('inventories/test/hosts,generated.ini');

@@ -124,6 +124,17 @@ inventories/staging/hosts: not affected
     });
   }
 
+  it('lint notes that it has not read a source beside a typed inventory', async () => {
+    const system = open({
+      'ansible.cfg': '[defaults]\ninventory = inventory.yaml,old.ini\n',
+      'inventory.yaml': `plugin: inventory-script\n${typed}`,
+      'old.ini': web,
+    });
+    const { exitCode, stderr } = await run(system, 'lint --strict');
+    expect(exitCode).to.equal(0);
+    expect(stderr).to.match(/^old.ini:1:1: hint: .* are left out: .* not on the PATH/);
+  });
+
   it('format skips the environments, and formats the typed inventory', async () => {
     const system = open({ ...unconverted, 'new/inventory.yaml': 'hosts:    []\n' });
     const { exitCode, stdout } = await run(system, 'format -r');
@@ -169,7 +180,20 @@ describe('lint without any inventory', () => {
   });
 });
 
-describe('lint of typed inventories that share variables files', () => {
+describe('lint of several typed inventories with variables files', () => {
+  it('reads each with its own ansible.cfg', async () => {
+    const project = (folder: string, setting: string) => ({
+      [`${folder}/ansible.cfg`]: `[defaults]\n${setting}`,
+      [`${folder}/inventory.yaml`]: typed,
+      [`${folder}/group_vars/all.yml`]: 'limits: {low: 1, high: 2}\n',
+      [`${folder}/host_vars/web1.yml`]: 'limits: {low: 0}\n',
+    });
+    const system = open({ ...project('a', ''), ...project('b', 'hash_behaviour = merge\n') });
+    expect((await run(system, 'lint -r')).stdout).to.include(
+      'a/inventory.yaml: 1 warning\nb/inventory.yaml: no findings\n',
+    );
+  });
+
   it('keeps a value that only one of them overrides', async () => {
     const eu = (host: string): string => `tags: {eu: {}}\nhosts: [{name: ${host}, tags: [eu]}]\n`;
     const project = {

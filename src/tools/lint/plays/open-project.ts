@@ -43,8 +43,8 @@ export function openProjectRules(
   return {
     levels: readConfiguredLevels(system),
     findTarget: findTargets(project.use),
-    openInputs({ loaded, resolved }) {
-      const inventory = openTyped(files, loaded, { whole: resolved });
+    openInputs({ loaded, resolved }, merged) {
+      const inventory = merged ?? openTyped(files, loaded, { whole: resolved });
       const use = inventories.length > 1 ? project.use.narrowTo(inventory.path) : project.use;
       return openInputs(
         inventory,

@@ -32,7 +32,7 @@ export function rankTypedLayers(
     rank: { group: layer.name === undefined ? undefined : groups.get(layer.name) },
   }));
   return hosts.map((host) => {
-    const own = host.layers.filter((layer) => !isFileLayer(layer));
+    const own = host.layers.filter(isOwnLayer);
     const names = host.host.files?.names;
     const rankOwn = (layer: Layer, index: number): Layer | [] => {
       const entries = layer.vars.entries.flatMap((entry) => {
@@ -47,11 +47,17 @@ export function rankTypedLayers(
       const name = layer.kind === 'inventory' ? 'all' : group;
       return { ...layer, name, combines, vars: { ...layer.vars, entries } };
     };
-    const layers = host.layers.flatMap((layer) =>
-      isFileLayer(layer) ? rankFile(layer) : rankOwn(layer, own.indexOf(layer)),
-    );
+    const layers = host.layers.flatMap((layer) => {
+      if (isOwnLayer(layer)) return rankOwn(layer, own.indexOf(layer));
+      return isFileLayer(layer) ? rankFile(layer) : layer;
+    });
     return { ...host, layers };
   });
+}
+
+/** Before ranking: whether the layer is of the typed inventory, and not of a file or of a merged source. */
+export function isOwnLayer(layer: Layer): boolean {
+  return !isFileLayer(layer) && isTypedLayer(layer);
 }
 
 /** Whether the layer is one of a typed inventory. */

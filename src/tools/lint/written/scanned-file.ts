@@ -17,7 +17,9 @@ export interface LintedFile extends ScannedFile {
 }
 
 /** The files of an inventory in Ansible's own formats. */
-export function scanInventories({ sourceFiles }: OpenInventory): readonly LintedFile[] {
+export function scanInventories({
+  sourceFiles,
+}: Pick<OpenInventory, 'sourceFiles'>): readonly LintedFile[] {
   return sourceFiles.flatMap((source) => {
     const content = classify(source);
     return (content && scanFile(source, content)) ?? [];

@@ -1,0 +1,53 @@
+/**
+ * Merges a typed inventory with the other sources that `ansible.cfg` names, so that `lint` checks
+ * those too. Whatever is wrong with them is a warning, and a missing Ansible is a note.
+ * Loads late: most typed inventories are the only source.
+ */
+import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import { findAnsible } from '../../ansible/ask/start-driver.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import type { Files } from '../../ansible/files/files.js';
+import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { loadMixed } from '../../ansible/unconverted/load-mixed.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Resolution } from '../../pipeline.js';
+import { asHint } from '../../tools/lint/seriousness.js';
+import { readConfiguredLevels, withLintLevel } from '../../tools/lint/settings.js';
+
+export interface OtherSources {
+  /** Undefined if Ansible has read none of them. */
+  readonly merged: OpenInventory | undefined;
+  /** The sources that were not read, at the levels of `ansible.cfg`. No comment silences these. */
+  readonly gaps: readonly Diagnostic[];
+  /** The other warnings from reading. */
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** Unlike `Analysis.open`, this reads no state. */
+export async function mergeOtherSources(
+  files: Files,
+  { loaded, resolved }: Resolution,
+  { sources, typed }: Environment,
+  options: OpenOptions,
+): Promise<OtherSources> {
+  const { system } = files;
+  const alone = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
+  const { value, diagnostics } = await loadMixed(alone, { ...options, sources }, new Map());
+  const levels = readConfiguredLevels(system);
+  const isLeftOut = ({ code }: Diagnostic): boolean => code === 'ansible/uncertain-value';
+  const lacksAnsible = value.merged === undefined && findAnsible(system) === undefined;
+  const findings = [...value.warnings, ...diagnostics]
+    // Each typed inventory is checked on its own.
+    .filter(({ span }) => !typed.includes(span.source.path))
+    .map((finding) => (lacksAnsible && isLeftOut(finding) ? asHint(finding) : finding));
+  const isGap = (finding: Diagnostic): boolean =>
+    isLeftOut(finding) ||
+    (['import/ansible-failed', 'import/needs-running'].includes(finding.code) &&
+      sources.some((source) => isWithin(source, finding.span.source.path)));
+  return {
+    merged: value.merged && value,
+    gaps: findings.filter(isGap).flatMap((finding) => withLintLevel(finding, levels) ?? []),
+    warnings: findings.filter((finding) => !isGap(finding)),
+  };
+}
