@@ -28,7 +28,7 @@ export function measureLint({ work, tool, env }, rounds) {
     return measureInTurn(
       [
         { command: [process.execPath, script, folder], env, expected: 'parsed' },
-        { command: lint, env, expected: 'warnings' },
+        { command: lint, env, expected: 'is unused' },
       ],
       rounds,
     );

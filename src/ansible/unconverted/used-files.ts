@@ -78,7 +78,7 @@ export function planUsedFiles(
 }
 
 /** Keeps the decrypted text of a file out of excerpts. */
-function withoutText(file: VarsFile, positions: Positions): VarsFile {
+export function withoutText(file: VarsFile, positions = new Positions(new Set())): VarsFile {
   if (!file.isEncrypted || file.unread !== undefined) return file;
   positions.conceal(file.vars.source.path);
   const entries = file.vars.entries.map((entry) => place(entry.value, entry, positions));

@@ -56,11 +56,13 @@ export const lintCommand = defineCommand({
   run(given, options) {
     const targets = targetsOf(given, options);
     const context = targets === undefined ? detectUnconverted(given, options) : given;
-    const { playbooks, playbookDir } = readPlayFlags(context.system, options);
+    const { playbooks, playbookDir, openKeyring } = readPlayFlags(context.system, options);
+    const reading = readOpenOptions(context.system, options);
     const request: LintRequest = {
       ...context,
       targets,
-      reading: readOpenOptions(context.system, options),
+      reading,
+      keyring: reading.vault.length === 0 ? undefined : openKeyring(),
       playbooks,
       playbookDir,
       fix: options.fix,

@@ -1,7 +1,7 @@
 /** `lint` and `lint --fix` for inventories in our format. */
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
-import type { Files } from '../../ansible/files/files.js';
+import type { Decrypter, Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -39,6 +39,8 @@ export interface TypedSettings extends PlaybookChoice {
   readonly reading: OpenOptions;
   /** Absolute paths of folders with inventories that use exports or files of this one. */
   readonly consumers: readonly string[];
+  /** Undefined unless the command line names a vault password. */
+  readonly keyring: Decrypter | undefined;
 }
 
 interface TypedOptions extends TypedSettings {
@@ -56,6 +58,7 @@ export async function lintTyped(
   settings: TypedSettings & Pick<TypedOptions, 'environment'>,
 ): Promise<LintReport> {
   const options = { ...settings, files, project: openProjectRules(files, [path], settings) };
+  if (settings.keyring) await options.project.decrypt(validatePath(system, path), settings.keyring);
   if (!settings.fix) return await check(system, validatePath(system, path), options);
   const { report, edited } = planFixes(system, path, options);
   const failure = await write(system, edited, settings);
@@ -74,6 +77,9 @@ export async function lintAllTyped(
   const { store, allPaths } = inventories;
   const peers = peersOf(store, allPaths);
   const members = listTypedMembers(inventories, settings);
+  if (settings.keyring)
+    for (const { path, open } of members)
+      await open().project.decrypt(peers.resolve(path), settings.keyring);
   if (!settings.fix) {
     const checked: LintReport[] = [];
     for (const { path, open } of members)

@@ -8,6 +8,7 @@ import type { FileDefinitions, Inventory, Service, Tag } from '../../inventory/m
 import type { Resolution } from '../../pipeline.js';
 import { memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
+import type { Decrypter } from '../../ansible/files/files.js';
 import type { ProjectInputs } from './inputs.js';
 import type { LintSettings } from './settings.js';
 
@@ -30,6 +31,8 @@ export interface ProjectRules {
   readonly levels: LintSettings;
   /** Where a play targets a group, or a task fills or reads it. */
   readonly findTarget: (group: string) => Span | undefined;
+  /** Decrypts the variables files of the inventory's hosts, for later calls of `openInputs`. */
+  readonly decrypt: (resolution: Resolution, keyring: Decrypter) => Promise<void>;
   /** `merged` is the inventory together with the other sources of `ansible.cfg`. */
   readonly openInputs: (resolution: Resolution, merged?: OpenInventory) => ProjectInputs;
 }

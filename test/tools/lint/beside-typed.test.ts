@@ -101,6 +101,28 @@ describe('lint beside a typed inventory', () => {
       expectFindings(await listFindings(system, ['-i', 'inventory.yaml']), expected);
     });
 
+  it('checks an encrypted file with its password, and shows nothing of its text', async () => {
+    const system = systemWith({
+      ...inventory('web: {}'),
+      password: 'pw\n',
+      'group_vars/web/a.yml': vaultText(
+        'motto: sesame-1 # sesame-2\ndb_password: sesame-3\n',
+        'pw',
+      ),
+      'group_vars/web/b.yml': 'motto: open\n',
+    });
+    const args = ['--vault-password-file', 'password'];
+    expectFindings(await listFindings(system, args), [
+      'group_vars/web/a.yml:1 warning import/unused-value: `motto`',
+    ]);
+    for (const format of ['text', 'sarif', 'github']) {
+      const result = await runCommandLine(system, ['lint', ...args, '--format', format, '--color']);
+      expect(result.stdout + result.stderr)
+        .to.include('motto')
+        .and.not.include('sesame');
+    }
+  });
+
   it('passes, shows no password, and leaves variables files alone with --fix', async () => {
     const text =
       'db_password: Tr0ub4dor\ndb_password: Tr0ub4dor-2\na: 1 # inventory-script: ignore lint/similar-key\n';

@@ -64,7 +64,8 @@ import/needs-running:
       plugin: constructed
   command: hosts -i groups.yml
   fix: >-
-    If you trust the project, pass `--run-sources`. Otherwise name only the other sources with `-i`.
+    If you trust the project, pass `--run-sources`. Otherwise name only the other sources with `-i`. To let `lint` pass
+    without the source, lower the level of this code in `ansible.cfg`.
 
 import/encrypted-file:
   cause: >-

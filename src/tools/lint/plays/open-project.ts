@@ -6,6 +6,10 @@ import { dirname } from 'node:path';
 import { openFileUse, type FileUse } from '../../../ansible/file-use/file-use.js';
 import { openTyped, type OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { openProject, withServices } from '../../../ansible/playbooks/project.js';
+import { isFileLayer } from '../../../ansible/file-use/other-uses.js';
+import { withoutText } from '../../../ansible/unconverted/used-files.js';
+import { decryptVarsFile } from '../../../ansible/vars-files/read-vars-file.js';
+import type { VarsFile } from '../../../inventory/resolve/host-files.js';
 import { everything } from '../../../inventory/resolve/select.js';
 import type { ProjectRules } from '../linted.js';
 import { readConfiguredLevels } from '../settings.js';
@@ -40,17 +44,28 @@ export function openProjectRules(
 ): ProjectRules {
   const { system } = files;
   const project = openLintedProject(files, inventories, options);
+  const decrypted = new Map<string, VarsFile>();
+  const open: ProjectRules['openInputs'] = ({ loaded, resolved }, merged) => {
+    const inventory = merged ?? openTyped(files, loaded, { whole: resolved });
+    for (const [path, file] of decrypted) memo(inventory.varsFiles, path, () => file);
+    const use = inventories.length > 1 ? project.use.narrowTo(inventory.path) : project.use;
+    return openInputs(
+      inventory,
+      inventory.select(everything).value,
+      addServices(project, use, inventory),
+    );
+  };
   return {
     levels: readConfiguredLevels(system),
     findTarget: findTargets(project.use),
-    openInputs({ loaded, resolved }, merged) {
-      const inventory = merged ?? openTyped(files, loaded, { whole: resolved });
-      const use = inventories.length > 1 ? project.use.narrowTo(inventory.path) : project.use;
-      return openInputs(
-        inventory,
-        inventory.select(everything).value,
-        addServices(project, use, inventory),
-      );
+    openInputs: open,
+    async decrypt(resolution, keyring) {
+      const layers = resolution.valid ? open(resolution).files.listLayers() : [];
+      for (const file of layers.filter(isFileLayer)) {
+        const { path } = file.vars.source;
+        if (file.isEncrypted && !decrypted.has(path))
+          decrypted.set(path, withoutText(await decryptVarsFile(files, file, keyring)));
+      }
     },
   };
 }

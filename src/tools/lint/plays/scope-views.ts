@@ -2,7 +2,7 @@
 import { foldValue } from '../../../ansible/layers/fold.js';
 import { readBack } from '../../../ansible/output/read-back.js';
 import { matchPlays } from '../../../ansible/playbooks/match-plays.js';
-import type { Project, TaskScope } from '../../../ansible/playbooks/model.js';
+import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
 import { playVarsReader, type PlayVars } from '../../../ansible/playbooks/play-vars.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import type { PlayHost } from '../../../ansible/playbooks/vars-file-names.js';
@@ -35,25 +35,22 @@ export function scopeViewer(
     groups: rank(name).map((group) => group.name),
     lookUp: (key) => foldValue(layers, key),
   }));
+  const sortHosts = oncePerObject((play: Play) => {
+    const [own] = contentsOf(project, play).scopes;
+    const findAlike = alikeFinder((host) => own && readVars(own, host));
+    const all = views.of(play).listHosts();
+    const reached = all.filter(({ name }) => matches.appliesTo(play, name) !== 'no');
+    return [...groupedBy(reached, (host) => findAlike(describe(host)))].map(([sample, hosts]) => ({
+      sample,
+      hosts,
+      certain: hosts.filter(({ name }) => matches.appliesTo(play, name) === 'yes'),
+    }));
+  });
   return function* () {
-    for (const play of project.plays) {
-      const { scopes } = contentsOf(project, play);
-      const [own] = scopes;
-      if (own === undefined) continue;
-      const all = views.of(play).listHosts();
-      const findAlike = alikeFinder((host) => readVars(own, host));
-      const reached = all.filter(({ name }) => matches.appliesTo(play, name) !== 'no');
-      const kinds = [...groupedBy(reached, (host) => findAlike(describe(host)))].map(
-        ([sample, hosts]) => ({
-          sample,
-          hosts,
-          certain: hosts.filter(({ name }) => matches.appliesTo(play, name) === 'yes'),
-        }),
-      );
-      for (const scope of scopes)
-        for (const { sample, hosts, certain } of kinds)
+    for (const play of project.plays)
+      for (const scope of contentsOf(project, play).scopes)
+        for (const { sample, hosts, certain } of sortHosts(play))
           yield { scope, hosts, certain, above: readVars(scope, sample).above };
-    }
   };
 }
 
