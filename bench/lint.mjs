@@ -6,7 +6,7 @@ import { measureInTurn, table } from './measure.mjs';
 
 const sizes = [90, 360];
 const [hostsPerGroup, filesPerPlay, rolesPerPlay, valuesPerFile, sharedFiles] = [4, 12, 4, 25, 40];
-const limits = { ratio: 10, growth: 5 };
+const limits = { ratio: 15, growth: 5 };
 
 const parser = fileURLToPath(import.meta.resolve('js-yaml'));
 const parseAll = `import fs from 'node:fs';

@@ -1,5 +1,6 @@
 /** Follows the values of an inventory through the scopes that read them, and lets the fold say whether they arrive. */
 import { listWinners } from '../../../ansible/layers/fold.js';
+import { findSpellings } from '../../../ansible/layers/spellings.js';
 import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
 import type { PlayVars } from '../../../ansible/playbooks/play-vars.js';
 import { iterateReads } from '../../../ansible/playbooks/reads.js';
@@ -12,7 +13,7 @@ import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { identifyEntry, type Variable } from './inventory-variables.js';
-import { scopeViewer } from './scope-views.js';
+import { scopeViewer, type ScopeView } from './scope-views.js';
 
 /** The first play that reads a variable and certainly gets another value. */
 export interface Loss {
@@ -33,16 +34,25 @@ export function findLosses(
 ): ReadonlyMap<Variable, Loss> {
   const combines = linted.inventory.readSettings(undefined).mergesMaps ? 'merge' : 'replace';
   const byName = groupedBy(variables, ({ name }) => name);
+  const { nameInAnsible } = findSpellings(linted.resolved.inventory);
   const listViews = scopeViewer(project, linted);
   const findRead = readFinder(project);
   const groupByValue = valueGrouper(byName);
-  const listContested = oncePerObject(({ entries }: MapNode) =>
-    entries.flatMap(({ key }) => (byName.has(key) ? key : [])),
-  );
+  const listNames = oncePerObject(({ entries }: MapNode) => {
+    const names = entries.map(({ key }) => nameInAnsible(key));
+    return new Set(names.filter((name) => byName.has(name)));
+  });
+  const listBrought = oncePerObject((hosts: readonly HostLayers[]) => {
+    const maps = new Set(hosts.flatMap(({ layers }) => layers.map(({ vars }) => vars)));
+    return [...new Set([...maps].flatMap((vars) => [...listNames(vars)]))];
+  });
+  const listContested = ({ above, certain }: ScopeView): readonly string[] =>
+    listBrought(certain).filter((name) => above.some(({ vars }) => listNames(vars).has(name)));
   const losses = new Map<Variable, Loss>();
-  for (const { scope, above, certain } of listViews())
-    for (const name of new Set(above.flatMap(({ vars }) => listContested(vars))))
-      for (const [variable, hosts] of groupByValue(certain, name)) {
+  for (const view of listViews())
+    for (const name of listContested(view))
+      for (const [variable, hosts] of groupByValue(view.certain, name)) {
+        const { scope, above } = view;
         const { play } = scope;
         if ((losses.get(variable)?.play ?? play) !== play) continue;
         const read = findRead(scope, name);
@@ -59,7 +69,7 @@ export function findLosses(
       }
   const lostNames = new Set([...losses.keys()].map(({ name }) => name));
   for (const { scope, above, hosts } of lostNames.size === 0 ? [] : listViews())
-    for (const name of lostNames)
+    for (const name of listBrought(hosts).filter((one) => lostNames.has(one)))
       for (const variable of groupByValue(hosts, name).keys()) {
         const loss = losses.get(variable);
         if (loss?.isUsedByAPlay !== false || findRead(scope, name) === undefined) continue;
