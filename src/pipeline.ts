@@ -8,6 +8,7 @@ import { withoutSecrets } from './base/diagnostics/conceal.js';
 import {
   hasErrors,
   inFileOrder,
+  withoutRepeats,
   type Diagnostic,
   type Outcome,
 } from './base/diagnostics/diagnostic.js';
@@ -289,22 +290,10 @@ export function inReadingOrder(
   { workspace }: LoadedInventory,
   diagnostics: readonly Diagnostic[],
 ): Diagnostic[] {
-  const sorted = inFileOrder(
-    diagnostics,
-    workspace.documents.map((document) => document.source.path),
-  );
-  const distinct = sorted.filter((diagnostic, index) => !isSame(diagnostic, sorted[index - 1]));
-  const { upstreams, secrets } = workspace;
+  const { documents, upstreams, secrets } = workspace;
+  const paths = documents.map(({ source }) => source.path);
+  const distinct = withoutRepeats(inFileOrder(diagnostics, paths));
   return [...withoutSecrets(upstreams?.withOrigins(distinct) ?? distinct, secrets)];
-}
-
-function isSame({ code, span, message }: Diagnostic, previous: Diagnostic | undefined): boolean {
-  return (
-    previous?.code === code &&
-    previous.span.start === span.start &&
-    previous.span.source === span.source &&
-    previous.message === message
-  );
 }
 
 /**

@@ -3,13 +3,20 @@
  * formats in `unconverted/load-unconverted.ts`. `play-view.ts` adds the variables files to either.
  */
 import { once } from '../../base/data/memo.js';
-import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
-import { spanOf, nowhere, type Source } from '../../base/source/source.js';
+import {
+  inFileOrder,
+  withoutRepeats,
+  type Diagnostic,
+  type Outcome,
+} from '../../base/diagnostics/diagnostic.js';
+import { spanOf, nowhere, type Source, type Span } from '../../base/source/source.js';
+import type { Document } from '../../formats/yaml/node.js';
 import type { VarsFile, HostFiles, HostStages } from '../../inventory/resolve/host-files.js';
 import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { type Selection, everything } from '../../inventory/resolve/select.js';
-import { type LoadedInventory, resolveHosts } from '../../pipeline.js';
+import { type LoadedInventory, inReadingOrder, resolveHosts } from '../../pipeline.js';
+import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
 import { findGroupVariables } from '../output/group-variables.js';
 import { buildGroups } from '../output/groups.js';
 import { renameGroups } from '../output/rename-groups.js';
@@ -28,8 +35,8 @@ export interface OpenInventory {
   readonly format: 'typed' | 'ansible';
   /** Where its files are: on this machine, or in a revision. */
   readonly files: Files;
-  /** Use it only if `format` is `typed`. The other members answer for any inventory. */
-  readonly loaded: LoadedInventory;
+  /** Undefined unless `format` is `typed`. */
+  readonly loaded?: LoadedInventory | undefined;
   /** The typed inventory, or else the first source. */
   readonly path: string;
   /** The files that define its hosts and groups, in the order in which they were read. */
@@ -134,6 +141,25 @@ export function openTyped(
   };
 }
 
+/** In the order in which the files were read, each once, and without the secrets of a typed inventory. */
+export function sortDiagnostics(
+  { loaded, sourceFiles }: OpenInventory,
+  diagnostics: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  if (loaded !== undefined) return inReadingOrder(loaded, diagnostics);
+  const paths = sourceFiles.map(({ path }) => path);
+  return withoutRepeats(inFileOrder(diagnostics, paths));
+}
+
+/** The parsed files of a typed inventory. Ansible has parsed the other sources, so these have only their text. */
+export function listDocuments({ loaded, merged, sourceFiles }: OpenInventory): readonly Document[] {
+  const others = loaded === undefined ? sourceFiles : (merged?.sourceFiles ?? []);
+  return [
+    ...(loaded?.workspace.documents ?? []),
+    ...others.map((source) => ({ source, root: undefined, usesMarkers: false })),
+  ];
+}
+
 /**
  * A host of the inventory overrides all that `group_variables` puts on its groups, unless Ansible
  * merges maps, so only the variables that are a map somewhere count.
@@ -162,4 +188,11 @@ export function listGroupVariables(
       return [name, [{ kind: 'group', name, order: undefined, vars, combines }]];
     }),
   );
+}
+
+/** Where the values of references to upstreams come from. Only a typed inventory has any. */
+export function findOrigins({
+  loaded,
+}: OpenInventory): ((span: Span) => readonly ExportOrigin[]) | undefined {
+  return loaded?.workspace.upstreams?.originsAt;
 }

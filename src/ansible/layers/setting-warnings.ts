@@ -6,7 +6,7 @@ import type { OpenInventory } from './open-inventory.js';
 
 /** `hasFolders` says whether there is any `group_vars` or `host_vars`. */
 export function warnAboutSettings(
-  { format, loaded }: OpenInventory,
+  { loaded }: OpenInventory,
   { varsRoot, readsVarsFiles, readsFilesEarly }: PlaySettings,
   hasFolders: boolean,
 ): readonly Diagnostic[] {
@@ -14,7 +14,7 @@ export function warnAboutSettings(
     diagnostic('ansible/uncertain-value', nowhere, message),
   ];
   if (readsFilesEarly)
-    return hasFolders && format === 'typed' && loaded.inventory.ansible.variables !== 'hosts'
+    return hasFolders && loaded !== undefined && loaded.inventory.ansible.variables !== 'hosts'
       ? warn(
           'with `run_vars_plugins = start` or `stage = inventory`, values that the inventory puts on groups may win over `group_vars`',
         )

@@ -57,11 +57,11 @@ export function openProjectOf(
   inventory: OpenInventory,
   request: Omit<ProjectRequest, 'inventories'> = {},
 ): Project {
-  const { files, loaded } = inventory;
+  const { files, sourceFiles } = inventory;
   return files.keep(inventory, `project ${JSON.stringify(request)}`, () =>
     openProject(files, {
       inventories: inventory.readSettings(undefined).inventoryFolders,
-      inventoryFiles: loaded.workspace.documents.map(({ source }) => source.path),
+      inventoryFiles: sourceFiles.map(({ path }) => path),
       services: listServices(inventory),
       ...request,
     }),

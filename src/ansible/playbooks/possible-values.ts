@@ -40,7 +40,8 @@ export function findUncertainty(
   host: ResolvedHost,
   name: string,
 ): Uncertainty {
-  const layers = layersOf(host, plays.inventory.loaded.inventory);
+  const { loaded } = plays.inventory;
+  const layers = loaded ? layersOf(host, loaded.inventory) : (host.files?.listLayers() ?? []);
   const result = foldValue(layers, name);
   const isMerged = result?.kind === 'map' && host.files?.mergesMaps === true;
   const winner = isMerged ? undefined : layers.findLast((layer) => sets(layer, name));

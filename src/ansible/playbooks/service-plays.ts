@@ -10,6 +10,7 @@ import type { ServicePlay } from './model.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 
 export function listServices(inventory: OpenInventory): readonly ServicePlay[] {
+  if (inventory.loaded === undefined) return [];
   const { path, services } = inventory.loaded.inventory;
   const isPresent = (name: string, { services: assigned }: ResolvedHost): boolean =>
     assigned.some(

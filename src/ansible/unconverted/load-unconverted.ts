@@ -19,7 +19,6 @@ import { createCrossCheck } from './cross-check.js';
 import { createInlineLister } from './host-layers.js';
 import { askUnlessKept, type KeptAnswers } from './kept-answers.js';
 import { createSelector } from './members.js';
-import { everything } from '../../inventory/resolve/select.js';
 
 /** Without a readable source, or after an error, the inventory is empty. */
 export async function loadUnconverted(
@@ -67,29 +66,16 @@ function openWritten(
   const { reading, play, inventoryFiles, isSound, unreadSources } = answer;
   const start = fileStart(system, request.sources[0] ?? '');
   const listInline = createInlineLister(system, answer);
-  const select = createSelector(answer, start, listNames(answer, changes));
-  const workspace = {
-    path: start.source.path,
-    files: [],
-    inclusions: [],
-    documents: inventoryFiles.map((source) => ({ source, root: undefined, usesMarkers: false })),
-    complete: isSound,
-    upstreams: undefined,
-    members: () => [],
-    secrets: { spans: [], texts: new Set<string>() },
-  };
-  const rest = { declarations: undefined, exports: [], sound: isSound, lacksLayer: () => false };
   return {
     format: 'ansible',
     files,
-    loaded: { workspace, inventory: select(everything).value.inventory, ...rest },
     path: start.source.path,
     sourceFiles: inventoryFiles,
     isSound,
     warnings: listWarnings(files, request, answer),
     unreadSources,
     varsFiles: new Map(changes.present),
-    select,
+    select: createSelector(answer, start, listNames(answer, changes)),
     listHosts: once(() => reading.hosts.map(([name]) => name)),
     listGroups: () => reading.groups,
     readSettings: (playbookDir) => withPlaybookFolder(system, play, playbookDir),

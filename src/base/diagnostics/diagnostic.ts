@@ -79,3 +79,16 @@ export function inFileOrder(
       byCodeUnit(a.code, b.code),
   );
 }
+
+/** Drops each diagnostic that says the same as the one before it, in the same place. */
+export function withoutRepeats(sorted: readonly Diagnostic[]): Diagnostic[] {
+  return sorted.filter(({ code, span, message }, index) => {
+    const previous = sorted[index - 1];
+    return (
+      previous?.code !== code ||
+      previous.span.start !== span.start ||
+      previous.span.source !== span.source ||
+      previous.message !== message
+    );
+  });
+}

@@ -9,7 +9,6 @@ import { describeTemplates, type Subject } from '../inventory/evaluate-templates
 import { codes } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { safeName } from '../../inventory/model/safe-name.js';
-import { inReadingOrder } from '../../pipeline.js';
 import { explainLeaves, spelledKeys, type Leaf } from '../../ansible/layers/fold.js';
 import {
   explainText,
@@ -47,7 +46,11 @@ import {
   narrowToHost,
   unconvertedFlags,
 } from '../inventory/unconverted-flags.js';
-import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import {
+  findOrigins,
+  sortDiagnostics,
+  type OpenInventory,
+} from '../../ansible/layers/open-inventory.js';
 import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { explainInPlays, type PlayAddition } from '../explain/explain-in-plays.js';
@@ -167,7 +170,6 @@ async function runExplain(
   { value: inventory, diagnostics: early }: Outcome<OpenInventory>,
 ): Promise<CommandResult> {
   const { host = '', path, play } = request;
-  const { loaded } = inventory;
   const isKnown = inventory.listHosts().includes(host);
   if (!isKnown) rejectPath(system, request);
   const { value: withoutFiles, diagnostics } = inventory.select({ ...everything, hosts: [host] });
@@ -180,7 +182,7 @@ async function runExplain(
   const { value: resolved, diagnostics: unread } = inPlays.answerView;
   if (!isKnown) rejectVariable(host, resolved.names);
   const [resolvedHost] = resolved.hosts;
-  const faults = inReadingOrder(loaded, [...early, ...diagnostics]).filter(
+  const faults = sortDiagnostics(inventory, [...early, ...diagnostics]).filter(
     (fault) => fault.severity === 'error',
   );
   if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
@@ -196,7 +198,7 @@ async function runExplain(
     return withoutValue(besideValuesText(system, messages, request.colour), request, inPlays);
   }
   const explainContext = {
-    originsAt: loaded.workspace.upstreams?.originsAt,
+    originsAt: findOrigins(inventory),
     recordsAt: recordOriginFinder(resolvedHost.host.definition),
     carrierOf: carrierFinder(inventory.findCarried(host)),
     additions: await explainTemplates({ inventory, shown: resolved, play }, leaves, path),

@@ -2,11 +2,11 @@
  * `graph [GROUP]`: prints groups and hosts as the tree of `ansible-inventory --graph`, or draws
  * hosts, tags, services and upstreams as a diagram (Mermaid, DOT, SVG).
  */
+import { listDocuments, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { basename } from 'node:path';
 import { readBack } from '../../ansible/output/read-back.js';
 import { knownForAnsible } from '../../ansible/output/unknown.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Resolution } from '../../pipeline.js';
 import { branchesOf, graphText, type TreePart } from '../../tools/query/graph/graph-text.js';
 import {
   drawPicture,
@@ -32,7 +32,11 @@ import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import type { Selection } from '../../inventory/resolve/select.js';
 import { originOf } from '../files/derived-file.js';
-import { listUnmerged, withResolvedInventory } from '../inventory/with-inventory.js';
+import {
+  listUnmerged,
+  withResolvedInventory,
+  type OpenResolution,
+} from '../inventory/with-inventory.js';
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 
@@ -131,7 +135,7 @@ async function runGraph(
       {
         ...options,
         colour: request.colour,
-        origin: originOf(resolution.loaded, resolution.resolved.hosts),
+        origin: originOf(inventory, resolved.hosts),
       },
       { exitCode: 0, stdout: drawing, stderr },
     );
@@ -142,9 +146,8 @@ async function draw(
   system: System,
   request: GraphRequest,
   options: GraphOptions,
-  { resolved, loaded }: Resolution,
+  { resolved, inventory }: OpenResolution,
 ): Promise<string | Diagnostic | typeof noAddressSpace> {
-  const { workspace } = loaded;
   const ansibleView =
     resolved.inventory.upstreams.length === 0 ? resolved : knownForAnsible(resolved);
   const read = readBack(ansibleView);
@@ -177,11 +180,8 @@ async function draw(
       isForTerminal: output === undefined && isTerminal('stdout'),
     });
   }
-  const states = [...(workspace.upstreams?.states ?? [])];
-  const notApplied = new Set(
-    states.filter(([, state]) => state.kind === 'absent').map(([name]) => name),
-  );
-  const source = { resolved, documents: workspace.documents, read, notApplied };
+  const notApplied = listNotApplied(inventory);
+  const source = { resolved, documents: listDocuments(inventory), read, notApplied };
   if (format === 'json') return pictureJson(source, focus);
   const picture = drawPicture(source, focus);
   if (format === 'mermaid') return writeMermaid(picture);
@@ -190,7 +190,7 @@ async function draw(
   const layout = await layOut(dot);
   return layout === undefined
     ? noAddressSpace
-    : writeSvg(layout, picture, basename(workspace.path));
+    : writeSvg(layout, picture, basename(inventory.path));
 }
 
 const styles: Readonly<Record<TreePart, readonly [string, string]>> = {
@@ -203,4 +203,10 @@ const styles: Readonly<Record<TreePart, readonly [string, string]>> = {
 function painted(part: TreePart, text: string): string {
   const [open, close] = styles[part];
   return `${open}${text}${close}`;
+}
+
+/** The upstreams that have no state. */
+function listNotApplied({ loaded }: OpenInventory): ReadonlySet<string> {
+  const states = [...(loaded?.workspace.upstreams?.states ?? [])];
+  return new Set(states.filter(([, state]) => state.kind === 'absent').map(([name]) => name));
 }

@@ -14,7 +14,6 @@ import {
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
 import { readInputFile } from '../../inventory/load/read-input.js';
-import { inReadingOrder, type LoadedInventory } from '../../pipeline.js';
 import type { HostList, HostOmission } from '../../tools/query/hosts/host-facts.js';
 import {
   faultOfColumn,
@@ -40,7 +39,7 @@ import { originOf } from '../files/derived-file.js';
 import { listUnmerged, withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
-import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
 import { once } from '../../base/data/memo.js';
 import { escapeControls } from '../../base/text/terminal.js';
@@ -162,9 +161,8 @@ async function runHosts(
   const { pattern } = options;
   if (isMisplaced(system, request, pattern)) throw new MisplacedInventory(pattern);
   return await withOpenInventory(system, request, async ({ value: inventory, diagnostics }) => {
-    const { loaded } = inventory;
     const matches = await chooseHosts(system, inventory, request, options);
-    const allDiagnostics = inReadingOrder(loaded, [...diagnostics, ...matches.diagnostics]);
+    const allDiagnostics = sortDiagnostics(inventory, [...diagnostics, ...matches.diagnostics]);
     if (hasErrors(allDiagnostics))
       return failure(
         system,
@@ -172,7 +170,7 @@ async function runHosts(
         request.colour,
       );
     const { text, omissions } = render(matches, request, options);
-    const warnings = [...matches.warnings, ...omissionWarnings(omissions, loaded)];
+    const warnings = [...matches.warnings, ...omissionWarnings(omissions, matches.resolved)];
     const noMatchMessage =
       matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
     const stderr =
@@ -186,7 +184,7 @@ async function runHosts(
       noMatchMessage;
     return await writeOutput(
       system,
-      { ...options, colour: request.colour, origin: originOf(loaded, matches.hosts) },
+      { ...options, colour: request.colour, origin: originOf(inventory, matches.hosts) },
       { exitCode: noMatchMessage === '' ? 0 : 1, stdout: text, stderr },
     );
   });
@@ -235,7 +233,6 @@ async function chooseHosts(
   request: HostsRequest,
   options: HostsOptions,
 ): Promise<FilteredHosts> {
-  const { loaded } = inventory;
   const { pattern, limit, where } = options;
   const selection = { hosts: request.hosts, tags: request.tags, services: request.services };
   const selected = inventory.select(selection);
@@ -248,7 +245,7 @@ async function chooseHosts(
     ...(fullOutcome === selected ? [] : fullOutcome.diagnostics),
   ];
   const warnings: Diagnostic[] = [];
-  const isValid = loaded.sound && !hasErrors(diagnostics);
+  const isValid = inventory.isSound && !hasErrors(diagnostics);
   const collect = <T>(outcome: Outcome<T>): T => {
     for (const diagnostic of outcome.diagnostics)
       (diagnostic.severity === 'error' ? diagnostics : warnings).push(diagnostic);
@@ -362,7 +359,7 @@ function render(
 /** Creates one warning for each reason why hosts were omitted. */
 function omissionWarnings(
   omissions: readonly HostOmission[],
-  { inventory }: LoadedInventory,
+  { inventory }: ResolvedInventory,
 ): readonly Diagnostic[] {
   const describeHosts = hostDescriber(inventory.hosts);
   return [...groupedBy(omissions, ({ explanation }) => explanation)].map(([explanation, entries]) =>

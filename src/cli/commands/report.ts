@@ -4,11 +4,12 @@
  * other file requires `--force`. `report --index DIR` writes pages for several inventories, plus an
  * index.
  */
+import { findOrigins, listDocuments } from '../../ansible/layers/open-inventory.js';
 import { dirname, join, resolve } from 'node:path';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { validateApplied, type LoadedInventory, type Resolution } from '../../pipeline.js';
+import { validateApplied, type LoadedInventory } from '../../pipeline.js';
 import { isReport, renderPage, renderSite, type ReportInput } from '../../tools/report/page.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
 import { readState } from '../../inventory/state/read-state.js';
@@ -37,12 +38,14 @@ import { counted } from '../../base/text/counted.js';
 import {
   withInventoryPath,
   withResolvedInventory,
+  listUnmerged,
   type OpenResolution,
   openResolution,
 } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
+import { addValidation } from '../inventory/add-validation.js';
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 
 export const reportCommand = defineCommand({
@@ -125,18 +128,20 @@ async function runReport(
     const availability = output === '-' ? 'free' : checkOutputPath(system, output, force);
     if (typeof availability !== 'string') return failure(system, [availability], request.colour);
     const resolution = await withFiles(system, validated, play);
-    const { diagnostics, loaded, resolved } = resolution;
+    const { diagnostics, inventory, resolved } = resolution;
     const unknown = diagnostics.filter(
       (diagnostic) => diagnostic.code === 'resolve/unknown-selection',
     );
     if (unknown.length > 0) return failure(system, unknown, request.colour);
     const page = renderPage(await reportedOf(system, resolution), digester(system));
-    const stderr = problemsText(system, diagnostics, request.colour);
+    const stderr =
+      problemsText(system, diagnostics, request.colour) +
+      diagnosticsText(system, listUnmerged(inventory), request.colour);
     const exitCode = hasErrors(diagnostics) ? 1 : 0;
     if (output === '-') return { exitCode, stdout: page, stderr };
     const failed = await writeText(system, output, page, {
       force: availability === 'replaceable',
-      origin: originOf(loaded, resolved.hosts),
+      origin: originOf(inventory, resolved.hosts),
     });
     if (failed !== undefined) return failure(system, [failed], request.colour);
     return {
@@ -152,24 +157,6 @@ async function runReport(
     : await withResolvedInventory(system, request, request, async (resolution) =>
         write(await addValidation(system, resolution, request)),
       );
-}
-
-/** Adds what only `validate` says about a typed inventory that is one of several sources. */
-async function addValidation(
-  system: System,
-  resolution: OpenResolution,
-  selection: Selection,
-): Promise<OpenResolution> {
-  const { inventory, diagnostics: own } = resolution;
-  if (inventory.format !== 'typed') return resolution;
-  const { diagnostics, silencing } = await validateApplied(system, inventory.path, selection);
-  // The other sources may have the hosts that the typed inventory lacks.
-  const isSelection = ({ code }: Diagnostic): boolean => code === 'resolve/unknown-selection';
-  return {
-    ...resolution,
-    ...(silencing && { silencing }),
-    diagnostics: [...own.filter(isSelection), ...diagnostics.filter((each) => !isSelection(each))],
-  };
 }
 
 /** Writes nothing if an inventory is missing, or if a file that is not a report is in the way. */
@@ -194,7 +181,7 @@ async function writeIndex(
     members.push({
       reported,
       path: relativePath(root, path),
-      origin: originOf(resolution.loaded, resolution.resolved.hosts),
+      origin: originOf(resolution.inventory, resolution.resolved.hosts),
       line: `${reported.name}: ${summary(resolution)}`,
     });
   }
@@ -258,29 +245,33 @@ async function withFiles(
   system: System,
   validated: OpenResolution,
   play: PlayOptions,
-): Promise<Resolution> {
+): Promise<OpenResolution> {
   const { value: resolved, diagnostics: unread } = await viewAsPlayDecrypted(
     validated.inventory,
     validated.resolved,
     play,
   );
-  const { diagnostics } = withFileWarnings(system, validated, play.playbookDir);
+  const { loaded } = validated.inventory;
+  const { diagnostics } = loaded
+    ? withFileWarnings(system, { ...validated, loaded }, play.playbookDir)
+    : validated;
   return { ...validated, resolved, diagnostics: [...diagnostics, ...unread] };
 }
 
 async function reportedOf(
   system: System,
-  { diagnostics, loaded, resolved }: Resolution,
+  { diagnostics, inventory, resolved }: OpenResolution,
 ): Promise<ReportInput> {
+  const { loaded } = inventory;
   return {
     tool: `inventory-script ${version}`,
-    name: displayName(system.cwd, loaded.workspace.path),
+    name: displayName(system.cwd, inventory.path),
     resolved,
-    documents: loaded.workspace.documents,
-    states: loaded.workspace.upstreams?.states,
-    originsAt: loaded.workspace.upstreams?.originsAt,
-    exports: loaded.exports,
-    ownState: await readOwnState(system, loaded),
+    documents: listDocuments(inventory),
+    states: loaded?.workspace.upstreams?.states,
+    originsAt: findOrigins(inventory),
+    exports: loaded?.exports ?? [],
+    ownState: loaded && (await readOwnState(system, loaded)),
     diagnostics,
     nameOf: (path) => displayName(system.cwd, path),
   };
@@ -326,8 +317,8 @@ async function readApplied(
   return { read, isOutdated };
 }
 
-function summary({ resolved, loaded, diagnostics }: Resolution): string {
-  const { tags, services } = loaded.inventory;
+function summary({ resolved, diagnostics }: OpenResolution): string {
+  const { tags, services } = resolved.inventory;
   const members = resolved.ordinaryGroups
     ? counted(tags.size, 'group')
     : `${counted(tags.size, 'tag')}, ${counted(services.size, 'service')}`;

@@ -34,13 +34,13 @@ interface ShowRequest extends CommandRequest, Selection {
 
 async function runShow(system: System, request: ShowRequest): Promise<CommandResult> {
   return await withResolvedInventory(system, request, request, (resolution) => {
-    const { resolved, diagnostics, valid, loaded } = resolution;
+    const { resolved, diagnostics, valid, inventory } = resolution;
     if (!valid) return failure(system, diagnostics, request.colour);
     const stderr = notAppliedText(system, diagnostics, request.colour);
     if (request.format === 'text')
       return {
         exitCode: 0,
-        stdout: showText(resolved, loaded.workspace.upstreams?.states),
+        stdout: showText(resolved, inventory.loaded?.workspace.upstreams?.states),
         stderr,
       };
     const show = request.format === 'yaml' ? showYaml : showJson;

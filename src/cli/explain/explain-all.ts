@@ -2,10 +2,10 @@
  * The forms of `explain` that cover all hosts: `PATH --all` and `--group NAME`. If the inventory
  * has errors, they explain what could be resolved, print the errors and exit with 1.
  */
+import { findOrigins } from '../../ansible/layers/open-inventory.js';
 import { readBack } from '../../ansible/output/read-back.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
-import type { Resolution } from '../../pipeline.js';
 import { explainGroup } from '../../tools/query/explain/explain-group.js';
 import {
   alikeHostsJson,
@@ -22,7 +22,11 @@ import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure, notAppliedText, besideValuesText } from '../terminal/report-failure.js';
-import { listUnmerged, withResolvedInventory } from '../inventory/with-inventory.js';
+import {
+  listUnmerged,
+  withResolvedInventory,
+  type OpenResolution,
+} from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
 
@@ -37,7 +41,7 @@ export function runExplainAll(
   if (pathKeys.length === 0)
     throw new Misuse(`--all expects a variable such as nginx.workers, got ${JSON.stringify(path)}`);
   const isUsed = (name: string): boolean => pathKeys.slice(0, 2).includes(name);
-  return explainInventory(context, { ...play, isUsed }, ({ resolved, loaded }) => {
+  return explainInventory(context, { ...play, isUsed }, ({ resolved, inventory }) => {
     const keys =
       pathKeys[0] === 'vars' && !resolved.names.includes('vars') ? pathKeys.slice(1) : pathKeys;
     const sets = explainHosts(resolved, keys);
@@ -45,7 +49,7 @@ export function runExplainAll(
       const similar = similarPath(resolved, keys);
       return notFound(`no host has the variable \`${path}\``, similar && didYouMean(similar));
     }
-    const originsAt = loaded.workspace.upstreams?.originsAt;
+    const originsAt = findOrigins(inventory);
     return (json ? alikeHostsJson : alikeHostsText)(sets, keys, { originsAt });
   });
 }
@@ -71,7 +75,7 @@ export function runExplainGroup(
 async function explainInventory(
   context: Context,
   play: (PlaybookOptions & { readonly isUsed: (name: string) => boolean }) | undefined,
-  explain: (resolution: Resolution) => string | Diagnostic,
+  explain: (resolution: OpenResolution) => string | Diagnostic,
 ): Promise<CommandResult> {
   const { system, colour } = context;
   return await withResolvedInventory(system, context, everything, async (resolution) => {

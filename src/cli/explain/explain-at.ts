@@ -56,6 +56,7 @@ export async function runExplainAt(
   const named = isInventory ? { ...own, file: position.file } : own;
   return await withOpenInventory(system, named, async ({ value: inventory, diagnostics }) => {
     const { loaded } = inventory;
+    if (loaded === undefined) throw new Error('`explain --at` has opened an unconverted inventory');
     const { value: listed, diagnostics: conflicts } = inventory.select(everything);
     const { value: resolved, diagnostics: unread } = await viewAsPlayDecrypted(
       inventory,

@@ -2,7 +2,7 @@
  * Creates a file derived from other files, so that it is readable only by users who can read all of
  * its sources. As with any new file, access is also limited by the folder and the user's umask.
  */
-import type { LoadedInventory } from '../../pipeline.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
@@ -27,11 +27,11 @@ interface Permissions {
  * and snapshots of its host sources, and the `group_vars` and `host_vars` of `hosts`.
  */
 export function originOf(
-  { workspace, inventory }: Pick<LoadedInventory, 'workspace' | 'inventory'>,
+  { loaded, sourceFiles }: OpenInventory,
   hosts: readonly ResolvedHost[] = [],
 ): FileOrigin {
-  const { documents, upstreams } = workspace;
-  const ownPaths = documents.map(({ source }) => source.path);
+  const upstreams = loaded?.workspace.upstreams;
+  const ownPaths = sourceFiles.map(({ path }) => path);
   const upstreamPaths = (upstreams?.uses ?? []).flatMap(({ result }) =>
     result.kind === 'failed' || result.exported === undefined ? [] : result.exported.source.path,
   );
@@ -42,7 +42,7 @@ export function originOf(
   const varsPaths = listAllFiles(hosts)
     .filter(({ unread }) => unread === undefined)
     .map(({ vars }) => vars.source.path);
-  const recordPaths = inventory.hosts
+  const recordPaths = (loaded?.inventory.hosts ?? [])
     .flatMap(({ definition }) => [definition, ...(definition.amended?.by ?? [])])
     .flatMap(({ record }) => record?.source.path ?? []);
   return {

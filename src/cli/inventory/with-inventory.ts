@@ -3,14 +3,18 @@
  * and runs only if the inventory exists. Errors inside the inventory are left to the command.
  */
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import { inReadingOrder, resolveApplied, type Resolution } from '../../pipeline.js';
+import { resolveApplied, type Resolution } from '../../pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { locateInventory } from './locate.js';
-import { type OpenInventory, openTyped } from '../../ansible/layers/open-inventory.js';
+import {
+  type OpenInventory,
+  openTyped,
+  sortDiagnostics,
+} from '../../ansible/layers/open-inventory.js';
 import { openFiles } from '../../ansible/files/files.js';
 import { openAnalysis } from '../../ansible/analysis/analysis.js';
 
@@ -54,7 +58,7 @@ export async function withOpenInventory(
 }
 
 /** The selected hosts of an inventory, with the diagnostics of loading and resolving. */
-export interface OpenResolution extends Resolution {
+export interface OpenResolution extends Omit<Resolution, 'loaded'> {
   readonly inventory: OpenInventory;
 }
 
@@ -84,9 +88,8 @@ export function resolveUnconverted(
 ): OpenResolution {
   const { value: resolved, diagnostics: later } = inventory.select(selection);
   const all = [...new Set([...inventory.unreadSources, ...earlier, ...later])];
-  const { loaded } = inventory;
-  const diagnostics = inventory.format === 'typed' ? inReadingOrder(loaded, all) : all;
-  return { inventory, loaded, resolved, diagnostics, valid: !hasErrors(diagnostics) };
+  const diagnostics = inventory.format === 'typed' ? sortDiagnostics(inventory, all) : all;
+  return { inventory, resolved, diagnostics, valid: !hasErrors(diagnostics) };
 }
 
 /** The warnings about the sources beside a typed inventory, for an answer that shows hosts but no values. */

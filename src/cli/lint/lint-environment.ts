@@ -2,12 +2,12 @@
  * `lint` for an environment that Ansible reads, and for a project without any.
  * Loads late: `lint` of a typed inventory does not need it.
  */
+import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { settings as ansibleSettings } from '../../formats/ansible-config/settings.js';
-import { inReadingOrder } from '../../pipeline.js';
 import { findTypedInventory } from '../../tools/discover/find-environment.js';
 import type { FindRequest } from '../../tools/discover/find-inventory.js';
 import type { Member } from '../../tools/discover/member.js';
@@ -31,13 +31,13 @@ interface Settings extends PlaybookChoice {
 export function lintEnvironment(member: Member, opened: Opened, settings: Settings): LintReport {
   const skipped = skipWithoutAnsible(member, opened);
   if (skipped !== undefined) return { ...skipped, describe: () => skipped.lines };
-  const { inventory, loaded, resolved, diagnostics: read } = resolveUnconverted(opened);
+  const { inventory, resolved, diagnostics: read } = resolveUnconverted(opened);
   const { files, isSound } = inventory;
   const lint = (): readonly Diagnostic[] => {
     const project = openLintedProject(files, member.environment.sources, settings);
     return lintUnconverted(inventory, resolved, project, read);
   };
-  const findings = inReadingOrder(loaded, isSound ? lint() : read);
+  const findings = sortDiagnostics(inventory, isSound ? lint() : read);
   return {
     file: member.name,
     diagnostics: weighFindings(member, inventory, findings, settings.strict),

@@ -7,7 +7,11 @@ import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { findPlaybookFolder } from '../../ansible/environments/playbook-folder.js';
 import { readFetching } from '../../ansible/files/revision-files.js';
-import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import {
+  listDocuments,
+  sortDiagnostics,
+  type OpenInventory,
+} from '../../ansible/layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../../ansible/layers/play-view.js';
 import { readController } from '../../ansible/templates/controller.js';
 import { findUnreadSources } from '../../ansible/unconverted/unread-sources.js';
@@ -23,7 +27,7 @@ import { readState } from '../../inventory/state/read-state.js';
 import { findApplied } from '../../inventory/state/state.js';
 import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
-import { inReadingOrder, type LoadedInventory } from '../../pipeline.js';
+import type { LoadedInventory } from '../../pipeline.js';
 import type { Side } from './model.js';
 import type { SideName } from './render-text.js';
 import { readServiceTasks } from './service-tasks.js';
@@ -86,7 +90,7 @@ export async function loadSide(
   const { value, diagnostics } = await readFetching(tree, opened.value.files, (files) =>
     readSide(system, { ...opened.value, files }, options.play),
   );
-  const all = inReadingOrder(opened.value.loaded, [...opened.diagnostics, ...diagnostics]);
+  const all = sortDiagnostics(opened.value, [...opened.diagnostics, ...diagnostics]);
   return describe({ value, diagnostics: all }, unreadSources);
 }
 
@@ -147,15 +151,17 @@ async function readSide(
   const whole = inventory.select(everything);
   const view = await viewAsPlayDecrypted(inventory, whole.value, play);
   const settings = inventory.readSettings(play.playbookDir);
-  const applied = await withApplied(files.revision?.withUntracked ?? system, loaded);
+  const applied = loaded
+    ? await withApplied(files.revision?.withUntracked ?? system, loaded)
+    : { exports: [], diagnostics: [] };
   const side: Side = {
     resolved: view.value,
-    documents: loaded.workspace.documents,
+    documents: listDocuments(inventory),
     exports: applied.exports,
-    uses: loaded.workspace.upstreams?.uses ?? [],
+    uses: loaded?.workspace.upstreams?.uses ?? [],
     folder: dirname(inventory.path),
     controller: readController(system, settings),
-    serviceTasks: readServiceTasks(files, loaded.inventory),
+    serviceTasks: readServiceTasks(files, whole.value.inventory),
     templates: readTemplates(files.system, whole.value.inventory, settings.playbookFolder),
   };
   const diagnostics = [whole, applied, view].flatMap((step) => step.diagnostics);

@@ -32,10 +32,9 @@ export function inspectVarsFiles(
   const folders = openPlayFolders(system, settings).all;
   const unreadable = folders.flatMap((folder) => inspectReadable(system, folder));
   if (inPlay === undefined) return unreadable;
-  const { hosts, path: inventoryPath } = inPlay.inventory.loaded.inventory;
-  const { files } = inPlay.inventory;
+  const { files, path: inventoryPath } = inPlay.inventory;
   const use = once(() =>
-    openFileUse(files, [inventoryPath], { importedHosts: hosts.map(({ name }) => name) }),
+    openFileUse(files, [inventoryPath], { importedHosts: inPlay.inventory.listHosts() }),
   );
   const groups = once(() => relateGroups(inPlay.inventory.listGroups(), use()));
   const values = compareFileValues(
@@ -101,10 +100,9 @@ function inspectUnused(
   folders: readonly VarsFolder[],
   use: FileUse,
 ): readonly { readonly path: string; readonly finding: CheckResult }[] {
-  const { loaded } = inventory;
   const owners = {
     group_vars: new Set(['all', 'ungrouped', ...inventory.listGroups().map(({ name }) => name)]),
-    host_vars: new Set(loaded.inventory.hosts.map(({ name }) => name)),
+    host_vars: new Set(inventory.listHosts()),
   };
   return folders.flatMap((folder) =>
     findUnusedVarsFiles(use, [folder], owners).flatMap(({ span, missingOwner }) => {

@@ -80,7 +80,7 @@ function listUnsharedVars(
   const imported = toReal(sources.playbookFolder);
   const parents = [
     ...(path === imported ? [] : [path, imported]),
-    ...[toReal(dirname(result.loaded.inventory.path))].filter((own) => own !== imported),
+    ...[toReal(dirname(result.path))].filter((own) => own !== imported),
   ].filter((parent) => !shared.has(parent));
   return openVarsFolders(system, parents, result.readSettings(undefined).extensions).filter(
     (folder) =>

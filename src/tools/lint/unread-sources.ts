@@ -26,7 +26,7 @@ export function describeUnread({
     const read = files.read(resolve(files.system.cwd, name));
     return { name, provided: read.ok ? readSourceNames(files, read.value) : undefined };
   });
-  const ofTyped = format === 'typed' ? nameUnreadData(loaded) : undefined;
+  const ofTyped = loaded && nameUnreadData(loaded);
   return {
     unread: names.length > 0 ? someNames(names) : ofTyped,
     findUnread(kind, owner) {

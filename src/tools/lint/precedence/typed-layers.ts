@@ -21,7 +21,7 @@ export function rankTypedLayers(
   inventory: OpenInventory,
   hosts: readonly HostLayers[],
 ): readonly HostLayers[] {
-  if (hosts.length === 0) return [];
+  if (hosts.length === 0 || inventory.loaded === undefined) return hosts;
   const { ansible } = inventory.loaded.inventory;
   const groups = new Map(
     [...rankAllGroups(inventory.listGroups()), rankOfAll].map((group) => [group.name, group]),

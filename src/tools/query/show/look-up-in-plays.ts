@@ -19,10 +19,11 @@ export interface PlaysLookUp {
 }
 
 export function lookUpInPlays(plays: Plays, listed: ResolvedHost, path: string): PlaysLookUp {
-  const { inventory } = plays.inventory.loaded;
   const hostOf = ({ value }: PlayView): ResolvedHost => value.hosts[0] ?? listed;
   const all = viewEachPlay(plays, [listed]);
-  const withValue = all.filter((view) => lookUpValue(hostOf(view), inventory, path, true).ok);
+  const withValue = all.filter(
+    (view) => lookUpValue(hostOf(view), view.value.inventory, path, true).ok,
+  );
   const name = /^(?:vars\.)?([^.[]*)/.exec(path)?.[1] ?? '';
   const uncertainties = all.map((view) => findUncertainty(plays, view.scope, hostOf(view), name));
   const origins = new Set(
@@ -31,7 +32,7 @@ export function lookUpInPlays(plays: Plays, listed: ResolvedHost, path: string):
     ),
   );
   const unread = all.flatMap((view) =>
-    dropOutranked(view.diagnostics, hostOf(view), inventory, path),
+    dropOutranked(view.diagnostics, hostOf(view), view.value.inventory, path),
   );
   const places =
     [...origins].slice(0, 3).join(', ') + (origins.size > 3 ? ` and ${origins.size - 3} more` : '');
