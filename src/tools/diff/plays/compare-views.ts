@@ -116,9 +116,11 @@ function changeNarrower(results: readonly CaseResult[]): (part: Case) => readonl
   );
   return (part) => {
     const [[first] = []] = part.hosts.values();
-    const names = new Set([...part.hosts.keys()].map((pair) => pair.new.host.name));
+    const order = new Map([...part.hosts.keys()].map((pair, index) => [pair.new.host.name, index]));
     const narrow = oncePerObject((hosts: readonly string[]) =>
-      hosts.filter((host) => names.has(host)),
+      hosts
+        .filter((host) => order.has(host))
+        .sort((left, right) => (order.get(left) ?? 0) - (order.get(right) ?? 0)),
     );
     return ((first && byEntry.get(first)) ?? []).flatMap((change) => {
       const hosts = narrow(change.hosts ?? []);
