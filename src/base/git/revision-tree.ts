@@ -4,7 +4,7 @@
  * Contents are read from Git in batches: reading a file that is not loaded yet fails, and
  * `fetchMissing` then loads all such files at once.
  */
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { fail, ok, type Result } from '../data/result.js';
 import type { System } from '../platform/system.js';
 import { memo } from '../data/memo.js';
@@ -30,18 +30,19 @@ export interface RevisionTree {
   prefetch(matches: (path: string) => boolean, maxFiles?: number): Promise<void>;
 }
 
-/** Opens the files of a commit. */
+/** Opens the files of a commit. Commits that share their `contents` fetch an equal file once. */
 export async function openRevision(
   base: System,
   repository: Repository,
   commit: Commit,
+  contents: Tree['contents'] = new Map(),
 ): Promise<Result<RevisionTree, GitFailure>> {
   const tree: Tree = {
     base,
     root: repository.root,
     entries: new Map(),
     folders: new Map([['', new Set()]]),
-    contents: new Map(),
+    contents,
     pendingBlobs: new Map(),
     modules: new Set(),
     failedModules: new Map(),
@@ -54,8 +55,9 @@ export async function openRevision(
     withUntracked: systemOf(tree, true),
     fetchMissing: () => fetchMissing(tree),
     prefetch: async (matches, maxFiles = Infinity) => {
+      const prefix = join(tree.root, sep);
       const files = [...tree.entries].filter(
-        ([path, entry]) => isFile(entry) && matches(join(tree.root, path)),
+        ([path, entry]) => isFile(entry) && matches(prefix + path.replaceAll('/', sep)),
       );
       if (files.length <= maxFiles) for (const [, entry] of files) requestContent(tree, entry);
       await fetchContents(tree);

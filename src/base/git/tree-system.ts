@@ -63,8 +63,15 @@ type Location =
 
 const maxLinks = 40;
 
+/** Most paths are normal already, and thousands are asked for. */
+function fromRoot({ root, base }: Tree, path: string): string {
+  return path.startsWith(`${root}/`) && !/\/(?:\.\.?)?(?:\/|$)/.test(path)
+    ? path.slice(root.length + 1)
+    : relativePath(root, resolve(base.cwd, path));
+}
+
 function locate(tree: Tree, requestedPath: string): Location {
-  let path = relativePath(tree.root, resolve(tree.base.cwd, requestedPath));
+  let path = fromRoot(tree, requestedPath);
   for (let links = 0; links <= maxLinks; links++) {
     if (path === '..' || path.startsWith('../') || isAbsolute(path))
       return { kind: 'outside', path: resolve(tree.root, path) };

@@ -55,6 +55,7 @@ export async function openSnapshots(
     const ask = createAsker(machine, tree);
     return { kind, name: commit?.revision ?? '', commit: commit?.id, tree, isInstalled, ask };
   };
+  const contents = new Map<string, Uint8Array | 'missing'>();
   const open = async (commit: Commit | undefined): Promise<Result<Snapshot, GitFailure>> => {
     if (commit === undefined)
       return ok(
@@ -62,7 +63,7 @@ export async function openSnapshots(
           ? present(hideIgnored(disk, isIgnored), commit)
           : snapshotOfDisk(machine, 'working tree'),
       );
-    const tree = await openRevision(system, repository, commit);
+    const tree = await openRevision(system, repository, commit, contents);
     return tree.ok ? ok(present(tree.value, commit)) : tree;
   };
   const [before, after] = await Promise.all([open(commits.old), open(commits.new)]);

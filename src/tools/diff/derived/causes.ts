@@ -77,6 +77,8 @@ interface CauseContext {
   readonly new: TemplateInventory;
   /** The changed variable that each reached variable leads to. */
   readonly roots: ReadonlyMap<string, string>;
+  /** False for a variable of the compared hosts whose templates cannot lead to a change. */
+  readonly mayReach: (name: string) => boolean;
 }
 
 /** Returns a function that gives the first change that a value reads, at any depth. */
@@ -89,9 +91,10 @@ export function createCauseFinder(context: CauseContext): (start: Start) => Chan
     if (ofScope.has(node) || depth > maxDepth) return ofScope.get(node);
     ofScope.set(node, undefined);
     for (const read of listReads(evaluator, scope, { node, path })) {
+      const isFollowed =
+        read.kind === 'variable' && (!read.scope.isTask || context.mayReach(String(read.path[0])));
       const cause =
-        causeOfRead(read) ??
-        (read.kind === 'variable' ? find({ evaluator, ...read }, depth + 1) : undefined);
+        causeOfRead(read) ?? (isFollowed ? find({ evaluator, ...read }, depth + 1) : undefined);
       if (cause === undefined) continue;
       ofScope.set(node, cause);
       return cause;

@@ -90,7 +90,9 @@ export function withDerivedValues(
   const interpreter = createInterpreter();
   const sides = openSides(request, interpreter);
   const [old, current] = [sides.old.evaluator.inventory, sides.new.evaluator.inventory];
-  const findCause = createCauseFinder({ index, old, new: current, roots });
+  const mayReach = (name: string): boolean =>
+    roots.has(name) || ofOthers.has(name) || name.startsWith('inventory_');
+  const findCause = createCauseFinder({ index, old, new: current, roots, mayReach });
   const collector = createCollector({
     notes: request.notes ?? [],
     allowance: chargingOmitted(request.allowance ?? createAllowance(), interpreter),

@@ -3,7 +3,6 @@
  * folder has changed, to find out whom that reaches. With it, all layers of its plays are compared.
  */
 import type { TaskScope } from '../../../ansible/playbooks/model.js';
-import { isWithin } from '../../../base/source/relative-path.js';
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
 import type { PlaybookOptions } from '../../../ansible/playbooks/named-plays.js';
 import { memo } from '../../../base/data/memo.js';
@@ -55,7 +54,7 @@ export async function comparePlays(
     if (!isNamed && !hasServices && owners.length === 0) return undefined;
     for (const { tree, root } of [sides.old, sides.new])
       await tree?.prefetch(
-        (path) => isWithin(root, path) && /\.(?:ya?ml|j2|cfg|sample)$/.test(path),
+        (path) => path.startsWith(root) && /\.(?:ya?ml|j2|cfg|sample)$/.test(path),
         maxPrefetchedFiles,
       );
     const inner = (): Promise<PlayChanges> =>
