@@ -30,10 +30,6 @@ export function searchFolders(
   return { paths: pickInventories(files.store(), walk.files), isComplete: walk.isComplete };
 }
 
-export async function searchUnignored(files: Files, folder: string): Promise<readonly string[]> {
-  return pickInventories(files.store(), await listUnignored(files, folder));
-}
-
 /** The files that a command checks: not those that Git ignores, nor those in linked folders. */
 export function listUnignored(files: Files, folder: string): Promise<readonly string[]> {
   return files.keep(walkUnignored, folder, () => walkUnignored(files, folder));

@@ -74,18 +74,6 @@ export function affectedEnvironments(
   return affected;
 }
 
-/** Like `affectedEnvironments`, for typed inventories that stand alone. */
-export function affectedInventories(
-  store: FileStore,
-  inventories: readonly string[],
-  changed: readonly string[],
-  scope: PlayScope = {},
-): ReadonlyMap<string, readonly AffectingFile[]> {
-  const environments = inventories.map(standAlone);
-  const affected = affectedEnvironments(openFiles(store.system), environments, changed, scope);
-  return new Map([...affected].map(([{ typed }, causes]) => [typed[0] ?? '', causes]));
-}
-
 function standAlone(inventory: string): Environment {
   return { sources: [inventory], typed: [inventory], origin: 'named', config: undefined };
 }

@@ -1,7 +1,7 @@
 /** The files of services that `affected` follows. */
 import { expect } from 'chai';
-import { createFileStore } from '../../../src/inventory/load/file-store.js';
-import { affectedInventories } from '../../../src/tools/discover/affected-inventories.js';
+import { openFiles } from '../../../src/ansible/files/files.js';
+import { affectedEnvironments } from '../../../src/tools/discover/affected-inventories.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const files = {
@@ -36,8 +36,10 @@ describe('an inventory with services', () => {
     ['roles/unused/tasks/main.yml', false],
   ] as const)
     it(`is ${isAffected ? '' : 'not '}affected by ${file}`, () => {
-      const store = createFileStore(memorySystem(files, { cwd: '/p' }));
-      const affected = affectedInventories(store, ['/p/inventory.yaml'], [`/p/${file}`]);
-      expect(affected.has('/p/inventory.yaml')).to.equal(isAffected);
+      const typed = ['/p/inventory.yaml'];
+      const environment = { sources: typed, typed, origin: 'named', config: undefined } as const;
+      const project = openFiles(memorySystem(files, { cwd: '/p' }));
+      const affected = affectedEnvironments(project, [environment], [`/p/${file}`]);
+      expect(affected.has(environment)).to.equal(isAffected);
     });
 });

@@ -175,6 +175,15 @@ describe('lint without any inventory', () => {
     });
   });
 
+  it('only hints at an unread variable, whose name may be computed from a group', async () => {
+    const system = open({
+      'site.yml': '- hosts: all\n  roles: [app]\n',
+      'roles/app/defaults/main.yml': 'app_a: 1\napp_b: 2\napp_c: 3\n',
+      'group_vars/all.yml': 'app_interface: eth0\n',
+    });
+    expect((await run(system, 'lint')).stderr).to.include('hint: nothing reads `app_interface`');
+  });
+
   it('checks nothing else if a named file is missing', async () => {
     expect((await run(open(project), 'lint gone.ini')).stderr).to.not.include('duplicate-key');
   });

@@ -14,6 +14,7 @@ import { didYouMean, nearest } from '../../../base/text/suggest.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from './inventory-variables.js';
+import { asHint } from '../seriousness.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
 
@@ -64,9 +65,10 @@ export function findUnreadVariables(
   return variables.flatMap((variable) => {
     const { name } = variable;
     const roles = name.includes('_') ? byPrefix.get(firstWord(name)) : undefined;
-    return roles !== undefined && memo(verdicts, name, isUnread) && !isCopied(variable)
-      ? report(variable, roles)
-      : [];
+    if (roles === undefined || !memo(verdicts, name, isUnread) || isCopied(variable)) return [];
+    const finding = report(variable, roles);
+    // Without an inventory, any name may start with that of a group.
+    return hosts === undefined ? { ...finding, diagnostic: asHint(finding.diagnostic) } : finding;
   });
 }
 
