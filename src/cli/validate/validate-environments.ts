@@ -8,7 +8,7 @@ import { hasErrors } from '../../base/diagnostics/diagnostic.js';
 import { counted } from '../../base/text/counted.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import type { Member } from '../../tools/discover/member.js';
-import { readConfiguredLevels } from '../../tools/lint/settings.js';
+import { levelUnreadSource, readConfiguredLevels } from '../../tools/lint/settings.js';
 import { resolveUnconverted } from '../inventory/with-inventory.js';
 import {
   explainAdvisory,
@@ -35,12 +35,12 @@ function validate(member: Member, opened: Opened, isStrict: boolean): InventoryR
   const { inventory, diagnostics: read } = resolveUnconverted(opened);
   const { unreadSources, warnings, isSound, files } = inventory;
   // A project that lets `lint` pass without a source has decided that for this check too.
-  const { levelOf } = readConfiguredLevels(files.system);
-  const levelled = read.flatMap((finding) => {
-    const level = unreadSources.includes(finding) ? levelOf(finding.code) : undefined;
-    if (level === 'off' || level === 'hint') return [];
-    return { ...finding, severity: level ?? finding.severity };
-  });
+  const levels = readConfiguredLevels(files.system);
+  const levelled = read
+    .flatMap((finding) =>
+      unreadSources.includes(finding) ? levelUnreadSource(finding, levels) : finding,
+    )
+    .filter(({ severity }) => severity !== 'hint');
   const skippedParts = warnings.filter(({ code }) => code === 'import/skipped-part');
   const diagnostics = weighFindings(member, inventory, [...levelled, ...skippedParts], isStrict);
   const counts = (['error', 'warning'] as const).map((severity) =>

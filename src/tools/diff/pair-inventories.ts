@@ -11,7 +11,7 @@ import { fail, ok, type Result } from '../../base/data/result.js';
 import { findRepository, resolveRevision, type GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { affectedEnvironments, type AffectingFile } from '../discover/affected-inventories.js';
+import { affectedEnvironments, type AffectingFile } from '../discover/affected-environments.js';
 import { expandOperands, type Operands } from '../discover/expand-operands.js';
 import { locateQuietly } from '../discover/locate-quietly.js';
 import { narrowEnvironment, type Member } from '../discover/member.js';

@@ -4,7 +4,7 @@ import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { FileStore } from '../../inventory/load/file-store.js';
-import { affectedEnvironments, type AffectingFile } from './affected-inventories.js';
+import { affectedEnvironments, type AffectingFile } from './affected-environments.js';
 import { expandOperands, type Operands } from './expand-operands.js';
 import { narrowEnvironment, type Member } from './member.js';
 

@@ -14,7 +14,7 @@ import { applyLevels } from './apply-levels.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
 import { sharedFinder } from './linted.js';
 import { lintRules, type LintInputs } from './rules.js';
-import { configSection, type LintSettings } from './settings.js';
+import { levelUnreadSource, type LintSettings } from './settings.js';
 import { createSilencer } from './silencer.js';
 
 export interface RunOptions {
@@ -55,7 +55,7 @@ export function* runRules(
   ];
   const unreadSources = inputs.hosts?.inventory.unreadSources ?? [];
   const levelled = [
-    ...unreadSources.flatMap((error) => levelUnreadSource(error, settings)),
+    ...unreadSources.flatMap((error) => levelUnreadSource(error, settings)).map(plain),
     ...applyLevels<RuleFinding>([...reported, ...ofSettings], settings, printed),
   ];
   const fixes = new Map(levelled.map(({ diagnostic, fix }) => [diagnostic, fix]));
@@ -65,14 +65,6 @@ export function* runRules(
       secrets.length === 0 ? folded : { ...folded, secrets: [...(folded.secrets ?? []), secrets] },
     fix: fixes.get(folded),
   }));
-}
-
-/** The only error whose level can be lowered. No comment hides it, so that nobody misses the decision. */
-function levelUnreadSource(error: Diagnostic, { levelOf }: LintSettings): RuleFinding | [] {
-  const severity = levelOf(error.code) ?? error.severity;
-  if (severity !== 'error') return severity === 'off' ? [] : plain({ ...error, severity });
-  const advice = `to let \`lint\` pass without it, set \`${error.code} = warning\` below \`[${configSection}]\` in ansible.cfg`;
-  return plain({ ...error, help: error.help === undefined ? advice : `${error.help}; ${advice}` });
 }
 
 const needingPlaybooks: readonly (Code | undefined)[] = [

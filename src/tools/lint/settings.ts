@@ -83,6 +83,14 @@ export function withLintLevel(
   return level === undefined ? original : { ...original, severity: level };
 }
 
+/** The only error whose level can be lowered. No comment hides it, so that nobody misses the decision. */
+export function levelUnreadSource(error: Diagnostic, { levelOf }: LintSettings): Diagnostic | [] {
+  const severity = levelOf(error.code) ?? error.severity;
+  if (severity !== 'error') return severity === 'off' ? [] : { ...error, severity };
+  const advice = `to let the check pass without it, set \`${error.code} = warning\` below \`[${configSection}]\` in ansible.cfg`;
+  return { ...error, help: error.help === undefined ? advice : `${error.help}; ${advice}` };
+}
+
 function entriesIn(root: Node | undefined): readonly Entry[] {
   const ansible = root?.kind === 'map' ? findEntry(root, 'ansible')?.value : undefined;
   const settings = ansible?.kind === 'map' ? findEntry(ansible, 'lint')?.value : undefined;

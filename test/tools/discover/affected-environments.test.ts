@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { describeEnvironment } from '../../../src/ansible/environments/environment.js';
 import { findEnvironments } from '../../../src/ansible/environments/find-environments.js';
 import { openFiles } from '../../../src/ansible/files/files.js';
-import { affectedEnvironments } from '../../../src/tools/discover/affected-inventories.js';
+import { affectedEnvironments } from '../../../src/tools/discover/affected-environments.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const web = '[web]\nweb1\n';
