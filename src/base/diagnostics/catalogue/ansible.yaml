@@ -133,7 +133,8 @@ ansible/uncertain-value:
   cause: >-
     With `--playbook`, a value depends on the play, on the version of Ansible, or on a task such as `set_fact`,
     `include_vars` or `group_by`. Conditions are not evaluated, so only a run can decide. The warning also names a
-    setting such as `playbook_vars_root`, whose effect on values is not followed in full.
+    setting such as `playbook_vars_root`, whose effect on values is not followed in full, and a source of the inventory
+    that could not be merged with the others.
   example:
     inventory.yaml: |
       hosts:
