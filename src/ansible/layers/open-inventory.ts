@@ -75,8 +75,6 @@ export interface OpenInventory {
 }
 
 interface MergedSources {
-  /** The typed inventory alone. */
-  readonly typed: OpenInventory;
   /** The files of the other sources. */
   readonly sourceFiles: readonly Source[];
   /** Undefined if the other sources set nothing on the host. Equal calls return the same layers. */

@@ -42,7 +42,7 @@ export async function loadMixed(
     reportUnmerged(typed, [path], { message: 'only one typed inventory is read at a time' }),
   );
   const alone = (warnings: readonly Diagnostic[]): Outcome<OpenInventory> => ({
-    value: { ...typed, warnings: [...separate, ...warnings] },
+    value: withGaps(typed, [...separate, ...warnings]),
     diagnostics,
   });
   if (unread.length === others.length)
@@ -56,16 +56,36 @@ export async function loadMixed(
   const other = await loadUnconverted(files, { ...request, playbookDir, standIns }, kept);
   if (!other.value.isSound)
     return alone(other.diagnostics.map((error) => reportUnmerged(typed, others, error)));
-  const warnings = [
-    ...separate,
-    ...other.value.unreadSources.map(asWarning),
-    ...other.value.warnings,
-  ];
+  const gaps = [...separate, ...other.value.unreadSources.map(asWarning)];
   const paths = [...roles.keys()];
   const earlier = new Set(paths.slice(0, [...roles.values()].lastIndexOf('typed')));
   return {
-    value: { ...mergeSources(typed, other.value, earlier), warnings },
+    value: withGaps(mergeSources(typed, other.value, earlier), gaps, other.value.warnings),
     diagnostics: [...diagnostics, ...other.diagnostics],
+  };
+}
+
+/** `gaps` are the warnings about the sources that are left out. Any of those may have a host that is not known. */
+function withGaps(
+  inventory: OpenInventory,
+  gaps: readonly Diagnostic[],
+  others: readonly Diagnostic[] = [],
+): OpenInventory {
+  const names = someNames([...new Set(gaps.map(({ span }) => span.source.name))]);
+  const addDoubt = (error: Diagnostic): Diagnostic =>
+    gaps.length > 0 && error.code === 'resolve/unknown-selection'
+      ? { ...error, message: `${error.message}, unless it comes from ${names}` }
+      : error;
+  return {
+    ...inventory,
+    warnings: [...gaps, ...others],
+    select(selection) {
+      const { value, diagnostics } = inventory.select(selection);
+      return {
+        value,
+        diagnostics: selection.hosts.length === 0 ? diagnostics : diagnostics.map(addDoubt),
+      };
+    },
   };
 }
 
@@ -80,10 +100,11 @@ function assignRoles(
   const { system } = files;
   const parts = new Set(sourceFiles.map(({ path }) => system.realPath(path)));
   const findRole = (path: string): Role => {
-    const target = system.realPath(listTypedSources(system, [path])[0] ?? path);
+    const [typed] = listTypedSources(system, [path]);
+    const target = system.realPath(typed ?? path);
     if (target === system.realPath(own)) return 'typed';
     if (parts.has(target)) return 'no-inventory';
-    if (listTypedSources(system, [path]).length > 0) return 'other-typed';
+    if (typed !== undefined) return 'other-typed';
     if (sources.includes(path)) return 'other';
     const read = files.read(path);
     const isSource = read.ok && ['static', 'dynamic', 'encrypted'].includes(findKind(read.value));

@@ -54,7 +54,6 @@ export function mergeSources(
     // Ansible has fewer passwords than we may have.
     varsFiles: new Map([...other.varsFiles].filter(([, { unread }]) => unread === undefined)),
     merged: {
-      typed,
       sourceFiles: other.sourceFiles,
       listHostLayers: (host) => memo(otherLayers, host, findOtherLayers),
     },

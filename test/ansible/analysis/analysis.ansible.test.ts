@@ -170,6 +170,48 @@ describe('an analysis of an INI inventory', function () {
       if (parsed !== undefined) expect(counts.parsed).to.deep.equal(parsed);
     });
 
+  it('keeps a value that only Ansible can read, until an edit concerns it', async () => {
+    const deep = `port: 8\ndeep: ${'['.repeat(120)}${']'.repeat(120)}\n`;
+    const folder = create({ ...project, [web]: deep });
+    const first = start(folder);
+    const port = async (analysis: Analysis): Promise<string | undefined> => {
+      const { hosts } = (await open(analysis)).value.select(everything).value;
+      const variable = hosts[0]?.variables().find(({ name }) => name === 'port');
+      return variable && plainText(variable.value, true).trim();
+    };
+    const edited = (name: string, text: string): Analysis => first.change(join(folder, name), text);
+    expect(await port(first)).to.equal('8');
+    expect(await port(edited('inventory/group_vars/all.yml', 'other: 2\n'))).to.equal('8');
+    expect(await port(edited(own, 'port: 5\n'))).to.equal('5');
+    expect(await port(edited(web, 'other: 3\n'))).to.equal('1');
+  });
+
+  it('shows an unsaved typed inventory beside an INI file, and asks again only for other groups', async () => {
+    const write = (tag: string, port: number): string =>
+      `plugin: inventory-script\ntags: {${tag}: {}}\nhosts: [{name: a, tags: [${tag}], vars: {size: ${port}}}]\n`;
+    const folder = create({ ...project, 'own.yaml': write('db', 1) });
+    const counts: Counts = { starts: 0, parsed: [] };
+    const [path, first] = [join(folder, 'own.yaml'), start(folder, counts)];
+    const sources = [path, join(folder, 'inventory/hosts.ini')];
+    const describeHost = async (analysis: Analysis): Promise<string> => {
+      const { value: inventory } = await analysis.open(
+        { sources, typed: [path], origin: 'configured', config: undefined },
+        { playbookDir: undefined, vault: [], runsSources: false },
+      );
+      expect(inventory.warnings).to.deep.equal([]);
+      const variables = inventory.select(everything).value.hosts[0]?.variables() ?? [];
+      const pairs = variables.map(({ name, value }) => `${name}=${plainText(value, true).trim()}`);
+      return `${pairs.join(' ')}; starts: ${counts.starts}`;
+    };
+    expect(await describeHost(first)).to.equal('other=1 size=1; starts: 1');
+    expect(await describeHost(first.change(path, write('db', 2)))).to.equal(
+      'other=1 size=2; starts: 1',
+    );
+    expect(await describeHost(first.change(path, write('web', 2)))).to.equal(
+      'other=1 port=2 size=2; starts: 2',
+    );
+  });
+
   it('asks again after a file that Ansible has rejected is repaired, and not before', async () => {
     const folder = create({ ...project, [web]: 'port: [\n' });
     const counts: Counts = { starts: 0, parsed: [] };

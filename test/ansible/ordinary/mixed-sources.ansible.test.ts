@@ -120,6 +120,12 @@ describe('a typed inventory beside other sources', function () {
       expect(existsSync(join(own.cwd, 'ran'))).to.equal(false);
     });
 
+  it('names a source that was left out if a host is not known', async () => {
+    const { stderr, exitCode } = await run(create('inventory.yaml,cloud.sh'), 'get vm1 db');
+    expect(stderr).to.include('unknown host `vm1`, unless it comes from `cloud.sh`');
+    expect(exitCode).to.equal(1);
+  });
+
   it('answers from the typed inventory, with a warning, if Ansible is missing', async () => {
     const without = { ...servers[0].realSystemIn(system.cwd), env: { PATH: '' } };
     const { stdout, stderr, exitCode } = await run(without, 'get web1 db');
