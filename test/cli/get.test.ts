@@ -101,6 +101,9 @@ describe('explain for all hosts', () => {
       '',
       '1 host: spare',
       '  ntp.poll is not set',
+      '',
+      'read in 1 file:',
+      '  inventory.yaml:6',
     ],
     [
       'explain --group base',

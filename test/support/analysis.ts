@@ -3,10 +3,14 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import type { Analysis } from '../../src/ansible/analysis/analysis.js';
+import { findDefinitions } from '../../src/ansible/analysis/definitions.js';
+import { findUses, isUsed } from '../../src/ansible/analysis/uses.js';
 import type { OpenInventory } from '../../src/ansible/layers/open-inventory.js';
-import { viewAsNamed } from '../../src/ansible/playbooks/named-plays.js';
+import { openExplainedProject, viewAsNamed } from '../../src/ansible/playbooks/named-plays.js';
 import type { Outcome } from '../../src/base/diagnostics/diagnostic.js';
+import { formatLocation } from '../../src/base/source/position.js';
 import { explainInPlays } from '../../src/cli/explain/explain-in-plays.js';
+import { explainInProject } from '../../src/cli/explain/explain-in-project.js';
 import { getEvaluated } from '../../src/cli/inventory/evaluate-templates.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
 import { everything } from '../../src/inventory/resolve/select.js';
@@ -15,7 +19,7 @@ import { writeFiles, type Files } from './repository.js';
 import { hostNames, variableNames } from './role-projects.js';
 
 export const question = fc.record({
-  command: fc.constantFrom('explain', 'explain all', 'get'),
+  command: fc.constantFrom('explain', 'explain host', 'explain --all', 'names', 'get'),
   host: fc.constantFrom(...hostNames),
   name: fc.constantFrom(...variableNames),
   playbook: fc.constantFrom([], ['site.yml']),
@@ -43,6 +47,21 @@ export async function ask(
       false,
     );
     return { warnings, notes, value: value?.ok ? plainText(value.value, true) : value?.error };
+  }
+  if (command === 'explain --all') {
+    const whole = await viewAsNamed(inventory, inventory.select(everything).value, play);
+    const { text, data } = await explainInProject(inventory, whole.value, [name], play);
+    return { text: text(true), data: JSON.stringify(data) };
+  }
+  if (command === 'names') {
+    const project = openExplainedProject(inventory, play);
+    const [set, read] = [findDefinitions(project, name), findUses(project, name)];
+    return {
+      definitions: set.definitions.map(({ kind, span }) => `${kind} ${formatLocation(span)}`),
+      uses: read.uses.map(({ how, span }) => `${how} ${formatLocation(span)}`),
+      gaps: [set, read].map(({ gaps }) => gaps.map(({ message }) => message)),
+      isUsed: isUsed(project, name),
+    };
   }
   const keys = command === 'explain' ? [name] : [];
   const { text, data } = await explainInPlays(inventory, selected, keys, play);

@@ -37,6 +37,10 @@ export class JinjaError extends Error {
   unknownPlugin: UnknownPlugin | undefined;
   /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
   isSafeToShow = false;
+  /** The undefined variable, or the refused function, filter or test. The message quotes nothing else. */
+  subject: string | undefined;
+  /** Set if the limit that was exceeded is one on nesting. */
+  isTooDeep = false;
   readonly kind: ErrorKind;
 
   constructor(kind: ErrorKind, message: string, span?: Span, help?: string) {
@@ -77,6 +81,16 @@ export function failWithSafeMessage(kind: ErrorKind, message: string, help?: str
   const error = new JinjaError(kind, message, undefined, help);
   error.isSafeToShow = true;
   throw error;
+}
+
+export function failRefused(name: string, reason: string): never {
+  const error = new JinjaError('unsupported', `\`${name}\` ${reason}`);
+  error.subject = name;
+  throw error;
+}
+
+export function failTooDeep(message: string, isSafeToShow = false): never {
+  throw Object.assign(new JinjaError('limit', message), { isTooDeep: true, isSafeToShow });
 }
 
 /** Runs `action`, and adds this position to an error that has none yet. */

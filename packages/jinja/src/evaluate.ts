@@ -5,7 +5,7 @@
 import { getAttribute, getItem, getSlice } from './access.js';
 import { bind, firstUndefined } from './bind.js';
 import { dictFrom, truthy } from './compare.js';
-import { withSpan, fail, isFatal, JinjaError, type Span } from './error.js';
+import { withSpan, fail, isFatal, JinjaError, type Span, failTooDeep } from './error.js';
 import { findFunction, globals } from './functions.js';
 import { checkText, limits, spend, spendText } from './limits.js';
 import { findMethod } from './methods/names.js';
@@ -47,7 +47,7 @@ export function evaluateNode(names: Names, node: Node): Value {
   if (node.type === 'constant') return force(run, node.value);
   if (node.type === 'name') return evaluateName(names, node.name, node);
   run.depth += 1;
-  if (run.depth > limits.valueDepth) fail('limit', 'the expression is nested too deeply');
+  if (run.depth > limits.valueDepth) failTooDeep('the expression is nested too deeply');
   const value = evaluateType(names, node);
   run.depth -= 1;
   spendText(run.budget, value);
@@ -143,7 +143,10 @@ function evaluateName(names: Names, name: string, span: Span): Value {
     );
   return (
     globals.get(name) ??
-    attachSpan(span, undefinedValue(`'${name}' is undefined`, { name, isSafeToShow: true }))
+    attachSpan(
+      span,
+      undefinedValue(`'${name}' is undefined`, { name, subject: name, isSafeToShow: true }),
+    )
   );
 }
 
@@ -164,8 +167,14 @@ function deferFailure(span: Span, nameSpan: Span, action: () => Value): Value {
     if (!(error instanceof JinjaError)) throw error;
     error.span ??= { start: nameSpan.start, end: nameSpan.end };
     if (isFatal(error)) throw error;
-    const { message, span: errorSpan, isSafeToShow } = error;
-    const failed: Undefined = { kind: 'undefined', message, span: errorSpan, isSafeToShow };
+    const { message, span: errorSpan, isSafeToShow, subject } = error;
+    const failed: Undefined = {
+      kind: 'undefined',
+      message,
+      span: errorSpan,
+      isSafeToShow,
+      subject,
+    };
     return error.kind === 'undefined' ? failed : { ...failed, failure: error };
   }
 }

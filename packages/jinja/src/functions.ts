@@ -4,7 +4,7 @@
  */
 import type { Definition, Definitions } from './bind.js';
 import { dictFrom } from './compare.js';
-import { fail } from './error.js';
+import { fail, failRefused } from './error.js';
 import { failBlank, items, requireDefined } from './run.js';
 import { isBlank, isDict, isInt, isObject, omit, undefinedValue, type Value } from './values.js';
 
@@ -13,7 +13,7 @@ function refused(name: string, reason: string): Definition {
     signature: '* **',
     description: 'not available',
     refused: reason,
-    run: () => fail('unsupported', `\`${name}\` ${reason}`),
+    run: () => failRefused(name, reason),
   };
 }
 

@@ -60,7 +60,7 @@ export function createInterpreter(): Interpreter {
 function requirePlugin(kind: PluginKind, name: string): true {
   return (
     pluginsOf(kind).has(shortName(name)) ||
-    stopAt({ kind: 'unknown', reason: `unknown ${kind} \`${name}\`` })
+    stopAt({ kind: 'unknown', reason: `unknown ${kind} \`${name}\``, subject: name })
   );
 }
 
@@ -73,10 +73,10 @@ function render(run: Run, { statements, text }: TemplateText, lookup: Scope['loo
     return value;
   } catch (error) {
     if (!(error instanceof JinjaError) || error.kind === 'limit') throw error;
-    const { kind, message } = error;
-    if (kind === 'unsupported') stopAt({ kind: 'unknown', reason: message });
+    const { kind, message, subject } = error;
+    if (kind === 'unsupported') stopAt({ kind: 'unknown', reason: message, subject });
     run.depth = depth;
-    return { kind: 'undefined', message, ...(kind !== 'undefined' && { failure: error }) };
+    return { kind: 'undefined', message, subject, ...(kind !== 'undefined' && { failure: error }) };
   }
 }
 

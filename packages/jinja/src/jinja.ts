@@ -32,6 +32,10 @@ export interface ExpressionError extends Span {
   readonly unknownPlugin?: UnknownPlugin;
   /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
   readonly isSafeToShow?: boolean;
+  /** The undefined variable, or the refused function, filter or test. The message quotes nothing else. */
+  readonly subject?: string;
+  /** Set if an evaluation has exceeded a limit on nesting. */
+  readonly isTooDeep?: boolean;
 }
 
 export interface Expression {
@@ -126,6 +130,7 @@ export function tryEvaluate(
         error: {
           kind: 'limit',
           message: 'the evaluation is nested too deeply',
+          isTooDeep: true,
           start: 0,
           end: text.length,
         },
@@ -142,12 +147,14 @@ export function tryEvaluate(
 function toError(text: string, error: JinjaError): ExpressionError {
   const { start, end } = error.span ?? { start: 0, end: text.length };
   const span = { start, end: Math.max(end, Math.min(start + 1, text.length)) };
-  const { kind, message, help, unknownPlugin, isSafeToShow } = error;
+  const { kind, message, help, unknownPlugin, isSafeToShow, subject, isTooDeep } = error;
   return {
     kind,
     message,
     ...(help !== undefined && { help }),
     ...(unknownPlugin && { unknownPlugin }),
+    ...(subject !== undefined && { subject }),
+    ...(isTooDeep && { isTooDeep }),
     isSafeToShow,
     ...span,
   };

@@ -1,5 +1,5 @@
 /** Formats values like Python's `str()` and `repr()`, with a limited size. */
-import { failWithSafeMessage } from './error.js';
+import { failWithSafeMessage, failTooDeep } from './error.js';
 import { checkText, limits, spendCharacters, spendText } from './limits.js';
 import { formatDateTime, formatDuration, reprDateTime } from './datetime.js';
 import { force, requireDefined, vaultErrorMessage, type Run } from './run.js';
@@ -107,7 +107,7 @@ function joinWithinLimit(run: Run, parts: readonly string[]): string {
 export function deeper<T>(run: Run, action: () => T): T {
   run.depth += 1;
   if (run.depth > limits.valueDepth)
-    failWithSafeMessage('limit', 'the value or expression is nested too deeply');
+    failTooDeep('the value or expression is nested too deeply', true);
   try {
     return action();
   } finally {

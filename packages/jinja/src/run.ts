@@ -96,10 +96,17 @@ export function requireDefinedItems(run: Run, container: Dict | List): void {
 }
 
 /** Returns the error to throw when an undefined value is used. */
-export function errorOf({ failure, message, span, isSafeToShow = false }: Undefined): Error {
+export function errorOf({
+  failure,
+  message,
+  span,
+  subject,
+  isSafeToShow = false,
+}: Undefined): Error {
   if (failure !== undefined) return failure;
   const error = new JinjaError('undefined', message, span);
   error.isSafeToShow = isSafeToShow;
+  error.subject = subject;
   return error;
 }
 

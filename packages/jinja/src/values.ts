@@ -38,6 +38,8 @@ export interface Undefined {
   readonly kind: 'undefined';
   readonly message: string;
   readonly name?: string;
+  /** Set if a variable is missing, and not an attribute. */
+  readonly subject?: string | undefined;
   readonly failure?: Error;
   /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
   readonly isSafeToShow?: boolean;
@@ -57,6 +59,8 @@ export interface Blank {
 export interface Unknown {
   readonly kind: 'unknown';
   readonly reason: string;
+  /** The function, filter or test that is not available. The reason quotes nothing else. */
+  readonly subject?: string | undefined;
   /** Opaque data that is passed back to the caller. */
   readonly from?: object;
 }
@@ -145,7 +149,7 @@ export function trusted(text: string): Raw {
 /** Creates an undefined value. Set `isSafeToShow` only if the message does not quote any values. */
 export function undefinedValue(
   message: string,
-  details: Pick<Undefined, 'name' | 'isSafeToShow'> = {},
+  details: Pick<Undefined, 'name' | 'subject' | 'isSafeToShow'> = {},
 ): Undefined {
   return { kind: 'undefined', message, ...details };
 }

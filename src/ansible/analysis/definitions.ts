@@ -2,10 +2,10 @@
  * Where a variable is set in the whole project, whichever plays and hosts reach the place. Which of
  * these values a host gets is a question for its layers.
  */
-import { basename, dirname, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
-import type { Source } from '../../base/source/source.js';
+import type { Source, Span } from '../../base/source/source.js';
 import { findKind, hasIniForm } from '../files/file-kind.js';
 import { listRoles } from '../playbooks/all-files.js';
 import {
@@ -15,10 +15,14 @@ import {
   definitionsInInventory,
   definitionsInMeta,
   type Definition,
+  type Definitions,
 } from '../playbooks/file-definitions.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
 import { distinctGaps, type Gap } from '../playbooks/project-files.js';
+import { outlineProject } from '../playbooks/project-walk.js';
+import { isTemplateFile } from '../playbooks/reads.js';
+import { varsKinds } from '../vars-files/vars-folder.js';
 import { indexNames } from './name-index.js';
 import { listMissing } from './project-gaps.js';
 
@@ -31,8 +35,12 @@ export interface ProjectDefinitions {
   readonly gaps: readonly Gap[];
 }
 
-/** Of the inventories, only those among the files of the project count. */
-export function findDefinitions(project: Project, name: string): ProjectDefinitions {
+/** `inventory` has the files of the inventory, which count also if they are outside the project. */
+export function findDefinitions(
+  project: Project,
+  name: string,
+  inventory: readonly Source[] = [],
+): ProjectDefinitions {
   const { system } = project.files;
   const loaded = listLoaded(project);
   const paths = new Map<string, string>();
@@ -41,15 +49,42 @@ export function findDefinitions(project: Project, name: string): ProjectDefiniti
       paths.set(system.realPath(path), path);
   // A play can also load a file that no walk finds, such as a hidden one.
   for (const path of loaded.kinds.keys()) memo(paths, path, () => path);
+  for (const { path } of inventory) paths.delete(system.realPath(path));
   const inFiles = [...paths.values()].map((path) => searchFile(project, path, name));
   return {
-    definitions: inFiles.flatMap(({ definitions }) => definitions),
+    definitions: [
+      ...inventory.flatMap((source) => readInventory(project, source)(name)),
+      ...inFiles.flatMap(({ definitions }) => definitions),
+    ],
     gaps: distinctGaps([
       ...listMissing(project),
       ...loaded.gaps,
       ...inFiles.flatMap(({ gaps }) => gaps),
     ]),
   };
+}
+
+/**
+ * The keys in the maps of variables that may be meant for a host, whether or not anything loads them.
+ * Roles and the files of other hosts, of which there may be thousands, are not read.
+ */
+export function findSetFor({ files, root }: Project, name: string, host: string): readonly Span[] {
+  const { files: walked, varsParents } = outlineProject(files.all, root);
+  const inVarsFolders = varsParents
+    .flatMap((folder) => varsKinds.map((kind) => join(folder, kind)))
+    .filter((folder) => files.system.kindOf(folder) === 'folder' && files.admits(folder))
+    .flatMap((folder) =>
+      files
+        .listFiles(folder)
+        .filter((path) => basename(folder) === 'group_vars' || path.startsWith(join(folder, host))),
+    );
+  const setsName = (text: string): boolean =>
+    text.startsWith(`${name}:`) || text.includes(`\n${name}:`);
+  const others = walked.filter((path) => /\.ya?ml$/.test(path) && !isTemplateFile(path));
+  return [...inVarsFolders, ...others].flatMap((path) => {
+    const map = files.readIf(path, setsName) && files.parseIf(path).root;
+    return map?.kind === 'map' ? definitionsIn(map)(name).flatMap(({ key }) => key ?? []) : [];
+  });
 }
 
 const nothing: ProjectDefinitions = { definitions: [], gaps: [] };
@@ -77,18 +112,22 @@ function searchFile(project: Project, path: string, name: string): ProjectDefini
 
 /** Undefined if the file is not an inventory. */
 function searchInventory(
-  { files }: Project,
+  project: Project,
   source: Source,
   name: string,
 ): readonly Definition[] | undefined {
   const kind = findKind(source);
   if (kind !== 'typed' && kind !== 'static' && kind !== 'dynamic') return undefined;
-  if (kind === 'static' && hasIniForm(source.path, source.text))
-    return definitionsInIni(source)(name);
-  const { root } = files.all.texts.parseTyped(source).value;
-  const own = root === undefined ? [] : definitionsInInventory(root)(name);
+  const own = readInventory(project, source)(name);
   // A map of variables may look like an inventory, because one of its values has the key `hosts`.
   return own.length > 0 || kind !== 'static' ? own : undefined;
+}
+
+function readInventory({ files }: Project, source: Source): Definitions {
+  if (findKind(source) === 'static' && hasIniForm(source.path, source.text))
+    return definitionsInIni(source);
+  const { root } = files.all.texts.parseTyped(source).value;
+  return root === undefined ? () => [] : definitionsInInventory(root);
 }
 
 type Purpose = Pick<Definition, 'kind' | 'owner'>;
@@ -155,12 +194,15 @@ const listLoaded = oncePerObject((project: Project) => {
   const { files } = project;
   const kinds = new Map<string, Definition['kind']>();
   const gaps: Gap[] = [];
-  for (const { how, paths, span, text, isTemplated } of listNamedFiles(project)) {
+  const references = listNamedFiles(project);
+  // A task with several names, as with `first_found`, needs only one of them.
+  const served = new Set(references.flatMap(({ paths, span }) => (paths.length > 0 ? span : [])));
+  for (const { how, paths, span, text, isTemplated } of references) {
     const admitted = paths.filter((path) => files.admits(path));
     for (const path of admitted)
       if (!isTemplated || /\.(?:ya?ml|json)$/.test(path))
         memo(kinds, path, () => (how === 'vars_files' ? how : 'include_vars'));
-    if (admitted.length > 0) continue;
+    if (admitted.length > 0 || (paths.length === 0 && served.has(span))) continue;
     const [kind, reason]: readonly [Gap['kind'], string] = isTemplated
       ? ['templated', 'is a name that only a run decides']
       : ['missing-file', 'does not exist'];

@@ -155,9 +155,14 @@ function addWriter(orders: WritersByOrder, layer: Layer, entry: Entry): void {
   else orders.push([{ layer, entry }]);
 }
 
+/** The layer that has the last word on a variable. Lower ones count only if values are merged. */
+export function findDecidingLayer(layers: readonly Layer[], name: string): Layer | undefined {
+  return layers.findLast(({ vars }) => findEntry(vars, name) !== undefined);
+}
+
 /** The value that these layers give a variable; undefined if it is not set. */
 export function foldValue(layers: readonly Layer[], name: string): Node | undefined {
-  const top = layers.findLast(({ vars }) => findEntry(vars, name) !== undefined);
+  const top = findDecidingLayer(layers, name);
   const entry = top && findEntry(top.vars, name);
   return entry && foldBelow(layers, top, entry);
 }

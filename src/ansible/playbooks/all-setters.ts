@@ -1,8 +1,9 @@
-/** Finds where any play or role of a project visibly sets a variable, for whichever hosts. */
+/** Finds where some plays or their roles visibly set a variable, for whichever hosts. */
+import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
-import type { Project } from './model.js';
-import { playVarsReader } from './play-vars.js';
+import type { Play, Project } from './model.js';
+import { playVarsReader, type PlayVars } from './play-vars.js';
 import { findSetters, findTaskVars } from './run-time.js';
 import { contentsOf } from './scopes.js';
 
@@ -13,28 +14,40 @@ const anyHost = {
   lookUp: () => undefined,
 };
 
-/** Role defaults count only `withDefaults`. Files that cannot be read are among the gaps of the project. */
-export function findPlaySetters(
+/** For fewer names, it is quicker to parse only the files that have one. The answers are the same. */
+const minNames = 10;
+
+/**
+ * Returns a function that finds the places for a name. Role defaults count only `withDefaults`. Files
+ * that cannot be read are among the gaps of the project.
+ */
+export function playSetterFinder(
   project: Project,
-  name: string,
-  plays = project.plays,
-  withDefaults = true,
-): readonly Span[] {
-  const readVars = playVarsReader(project, [name]);
-  const spans = plays.flatMap((play) => {
-    const { scopes } = contentsOf(project, play);
-    const maps = scopes.flatMap((scope) => {
-      const { below, above } = readVars(scope, anyHost);
-      return [...(withDefaults ? below : []), ...above].map(({ vars }) => vars);
+  plays: readonly Play[],
+): (name: string, withDefaults: boolean) => readonly Span[] {
+  const listMaps = (names?: readonly string[]): readonly (readonly PlayVars[])[] => {
+    const readVars = playVarsReader(project, names);
+    return plays.map((play) => {
+      const all = contentsOf(project, play).scopes.map((scope) => readVars(scope, anyHost));
+      return [...new Set(all.flatMap(({ below, above }) => [...below, ...above]))];
     });
-    const setters = [
-      ...findSetters(project, play, name),
-      ...scopes.flatMap((scope) => findTaskVars(project, scope, name)),
-    ];
-    return [
-      ...maps.flatMap((vars) => findEntry(vars, name)?.value ?? []),
-      ...setters.flatMap(({ span, gap }) => (gap === undefined ? span : [])),
-    ];
-  });
-  return [...new Set(spans)];
+  };
+  const listAllMaps = once(listMaps);
+  let searches = 0;
+  return (name, withDefaults) => {
+    const maps = ++searches > minNames ? listAllMaps() : listMaps([name]);
+    const spans = plays.flatMap((play, index) => {
+      const setters = [
+        ...findSetters(project, play, name),
+        ...contentsOf(project, play).scopes.flatMap((scope) => findTaskVars(project, scope, name)),
+      ];
+      return [
+        ...(maps[index] ?? [])
+          .filter(({ kind }) => withDefaults || kind !== 'role_defaults')
+          .flatMap(({ vars }) => findEntry(vars, name)?.value ?? []),
+        ...setters.flatMap(({ span, gap }) => (gap === undefined ? span : [])),
+      ];
+    });
+    return [...new Set(spans)];
+  };
 }

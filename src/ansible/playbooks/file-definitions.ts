@@ -32,9 +32,11 @@ export interface Definition {
   readonly owner?: string | undefined;
   /** The value if it is written down, and otherwise the name. */
   readonly span: Span;
+  /** The key, if it is that of a map of variables. */
+  readonly key?: Span;
   /** Undefined if it is not written down, or if it is in an inventory, which decides what is secret. */
   readonly value?: Node | undefined;
-  /** True if the name is a template that can give this one. */
+  /** True if a template decides whether this sets the name. */
   readonly isComputed?: boolean;
 }
 
@@ -105,7 +107,8 @@ function addEntries(
   kind: Definition['kind'],
   owner?: string,
 ): void {
-  for (const { key, value } of entries) add(key, { kind, owner, span: value, value });
+  for (const entry of entries)
+    add(entry.key, { kind, owner, key: entry, span: entry.value, value: entry.value });
 }
 
 function addName(add: Add, node: Node | undefined, kind: Definition['kind']): void {

@@ -19,7 +19,7 @@ export interface Use {
    * - `name`: by its name, also as `vars.name` and `lookup('vars', 'name')`.
    * - `hostvars`: from the variables of some host, which lack those of plays and roles.
    * - `computed`: possibly, through a name such as `'limit_' ~ kind`.
-   * - `word`: possibly, because the code has the name as a key, or in a string.
+   * - `word`: possibly, because the code has the name as a key or in a string, or builds such a string.
    */
   readonly how: 'name' | 'hostvars' | 'computed' | 'word';
   readonly span: Span;
@@ -99,7 +99,7 @@ function wholeText(source: Source): Code {
 
 function collect(read: (collector: Collector) => void): Reads {
   const words = new Map<string, Word[]>();
-  const computed: { readonly pattern: NamePattern; readonly span: Span }[] = [];
+  const computed: (Use & { readonly pattern: NamePattern })[] = [];
   const add = (name: string, word: Word): void => void memo(words, name, () => []).push(word);
   read({
     scan(code, form) {
@@ -116,7 +116,11 @@ function collect(read: (collector: Collector) => void): Reads {
               start: start + offset,
             });
           for (const pattern of mayCompute ? listComputedNames(token, index, tokens) : [])
-            computed.push({ pattern, span: wordSpan(code, token) });
+            computed.push({
+              pattern,
+              how: isInLookup(tokens, index) ? 'computed' : 'word',
+              span: wordSpan(code, token),
+            });
         } else if (nameKinds.has(kind))
           add(text, { how: classify(token, index, tokens), code, start });
       }
@@ -135,9 +139,8 @@ function collect(read: (collector: Collector) => void): Reads {
       if ((byStart.get(span.start)?.how ?? 'word') === 'word')
         byStart.set(span.start, { how, span });
     }
-    for (const { pattern, span } of computed)
-      if (fitsPattern(pattern, name))
-        memo(byStart, span.start, (): Use => ({ how: 'computed', span }));
+    for (const { pattern, how, span } of computed)
+      if (fitsPattern(pattern, name)) memo(byStart, span.start, () => ({ how, span }));
     return [...byStart.values()];
   };
   return {
@@ -220,6 +223,27 @@ function listComputedNames(
     (pattern) => pattern.length > 1 && hasFixedText(pattern) && /^\w{3,}$/.test(pattern.join('')),
   );
 }
+
+/** Enough for any name, and keeps the work linear. */
+const maxLead = 40;
+
+/** Whether a token is inside `vars[…]`, `hostvars[host][…]`, their `get(…)`, `extract(…)` or a lookup of variables. */
+function isInLookup(tokens: readonly JinjaToken[], index: number): boolean {
+  const isAllVariables = (at: number): boolean => tokens[at]?.keys?.length === 0;
+  let depth = 0;
+  for (let at = index - 1; at >= 0 && at > index - maxLead; at--) {
+    const text = tokens[at]?.text;
+    if (text === ')' || text === ']') depth++;
+    if (text !== '(' && text !== '[') continue;
+    if (depth > 0) depth--;
+    else if (text === '[' ? isAllVariables(at - 1) : isAllVariables(at - 3)) return true;
+    else if ([at - 1, at + 1].some((near) => lookupName.test(tokens[near]?.text ?? '')))
+      return true;
+  }
+  return false;
+}
+
+const lookupName = /(?:^|["'.])extract["']?$|["'.]var(?:name)?s["']$/;
 
 /** Keeps the longest word of a regular expression, which each match contains. */
 function patternOfExpression(expression: string): NamePattern {

@@ -1,24 +1,32 @@
 /** Finds the folder of a project, and the files in it that look like playbooks. Parses nothing. */
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import type { System } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
-import { maxEntries, type ProjectFiles } from './project-files.js';
+import { maxEntries, maxLength, type ProjectFiles } from './project-files.js';
 import { walkProject } from './project-walk.js';
+import type { Files } from '../files/files.js';
 import { looksLikePlaybook } from '../files/file-kind.js';
 
-/** The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working directory. */
+/**
+ * The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working
+ * directory. A repository inside the project of `ansible.cfg` is a part of that project.
+ */
 export function findRoot(system: System, folder: string, { file }: AnsibleConfig): string {
   const isGeneral =
     file === undefined ||
     basename(file.path) === '.ansible.cfg' ||
     file.path === '/etc/ansible/ansible.cfg';
-  return system.realPath(
-    workTreeOf(system, folder) ?? (isGeneral ? system.cwd : dirname(file.path)),
-  );
+  const home = isGeneral ? undefined : dirname(file.path);
+  const tree = workTreeOf(system, folder);
+  if (tree === undefined || home === undefined) return system.realPath(tree ?? home ?? system.cwd);
+  const [own, outer] = [system.realPath(tree), system.realPath(workTreeOf(system, home) ?? home)];
+  const isPart = isWithin(outer, own) && system.kindOf(join(own, 'ansible.cfg')) === undefined;
+  return isPart ? outer : own;
 }
 
 export interface Search {
@@ -46,6 +54,19 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
       /\.ya?ml(?:\.sample)?$/.test(path) &&
       !(path.endsWith('.sample') && paths.has(path.slice(0, -'.sample'.length))) &&
       !otherFiles.has(path) &&
-      files.readIf(path, looksLikePlaybook) !== undefined,
+      mayBePlaybook(files.all, path),
   );
+}
+
+/** Enough to recognize a playbook. */
+const maxStart = 64 * 1024;
+
+/** Also true for one that is too large, is not UTF-8 or cannot be opened. Reading it records the gap. */
+function mayBePlaybook(all: Files, path: string): boolean {
+  const source = all.read(path, maxLength);
+  if (source.ok) return looksLikePlaybook(source.value.text);
+  const read = all.system.readFile(path);
+  return 'bytes' in read
+    ? looksLikePlaybook(decodeLeniently(read.bytes.subarray(0, maxStart)))
+    : read.failure === 'forbidden' || read.failure === 'too-large';
 }

@@ -9,7 +9,6 @@ import { distinctGaps, type Gap } from './project-files.js';
 /** Starts a sentence about what could not be read. */
 export const gapLead = 'plays may see other values, because';
 
-const maxNames = 10;
 const maxSeparateLines = 3;
 
 const plurals: Readonly<Record<Gap['kind'], string>> = {
@@ -24,7 +23,10 @@ const plurals: Readonly<Record<Gap['kind'], string>> = {
   limit: 'limits were reached',
 };
 
-export function describeGaps(gaps: Iterable<Gap>): readonly { kind: Gap['kind']; text: string }[] {
+export function describeGaps(
+  gaps: Iterable<Gap>,
+  maxNames = 10,
+): readonly { kind: Gap['kind']; text: string }[] {
   return [...groupedBy(distinctGaps(gaps), ({ kind }) => kind)].flatMap(([kind, similar]) => {
     if (similar.length <= maxSeparateLines)
       return similar.map(({ message, span }) => ({
@@ -43,4 +45,9 @@ export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {
       help: kind === 'encrypted' ? passwordHelp : undefined,
     }),
   );
+}
+
+/** The field `unread` of JSON. */
+export function gapsData(gaps: readonly Gap[]): readonly object[] {
+  return gaps.map(({ kind, name, message }) => ({ kind, name, message }));
 }

@@ -1,5 +1,5 @@
 /** Where Ansible looks for the roles and collections of a playbook. */
-import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -72,7 +72,7 @@ export const listRoleFolders = oncePerFolder((system, { path, config }) =>
   ),
 );
 
-const listCollectionFolders = oncePerFolder((system, { path, config }) =>
+export const listCollectionFolders = oncePerFolder((system, { path, config }) =>
   [join(path, 'collections'), ...listCollectionsPaths(system, config)].map((folder) =>
     join(folder, 'ansible_collections'),
   ),
@@ -85,29 +85,9 @@ export function findCollection(
   name: string,
 ): string | undefined {
   if (!/^\w+\.\w+$/.test(name)) return undefined;
-  const path = listCollectionFolders(files.system, folder)
+  return listCollectionFolders(files.system, folder)
     .map((parent) => join(parent, ...name.split('.')))
     .find((candidate) => files.system.kindOf(candidate) === 'folder');
-  if (path !== undefined && isInstalledCollection(files, path)) files.addInstalled(path);
-  return path;
-}
-
-/** A link in the project can lead anywhere, and must not open its target for reading. */
-function isInstalledCollection(files: ProjectFiles, path: string): boolean {
-  const isAmongCollections = (folder: string): boolean =>
-    !files.admits(folder) &&
-    files.system.realPath(folder).includes(`${sep}ansible_collections${sep}`);
-  return (
-    [path, dirname(path)].some(isAmongCollections) ||
-    files.listNames(path).some((name) => name === 'galaxy.yml' || name === 'MANIFEST.json')
-  );
-}
-
-/** The project's `roles_path` can name any folder, such as `/`, whose subfolders are not roles. */
-function hasRoleFiles(files: ProjectFiles, path: string): boolean {
-  return ['tasks', 'defaults', 'vars', 'meta', 'handlers'].some((part) =>
-    files.listNames(join(path, part)).some((name) => /^main(?:\.json)?$|\.ya?ml$/.test(name)),
-  );
 }
 
 export interface RoleSearch {
@@ -134,8 +114,6 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
     const path = resolve(place, name);
     if (!isRole(path)) continue;
     const isPlain = !isAbsolute(name) && !name.includes('..');
-    const isShared = isPlain && roleFolders.includes(place) && place !== join(folder.path, 'roles');
-    if (isShared && !files.admits(place) && hasRoleFiles(files, path)) files.addInstalled(path);
     const shortName = isPlain && !name.startsWith('roles/') ? name : basename(path);
     return { name: shortName, path: files.system.realPath(path), collection: undefined };
   }

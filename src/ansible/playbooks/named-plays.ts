@@ -15,7 +15,7 @@ import { layersOf } from '../layers/host-layers.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../layers/play-view.js';
 import { warnOfGaps } from './gap-messages.js';
-import type { TaskScope } from './model.js';
+import type { Project, TaskScope } from './model.js';
 import { openPlays, openProjectOf, type Plays } from './open-plays.js';
 import { findUncertainty } from './possible-values.js';
 import { contentsOf } from './scopes.js';
@@ -31,12 +31,20 @@ export interface PlayView extends Outcome<ResolvedInventory> {
   readonly scope: TaskScope;
 }
 
+/** The named playbooks, or without any the whole project with its services. */
+export function openExplainedProject(
+  inventory: OpenInventory,
+  { playbooks }: PlaybookOptions,
+): Project {
+  return openProjectOf(inventory, playbooks.length > 0 ? { playbooks, services: [] } : {});
+}
+
 export function openNamedPlays(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
-  { playbooks }: PlaybookOptions,
+  options: PlaybookOptions,
 ): Plays {
-  return openPlays(openProjectOf(inventory, { playbooks, services: [] }), inventory, resolved);
+  return openPlays(openExplainedProject(inventory, options), inventory, resolved);
 }
 
 export function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): readonly PlayView[] {

@@ -5,6 +5,7 @@
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
+import { variableName } from '../../inventory/model/safe-name.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -38,10 +39,14 @@ export interface ScopeLayers extends PlayLayers {
 export interface Plays extends PlayMatches {
   readonly project: Project;
   readonly inventory: OpenInventory;
+  /** A typed inventory may spell a variable differently. */
+  nameInAnsible(key: string): string;
   /** The groups of a host in the inventory, without `all`. */
   listGroups(host: string): readonly string[];
   /** Hosts and scopes with the same layers get the same object. */
   listLayers(scope: TaskScope, host: ResolvedHost): ScopeLayers;
+  /** Of those, the ones that set this variable or cannot be read. Other files are not parsed. */
+  listSettingLayers(name: string, scope: TaskScope, host: ResolvedHost): ScopeLayers;
   /** The hosts as the tasks of a scope see them. `request` replaces parts of what the play says. */
   view(
     scope: TaskScope,
@@ -68,21 +73,31 @@ export function openProjectOf(
   );
 }
 
-/**
- * `resolved` has the hosts that will be asked about. With `names`, files that cannot set one of
- * these variables are not parsed, so that only their values are right.
- */
+const opened = oncePerObject((_project: Project) =>
+  oncePerObject((_inventory: OpenInventory) => new WeakMap<ResolvedInventory, Plays>()),
+);
+
+/** `resolved` has the hosts that will be asked about. Views of the same hosts share their plays. */
 export function openPlays(
   project: Project,
   inventory: OpenInventory,
   resolved: ResolvedInventory,
-  names?: readonly string[],
+): Plays {
+  return memo(opened(project)(inventory), resolved.listed ?? resolved, (own) =>
+    createPlays(project, inventory, own),
+  );
+}
+
+function createPlays(
+  project: Project,
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
 ): Plays {
   const matches = once(() => matchPlays(project, readBack(inventory.select(everything).value)));
   const groupsOf = once(() => rankGroups(inventory.listGroups()));
   const listGroups = (host: string): readonly string[] => groupsOf()(host).map(({ name }) => name);
   const { viewFolder, decryptFolders } = folderViewer(inventory, resolved, matches);
-  const openLayers = (): Plays['listLayers'] =>
+  const openLayers = (names?: readonly string[]): Plays['listLayers'] =>
     layerLister(project, inventory, names, (play, host) => {
       const values = once(() =>
         valuesByAnsibleName(
@@ -96,15 +111,20 @@ export function openPlays(
         lookUp: (name) => values().get(name),
       };
     });
-  let listLayers = openLayers();
+  const listers = new Map<string | undefined, Plays['listLayers']>();
+  const listLayers: Plays['listLayers'] = (scope, host) =>
+    memo(listers, undefined, () => openLayers())(scope, host);
   return {
     project,
     inventory,
+    nameInAnsible: (key) => variableName(key, resolved.inventory.ansible),
     listGroups,
     appliesTo: (play, host) => matches().appliesTo(play, host),
     mayJoin: (play, host, group) => matches().mayJoin(play, host, group),
     listJoined: (play, host) => matches().listJoined(play, host),
-    listLayers: (scope, host) => listLayers(scope, host),
+    listLayers,
+    listSettingLayers: (name, scope, host) =>
+      memo(listers, name, () => openLayers([name]))(scope, host),
     view(scope, hosts, request) {
       const layers = once(
         () => new Map(hosts.map((host) => [host.host.name, listLayers(scope, host)])),
@@ -117,12 +137,12 @@ export function openPlays(
     async withDecrypted(openKeyring, compute) {
       for (;;) {
         const result = await compute();
-        const opened = [
+        const attempts = [
           await decryptFolders(openKeyring),
           await project.files.decrypt(openKeyring),
         ];
-        if (!opened.includes(true)) return result;
-        listLayers = openLayers();
+        if (!attempts.includes(true)) return result;
+        listers.clear();
       }
     },
   };
@@ -147,7 +167,11 @@ function folderViewer(
   return {
     viewFolder(play, hosts, request) {
       // A host that is already seen through a play must not bring that play's layers.
-      const selected = { ...resolved, hosts: hosts.map((host) => host.files?.listed ?? host) };
+      const own = hosts.map((host) => host.files?.listed ?? host);
+      const isAll =
+        own.length === resolved.hosts.length &&
+        own.every((host, index) => host === resolved.hosts[index]);
+      const selected = isAll ? resolved : { ...resolved, hosts: own };
       const addedGroups =
         request?.addedGroups ?? ((host: string) => matches().listJoined(play, host));
       const folders = { playbookDir: play.folder.path, addedGroups };

@@ -38,6 +38,9 @@ export function mentions(names: readonly string[] | undefined): TextTest | undef
   );
 }
 
+const exposedByPlay = new WeakMap<Play, RoleSources>();
+const insideByScope = new WeakMap<TaskScope, RoleSources>();
+
 /**
  * Returns a function that lists the variables of a scope. With `names`, it lists and parses only the
  * files that can set one of them. Equal sources are the same object.
@@ -51,7 +54,7 @@ export function playVarsReader(
   return (scope, host) => {
     const { play } = scope;
     const { exposed, own, below, above } = memo(plays, play, () => {
-      const sources = listExposed(project, play);
+      const sources = memo(exposedByPlay, play, () => listExposed(project, play));
       return {
         exposed: sources,
         own: ownSources(play),
@@ -64,7 +67,7 @@ export function playVarsReader(
         findValue(sourceLoader(project.files, [name])(sources), name);
       return find([...own, ...earlier]) ?? host.lookUp(name) ?? find(exposed.defaults);
     });
-    const inside = listInside(project, scope);
+    const inside = memo(insideByScope, scope, () => listInside(project, scope));
     const unread = varsFiles.gaps.map((gap) => unreadVars({ kind: 'vars_files' }, gap));
     return {
       below: addSources(below, load(dropRepeats(inside.defaults))),

@@ -5,7 +5,7 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { identical } from '../../inventory/resolve/unify.js';
-import { foldValue } from '../layers/fold.js';
+import { findDecidingLayer, foldValue } from '../layers/fold.js';
 import { describeLayer, layersOf } from '../layers/host-layers.js';
 import { openPlayFolders } from '../vars-files/precedence.js';
 import { lineOf, type Play, type PlaybookFolder, type TaskScope, type Project } from './model.js';
@@ -44,7 +44,7 @@ export function findUncertainty(
   const layers = loaded ? layersOf(host, loaded.inventory) : (host.files?.listLayers() ?? []);
   const result = foldValue(layers, name);
   const isMerged = result?.kind === 'map' && host.files?.mergesMaps === true;
-  const winner = isMerged ? undefined : layers.findLast((layer) => sets(layer, name));
+  const winner = isMerged ? undefined : findDecidingLayer(layers, name);
   const { below, above } = plays.listLayers(scope, host).possible;
   // The layers in `layers` may be copies with another spelling.
   const isWinner = (layer: Layer & { condition?: string | undefined }): boolean =>
@@ -82,10 +82,6 @@ export function findUncertainty(
     ),
     gaps: [...new Set(gaps)],
   };
-}
-
-function sets({ vars }: Layer, name: string): boolean {
-  return findEntry(vars, name) !== undefined;
 }
 
 function isSamePlace(left: Span, right: Span): boolean {
@@ -160,10 +156,34 @@ function listJoinedLayers(
   scope: TaskScope,
   host: ResolvedHost,
   name: string | undefined,
-): readonly (Layer & { readonly condition: string })[] {
+): readonly JoinedLayer[] {
+  const { layers, present } = memo(joinedViews(host), scope, () => viewJoined(plays, scope, host));
+  const top = name === undefined ? undefined : findDecidingLayer(present, name);
+  return layers
+    .slice(top === undefined ? 0 : layers.lastIndexOf(top) + 1)
+    .filter((layer) => 'isJoined' in layer);
+}
+
+interface JoinedLayer extends Layer {
+  readonly isJoined: true;
+  readonly condition: string;
+}
+
+interface JoinedView {
+  /** The layers of the host if it joins every group that it may. */
+  readonly layers: readonly (Layer | JoinedLayer)[];
+  /** Those among them that it has anyway. */
+  readonly present: readonly Layer[];
+}
+
+/** A host that a play sees is a new object once more of its files have been read. */
+const joinedViews = oncePerObject((_host: ResolvedHost) => new Map<TaskScope, JoinedView>());
+
+function viewJoined(plays: Plays, scope: TaskScope, host: ResolvedHost): JoinedView {
   const { play } = scope;
   const hostName = host.host.name;
-  if (!listCreated(plays.project).some(({ kind }) => kind === 'group')) return [];
+  const none = { layers: [], present: [] };
+  if (!listCreated(plays.project).some(({ kind }) => kind === 'group')) return none;
   const joined = plays.listJoined(play, hostName);
   const own = new Set(['all', ...plays.listGroups(hostName), ...joined]);
   const candidates = new Set([
@@ -174,26 +194,17 @@ function listJoinedLayers(
     (group) => !own.has(group) && plays.mayJoin(play, hostName, group),
   );
   const [first] = others;
-  if (first === undefined) return [];
+  if (first === undefined) return none;
   const { hosts, inventory } = plays.view(scope, [host], {
     addedGroups: () => [...joined, ...others],
   }).value;
-  const layers = layersOf(hosts[0] ?? host, inventory);
-  const present = new Set(layersOf(host, inventory).map((layer) => layer.name));
-  const isNew = (layer: Layer): boolean =>
-    layer.kind.startsWith('group') && !present.has(layer.name);
-  const top = layers.findLastIndex(
-    (layer) => !isNew(layer) && name !== undefined && sets(layer, name),
-  );
-  return layers
-    .slice(top + 1)
-    .filter(isNew)
-    .map((layer) => {
-      const task =
-        plays.mayJoin(play, hostName, layer.name ?? '') ?? plays.mayJoin(play, hostName, first);
-      return {
-        ...layer,
-        condition: task ? `if ${task.how} at ${lineOf(task.span)} adds the host` : '',
-      };
-    });
+  const names = new Set(layersOf(host, inventory).map((layer) => layer.name));
+  const layers = layersOf(hosts[0] ?? host, inventory).map((layer): Layer | JoinedLayer => {
+    if (!layer.kind.startsWith('group') || names.has(layer.name)) return layer;
+    const task =
+      plays.mayJoin(play, hostName, layer.name ?? '') ?? plays.mayJoin(play, hostName, first);
+    const condition = task ? `if ${task.how} at ${lineOf(task.span)} adds the host` : '';
+    return { ...layer, isJoined: true, condition };
+  });
+  return { layers, present: layers.filter((layer) => !('isJoined' in layer)) };
 }

@@ -72,8 +72,6 @@ export interface ProjectFiles {
   listNames(folder: string): readonly string[];
   /** Whether the path, with its links resolved, is in the project or in installed content. */
   admits(path: string): boolean;
-  /** Allows reading a folder of roles or collections outside the project. */
-  addInstalled(folder: string): void;
   isInstalled(path: string): boolean;
   /** Records a gap. Equal calls return the same object. */
   note(kind: Gap['kind'], name: string, span: Span, message: string): Gap;
@@ -90,10 +88,17 @@ export const maxEntries = 100_000;
 
 type Content = Source | { readonly kind: Gap['kind']; readonly reason: string };
 
-/** `roots` are the real paths of the project's folders. */
-export function openProjectFiles(all: Files, roots: readonly string[]): ProjectFiles {
+/**
+ * `roots` are the real paths of the project's folders. `isInInstalled` decides about the other real
+ * paths.
+ */
+export function openProjectFiles(
+  all: Files,
+  roots: readonly string[],
+  isInInstalled: (path: string) => boolean = () => false,
+): ProjectFiles {
   const { system } = all;
-  const places = trackPlaces(system, roots);
+  const places = openPlaces(system, roots, isInInstalled);
   const gaps = new Map<string, Gap>();
   const contents = new Map<string, Content>();
   const parsed = new Map<string, ParsedFile>();
@@ -101,7 +106,7 @@ export function openProjectFiles(all: Files, roots: readonly string[]): ProjectF
   const encrypted = new Map<string, boolean>();
   const read = (path: string): Content => describeContent(all.read(path, maxLength));
   const contentOf = (path: string): Content => memo(contents, path, read);
-  const { note, noteRole } = gapKeeper(gaps);
+  const { note, ...others } = gapKeeper(gaps);
   const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => {
     const name = displayName(system.cwd, path);
     return { gap: note(kind, name, startOf({ path, name, text: '' }), `\`${name}\` ${reason}`) };
@@ -118,8 +123,7 @@ export function openProjectFiles(all: Files, roots: readonly string[]): ProjectF
     all,
     system,
     note,
-    noteRole,
-    gaps: () => distinctGaps(gaps.values()),
+    ...others,
     readIf(path, test) {
       const source = contentOf(path);
       return 'text' in source && test(source.text) && places.admits(path) ? source : undefined;
@@ -150,7 +154,7 @@ export function openProjectFiles(all: Files, roots: readonly string[]): ProjectF
   };
 }
 
-function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'noteRole'> {
+function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'noteRole' | 'gaps'> {
   const keep = (gap: Gap): Gap =>
     memo(gaps, keyOf(gap.kind, gap.name, gap.span.source.path, gap.span.start), () =>
       withShortName(gap),
@@ -158,6 +162,7 @@ function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'noteRol
   return {
     note: (kind, name, span, message) => keep({ kind, name, span, message }),
     noteRole: (kind, name, span, message) => keep({ kind, name, span, message, isRole: true }),
+    gaps: () => distinctGaps(gaps.values()),
   };
 }
 
@@ -190,23 +195,19 @@ function describeContent(read: Result<Source, NotRead>): Content {
   }
 }
 
-function trackPlaces(
+function openPlaces(
   system: System,
   roots: readonly string[],
-): Pick<ProjectFiles, 'admits' | 'addInstalled' | 'isInstalled'> {
+  isInInstalled: (path: string) => boolean,
+): Pick<ProjectFiles, 'admits' | 'isInstalled'> {
   const own = roots.map((folder) => join(folder, sep));
-  const installed: string[] = [];
-  const isBelow = (folders: readonly string[], path: string): boolean => {
+  const isOwn = (path: string): boolean => {
     const target = system.realPath(path);
-    return folders.some((folder) => target.startsWith(folder) || target + sep === folder);
+    return own.some((folder) => target.startsWith(folder) || target + sep === folder);
   };
-  const admits = (path: string): boolean => isBelow(own, path) || isBelow(installed, path);
   return {
-    admits,
-    addInstalled(folder) {
-      if (!admits(folder)) installed.push(join(system.realPath(folder), sep));
-    },
-    isInstalled: (path) => !isBelow(own, path) || path.includes(`${sep}ansible_collections${sep}`),
+    admits: (path) => isOwn(path) || isInInstalled(system.realPath(path)),
+    isInstalled: (path) => !isOwn(path) || path.includes(`${sep}ansible_collections${sep}`),
   };
 }
 

@@ -12,6 +12,7 @@ import { findSourceFolders } from '../vars-files/play-settings.js';
 import { mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findPlaybookFiles, findRoot } from './find-playbooks.js';
+import { installedContentTest } from './installed-content.js';
 import { findCollection, openPlaybookFolder } from './locations.js';
 import type { Play, PlaybookFolder, Project, ServicePlay } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
@@ -68,7 +69,18 @@ function readProject(all: Files, request: ProjectRequest): Project {
     .map((path) => dirname(system.realPath(path)))
     .filter((folder) => !isWithin(root, folder))
     .map((folder) => workTreeOf(system, folder) ?? folder);
-  const files = openProjectFiles(all, [root, ...otherRoots, ...(request.otherRoots ?? [])]);
+  const roots = [root, ...otherRoots, ...(request.otherRoots ?? [])];
+  const folders = new Map<string, PlaybookFolder>();
+  const openFolder = (path: string): PlaybookFolder =>
+    memo(folders, system.realPath(path), (folder) =>
+      openPlaybookFolder(system, folder, root, config),
+    );
+  /** The folders whose settings say what is installed. They are all known once the plays are read. */
+  const users = new Set(inventoryFolders.map(openFolder));
+  const isUsable = installedContentTest(system, roots);
+  const files = openProjectFiles(all, roots, (path) =>
+    [...users].some((folder) => isUsable(folder, path)),
+  );
   const ownFolders = [...inventoryFolders, ...(config.file ? [dirname(config.file.path)] : [])];
   const paths =
     named.length > 0 || request.isSearched === false
@@ -78,12 +90,11 @@ function readProject(all: Files, request: ProjectRequest): Project {
           ownFolders: ownFolders.map((folder) => system.realPath(folder)),
           otherFiles: new Set(request.inventoryFiles),
         });
-  const folders = new Map<string, PlaybookFolder>();
-  const openFolder = (path: string): PlaybookFolder =>
-    memo(folders, system.realPath(path), (folder) =>
-      openPlaybookFolder(system, folder, root, config),
-    );
-  const readPlays = playReader(files, (path) => openFolder(dirname(path)));
+  const readPlays = playReader(files, (path) => {
+    const folder = openFolder(dirname(path));
+    users.add(folder);
+    return folder;
+  });
   const playbooks = paths
     .map((path) => ({ path, plays: readPlays(path) }))
     .filter(({ plays }) => plays.length > 0);

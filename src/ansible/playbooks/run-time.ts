@@ -17,7 +17,7 @@ import {
   type NamePattern,
 } from './name-pattern.js';
 import { mentions } from './play-vars.js';
-import type { Gap } from './project-files.js';
+import type { Gap, TextTest } from './project-files.js';
 import {
   keyOfFiles,
   listDistinctScopes,
@@ -26,7 +26,9 @@ import {
   type PlacedTask,
 } from './scope-files.js';
 import { isTaskFile, linksOf } from './scopes.js';
+import { mayName } from './task-words.js';
 import { inputsOf, listAssigned, type Task } from './tasks.js';
+import { hasWord } from './word-search.js';
 
 /** A group or host that `group_by` or `add_host` creates. */
 export interface Created {
@@ -137,19 +139,53 @@ function collectSetters(project: Project, play: Play, name: string): readonly Se
   const prompts = mapsOf(nodeAt(play.node, 'vars_prompt'))
     .filter((prompt) => textOf(nodeAt(prompt, 'name')) === name)
     .map((span): Setter => ({ how: 'vars_prompt', span }));
-  const inScopes = listDistinctScopes(project, [play]).flatMap((scope) => [
-    ...memo(settersByName(project, scope), name, () => [
-      ...listTasks(project, scope, maySet(name)).flatMap((task) => readSetters(task, name)),
-      ...listUnparsed(project, scope, name),
-    ]),
-    ...includedFiles(project, scope).flatMap((included) => findIncluded(project, included, name)),
-  ]);
+  const written = mayName(project, play, name) ? name : undefined;
+  const scopes =
+    written === undefined ? listOpenScopes(project, play) : listDistinctScopes(project, [play]);
+  const inScopes = scopes.flatMap((scope) => {
+    const { tasks, unparsed } = findCandidates(project, scope, written);
+    return [
+      ...tasks.flatMap((task) => readSetters(task, name)),
+      ...unparsed,
+      ...includedFiles(project, scope).flatMap((included) => findIncluded(project, included, name)),
+    ];
+  });
   return [...prompts, ...inScopes];
 }
 
+const openScopes = new WeakMap<Play, readonly TaskScope[]>();
+
+/** The scopes that may set a variable without having its name. */
+function listOpenScopes(project: Project, play: Play): readonly TaskScope[] {
+  return memo(openScopes, play, () =>
+    listDistinctScopes(project, [play]).filter((scope) => {
+      const { tasks, unparsed } = findCandidates(project, scope, undefined);
+      return tasks.length + unparsed.length + includedFiles(project, scope).length > 0;
+    }),
+  );
+}
+
+interface Candidates {
+  readonly tasks: readonly Task[];
+  readonly unparsed: readonly Setter[];
+}
+
+/** Without a name, these are the candidates for any name that the tasks do not have. */
+function findCandidates(project: Project, scope: TaskScope, name: string | undefined): Candidates {
+  const matters = (task: Task): boolean =>
+    name === undefined
+      ? /^(?:set_fact|add_host)$/.test(task.action) &&
+        listAssigned(task).some(({ key }) => isTemplated(key))
+      : readSetters(task, name).length > 0;
+  return memo(candidatesByName(project, scope), name, () => ({
+    tasks: listTasks(project, scope, maySet(name)).filter(matters),
+    unparsed: listUnparsed(project, scope, maySet(name)),
+  }));
+}
+
 /** The task files whose text may set the variable, but which have an error or are outside the project. */
-function listUnparsed(project: Project, scope: TaskScope, name: string): readonly Setter[] {
-  const test = (text: string): boolean => maySet(name)(text) || text.includes('include_vars');
+function listUnparsed(project: Project, scope: TaskScope, setsName: TextTest): readonly Setter[] {
+  const test = (text: string): boolean => setsName(text) || text.includes('include_vars');
   return listTaskFiles(project, scope)
     .filter(isTaskFile)
     .flatMap((path): Setter | [] => {
@@ -164,8 +200,9 @@ function listUnparsed(project: Project, scope: TaskScope, name: string): readonl
  */
 export function findTaskVars(project: Project, scope: TaskScope, name: string): readonly Setter[] {
   const { play, use, parents } = scope;
+  if (!mayName(project, play, name)) return [];
   const test = (text: string): boolean =>
-    ['', '"', "'", ' '].some((end) => text.includes(`${name}${end}:`));
+    text.includes(name) && ['', '"', "'", ' '].some((end) => text.includes(`${name}${end}:`));
   const leading = [...parents, ...(use ? [use] : [])].flatMap(({ args, node }, index) => {
     if (args === undefined) return [];
     const caller = parents[index - 1];
@@ -182,11 +219,13 @@ export function findTaskVars(project: Project, scope: TaskScope, name: string): 
   });
 }
 
-const settersByName = oncePerFiles(() => new Map<string, readonly Setter[]>());
+const candidatesByName = oncePerFiles(() => new Map<string | undefined, Candidates>());
 
-function maySet(name: string): (text: string) => boolean {
+function maySet(name: string | undefined): TextTest {
   return (text) =>
-    text.includes(name) ? /set_fact|register|add_host/.test(text) : computesDefinitions(text);
+    name !== undefined && hasWord(text, name)
+      ? /set_fact|register|add_host/.test(text)
+      : computesDefinitions(text);
 }
 
 function readSetters(task: Task, name: string): readonly Setter[] {

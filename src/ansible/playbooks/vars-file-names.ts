@@ -6,7 +6,7 @@ import { memo } from '../../base/data/memo.js';
 import { holdsRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { rawOfData, rawOfNode } from '../../inventory/expr/convert.js';
-import { render, templateAt, type Raw } from '../../inventory/expr/expressions.js';
+import { render, templateAt, type Raw, type Scope } from '../../inventory/expr/expressions.js';
 import { itemsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, type Located } from './locate-files.js';
@@ -78,18 +78,24 @@ function describeGap(span: Node, name: string, exists: boolean): Gap {
     : { kind: 'missing-file', name, span, message: `\`${name}\` does not exist` };
 }
 
-/** The names that have used up the budget of an evaluation, which each host and role would do again. */
-const tooCostly = new WeakSet<Node>();
+/** Each host and role evaluates a name again, so a name may do far less work than a value. */
+const work: Scope['work'] = {
+  refill: (budget) =>
+    Object.assign(budget, {
+      steps: 10_000,
+      regexSteps: 50_000,
+      characters: 200_000,
+      visits: 200_000,
+    }),
+};
 
 function evaluateName(
   span: Node,
   value: string,
   lookup: (name: string) => Raw | undefined,
 ): string | undefined {
-  if (tooCostly.has(span)) return undefined;
   const template = templateAt({ value, span });
-  const result = template.ok ? render(template.value, { lookup }) : undefined;
-  if (result?.kind === 'error' && result.error.kind === 'limit') tooCostly.add(span);
+  const result = template.ok ? render(template.value, { lookup, work }) : undefined;
   return result?.kind === 'value' && typeof result.value === 'string' ? result.value : undefined;
 }
 

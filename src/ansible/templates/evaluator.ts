@@ -209,7 +209,10 @@ function finish(
   const node = result.kind === 'value' ? nodeOfResult(result.value, span) : undefined;
   if (node === undefined) {
     const failure = describeFailure(result);
-    const obstacle = allowForUnread(hasPassword ? hideValues(failure, isWritten) : failure, notes);
+    const obstacle = allowForUnread(
+      hasPassword ? hideValues(failure, isWritten) : failure,
+      caller.hasUnreadFiles,
+    );
     return { kind: 'unknown', obstacle, isSecret, hasPassword, notes };
   }
   const value = isSecret ? asSensitive(node) : node;

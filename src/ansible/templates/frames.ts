@@ -17,6 +17,8 @@ export interface Frame {
   indirect: Lookup[] | undefined;
   isSecret: boolean;
   hasPassword: boolean;
+  /** True if it has read a variable of a host whose files were not all read. */
+  hasUnreadFiles: boolean;
   /** True if it has read a value whose Python type this program does not model. */
   hasOpaqueType: boolean;
   /** Whether a template that it has read may return escaped text, and whether it may itself. */
@@ -46,6 +48,7 @@ export function createFrame(path: Path, host: string | undefined): Frame {
     indirect: undefined,
     isSecret: false,
     hasPassword: false,
+    hasUnreadFiles: false,
     hasOpaqueType: false,
     readsEscaped: false,
     isEscaped: false,
@@ -68,6 +71,7 @@ export function addNotes(frame: Frame, notes: readonly string[]): void {
 export function inherit(reader: Frame, read: Frame): void {
   reader.isSecret ||= read.isSecret;
   reader.hasPassword ||= read.hasPassword;
+  reader.hasUnreadFiles ||= read.hasUnreadFiles;
   reader.hasOpaqueType ||= read.hasOpaqueType;
   reader.readsEscaped ||= read.isEscaped;
   reader.readsDiffering ||= read.readsDiffering || read.differs;

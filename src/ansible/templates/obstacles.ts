@@ -33,36 +33,36 @@ const withoutValues: Partial<Record<Obstacle['kind'], string>> = {
  * from it, so a message stays only if it quotes one name that is written in a template.
  */
 export function hideValues(obstacle: Obstacle, isWritten: (text: string) => boolean): Obstacle {
-  const { kind, message } = obstacle;
-  const name = /^(?:unknown (?:filter|test) )?`([^`]+)`[\w ]*$/.exec(message)?.[1];
-  if (name !== undefined && kind !== 'error' && isWritten(name)) return obstacle;
+  const { kind, subject } = obstacle;
+  if (subject !== undefined && isWritten(subject)) return obstacle;
   const replacement = withoutValues[kind];
   return replacement === undefined ? obstacle : { kind, message: replacement };
 }
 
-/** Part of each note about a variables file that was not read. */
-export const maySetOthers = 'and may set other values';
-
 /** A variable such as `vault_password` is not known to be missing while its host has an unread file. */
-export function allowForUnread(obstacle: Obstacle, notes: readonly string[]): Obstacle {
-  return obstacle.kind === 'undefined' && notes.some((note) => note.includes(maySetOthers))
+export function allowForUnread(obstacle: Obstacle, hasUnreadFiles: boolean): Obstacle {
+  return obstacle.kind === 'undefined' && hasUnreadFiles
     ? { ...obstacle, message: `${obstacle.message}, unless a file that was not read sets it` }
     : obstacle;
 }
 
 export function describeFailure(result: EvalResult): Obstacle {
   if (result.kind === 'unknown') {
-    const { from, reason } = result.unknown;
+    const { from, reason, subject } = result.unknown;
     return (
-      (from as Obstacle | undefined) ?? { kind: 'unsupported', message: withoutAdvice(reason) }
+      (from as Obstacle | undefined) ?? {
+        kind: 'unsupported',
+        message: withoutAdvice(reason),
+        subject,
+      }
     );
   }
   if (!('error' in result))
     return { kind: 'unsupported', message: 'the result is not a finite number' };
-  const { kind, message } = result.error;
-  const name = /^'(\w+)' is undefined$/.exec(message)?.[1];
-  if (name !== undefined) return { kind: 'undefined', message: `\`${name}\` is not defined` };
-  if (kind === 'limit') return message.includes('nested too deeply') ? tooDeep : tooMuchWork;
+  const { kind, message, subject, isTooDeep } = result.error;
+  if (kind === 'undefined' && subject !== undefined)
+    return { kind, message: `\`${subject}\` is not defined`, subject };
+  if (kind === 'limit') return isTooDeep === true ? tooDeep : tooMuchWork;
   return kind === 'unsupported' || kind === 'undefined'
     ? { kind, message }
     : { kind: 'error', message: `the template fails: ${message}` };

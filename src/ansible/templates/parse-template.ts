@@ -66,7 +66,7 @@ function parse(text: string): ParsedTemplate {
     ...traits,
     obstacle: isInvalid
       ? { kind: 'error', message: `the template is invalid: ${message}` }
-      : { kind: kind === 'limit' ? kind : 'unsupported', message },
+      : { kind: kind === 'limit' ? kind : 'unsupported', message, subject: unknownPlugin?.name },
   };
 }
 

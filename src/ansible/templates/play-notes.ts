@@ -3,7 +3,7 @@ import { memo, once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { findPlaySetters } from '../playbooks/all-setters.js';
+import { playSetterFinder } from '../playbooks/all-setters.js';
 import { describeGaps, gapLead } from '../playbooks/gap-messages.js';
 import { lineOf, type Play, type TaskScope } from '../playbooks/model.js';
 import type { Plays } from '../playbooks/open-plays.js';
@@ -22,11 +22,6 @@ export interface PlayNotes {
   readonly inHostvars: ListPlayNotes;
 }
 
-/** Each name costs a search of all plays, and each name on a host a look at one play. */
-const maxSearches = { inProject: 40, inPlay: 2000 };
-
-const unchecked = ['plays may set variables that it reads; `explain` with its path names them'];
-
 /** `openPlays` is called when the first note is asked for. */
 export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory): PlayNotes {
   const applying = once(() =>
@@ -39,15 +34,12 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
     return noteGaps(applying().flatMap((play) => contentsOf(project, play).gaps));
   });
   const inFolders = once(() => listFolderLayers(openPlays(), applying(), shown));
+  const findPlaySetters = once(() => playSetterFinder(openPlays().project, applying()));
   const orGroups = createGroupNotes(openPlays);
-  const searches = { inProject: 0, inPlay: 0 };
-  const isExhausted = (kind: keyof typeof searches): boolean =>
-    ++searches[kind] > maxSearches[kind] && applying().length > 0;
   const findAll = (name: string, isSet: boolean): readonly string[] => {
-    if (isExhausted('inProject')) return unchecked;
     const spans = [
       ...inFolders().flatMap((vars) => findEntry(vars, name)?.value ?? []),
-      ...findPlaySetters(openPlays().project, name, applying(), !isSet),
+      ...findPlaySetters()(name, !isSet),
     ];
     return [...noteSetters(name, spans), ...gaps()];
   };
@@ -62,7 +54,6 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
       const notes = new Map<string, readonly string[]>();
       return orGroups((name) =>
         memo(notes, name, () => {
-          if (isExhausted('inPlay')) return unchecked;
           const uncertainty = findUncertainty(openPlays(), scope, host, name);
           const spans = uncertainty.values.map(({ span }) => span);
           return [...noteSetters(name, spans), ...noteGaps(uncertainty.gaps)];
@@ -71,7 +62,6 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
     },
     inHostvars: orGroups((name) =>
       memo(ofHostvars, name, () => {
-        if (isExhausted('inProject')) return unchecked;
         const { project } = openPlays();
         const setters = project.plays.flatMap((play) => findSetters(project, play, name));
         return noteSetters(

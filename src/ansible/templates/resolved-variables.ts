@@ -13,7 +13,6 @@ import { readBack } from '../output/read-back.js';
 import type { HostVariables, TemplateInventory } from './template-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { passwordHelp } from '../vars-files/read-vars-file.js';
-import { maySetOthers } from './obstacles.js';
 
 /** Sentences about what a play may do to a variable, whose `value` is that of the host. */
 export type ListPlayNotes = (name: string, value: Node | undefined) => readonly string[];
@@ -55,6 +54,7 @@ export function variablesOfHost(
   return {
     get,
     listLayers,
+    hasUnreadFiles: unread.length > 0,
     listNotes: unread.length > 0 || listPlayNotes !== undefined ? listNotes : undefined,
   };
 }
@@ -64,8 +64,8 @@ const describeUnread = /* @__PURE__ */ oncePerObject((sources: HostFiles['source
     .filter(({ unread }) => unread !== undefined)
     .map(({ vars: { source }, isEncrypted }) =>
       isEncrypted
-        ? `\`${source.name}\` is encrypted, ${maySetOthers}; ${passwordHelp}`
-        : `\`${source.name}\` cannot be read, ${maySetOthers}`,
+        ? `\`${source.name}\` is encrypted, and may set other values; ${passwordHelp}`
+        : `\`${source.name}\` cannot be read, and may set other values`,
     ),
 );
 

@@ -34,8 +34,14 @@ export function findRunTimeObstacle(
   if (!isCopied && setting.test(name)) return undefined;
   if (ofTask === undefined && /^ansible_(?:(?:ssh_)?host|connection)$/.test(name)) return undefined;
   if (isCopied || ofPlay.test(name))
-    return { kind: 'run-time', message: `\`${name}\` is only set while a play runs` };
-  return fact.test(name) ? { kind: 'run-time', message: `\`${name}\` is a fact` } : undefined;
+    return {
+      kind: 'run-time',
+      message: `\`${name}\` is only set while a play runs`,
+      subject: name,
+    };
+  return fact.test(name)
+    ? { kind: 'run-time', message: `\`${name}\` is a fact`, subject: name }
+    : undefined;
 }
 
 /** Whether another variable holds the same connection setting. */

@@ -138,6 +138,7 @@ function find(
   const { get, listNotes } = scope.variables;
   const node = get(name);
   if (node === undefined && globalNames.has(name)) return undefined;
+  frame.hasUnreadFiles ||= scope.variables.hasUnreadFiles === true;
   if (node === undefined) return findUnset(scope, name, frame);
   if (listNotes !== undefined) addNotes(frame, listNotes(name));
   if (isCommonFact(name)) addNotes(frame, [`gathering facts replaces \`${name}\``]);

@@ -9,6 +9,8 @@ export interface HostVariables {
   readonly get: (name: string) => Node | undefined;
   /** Sentences about what else may set a variable, such as an encrypted file. */
   readonly listNotes?: ((name: string) => readonly string[]) | undefined;
+  /** True if a variables file of the host was not read, so that any variable may be set. */
+  readonly hasUnreadFiles?: boolean;
   /** Where the values come from, for explanations. */
   readonly listLayers?: () => readonly Layer[];
 }
@@ -41,6 +43,8 @@ export interface Obstacle {
     | 'limit'
     | 'error';
   readonly message: string;
+  /** Set if the message quotes nothing but this name of a variable, function, filter or test. */
+  readonly subject?: string | undefined;
 }
 
 /** The result of one template. */

@@ -11,8 +11,7 @@ import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay, viewAsPlayDecrypted } from '../layers/play-view.js';
 import type { TaskScope } from '../playbooks/model.js';
-import { viewEachPlay, type PlaybookOptions } from '../playbooks/named-plays.js';
-import { openPlays, openProjectOf } from '../playbooks/open-plays.js';
+import { openNamedPlays, viewEachPlay, type PlaybookOptions } from '../playbooks/named-plays.js';
 import { readController } from './controller.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from './evaluator.js';
 import { withVault } from './open-vault.js';
@@ -44,13 +43,7 @@ export async function withTasks<T>(
 ): Promise<T> {
   const { playbooks, openKeyring, reveals } = options;
   const isNamed = playbooks.length > 0;
-  const plays = once(() =>
-    openPlays(
-      openProjectOf(inventory, isNamed ? { playbooks, services: [] } : {}),
-      inventory,
-      shown,
-    ),
-  );
+  const plays = once(() => openNamedPlays(inventory, shown, options));
   const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
   const views = isNamed
     ? await plays().withDecrypted(openKeyring, () => viewEachPlay(plays(), withoutFiles))

@@ -76,7 +76,7 @@ export const explainCommand = defineCommand({
     all: {
       kind: 'switch',
       description:
-        'omit HOST and explain the variable PATH on all hosts, grouped by value and origin',
+        'omit HOST and explain the variable PATH on all hosts, and where the project sets and reads it',
     },
     group: {
       kind: 'text',
@@ -179,7 +179,8 @@ async function runExplain(
     findAskedKeys(withoutFiles, path),
     play,
   );
-  const { value: resolved, diagnostics: unread } = inPlays.answerView;
+  const { warnings: unread, view } = inPlays;
+  const resolved = inPlays.leaves === undefined ? await view() : withoutFiles;
   if (!isKnown) rejectVariable(host, resolved.names);
   const [resolvedHost] = resolved.hosts;
   const faults = sortDiagnostics(inventory, [...early, ...diagnostics]).filter(
@@ -191,8 +192,7 @@ async function runExplain(
   const kind = membershipKinds.find(
     (kind) => kind === asked && !spelledKeys(layers, []).includes(path ?? ''),
   );
-  const keys = path === undefined ? [] : keysOf(layers, path);
-  const leaves = keys === undefined || inPlays.isDisputed ? [] : explainLeaves(layers, keys);
+  const leaves = findLeaves(layers, path, inPlays);
   if (kind === undefined && path !== undefined && leaves.length === 0 && !inPlays.isDisputed) {
     const messages = [...faults, ...unread, unknownPath(host, path, layers)];
     return withoutValue(besideValuesText(system, messages, request.colour), request, inPlays);
@@ -201,7 +201,7 @@ async function runExplain(
     originsAt: findOrigins(inventory),
     recordsAt: recordOriginFinder(resolvedHost.host.definition),
     carrierOf: carrierFinder(inventory.findCarried(host)),
-    additions: await explainTemplates({ inventory, shown: resolved, play }, leaves, path),
+    additions: await explainTemplates({ inventory, view, play }, leaves, path),
   };
   const renderLeaves = (): string =>
     request.json
@@ -220,18 +220,27 @@ async function runExplain(
     : { ...failure(system, faults, request.colour), stdout };
 }
 
+function findLeaves(
+  layers: readonly Layer[],
+  path: string | undefined,
+  { isDisputed, leaves }: PlayAddition,
+): readonly Leaf[] {
+  const keys = path === undefined ? [] : keysOf(layers, path);
+  return keys === undefined || isDisputed ? [] : (leaves ?? explainLeaves(layers, keys));
+}
+
 function exitCodeOf(faults: readonly Diagnostic[]): 0 | 1 {
   return faults.length === 0 ? 0 : 1;
 }
 
 /** Loads the evaluator only if there is a template. */
 async function explainTemplates(
-  subject: Subject,
+  { inventory, view, play }: Pick<Subject, 'inventory' | 'play'> & Pick<PlayAddition, 'view'>,
   leaves: readonly Leaf[],
   path: string | undefined,
 ): Promise<ExplainContext['additions']> {
   return leaves.some(({ value }) => value !== undefined && holdsTemplate(nodeText(value)))
-    ? await describeTemplates(subject, leaves, path !== undefined)
+    ? await describeTemplates({ inventory, shown: await view(), play }, leaves, path !== undefined)
     : undefined;
 }
 

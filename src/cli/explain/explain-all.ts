@@ -29,6 +29,8 @@ import {
 } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { explainInProject } from './explain-in-project.js';
 
 /** `explain PATH --all`. Throws a `Misuse` if `path` is not a path. */
 export function runExplainAll(
@@ -41,16 +43,36 @@ export function runExplainAll(
   if (pathKeys.length === 0)
     throw new Misuse(`--all expects a variable such as nginx.workers, got ${JSON.stringify(path)}`);
   const isUsed = (name: string): boolean => pathKeys.slice(0, 2).includes(name);
-  return explainInventory(context, { ...play, isUsed }, ({ resolved, inventory }) => {
+  return withResolvedInventory(context.system, context, everything, async (resolution) => {
+    const { inventory, valid } = resolution;
+    const view = await viewAsNamed(inventory, resolution.resolved, play, isUsed);
+    const { value: resolved, diagnostics: unread } = view;
     const keys =
       pathKeys[0] === 'vars' && !resolved.names.includes('vars') ? pathKeys.slice(1) : pathKeys;
     const sets = explainHosts(resolved, keys);
-    if (sets.every(({ leaves }) => leaves.length === 0)) {
+    const hasHosts = sets.some(({ leaves }) => leaves.length > 0);
+    const inProject =
+      keys.length === 0 ? undefined : await explainInProject(inventory, resolved, keys, play);
+    const below = inProject?.text(hasHosts) ?? '';
+    const origins = { originsAt: findOrigins(inventory) };
+    const toJson = (): string => alikeHostsJson(sets, keys, origins, inProject?.data);
+    if (!hasHosts && inProject?.isSet !== true) {
       const similar = similarPath(resolved, keys);
-      return notFound(`no host has the variable \`${path}\``, similar && didYouMean(similar));
+      const error = notFound(
+        `no host has the variable \`${path}\``,
+        similar && didYouMean(similar),
+      );
+      const result = conclude(context, resolution, unread, error);
+      if (!valid || below === '') return result;
+      return json ? { ...result, stdout: toJson() } : { ...result, stderr: result.stderr + below };
     }
-    const originsAt = findOrigins(inventory);
-    return (json ? alikeHostsJson : alikeHostsText)(sets, keys, { originsAt });
+    const where =
+      play.playbooks.length > 0 ? 'outside the roles of these plays' : 'in the inventory';
+    const above = hasHosts
+      ? alikeHostsText(sets, keys, origins)
+      : escapeControls(`no host has ${pathText(keys)} ${where}`) + '\n';
+    const text = below === '' ? above : `${above}\n${below}`;
+    return conclude(context, resolution, unread, json ? toJson() : text);
   });
 }
 
@@ -60,39 +82,35 @@ export function runExplainGroup(
   name: string,
   json: boolean,
 ): Promise<CommandResult> {
-  return explainInventory(context, undefined, ({ resolved }) => {
+  return withResolvedInventory(context.system, context, everything, (resolution) => {
+    const { resolved } = resolution;
     const read = readBack(resolved);
     const group = [name, tagGroup(name, resolved.inventory.ansible), serviceGroup(name)].find(
       (candidate) => read.groups.has(candidate),
     );
-    return group === undefined
-      ? notFound(`unknown group \`${name}\``, suggestion(name, read.groups.keys()))
-      : explainGroup(resolved, read, group, json);
+    const answer =
+      group === undefined
+        ? notFound(`unknown group \`${name}\``, suggestion(name, read.groups.keys()))
+        : explainGroup(resolved, read, group, json);
+    return conclude(context, resolution, listUnmerged(resolution.inventory), answer);
   });
 }
 
-/** Without `play`, the files in `group_vars` and `host_vars` are not read. */
-async function explainInventory(
-  context: Context,
-  play: (PlaybookOptions & { readonly isUsed: (name: string) => boolean }) | undefined,
-  explain: (resolution: OpenResolution) => string | Diagnostic,
-): Promise<CommandResult> {
-  const { system, colour } = context;
-  return await withResolvedInventory(system, context, everything, async (resolution) => {
-    const view =
-      play && (await viewAsNamed(resolution.inventory, resolution.resolved, play, play.isUsed));
-    const { valid } = resolution;
-    const unread = view?.diagnostics ?? listUnmerged(resolution.inventory);
-    const diagnostics = [...resolution.diagnostics, ...unread];
-    const stdout = explain({ ...resolution, resolved: view?.value ?? resolution.resolved });
-    if (typeof stdout !== 'string')
-      return valid
-        ? { exitCode: 1, stdout: '', stderr: besideValuesText(system, [...unread, stdout], colour) }
-        : failure(system, diagnostics, colour);
+/** `unread` has the warnings about files that were not read. */
+function conclude(
+  { system, colour }: Context,
+  { valid, diagnostics: own }: OpenResolution,
+  unread: readonly Diagnostic[],
+  stdout: string | Diagnostic,
+): CommandResult {
+  const diagnostics = [...own, ...unread];
+  if (typeof stdout !== 'string')
     return valid
-      ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, colour) }
-      : { ...failure(system, diagnostics, colour), stdout };
-  });
+      ? { exitCode: 1, stdout: '', stderr: besideValuesText(system, [...unread, stdout], colour) }
+      : failure(system, diagnostics, colour);
+  return valid
+    ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, colour) }
+    : { ...failure(system, diagnostics, colour), stdout };
 }
 
 function notFound(message: string, help: string | undefined): Diagnostic {

@@ -6,15 +6,18 @@
 import { explainLeaves, type Leaf } from '../../ansible/layers/fold.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { viewAsNamed, type PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
-import { openPlays, openProjectOf } from '../../ansible/playbooks/open-plays.js';
-import { findFileSetters } from '../../ansible/playbooks/unread-setters.js';
-import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import {
+  openNamedPlays,
+  viewAsNamed,
+  type PlaybookOptions,
+} from '../../ansible/playbooks/named-plays.js';
+import type { Plays } from '../../ansible/playbooks/open-plays.js';
+import { findSetFor } from '../../ansible/analysis/definitions.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isNowhere, type Span } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { variableName } from '../../inventory/model/safe-name.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import {
   playsData,
   playsText,
@@ -26,20 +29,27 @@ import {
   type PlayResult,
   type PlaysExplanation,
 } from '../../tools/query/explain/explain-plays.js';
-import { nodeText } from '../../tools/query/explain/explain-text.js';
+import {
+  describeNoPlaybooks,
+  describeUnreadPlaybooks,
+} from '../../tools/query/explain/no-playbooks.js';
 import { summarizePlays } from '../../tools/query/explain/summarize-plays.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
-import type { Project } from '../../ansible/playbooks/model.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 
 export interface PlayAddition {
-  /** The host whose values are the answer. */
-  readonly answerView: Outcome<ResolvedInventory>;
+  /** The answer, if a named play gives it. Otherwise it is in the layers of `view`. */
+  readonly leaves?: readonly Leaf[] | undefined;
+  /** The host with all its values. With `leaves`, call it only if more than these is needed. */
+  readonly view: () => Promise<ResolvedInventory>;
+  readonly warnings: readonly Diagnostic[];
   readonly text: string;
   readonly data: object;
   /** True if the named plays disagree, so that `text` is the whole answer. */
   readonly isDisputed?: boolean;
 }
+
+type Answer = Pick<PlayAddition, 'leaves' | 'view' | 'warnings'>;
 
 /** `withoutFiles` has one host. `keys` are empty to explain all its variables, and undefined if they are not about one. */
 export async function explainInPlays(
@@ -49,34 +59,62 @@ export async function explainInPlays(
   options: PlaybookOptions,
 ): Promise<PlayAddition> {
   const { playbooks, openKeyring } = options;
-  const [[host], [key] = []] = [withoutFiles.hosts, keys];
+  const [host] = withoutFiles.hosts;
   const isNamed = playbooks.length > 0;
-  if (host === undefined || keys === undefined || (isNamed && key === undefined))
-    return { answerView: await viewAsNamed(inventory, withoutFiles, options), text: '', data: {} };
-  const project = openProjectOf(inventory, isNamed ? { playbooks, services: [] } : {});
+  if (host === undefined || keys === undefined || (isNamed && keys.length === 0))
+    return { ...toAnswer(await viewAsNamed(inventory, withoutFiles, options)), text: '', data: {} };
+  const plays = openNamedPlays(inventory, withoutFiles, options);
   const own = isNamed ? undefined : await viewAsPlayDecrypted(inventory, withoutFiles, options);
-  if (key === undefined && own !== undefined) {
-    const plays = openPlays(project, inventory, withoutFiles);
-    return {
-      answerView: own,
-      ...(await plays.withDecrypted(openKeyring, () => summarizePlays(plays, own.value))),
-    };
-  }
-  const name = variableName(key ?? '', withoutFiles.inventory.ansible);
-  const plays = openPlays(project, inventory, withoutFiles, [name]);
-  const explanation = await plays.withDecrypted(openKeyring, () =>
-    explainPlays(plays, { host, keys, name }),
+  const addition =
+    own !== undefined && keys.length === 0
+      ? {
+          ...toAnswer(own),
+          ...(await plays.withDecrypted(openKeyring, () => summarizePlays(plays, own.value))),
+        }
+      : await explainVariable(plays, { withoutFiles, host, keys, own }, options);
+  const notes = [
+    addition,
+    describeNoPlaybooks(plays.project, inventory),
+    ...(keys.length === 0 ? [describeUnreadPlaybooks(plays.project)] : []),
+  ];
+  return {
+    ...addition,
+    text: notes.map(({ text }) => text).join(''),
+    data: notes.reduce((all, { data }) => ({ ...all, ...data }), {}),
+  };
+}
+
+function toAnswer({ value, diagnostics }: Outcome<ResolvedInventory>): Answer {
+  return { view: () => Promise.resolve(value), warnings: diagnostics };
+}
+
+interface Question {
+  readonly withoutFiles: ResolvedInventory;
+  readonly host: ResolvedHost;
+  readonly keys: readonly string[];
+  /** The host without any play. Undefined if named playbooks give the answer. */
+  readonly own: Outcome<ResolvedInventory> | undefined;
+}
+
+async function explainVariable(
+  plays: Plays,
+  { withoutFiles, host, keys, own }: Question,
+  options: PlaybookOptions,
+): Promise<PlayAddition> {
+  const explanation = await plays.withDecrypted(options.openKeyring, () =>
+    explainPlays(plays, host, keys),
   );
   const answers = explanation.results.filter(
     ({ scopes, leaves }) => hasValue(leaves) && scopes.some(({ use }) => use === undefined),
   );
   const [first] = answers;
   const isDisputed =
-    isNamed && answers.some(({ leaves }) => !haveSameValue(leaves, first?.leaves ?? []));
-  const answerView =
-    own ?? (await viewAnswer(inventory, withoutFiles, { project, answer: first }, options));
-  const layers = answerView.value.hosts.flatMap((seen) => layersOf(seen, withoutFiles.inventory));
-  const shown = isDisputed ? [] : explainLeaves(layers, keys);
+    own === undefined && answers.some(({ leaves }) => !haveSameValue(leaves, first?.leaves ?? []));
+  const answer = own ? toAnswer(own) : await findNamedAnswer(plays, withoutFiles, first, options);
+  const view = answer.leaves === undefined ? await answer.view() : undefined;
+  const layers = view?.hosts.flatMap((seen) => layersOf(seen, view.inventory)) ?? [];
+  const shown = isDisputed ? [] : (answer.leaves ?? explainLeaves(layers, keys));
+  const name = plays.nameInAnsible(keys[0] ?? '');
   const report: PlaysReport = {
     ...(shown.length > 0 ? explanation : withUnreadValues(explanation)),
     host: host.host.name,
@@ -85,11 +123,11 @@ export async function explainInPlays(
     elsewhere:
       shown.length > 0 || isDisputed
         ? []
-        : omitListed(findFileSetters(project, name, host.host.name), explanation, layers),
+        : omitListed(findSetFor(plays.project, name, host.host.name), explanation, layers),
     isCertain: (play) => plays.appliesTo(play, host.host.name) === 'yes',
   };
   const head = isDisputed ? `${escapeControls(pathText(keys))} differs between the plays\n` : '';
-  return { answerView, text: head + playsText(report), data: playsData(report), isDisputed };
+  return { ...answer, text: head + playsText(report), data: playsData(report), isDisputed };
 }
 
 function hasValue(leaves: readonly Leaf[]): boolean {
@@ -113,39 +151,36 @@ function omitListed(
   { results, others }: PlaysExplanation,
   layers: readonly Layer[],
 ): readonly Span[] {
-  const shown = [...results, ...others].flatMap(({ view, possible }) => [
-    ...view.value.hosts
-      .flatMap((host) => layersOf(host, view.value.inventory))
-      .map(({ vars }) => vars),
-    ...possible.keys(),
+  const shown = [...results, ...others].flatMap(({ first, possible }) => [
+    ...first.sources,
+    ...[...possible.keys()].map(({ source }) => source),
   ]);
   const texts = new Set(
-    [...shown, ...layers.map(({ vars }) => vars)].map(({ source }) => source.text),
+    [...shown, ...layers.map(({ vars }) => vars.source)].map(({ text }) => text),
   );
   return spans.filter(({ source }) => !texts.has(source.text));
 }
 
 /** The other variables of the play are read only if the answer may need them. */
-async function viewAnswer(
-  inventory: OpenInventory,
+async function findNamedAnswer(
+  plays: Plays,
   withoutFiles: ResolvedInventory,
-  { project, answer }: { readonly project: Project; readonly answer: PlayResult | undefined },
+  result: PlayResult | undefined,
   options: PlaybookOptions,
-): Promise<Outcome<ResolvedInventory>> {
-  const scope = answer?.scopes.find(({ use }) => use === undefined);
-  if (answer === undefined || scope === undefined) {
-    const { value, diagnostics } = await viewAsNamed(inventory, withoutFiles, options, () => false);
-    return {
-      value,
-      diagnostics: diagnostics.filter(({ span }) => !isNowhere(span)),
-    };
+): Promise<Answer> {
+  const scope = result?.scopes.find(({ use }) => use === undefined);
+  if (result === undefined || scope === undefined) {
+    const { value, diagnostics } = await viewAsNamed(
+      plays.inventory,
+      withoutFiles,
+      options,
+      () => false,
+    );
+    return toAnswer({ value, diagnostics: diagnostics.filter(({ span }) => !isNowhere(span)) });
   }
-  const isTemplate = answer.leaves.some(
-    ({ value }) => value !== undefined && /\{[{%]/.test(nodeText(value)),
-  );
-  if (!isTemplate && answer.scopes[0] === scope) return answer.view;
-  const plays = openPlays(project, inventory, withoutFiles);
-  return await plays.withDecrypted(options.openKeyring, () =>
-    plays.view(scope, withoutFiles.hosts),
-  );
+  const viewWhole = (): Promise<Outcome<ResolvedInventory>> =>
+    plays.withDecrypted(options.openKeyring, () => plays.view(scope, withoutFiles.hosts));
+  if (result.scopes[0] !== scope) return toAnswer(await viewWhole());
+  const { leaves, warnings } = result.first;
+  return { leaves, warnings, view: async () => (await viewWhole()).value };
 }

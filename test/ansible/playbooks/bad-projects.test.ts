@@ -40,6 +40,15 @@ describe('outside the project,', () => {
     }
   });
 
+  it('a file of an installed role is read whether or not a play has named the role before', async () => {
+    const installed = temporaryFolder('roles');
+    writeFiles(installed, { 'app/vars/main.yml': 'port: 4242\n' });
+    const get = project(site(`vars_files: [${installed}/app/vars/main.yml]`), {
+      ANSIBLE_ROLES_PATH: installed,
+    });
+    expect((await get()).stdout).to.equal('4242\n');
+  });
+
   it('an installed collection is read, also if it is a link to a checkout', async () => {
     const installed = temporaryFolder('collections');
     writeFiles(installed, {
@@ -190,5 +199,49 @@ describe('the warning about a missing file', () => {
   it('shortens a huge name', async () => {
     const { stderr } = await project(site(`vars_files: [${'a/'.repeat(5000)}b.yml]`))();
     expect(stderr).to.include('…` does not exist').and.have.length.below(500);
+  });
+});
+
+describe('explain', () => {
+  it('names a playbook that is too large', async () => {
+    const explain = project({ 'site.yml': `- hosts: all\n${'# filler\n'.repeat(500_000)}` });
+    expect((await explain('explain', [])).stdout).to.include('`site.yml` is larger than 4 MiB');
+  });
+
+  it('with --all hides the values of encrypted files, also with their password', async () => {
+    const system = testRepository({
+      'inventory.yaml': 'hosts: [{name: web1}]\n',
+      ...site('vars_files: [secret.yml]'),
+      'secret.yml': vaultText('db: {token: hunter2}\n', 'open'),
+      password: 'open\n',
+    }).system();
+    const explain = (...words: string[]) => runCommandLine(system, ['explain', '--all', ...words]);
+    expect((await explain('db')).stderr).to.include('`secret.yml` is encrypted');
+    for (const format of ['text', 'json']) {
+      const flags = ['--format', format, '--vault-password-file', 'password'];
+      const { exitCode, stdout } = await explain('db', ...flags);
+      expect(exitCode).to.equal(0);
+      expect(stdout)
+        .to.include('<redacted>')
+        .and.not.match(/hunter2|token/);
+      const [present, absent] = [
+        await explain('db.token', ...flags),
+        await explain('db.other', ...flags),
+      ];
+      expect(present.stdout.replaceAll('db.token', 'db.other')).to.equal(absent.stdout);
+      expect(present.exitCode).to.equal(absent.exitCode);
+    }
+  });
+
+  it('notes what a play sets, however many variables were evaluated before', async () => {
+    const names = Array.from({ length: 50 }, (_, index) => `v${index + 10}`);
+    const vars = names.map((name) => `${name}: 1, ${name}_copy: "{{ ${name} }}"`).join(', ');
+    const system = testRepository({
+      'inventory.yaml': `hosts: [{name: web1, vars: {${vars}}}]\n`,
+      ...site('vars: {v57: 2}, roles: [app]'),
+      'roles/app/tasks/main.yml': '- set_fact: {v58: 2}\n- set_fact: {"{{ a }}59": 2}\n',
+    }).system();
+    const { stderr } = await runCommandLine(system, ['hosts', '--evaluate', '--vars', '--json']);
+    expect(stderr.match(/(?<=a play may set `)\w+/g)).to.deep.equal(['v57', 'v58', 'v59']);
   });
 });

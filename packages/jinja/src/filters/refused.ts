@@ -1,6 +1,6 @@
 /** Filters and tests of Ansible that inventories cannot use, each with the reason. */
 import type { Definition, Definitions } from '../bind.js';
-import { fail } from '../error.js';
+import { failRefused } from '../error.js';
 
 const inPlay = 'write it as a template in `vars`, which Ansible evaluates in the play';
 const seeded = `is not available: without a seed it is random, and with one it needs Python's generator; ${inPlay}`;
@@ -22,7 +22,7 @@ function refuse(reasons: Readonly<Record<string, string>>): Definitions {
         description: 'not available',
         refused: reason,
         undefinedArguments: true,
-        run: () => fail('unsupported', `\`${name}\` ${reason}`),
+        run: () => failRefused(name, reason),
       },
     ]),
   );

@@ -3,6 +3,7 @@ import type { ResolvedInventory } from '../../../inventory/resolve/resolve.js';
 import { counted } from '../../../base/text/counted.js';
 import { namesText } from '../../../base/text/fold-ranges.js';
 import { memo } from '../../../base/data/memo.js';
+import { shorten } from '../../../base/text/shorten.js';
 import { pathText } from '../../../base/text/path-text.js';
 import {
   explainData,
@@ -38,28 +39,42 @@ export function explainHosts(
   return [...sets.values()].sort((a, b) => b.hosts.length - a.hosts.length);
 }
 
+/** The largest sets get a paragraph each, and the next ones a line. */
+const maxSets = { inFull: 5, inShort: 6 };
+
 /** Prints a paragraph for each set: its hosts, followed by their shared explanation. */
 export function alikeHostsText(
   sets: readonly AlikeHosts[],
   keys: readonly string[],
   context: ExplainContext,
 ): string {
-  const paragraphs = sets.map(({ hosts, leaves }) => {
-    const explanation =
-      leaves.length === 0 ? `${pathText(keys)} is not set\n` : explainText(leaves, true, context);
-    return `${counted(hosts.length, 'host')}: ${escapeControls(namesText(hosts, maxNames))}\n${explanation.replace(/^(?=.)/gm, '  ')}`;
+  const unset = `${pathText(keys)} is not set\n`;
+  const head = ({ hosts }: AlikeHosts, limit: number): string =>
+    `${counted(hosts.length, 'host')}: ${escapeControls(namesText(hosts, limit))}`;
+  const paragraphs = sets.slice(0, maxSets.inFull).map((set) => {
+    const explanation = set.leaves.length === 0 ? unset : explainText(set.leaves, true, context);
+    return `${head(set, maxNames)}\n${explanation.replace(/^(?=.)/gm, '  ')}`;
   });
-  return paragraphs.join('\n');
+  const others = sets.slice(maxSets.inFull);
+  const lines = others.slice(0, maxSets.inShort).map((set) => {
+    const [first = '', second] = (explainText(set.leaves, false) || unset).trimEnd().split('\n');
+    return `${head(set, 2)}  ${shorten(first, 160)}${second === undefined ? '' : ', …'}\n`;
+  });
+  const rest = others.slice(maxSets.inShort).flatMap(({ hosts }) => hosts);
+  if (rest.length > 0) lines.push(`and ${counted(rest.length, 'more host')}; --json lists all\n`);
+  return [...paragraphs, ...(lines.length === 0 ? [] : [lines.join('')])].join('\n');
 }
 
-/** Prints `{path, sets: [{hosts, leaves}]}`; `leaves` has the same form as for a single host. */
+/** Prints `{path, sets: [{hosts, leaves}]}` and the fields of `more`; `leaves` has the same form as for a single host. */
 export function alikeHostsJson(
   sets: readonly AlikeHosts[],
   keys: readonly string[],
   context: ExplainContext,
+  more: object = {},
 ): string {
   return explanationToJson({
     path: pathText(keys),
     sets: sets.map(({ hosts, leaves }) => explainData(hosts, leaves, true, context)),
+    ...more,
   });
 }

@@ -1,7 +1,7 @@
 /** Prints what plays add to an explanation: as text below it, or as more fields of its JSON. */
 import type { Leaf } from '../../../ansible/layers/fold.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
-import { describeGaps } from '../../../ansible/playbooks/gap-messages.js';
+import { describeGaps, gapsData } from '../../../ansible/playbooks/gap-messages.js';
 import {
   describePlay,
   lineOf,
@@ -242,7 +242,7 @@ export function playsData(report: PlaysReport): object {
     ...(plays.length + otherCount > 0 && { plays, other_plays: otherCount }),
     ...(elsewhere.length > 0 && { set_elsewhere: elsewhere.map(locationData) }),
     ...(gaps.length > 0 && {
-      unread: gaps.map(({ kind, name, message }) => ({ kind, name, message })),
+      unread: gapsData(gaps),
     }),
   };
 }

@@ -128,7 +128,9 @@ function resultData({ value, obstacles, notes, reads }: ExplainedResult): object
   return {
     status: statusOf(value, obstacles.length > 0),
     ...(isWhole && { value: rawJson(nodeText(withoutUnsafeMarks(value))) }),
-    ...(obstacles.length > 0 && { obstacles }),
+    ...(obstacles.length > 0 && {
+      obstacles: obstacles.map(({ kind, message }) => ({ kind, message })),
+    }),
     notes,
     ...(reads && { reads: reads.map(readData) }),
   };

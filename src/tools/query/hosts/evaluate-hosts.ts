@@ -7,7 +7,7 @@ import {
   notesOf,
   withoutUnsafeMarks,
 } from '../../../ansible/templates/evaluate-value.js';
-import type { Evaluation } from '../../../ansible/templates/template-inventory.js';
+import type { Evaluation, Obstacle } from '../../../ansible/templates/template-inventory.js';
 import type { ListTasks, Task } from '../../../ansible/templates/with-tasks.js';
 import { memo } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
@@ -113,8 +113,8 @@ export function evaluateHosts(
     run.isEvaluated ||= hasTemplate;
     if (typeof answer === 'boolean') return answer ? withResults(run, tasks, host, listShown) : [];
     // As without templates, it is normal that only some hosts have a variable of the condition.
-    const isQuiet = !strict && !hasTemplate && answer.includes('is not defined');
-    const key = isQuiet ? `${answer} ` : answer;
+    const isQuiet = !strict && !hasTemplate && answer.kind === 'undefined';
+    const key = isQuiet ? `${answer.message} ` : answer.message;
     memo(undecided, key, () => ({ span: where.span, hosts: [], isQuiet })).hosts.push(
       host.host.name,
     );
@@ -141,10 +141,12 @@ export function evaluateHosts(
   return { hosts, diagnostics, notes: [...run.notes], isEvaluated: run.isEvaluated };
 }
 
+type Undecided = Pick<Obstacle, 'message'> & Partial<Obstacle>;
+
 /** The answer, or why there is none. */
-function decide({ notes }: Run, evaluations: readonly Evaluation[]): boolean | string {
+function decide({ notes }: Run, evaluations: readonly Evaluation[]): boolean | Undecided {
   if (evaluations.some(({ isSecret }) => isSecret))
-    return 'it reads a secret, which the list of hosts would reveal';
+    return { message: 'it reads a secret, which the list of hosts would reveal' };
   for (const note of evaluations.flatMap(notesOf)) notes.add(note);
   const [result, other] = listDistinct(
     evaluations.map((evaluation) => ({
@@ -152,9 +154,9 @@ function decide({ notes }: Run, evaluations: readonly Evaluation[]): boolean | s
       obstacles: evaluation.kind === 'unknown' ? [evaluation.obstacle] : [],
     })),
   );
-  if (other !== undefined) return disagreement;
+  if (other !== undefined) return { message: disagreement };
   if (result?.value?.kind === 'bool') return result.value.value;
-  return result?.obstacles[0]?.message ?? 'its result is neither true nor false';
+  return result?.obstacles[0] ?? { message: 'its result is neither true nor false' };
 }
 
 const disagreement = 'the plays disagree';

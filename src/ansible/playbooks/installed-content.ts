@@ -1,0 +1,66 @@
+/**
+ * The roles and collections outside a project that its playbooks can use. Nothing else outside it may
+ * be read. The answer depends only on the settings and the disk, not on which roles were looked up.
+ */
+import { dirname, join, sep } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { listCollectionFolders, listRoleFolders } from './locations.js';
+import type { PlaybookFolder } from './model.js';
+
+/** Returns a function that says whether a real path is in content that a folder of playbooks can use. */
+export function installedContentTest(
+  system: System,
+  roots: readonly string[],
+): (folder: PlaybookFolder, path: string) => boolean {
+  const isOutside = (path: string): boolean =>
+    !roots.some((root) => isWithin(root, system.realPath(path)));
+  const listPaths = (folder: string): readonly string[] =>
+    (system.listFolder(folder) ?? []).flatMap((name) =>
+      name.startsWith('.') ? [] : join(folder, name),
+    );
+  // A link in the project can lead anywhere, and must not open its target for reading.
+  const isCollection = (path: string): boolean =>
+    [path, dirname(path)].some(
+      (folder) =>
+        isOutside(folder) && system.realPath(folder).includes(`${sep}ansible_collections${sep}`),
+    ) || ['galaxy.yml', 'MANIFEST.json'].some((name) => system.listFolder(path)?.includes(name));
+  const roleFolders = oncePerObject((folder: PlaybookFolder) =>
+    listRoleFolders(system, folder).filter(
+      (parent) => parent !== join(folder.path, 'roles') && isOutside(parent),
+    ),
+  );
+  const homes = oncePerObject((folder: PlaybookFolder): ReadonlySet<string> => {
+    const collections = listCollectionFolders(system, folder)
+      .flatMap(listPaths)
+      .flatMap(listPaths)
+      .filter((path) => /[/\\]\w+[/\\]\w+$/.test(path) && isCollection(path));
+    const linkedRoles = roleFolders(folder)
+      .flatMap(listPaths)
+      .filter((path) => !isWithin(system.realPath(dirname(path)), system.realPath(path)))
+      .filter((path) => hasRoleFiles(system, path));
+    return new Set([...collections, ...linkedRoles].map((path) => system.realPath(path)));
+  });
+  const roles = new Map<string, boolean>();
+  const isRole = (folder: PlaybookFolder, path: string): boolean =>
+    roleFolders(folder).some((parent) => isWithin(system.realPath(parent), dirname(path))) &&
+    memo(roles, path, () => hasRoleFiles(system, path));
+  return (folder, path) => {
+    const parents = pathAndParents(path);
+    return (
+      parents.some((parent) => isRole(folder, parent)) ||
+      parents.some((parent) => homes(folder).has(parent))
+    );
+  };
+}
+
+/** The project's `roles_path` can name any folder, such as `/`, whose subfolders are not roles. */
+function hasRoleFiles(system: System, path: string): boolean {
+  return ['tasks', 'defaults', 'vars', 'meta', 'handlers'].some((part) =>
+    system
+      .listFolder(join(path, part))
+      ?.some((name) => /^main(?:\.json)?$|^[^.].*\.ya?ml$/.test(name)),
+  );
+}

@@ -1,0 +1,102 @@
+/**
+ * The question what one variable of a host is in a scope. Only the files that can set it are parsed,
+ * so the answer gives out neither the host nor the value of any other variable.
+ */
+import { memo, once } from '../../base/data/memo.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { holdsSensitive } from '../../base/secrecy/secrecy.js';
+import type { Source } from '../../base/source/source.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { explainLeaves, type Leaf } from '../layers/fold.js';
+import { layersOf } from '../layers/host-layers.js';
+import { readsIn } from './file-reads.js';
+import type { Play, TaskScope } from './model.js';
+import type { Plays, ScopeLayers } from './open-plays.js';
+import { findUncertainty, type Uncertainty } from './possible-values.js';
+import { mayRead, readsByName } from './reads.js';
+
+export interface VariableInScope {
+  readonly leaves: readonly Leaf[];
+  /** The layers of the play and its roles that certainly apply, and set the variable or may do so. */
+  readonly playLayers: readonly Layer[];
+  /** The files that the answer has taken into account. */
+  readonly sources: readonly Source[];
+  /** About the variables files that could not be read. */
+  readonly warnings: readonly Diagnostic[];
+  /** The variables of these layers whose templates read this one, directly or through each other. */
+  readonly listAliases: () => readonly string[];
+}
+
+export interface VariableInPlays {
+  /** The name of the variable in Ansible. */
+  readonly name: string;
+  /** Scopes with the same layers get the same object. */
+  readonly see: (scope: TaskScope) => VariableInScope;
+  readonly findUncertainty: (scope: TaskScope) => Uncertainty;
+}
+
+/** `keys` are a variable, or the path of a part of it. Ask again after anything was decrypted. */
+export function askPlays(
+  whole: Plays,
+  host: ResolvedHost,
+  keys: readonly string[],
+): VariableInPlays {
+  const [key = ''] = keys;
+  const name = whole.nameInAnsible(key);
+  const plays = narrow(whole, host, name);
+  type Seen = readonly [VariableInScope, ResolvedHost];
+  const compute = (scope: TaskScope, { below, above }: ScopeLayers): Seen => {
+    const { value, diagnostics: warnings } = plays.view(scope, [host]);
+    const [seen = host] = value.hosts;
+    const layers = layersOf(seen, value.inventory);
+    const answer = {
+      leaves: explainLeaves(layers, keys),
+      playLayers: [...below, ...above],
+      sources: layers.map(({ vars }) => vars.source),
+      warnings,
+      listAliases: once(() => listAliases(layers, name)),
+    };
+    return [answer, seen];
+  };
+  const keyOfPlay = (play: Play): string =>
+    [play.folder.path, ...plays.listJoined(play, host.host.name)].join('\n');
+  const byPlay = new Map<string, Map<ScopeLayers, Seen>>();
+  const byScope = new Map<TaskScope, Seen>();
+  const look = (scope: TaskScope): Seen =>
+    memo(byScope, scope, () => {
+      const byLayers = memo(byPlay, keyOfPlay(scope.play), () => new Map<ScopeLayers, Seen>());
+      return memo(byLayers, plays.listLayers(scope, host), (layers) => compute(scope, layers));
+    });
+  return {
+    name,
+    see: (scope) => look(scope)[0],
+    findUncertainty: (scope) => findUncertainty(plays, scope, look(scope)[1], key),
+  };
+}
+
+/** These plays are right only for one variable of one host, and never leave this file. */
+function narrow(plays: Plays, own: ResolvedHost, name: string): Plays {
+  return {
+    ...plays,
+    listLayers: (scope, host) => plays.listSettingLayers(name, scope, host),
+    view: (scope, hosts, request) =>
+      plays.view(scope, hosts, {
+        playLayers: once(() => plays.listSettingLayers(name, scope, own)),
+        ...request,
+      }),
+  };
+}
+
+const maxAliases = 20;
+
+function listAliases(layers: readonly Layer[], name: string): readonly string[] {
+  const names = new Set([name]);
+  for (const read of names)
+    for (const { vars } of layers)
+      if (names.size <= maxAliases && mayRead(read)(vars.source.text))
+        for (const { key, value } of vars.entries)
+          if (!holdsSensitive(value) && readsByName(readsIn(value), read).length > 0)
+            names.add(key);
+  return [...names].slice(1, maxAliases);
+}

@@ -1,0 +1,27 @@
+/** Finds the texts that have a name as a whole word: by searching at first, and later in an index. */
+import { memo, once } from '../../base/data/memo.js';
+
+export function hasWord(text: string, name: string): boolean {
+  for (let index = text.indexOf(name); index >= 0; index = text.indexOf(name, index + name.length))
+    if (name === '' || !/\w/.test(text.charAt(index - 1) + text.charAt(index + name.length)))
+      return true;
+  return false;
+}
+
+/** Splitting the texts into words takes about as long as this many searches. */
+const maxSearches = 30;
+
+/** Returns a function that lists the indexes of the texts with a word. Both ways give the same list. */
+export function wordSearcher(texts: readonly string[]): (name: string) => readonly number[] {
+  const byWord = once(() => {
+    const indexes = new Map<string, number[]>();
+    for (const [index, text] of texts.entries())
+      for (const word of new Set(text.match(/\w+/g))) memo(indexes, word, () => []).push(index);
+    return indexes;
+  });
+  let searches = 0;
+  return (name) =>
+    ++searches > maxSearches && /^\w+$/.test(name)
+      ? (byWord().get(name) ?? [])
+      : texts.flatMap((text, index) => (hasWord(text, name) ? index : []));
+}

@@ -1,0 +1,36 @@
+/**
+ * The part of `explain PATH --all` that searches the whole project.
+ * Loads late: only this form of `explain` needs it.
+ */
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { openExplainedProject, type PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { projectData, projectText } from '../../tools/query/explain/explain-project-text.js';
+import { explainProject } from '../../tools/query/explain/explain-project.js';
+import { describeNoPlaybooks } from '../../tools/query/explain/no-playbooks.js';
+
+export interface ProjectAddition {
+  /** Whether the project sets the path in a place that no host gets it from. */
+  readonly isSet: boolean;
+  readonly text: (hasHosts: boolean) => string;
+  readonly data: object;
+}
+
+export async function explainInProject(
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  keys: readonly string[],
+  options: PlaybookOptions,
+): Promise<ProjectAddition> {
+  const project = openExplainedProject(inventory, options);
+  let explanation;
+  do explanation = explainProject(project, inventory.sourceFiles, resolved, keys);
+  while (await project.files.decrypt(options.openKeyring));
+  const result = explanation;
+  const note = describeNoPlaybooks(project, inventory);
+  return {
+    isSet: result.isSet,
+    text: (hasHosts) => projectText(result, hasHosts) + note.text,
+    data: { ...projectData(result), ...note.data },
+  };
+}
