@@ -3,7 +3,7 @@
  * parsed, at most once. A change gives new `Files`, which share all but the changed file with the old.
  * Nothing here knows what a file means, or writes one.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
@@ -179,6 +179,9 @@ function readKeepingYaml({ disk, revision, bytes }: State, path: string): FileRe
   return read;
 }
 
+/** Two revisions share the bytes of an equal file. */
+const decodeOnce = /* @__PURE__ */ oncePerObject((bytes: Uint8Array) => decodeText(bytes));
+
 const tooLarge = fail<NotRead>({ failure: 'too-large', detail: 'it is too large' });
 
 function readSaved(
@@ -195,7 +198,7 @@ function readSaved(
   if (revision !== undefined && !('bytes' in read)) return fail(read);
   return memo(contents, path, () => {
     if (!('bytes' in read)) return fail(read);
-    const decoded = decodeText(read.bytes);
+    const decoded = decodeOnce(read.bytes);
     return decoded.ok
       ? ok(toSource(path, decoded.value.text))
       : fail({ failure: 'not-text', detail: 'it is not UTF-8 text' });

@@ -2,6 +2,7 @@
 import { isWithin } from '../../../base/source/relative-path.js';
 import { basename } from 'node:path';
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { spanOf, startOf } from '../../../base/source/source.js';
 import { pathText } from '../../../base/text/path-text.js';
@@ -101,8 +102,12 @@ function nameUnread(
   });
 }
 
+/** Of the paths that links give a file, the one beside the inventory has been parsed already. */
 export function readMaps(side: PlaySide, paths: readonly string[]): readonly MapNode[] {
-  return paths.flatMap((path) => mapsOf(parseShown(side, path).root));
+  const { varsFiles, files } = side.inventory;
+  return [...groupedBy(paths, (path) => files.system.realPath(path)).values()].flatMap((same) =>
+    mapsOf(parseShown(side, same.find((path) => varsFiles.has(path)) ?? same[0]).root),
+  );
 }
 
 /** The values of installed roles and collections are not shown. */

@@ -110,7 +110,10 @@ function compareSides(
     ...side,
     otherVars: [
       ...whole.layers[key],
-      ...[...owners, ...reached].flatMap(({ paths }) => readMaps(sides[key], paths[key])),
+      ...readMaps(
+        sides[key],
+        [...owners, ...reached].flatMap(({ paths }) => paths[key]),
+      ),
     ],
   }));
   const differences = [whole, inFolders, ...inFiles].flatMap((result) => result.differences);
