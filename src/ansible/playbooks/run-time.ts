@@ -2,6 +2,7 @@
 import { constructedGroup } from '../../inventory/model/safe-name.js';
 import { renamesGroups } from '../vars-files/play-settings.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
@@ -26,7 +27,7 @@ import {
   type PlacedTask,
 } from './scope-files.js';
 import { isTaskFile, linksOf } from './scopes.js';
-import { mayName } from './task-words.js';
+import { listTaskTexts, mayName } from './task-words.js';
 import { inputsOf, listAssigned, type Task } from './tasks.js';
 import { hasWord } from './word-search.js';
 
@@ -143,7 +144,11 @@ function collectSetters(project: Project, play: Play, name: string): readonly Se
   const scopes =
     written === undefined ? listOpenScopes(project, play) : listDistinctScopes(project, [play]);
   const inScopes = scopes.flatMap((scope) => {
-    const { tasks, unparsed } = findCandidates(project, scope, written);
+    const { tasks, unparsed } = findCandidates(
+      project,
+      scope,
+      written !== undefined && maySetIn(project, scope, written) ? written : undefined,
+    );
     return [
       ...tasks.flatMap((task) => readSetters(task, name)),
       ...unparsed,
@@ -152,6 +157,20 @@ function collectSetters(project: Project, play: Play, name: string): readonly Se
   });
   return [...prompts, ...inScopes];
 }
+
+/** Most files that have a name only read it, and set nothing. An encrypted file may set any. */
+function maySetIn(project: Project, scope: TaskScope, name: string): boolean {
+  return settingTexts(project, scope).some((text) => isVaultText(text) || hasWord(text, name));
+}
+
+const settingTexts = oncePerFiles((project, scope) =>
+  [
+    ...(scope.use === undefined ? [scope.play.node.source.text] : []),
+    ...listTaskTexts(project, scope),
+  ].filter((text) => setsVariables.test(text) || isVaultText(text)),
+);
+
+const setsVariables = /set_fact|register|add_host/;
 
 const openScopes = new WeakMap<Play, readonly TaskScope[]>();
 
@@ -224,7 +243,7 @@ const candidatesByName = oncePerFiles(() => new Map<string | undefined, Candidat
 function maySet(name: string | undefined): TextTest {
   return (text) =>
     name !== undefined && hasWord(text, name)
-      ? /set_fact|register|add_host/.test(text)
+      ? setsVariables.test(text)
       : computesDefinitions(text);
 }
 

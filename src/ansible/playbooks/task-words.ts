@@ -2,7 +2,7 @@
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { stringsIn } from './fields.js';
-import type { Play, Project } from './model.js';
+import type { Play, Project, TaskScope } from './model.js';
 import { maxLength } from './project-files.js';
 import { listDistinctScopes, listTaskFiles } from './scope-files.js';
 import { wordSearcher } from './word-search.js';
@@ -34,12 +34,17 @@ const playsNaming = oncePerObject((project: Project) => {
 });
 
 function listTexts(project: Project, play: Play): readonly string[] {
-  const texts = listDistinctScopes(project, [play])
-    .flatMap((scope) => listTaskFiles(project, scope))
-    .flatMap((path) => {
-      const source = project.files.all.read(path, maxLength);
-      return source.ok ? source.value.text : [];
-    });
+  const texts = listDistinctScopes(project, [play]).flatMap((scope) =>
+    listTaskTexts(project, scope),
+  );
   // A playbook with many plays would otherwise name everything in each of them.
   return [stringsIn([play.node], true).join('\n'), ...texts];
+}
+
+/** As they are on the disk, so an encrypted file stays encrypted. */
+export function listTaskTexts(project: Project, scope: TaskScope): readonly string[] {
+  return listTaskFiles(project, scope).flatMap((path) => {
+    const source = project.files.all.read(path, maxLength);
+    return source.ok ? source.value.text : [];
+  });
 }
