@@ -28,6 +28,7 @@ import {
 import type { Environment } from '../../ansible/environments/environment.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
+import { commandFor } from '../../base/text/own-command.js';
 
 const [firstName, secondName] = inventoryNames;
 
@@ -196,8 +197,9 @@ function unconvertedSetting(system: System): Diagnostic | undefined {
   const sources = describeUnconvertedSetting(system);
   if (sources === undefined) return undefined;
   const message = `no inventory given, and this command cannot read Ansible's own formats, as in ${sources}`;
+  const command = commandFor(undefined);
   return diagnostic('load/not-found', nowhere, message, {
-    help: 'check the inventory as it is with `inventory-script lint`, or convert it with `inventory-script import -o inventory.yaml`',
+    help: `check the inventory as it is with \`${command('lint')}\`, or convert it with \`${command('import -o inventory.yaml')}\``,
   });
 }
 

@@ -3,7 +3,7 @@
  * inventory nearby, or else those of Ansible's `inventory` setting.
  * Loads late: Ansible names the inventory when it calls `--list`.
  */
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import {
   describeSetting,
   findReplacingSetting,
@@ -58,7 +58,9 @@ export function findEnvironment(
       : undefined;
   const named = accept(resolveSources(system, listNamed(system, files)), 'named');
   if (named !== undefined) return ok(named);
-  const located = findTypedInventory(system, { file: files[0], scriptPath });
+  const located = findInventory(system, { file: files[0], scriptPath }, (path) =>
+    yieldsToSetting(system, path),
+  );
   if ('cause' in located) {
     const configured =
       located.cause === 'nothing-named' ? accept(listConfigured(system), 'configured') : undefined;
@@ -72,7 +74,11 @@ export function findEnvironment(
 
 /** For a command that reads only our format. The file may be in another, which the loader reports. */
 export function findTypedInventory(system: System, request: FindRequest): Found | NotFound {
-  return findInventory(system, request, (path) => yieldsToSetting(system, path));
+  // Without another candidate, the file need not be read before it is loaded.
+  const hasRival = (path: string): boolean =>
+    inventoryNames.every((name) => system.kindOf(join(dirname(path), name)) !== undefined) ||
+    findReplacingSetting(system, readAnsibleConfig(system), path) !== undefined;
+  return findInventory(system, request, (path) => hasRival(path) && yieldsToSetting(system, path));
 }
 
 export function listNamed({ env }: System, files: readonly string[]): readonly string[] {

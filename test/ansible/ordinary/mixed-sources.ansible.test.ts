@@ -56,7 +56,7 @@ describe('a typed inventory beside other sources', function () {
     ['hosts --tag web', /^web1\nweb2\n$/],
     ["hosts --where 'old'in(group_names)", /^web1\nold1\n$/],
     ['explain web1 db', /wins +"old" +legacy.ini:2:9.*\n.*"new" +inventory.yaml:6:48 +tag web/],
-    ['explain old1', /^zone = "b" +group_vars\/old.yml:1:7.*\n$/],
+    ['explain old1', /^zone = "b" +group_vars\/old.yml:1:7.*\nno playbook was found .*\n$/],
     ['explain --group prod', /web\[1:2] .* tag prod from tag web\n +old2 +legacy.ini:5:1/],
     ['explain --at inventory.yaml:6:45', /web1 +db +lost +legacy.ini:2:9/],
     ['graph old --vars', /--old1\n.*\{zone = b}\n$/],
