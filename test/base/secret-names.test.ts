@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
+import { findWrittenSecrets } from '../../src/base/secrecy/written-secrets.js';
 
 /** Each has `s3cr` or `S3CR` in its value. */
 const variables = {
@@ -66,3 +67,15 @@ for (const [treatment, rows] of Object.entries(variables))
         expect(findings).not.to.match(/s3cr/i);
       });
   });
+
+describe('a line of INI that lacks its equals sign', () => {
+  for (const [text, expected] of [
+    ['[web:vars]\nansible_password hunter2\n', ['hunter2']],
+    ['Expected key=value, got: ansible_password hunter2', ['hunter2']],
+    ['ansible_user admin\npassword required\n', []],
+  ] as const)
+    it(`has the secrets [${expected.join()}] in ${JSON.stringify(text)}`, () => {
+      const secrets = findWrittenSecrets(text).map(({ start, end }) => text.slice(start, end));
+      expect(secrets).to.deep.equal(expected);
+    });
+});

@@ -32,6 +32,26 @@ export function listFilledGroups(files: Files, source: Source): readonly string[
   return isEvident || hasGroups ? listYamlGroups(top) : [];
 }
 
+/** Whether a file with the usual name shows no hosts only because it is encrypted, or has a mistake. */
+export function mayHideHosts(files: Files, source: Source): boolean {
+  const { path, text } = source;
+  const kind = findKind(source);
+  if (!/^(?:hosts(?:\.(?:ini|ya?ml|json))?|inventory(?:\.ini)?)$/.test(basename(path)))
+    return false;
+  if (kind === 'encrypted') return true;
+  if ((kind !== 'static' && kind !== 'other') || hasIniForm(path, text)) return false;
+  if (/^#!|\{%|[$%]\{/.test(text)) return false;
+  const parsed = files.parse(source);
+  if (!parsed.ok) return true;
+  if (parsed.value.kind !== 'map') return parsed.value.kind === 'string';
+  const groups = new Set(parsed.value.entries);
+  for (const { value } of groups) {
+    if (value.kind === 'string' || !entriesOf(value).every(isPartOfGroup)) return true;
+    for (const child of entriesOf(nodeAt(value, 'children'))) groups.add(child);
+  }
+  return false;
+}
+
 function hasUsualName(path: string): boolean {
   return /^hosts\b|^inventory(?:\.ini)?$/.test(basename(path));
 }
@@ -72,9 +92,11 @@ function readLine({ source: { text }, start }: Span): string {
 }
 
 function isGroup(node: Node): boolean {
-  const isPart = ({ key, value }: Entry): boolean =>
-    /^(?:hosts|children|vars)$/.test(key) && value.kind !== 'list';
-  return node.kind === 'null' || (node.kind === 'map' && node.entries.some(isPart));
+  return node.kind === 'null' || (node.kind === 'map' && node.entries.some(isPartOfGroup));
+}
+
+function isPartOfGroup({ key, value }: Entry): boolean {
+  return /^(?:hosts|children|vars)$/.test(key) && value.kind !== 'list';
 }
 
 function listYamlGroups(top: readonly Entry[]): readonly string[] {

@@ -3,7 +3,7 @@
  * each other typed inventory, and those that static files form. Nothing runs, not even Ansible.
  * Loads late: most runs name their inventory.
  */
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -12,13 +12,15 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
-import { findKind, isNeverInventory, type FileKind } from '../files/file-kind.js';
+import { findKind, isNeverInventory } from '../files/file-kind.js';
 import type { Files } from '../files/files.js';
 import { listTypedSources } from './configured-sources.js';
 import type { Environment } from './environment.js';
-import { listFilledGroups } from './filled-groups.js';
+import { listFilledGroups, mayHideHosts } from './filled-groups.js';
 import { isWrapper } from './inventory-setting.js';
 import { pickInventories } from './search-folders.js';
+import type { Source } from '../../base/source/source.js';
+import { readLeniently } from './source-format.js';
 
 /** `paths` are the files below `root` that count, as a walk lists them. The result is sorted by first source. */
 export function findEnvironments(
@@ -101,7 +103,7 @@ function listConfigured(
   const { system } = files;
   const environments = new Map<string, Environment>();
   const add = (config: AnsibleConfig, isInside: boolean): void => {
-    const sources = config.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+    const sources = config.get(settings.DEFAULT_HOST_LIST)?.value ?? guessSources(system, config);
     if (!sources.some((source) => isInside || isWithin(root, source))) return;
     memo(
       environments,
@@ -117,6 +119,13 @@ function listConfigured(
   add(files.config(), false);
   for (const path of configs) add(readSettingsFile(system, path), isWithin(root, path));
   return [...environments.values()];
+}
+
+/** A mistake in an `ansible.cfg` must fail the check of its environment, and not hide that from it. */
+function guessSources(system: System, { file }: AnsibleConfig): readonly string[] {
+  if (file?.rejection === undefined) return [];
+  const written = /^\s*inventory *[=:] *(\S.*)/m.exec(readLeniently(system, file.path).text)?.[1];
+  return written?.split(',').map((name) => resolve(dirname(file.path), name.trim())) ?? [];
 }
 
 /**
@@ -163,21 +172,27 @@ function groupSiblings(
 ): readonly (readonly string[])[] {
   const described = siblings
     .filter((path) => !isNeverInventory(path) && !/\.(?:j2|tm?pl|sample|example|dist)$/.test(path))
-    .flatMap((path): { path: string; kind: FileKind; groups: readonly string[] }[] => {
-      const read = files.read(path, maxBytes);
-      if (!read.ok) return [];
-      const groups = listFilledGroups(files, read.value);
-      return [{ path, kind: groups.length > 0 ? 'static' : findKind(read.value), groups }];
-    });
-  const withHosts = described.filter(({ groups }) => groups.length > 0);
+    .flatMap((path) => readSibling(files, path) ?? [])
+    .map((source) => ({ source, kind: findKind(source), groups: listFilledGroups(files, source) }));
+  const isOwnFolder =
+    hasGroupVars(files, folder) && !described.some(({ kind }) => kind === 'playbook');
+  const withHosts = described.filter(
+    ({ source, groups }) => groups.length > 0 || (isOwnFolder && mayHideHosts(files, source)),
+  );
   const filled = withHosts.flatMap(({ groups }) => groups);
-  const areOne =
-    withHosts.length > 0 &&
-    hasGroupVars(files, folder) &&
-    !described.some(({ kind }) => kind === 'playbook') &&
-    new Set(filled).size === filled.length;
-  if (!areOne) return withHosts.map(({ path }) => [path]);
-  return [
-    described.flatMap(({ path, kind }) => (kind === 'static' || kind === 'dynamic' ? path : [])),
-  ];
+  if (withHosts.length === 0 || !isOwnFolder || new Set(filled).size < filled.length)
+    return withHosts.map(({ source }) => [source.path]);
+  const members = described.filter(
+    (file) => withHosts.includes(file) || file.kind === 'static' || file.kind === 'dynamic',
+  );
+  return [members.map(({ source }) => source.path)];
+}
+
+/** Ansible tolerates other encodings in the comments of an INI file. */
+function readSibling(files: Files, path: string): Source | undefined {
+  const read = files.read(path, maxBytes);
+  if (read.ok) return read.value;
+  if (read.error.failure !== 'not-text' || !/^[^.]+$|\.ini$/.test(basename(path))) return undefined;
+  const { text } = readLeniently(files.system, path);
+  return text.includes('\0') ? undefined : { path, name: path, text };
 }

@@ -1,6 +1,6 @@
 /** Recognises unencrypted secrets in text that may not parse, so that diagnostics can hide them. */
 import type { OffsetRange } from '../source/ranges.js';
-import { canBeSecret, mayBePlainSecret } from './plain-secrets.js';
+import { canBeSecret, isPlainSecret, mayBePlainSecret } from './plain-secrets.js';
 import { classifyName, isDescription } from './secret-names.js';
 import { findUrlPasswords } from './url-passwords.js';
 
@@ -19,6 +19,9 @@ const collection = /^[[{](?![^\s,:\]}]+(?:[\r\n]|$))/;
 const reference = /^\$\{[\w-]+\.[^{}]*\}$/;
 const notSecret = /^(?:true|false|yes|no|on|off|null|none|~|[[{]|\$(?:\{|ANSIBLE_VAULT).*)$/is;
 
+/** A line of INI that lacks its `=`, also as Ansible quotes it. */
+const withoutSign = /(?:^[ \t]*|got: )(\w+_\w+)[ \t]+([^\s=:#]\S*)(?=[ \t]*$)/dgm;
+
 /** A name whose value is an alias. */
 const aliasing = /(?<![\w-])([\w-]+)["']?[ \t]*:[ \t]*\*([\w-]+)/g;
 
@@ -27,7 +30,10 @@ const aliasing = /(?<![\w-])([\w-]+)["']?[ \t]*:[ \t]*\*([\w-]+)/g;
  * in URLs. In case of doubt, a value extends to the end of its line.
  */
 export function findWrittenSecrets(text: string): readonly WrittenSecret[] {
-  const secrets: WrittenSecret[] = findUrlPasswords(text).map((range) => ({ ...range, key: '' }));
+  const secrets: WrittenSecret[] = [
+    ...findUrlPasswords(text).map((range) => ({ ...range, key: '' })),
+    ...findWithoutSign(text),
+  ];
   const anchors = new Set(text.match(/&[\w-]+/g)?.map((anchor) => `*${anchor.slice(1)}`));
   const isLiteral = ({ start, end, isQuoted }: WrittenValue): boolean => {
     const value = text.slice(start, end);
@@ -55,6 +61,13 @@ export function findWrittenSecrets(text: string): readonly WrittenSecret[] {
     pattern.lastIndex = Math.max(end, pattern.lastIndex);
   }
   return secrets.sort((left, right) => left.start - right.start);
+}
+
+function findWithoutSign(text: string): readonly WrittenSecret[] {
+  return [...text.matchAll(withoutSign)].flatMap(({ 1: key = '', 2: value, indices }) => {
+    const [start = 0, end = 0] = indices?.[2] ?? [];
+    return isPlainSecret(key, { kind: 'string', value }) ? { key, start, end } : [];
+  });
 }
 
 interface WrittenValue extends OffsetRange {

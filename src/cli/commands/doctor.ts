@@ -27,7 +27,12 @@ import { findEnvironment } from '../../tools/discover/find-environment.js';
 import { unconvertedMember, type Member } from '../../tools/discover/member.js';
 import { inspectInventoryFolders } from '../../tools/doctor/inventory-folder.js';
 import { inspectUnconverted } from '../../tools/doctor/unconverted.js';
-import { isAdvisory, openUnconverted, type Opened } from '../several/check-unconverted.js';
+import {
+  isAdvisory,
+  skipWithoutAnsible,
+  openUnconverted,
+  type Opened,
+} from '../several/check-unconverted.js';
 
 export const doctorCommand = defineCommand({
   name: 'doctor',
@@ -101,7 +106,7 @@ function examineUnconverted(
   member: Member,
   opened: Opened | undefined,
 ): readonly CheckResult[] {
-  if (opened === undefined) {
+  if (opened === undefined || skipWithoutAnsible(member, opened) !== undefined) {
     const message = `\`${member.name}\` was not checked, because \`ansible-inventory\` is not on the PATH`;
     return [{ subject: 'inventory', level: 'note', message }];
   }

@@ -81,9 +81,9 @@ function explainRefusal(
   return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
 }
 
-function listLeftOut(
+export function listLeftOut(
   { system }: Machine,
-  { missing }: InventoryPair,
+  { missing }: Pick<InventoryPair, 'missing'>,
   sides: readonly SideOutcome[],
 ): readonly LeftOut[] {
   const reasons = new Map([

@@ -45,7 +45,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import { compareOrigins, sideMessages, type CompareSettings } from './compare-origins.js';
-import { diffSeveral } from './diff-several.js';
+import { diffSeveral, listLeftOut } from './diff-several.js';
 import { findOrigins } from './find-origins.js';
 
 export interface DiffOptions extends PairOptions, CompareSettings {
@@ -120,10 +120,11 @@ async function runSingle(
   const stderr = sideMessages(system, sides, request.colour);
   if (result === 'errors') return { exitCode: 2, stdout: '', stderr };
   const { diff, names } = result;
+  const leftOut = listLeftOut(machine, origins.value, sides);
   const render = {
     text: () => renderDiffText(diff, names, painter(system, request.colour)),
-    json: () => renderDiffJson(diff, names),
-    markdown: () => renderDiffMarkdown(diff, names, { command: textCommandLine(options) }),
+    json: () => renderDiffJson(diff, names, undefined, leftOut),
+    markdown: () => renderDiffMarkdown(diff, names, { command: textCommandLine(options), leftOut }),
   };
   return {
     exitCode: diff.changes.length === 0 ? 0 : 1,

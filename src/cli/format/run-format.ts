@@ -27,6 +27,7 @@ import {
   type InventoryReport,
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
+import { findInventory } from '../../tools/discover/find-inventory.js';
 
 interface FormatPlan {
   /** The display name of the inventory. */
@@ -95,13 +96,21 @@ async function planAll(
     };
   }
   const located = locateInventory(system, context);
-  if (!located.ok) return { plans: [], report: { diagnostics: [located.error], lines: [] } };
+  if (!located.ok) {
+    // A file with the usual name may hold other data, and yield to the inventory in `ansible.cfg`.
+    const byName = findInventory(system, context);
+    const report =
+      'path' in byName
+        ? skip(displayName(system.cwd, byName.path))
+        : { diagnostics: [located.error], lines: [] };
+    return { plans: [], report };
+  }
   const plan = planFormat(createFileStore(system), located.value);
   return { plans: [plan], report: reportOf(plan, isCheck) };
 }
 
 function skip(file: string): InventoryReport {
-  const line = `${file}: skipped, because it is in one of Ansible's own formats`;
+  const line = `${file}: skipped, because it is not in inventory-script's format`;
   return { file, diagnostics: [], lines: [line], isSkipped: true };
 }
 

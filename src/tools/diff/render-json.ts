@@ -20,8 +20,10 @@ export function renderDiffJson(
   diff: Diff,
   names: SideNames,
   allowance = createAllowance(),
+  leftOut: readonly object[] = [],
 ): string {
-  return `${jsonObject(listDiffFields(diff, names, allowance), style, '')}\n`;
+  const unread = leftOut.length === 0 ? [] : [['left_out', JSON.stringify(leftOut)] as const];
+  return `${jsonObject([...listDiffFields(diff, names, allowance), ...unread], style, '')}\n`;
 }
 
 /** The fields of the document, each with its JSON. */

@@ -25,17 +25,26 @@ export interface MarkdownOptions {
   readonly limit?: number;
   /** The command line that prints the whole diff. */
   readonly command?: string;
+  /** The sources without which the sides were compared. */
+  readonly leftOut?: readonly { readonly file: string }[];
 }
 
 export function renderDiffMarkdown(
   diff: Diff,
   { old, new: current }: SideNames,
-  { limit = maxMarkdownLength, command = 'inventory-script diff' }: MarkdownOptions = {},
+  {
+    limit = maxMarkdownLength,
+    command = 'inventory-script diff',
+    leftOut = [],
+  }: MarkdownOptions = {},
 ): string {
   const title = `**Inventory:** ${codeSpan(sideText(old))} → ${codeSpan(sideText(current))}`;
-  if (diff.changes.length === 0) return `${title}\n\nNo changes for Ansible.\n`;
+  const unread = leftOut.map(({ file }) => codeSpan(escapeControls(file))).join(', ');
+  const caveat = unread === '' ? '' : ` Not compared: ${unread}.`;
+  if (diff.changes.length === 0)
+    return `${title}\n\n${unread === '' ? 'No changes for Ansible' : 'No differences'}.${caveat}\n`;
   const sections = sectionsOf(diff);
-  const head = `${title}\n\n${summaryOf(diff, sections)}.\n`;
+  const head = `${title}\n\n${summaryOf(diff, sections)}.${caveat}\n`;
   const shares = sharesOf(
     sections.map((section) => sectionMarkdown(section, Infinity).text.length + 1),
     limit - head.length - reserve,

@@ -111,7 +111,9 @@ export function renderSeveralMarkdown(
   const changed = withChanges(inventories);
   const isIncomplete = inventories.some(({ result, causes, leftOut }) =>
     isCompared(result)
-      ? causes.some(({ file }) => leftOut.some((source) => source.file === file))
+      ? causes.some(({ file, role }) =>
+          leftOut.some((source) => source.file === file || role === 'variables'),
+        )
       : causes.length > 0,
   );
   const end = isIncomplete ? `\n${incompleteMarker}` : '';

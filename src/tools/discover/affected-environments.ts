@@ -13,6 +13,7 @@ import { brokenLinksAt, changeFinder, withRemovedFiles } from './changed-paths.j
 import type { Dependencies, Role } from './dependencies.js';
 import { playDependencyLister, type PlayDependencyLister } from './play-dependencies.js';
 import { listTypedDependencies } from './typed-dependencies.js';
+import { isNeverInventory } from '../../ansible/files/file-kind.js';
 
 /** A changed file, by its display name. */
 export interface AffectingFile {
@@ -88,6 +89,7 @@ function listDependencies(search: Search, environment: Environment): Dependencie
   return [
     ...typed.flatMap(({ own }) => own),
     ['inventory', environment.sources.flatMap((source) => listSourceFiles(search, source))],
+    ['inventory', listRemovedSiblings(search, environment)],
     ['variables', varsFolders],
     ['variables', varsFolders.flatMap((folder) => listFilesIn(search, folder))],
     ['variables', ofPlays.flatMap(({ variables }) => variables)],
@@ -104,6 +106,20 @@ function listSourceFiles(search: Search, source: string): readonly string[] {
   return search.files.system.kindOf(source) === 'folder'
     ? listFilesIn(search, source).filter((path) => !/\.(?:md|rst|txt)$/.test(path))
     : [source];
+}
+
+/** The search has no way to know that a removed file was one of the sources in its folder. */
+function listRemovedSiblings(
+  { files: { system }, hasRemovals, isRemoved }: Search,
+  { sources: [source], typed, origin }: Environment,
+): readonly string[] {
+  if (!hasRemovals || source === undefined || origin !== 'found' || typed.length > 0) return [];
+  const paths = (system.listFolder(dirname(source)) ?? []).map((name) =>
+    join(dirname(source), name),
+  );
+  return paths.filter(
+    (path) => isRemoved(path) && system.kindOf(path) === 'file' && !isNeverInventory(path),
+  );
 }
 
 /** A link among them can lead elsewhere. One that leads nowhere may have led to a removed file. */

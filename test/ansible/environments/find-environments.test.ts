@@ -135,9 +135,35 @@ const rows: readonly (readonly [string, Record<string, string>, readonly string[
     },
     [],
   ],
+  ...Object.entries({
+    'is encrypted': ['hosts', '$ANSIBLE_VAULT;1.1;AES256\n3030\n'],
+    'has a tab': ['hosts.yml', 'web:\n\thosts:\n    web1:\n'],
+    'lacks a colon': ['hosts.yml', 'web:\n  hosts\n'],
+    'has a misspelled key': ['hosts.yml', 'all:\n  children:\n    web:\n      host: {web1: }\n'],
+    'has a wrong line and no section': ['hosts', 'web1 port\n'],
+  }).map(
+    ([title, [name = '', text = '']]) =>
+      [
+        `a hosts file that ${title} counts`,
+        { [`a/${name}`]: text, 'a/group_vars/all': vars },
+        [`found a/${name}`],
+      ] as const,
+  ),
+  [
+    'an ansible.cfg with a mistake still names one',
+    { 'a/ansible.cfg': '[defaults\ninventory = machines\n', 'a/machines': web },
+    ['configured a/machines'],
+  ],
 ];
 
 describe('among the environments of a project,', () => {
+  it('an INI file may have a comment in Latin-1', () => {
+    const entries = { '/p/inventory/hosts': Buffer.from(`# caf\u00e9\n${web}`, 'latin1') };
+    const files = openFiles(memorySystem(entries, { cwd: '/p' }));
+    const [only] = findEnvironments(files, '/p', files.walk(['/p']).files);
+    expect(only?.sources).to.deep.equal(['/p/inventory/hosts']);
+  });
+
   for (const [title, project, expected] of rows)
     it(title, () => {
       const entries = Object.entries(project).map(([name, text]) => [`/p/${name}`, text] as const);

@@ -135,6 +135,22 @@ inventories/staging/hosts: not affected
     expect(stderr).to.match(/^old.ini:1:1: hint: .* are left out: .* not on the PATH/);
   });
 
+  it('doctor passes beside a typed inventory', async () => {
+    const { exitCode, stdout } = await run(beside, 'doctor -r');
+    expect(exitCode, stdout).to.equal(0);
+    expect(stdout).to.include('`inventories/prod` was not checked');
+  });
+
+  it('format skips other data that is called inventory.yml', async () => {
+    const data = { 'inventory.yml': 'hosts:\n  - rack_a:\n      web1: {address: 192.0.2.1}\n' };
+    const { exitCode, stdout } = await run(
+      open({ ...unconverted, ...config, ...data }),
+      'format --check',
+    );
+    expect(exitCode).to.equal(0);
+    expect(stdout).to.match(/^inventory.yml: skipped/);
+  });
+
   it('format skips the environments, and formats the typed inventory', async () => {
     const system = open({ ...unconverted, 'new/inventory.yaml': 'hosts:    []\n' });
     const { exitCode, stdout } = await run(system, 'format -r');

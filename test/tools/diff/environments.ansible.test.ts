@@ -161,6 +161,24 @@ describe('diff --recursive', () => {
     expect(inventories.map(({ status }) => status)).to.deep.equal(['equal', 'changed']);
   });
 
+  it('never says "No changes for Ansible" if a source beside a typed inventory was left out', async () => {
+    const files = {
+      'ansible.cfg': '[defaults]\ninventory = inventory.yaml,old/hosts\n',
+      'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: new1}]\n',
+      'old/hosts': '[web]\nweb1\n',
+      'old/group_vars/web.yml': 'port: 1\n',
+    };
+    const print = async (flags: string) =>
+      (await diff(files, { 'old/group_vars/web.yml': 'port: 2\n' }, `HEAD~1 ${flags}`, false))
+        .stdout;
+    expect(await print('--markdown')).to.include('No differences. Not compared: `old/hosts`.');
+    expect(JSON.parse(await print('--json'))).to.have.nested.property(
+      'left_out[0].file',
+      'old/hosts',
+    );
+    expect(await print('-r --markdown')).to.match(/<!-- inventory-script: incomplete -->\n$/);
+  });
+
   it('marks a comment that lacks an affected environment', async () => {
     const files = { ...project, 'inventories/staging/cloud.yml': plugin };
     const comment = async (edit: Files) => (await diff(files, edit, '-r HEAD~1 --markdown')).stdout;

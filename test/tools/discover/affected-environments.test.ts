@@ -36,6 +36,7 @@ const rows: readonly (readonly [string, string, Record<string, string>, string[]
   ['a source', 'inventories/test/hosts', { [test]: 'inventory' }],
   ['a file of a source folder', 'inventories/prod/hosts', { [prod]: 'inventory' }],
   ['a removed file of a source folder', 'inventories/prod/more/db', { [prod]: 'inventory' }],
+  ['a removed file beside a source that was found', 'inventories/test/db', { [test]: 'inventory' }],
   ['a static source beside a typed inventory', 'lab/old.ini', { [lab]: 'inventory' }],
   ['a variables file', 'inventories/prod/group_vars/all.yml', { [prod]: 'variables' }],
   ['a removed variables file', 'inventories/test/host_vars/web1.yml', { [test]: 'variables' }],
