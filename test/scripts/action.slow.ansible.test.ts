@@ -178,9 +178,10 @@ describe('in the CI of examples/company,', function () {
       'group_vars/web.yml': 'workers: 2\n',
     });
     repository.commit({ 'group_vars/web.yml': 'workers: 3\n', 'group_vars/wbe.yml': 'a: 1\n' });
+    const machine = { PYTHONPATH: environment.PYTHONPATH ?? '', PATH: `${programs}:${searchPath}` };
     const { exitCode, log } = await runAction(
       { base: 'HEAD~1', comment: 'true', sarif: 'all.sarif', report: 'report' },
-      { PYTHONPATH: environment.PYTHONPATH ?? '', PATH: `${programs}:${searchPath}` },
+      machine,
     );
     expect(exitCode, log).to.equal(0);
     expect(log).to.include('::warning title=import/unused-vars-file,file=group_vars/wbe.yml');
@@ -189,7 +190,7 @@ describe('in the CI of examples/company,', function () {
     expect(textOf(repository.root, 'report/index.html')).to.include('group_vars/web.yml');
 
     server.comments.length = 0;
-    const shallow = await runAction({ base: 'missing', checks: '', comment: 'true' });
+    const shallow = await runAction({ base: 'missing', checks: '', comment: 'true' }, machine);
     expect(shallow.log).to.include('fetch-depth: 0');
     expect(server.comments).to.deep.equal([]);
   });
