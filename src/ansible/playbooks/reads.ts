@@ -72,7 +72,3 @@ export function* iterateReads(project: Project, scope: TaskScope, name: string):
   for (const path of listScannedFiles(project, scope))
     if (project.files.readIf(path, test)) yield* readsInFile(project, path, name);
 }
-
-export function findReads(project: Project, scope: TaskScope, name: string): readonly Span[] {
-  return [...iterateReads(project, scope, name)];
-}

@@ -176,14 +176,3 @@ async function openModule(tree: Tree, path: string): Promise<void> {
   if (!tree.folders.has(path)) tree.folders.set(path, new Set());
   await fetchLinks(tree);
 }
-
-/** Repeats `read` until the revision has fetched every file that it asks for. */
-export async function readFully<T>(
-  tree: RevisionTree | undefined,
-  read: () => T | Promise<T>,
-): Promise<T> {
-  let result: T;
-  do result = await read();
-  while ((await tree?.fetchMissing()) === true);
-  return result;
-}
