@@ -7,14 +7,31 @@ export function openRevisionFiles(machine: Files, tree: RevisionTree | undefined
   return tree === undefined ? machine : machine.atRevision(tree);
 }
 
-/** Repeats `read` until the revision has fetched every file that it asks for. */
+/** Repeats a question until the revisions have fetched every file that the answer needs. */
+export type Asker<View> = <T>(question: (view: View) => T | Promise<T>) => Promise<T>;
+
+/** `retry` gives a view that reads the missing files again. Later questions start from the last view. */
+export function createAsker<View>(
+  trees: readonly (RevisionTree | undefined)[],
+  start: View,
+  retry: (view: View) => View,
+): Asker<View> {
+  let view = start;
+  return async (question) => {
+    for (; ; view = retry(view)) {
+      const answer = await question(view);
+      let hasFetched = false;
+      for (const tree of trees) if ((await tree?.fetchMissing()) === true) hasFetched = true;
+      if (!hasFetched) return answer;
+    }
+  };
+}
+
+/** Asks one question about the files of one revision. */
 export async function readFetching<T>(
   tree: RevisionTree | undefined,
   start: Files,
   read: (files: Files) => T | Promise<T>,
 ): Promise<T> {
-  for (let files = start; ; files = files.retry()) {
-    const result = await read(files);
-    if ((await tree?.fetchMissing()) !== true) return result;
-  }
+  return await createAsker([tree], start, (files) => files.retry())(read);
 }

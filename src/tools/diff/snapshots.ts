@@ -1,5 +1,6 @@
 /** What a side of `diff` reads: a revision, the working tree or the whole disk. Each has one analysis. */
 import { analyse, type Analysis } from '../../ansible/analysis/analysis.js';
+import { createAsker, type Asker } from '../../ansible/files/revision-files.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { Commit, GitFailure, Repository } from '../../base/git/repository.js';
 import { openRevision, type RevisionTree } from '../../base/git/revision-tree.js';
@@ -14,8 +15,7 @@ export interface Snapshot extends Pick<SideName, 'kind' | 'name' | 'commit'> {
   readonly tree: RevisionTree | undefined;
   /** Whether a path is in a role or collection that is read from the disk, because Git ignores it. */
   readonly isInstalled: (path: string) => boolean;
-  /** Asks again until a revision has fetched every file that the answer needs. */
-  readonly ask: <T>(question: (analysis: Analysis) => T | Promise<T>) => Promise<T>;
+  readonly ask: Asker<Analysis>;
 }
 
 /** This machine, and the analysis of its files. */
@@ -52,7 +52,8 @@ export async function openSnapshots(
       ? addInstalledRoles(own, disk, isIgnored)
       : { tree: own, isInstalled: never };
     const kind = commit ? 'revision' : 'working tree';
-    const ask = createAsker(machine, tree);
+    const start = analyse(system, machine.analysis.files.atRevision(tree));
+    const ask = createAsker([tree], start, ({ files }) => analyse(system, files.retry()));
     return { kind, name: commit?.revision ?? '', commit: commit?.id, tree, isInstalled, ask };
   };
   const contents = new Map<string, Uint8Array | 'missing'>();
@@ -71,14 +72,4 @@ export async function openSnapshots(
   return after.ok
     ? ok({ old: before.value, new: after.value, isIgnored: isIgnored ?? never })
     : after;
-}
-
-function createAsker({ system, analysis }: Machine, tree: RevisionTree): Snapshot['ask'] {
-  let own = analyse(system, analysis.files.atRevision(tree));
-  return async (question) => {
-    for (; ; own = analyse(system, own.files.retry())) {
-      const answer = await question(own);
-      if (!(await tree.fetchMissing())) return answer;
-    }
-  };
 }

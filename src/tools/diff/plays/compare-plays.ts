@@ -2,10 +2,11 @@
  * What `diff` learns from the playbooks. Without `--playbook`, they are read only if a variables
  * folder has changed, to find out whom that reaches. With it, all layers of its plays are compared.
  */
+import { createAsker } from '../../../ansible/files/revision-files.js';
 import type { TaskScope } from '../../../ansible/playbooks/model.js';
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
 import type { PlaybookOptions } from '../../../ansible/playbooks/named-plays.js';
-import { memo } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { System } from '../../../base/platform/system.js';
 import { matchHosts } from '../match-hosts.js';
@@ -42,26 +43,27 @@ export async function comparePlays(
   start: Both<OpenSide>,
   { playbooks, openKeyring }: PlaybookOptions,
 ): Promise<PlayChanges | undefined> {
-  const fetchMissing = async (): Promise<boolean> =>
-    [await start.old.tree?.fetchMissing(), await start.new.tree?.fetchMissing()].includes(true);
   const isNamed = playbooks.length > 0;
-  for (let open = start; ; open = mapBoth(open, retry)) {
+  const ask = createAsker([start.old.tree, start.new.tree], start, (open) => mapBoth(open, retry));
+  const findChanges = oncePerObject((open: Both<OpenSide>) => {
     const sides = openPlaySides(system, open, playbooks);
-    const owners = findChangedOwners(sides);
-    if (await fetchMissing()) continue;
-    const hasServices =
-      listServices(open.old.inventory).length + listServices(open.new.inventory).length > 0;
-    if (!isNamed && !hasServices && owners.length === 0) return undefined;
-    for (const { tree, root } of [sides.old, sides.new])
-      await tree?.prefetch(
-        (path) => path.startsWith(root) && /\.(?:ya?ml|j2|cfg|sample)$/.test(path),
-        maxPrefetchedFiles,
-      );
+    return { sides, owners: findChangedOwners(sides) };
+  });
+  const found = await ask(findChanges);
+  const hasServices =
+    listServices(start.old.inventory).length + listServices(start.new.inventory).length > 0;
+  if (!isNamed && !hasServices && found.owners.length === 0) return undefined;
+  for (const { tree, root } of [found.sides.old, found.sides.new])
+    await tree?.prefetch(
+      (path) => path.startsWith(root) && /\.(?:ya?ml|j2|cfg|sample)$/.test(path),
+      maxPrefetchedFiles,
+    );
+  return await ask((open) => {
+    const { sides, owners } = findChanges(open);
     const inner = (): Promise<PlayChanges> =>
       sides.new.plays().withDecrypted(openKeyring, () => compareSides(sides, owners, isNamed));
-    const result = await sides.old.plays().withDecrypted(openKeyring, inner);
-    if (!(await fetchMissing())) return result;
-  }
+    return sides.old.plays().withDecrypted(openKeyring, inner);
+  });
 }
 
 function retry(side: OpenSide): OpenSide {
