@@ -35,13 +35,17 @@ export interface Analysis {
 export type OpenOptions = Omit<UnconvertedRequest, 'sources' | 'standIns'>;
 
 export function openAnalysis(system: System): Analysis {
-  return analyse(system, openFiles(system));
+  return createAnalysis(system, openFiles(system));
 }
 
 /** States are read from the `machine`, because another run may be writing them. */
-export function analyse(machine: System, files: Files, kept: KeptAnswers = new Map()): Analysis {
+export function createAnalysis(
+  machine: System,
+  files: Files,
+  kept: KeptAnswers = new Map(),
+): Analysis {
   const withConfig = (path: string): Analysis =>
-    files.keep(analyse, path, () => analyse(machine, files.withConfig(path), kept));
+    files.keep(createAnalysis, path, () => createAnalysis(machine, files.withConfig(path), kept));
   const analysis: Analysis = {
     files,
     open(environment, options) {
@@ -75,7 +79,11 @@ export function analyse(machine: System, files: Files, kept: KeptAnswers = new M
         loadUnconverted(files, request, kept),
       ),
     change: (path, text) =>
-      analyse(machine, files.change(path, text), text === undefined ? noteSaved(kept, path) : kept),
+      createAnalysis(
+        machine,
+        files.change(path, text),
+        text === undefined ? noteSaved(kept, path) : kept,
+      ),
   };
   return analysis;
 }

@@ -46,7 +46,7 @@ import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import { compareOrigins, sideMessages, type CompareSettings } from './compare-origins.js';
 import { diffSeveral, listLeftOut } from './diff-several.js';
-import { findOrigins } from './find-origins.js';
+import { findSides } from './find-sides.js';
 
 export interface DiffOptions extends PairOptions, CompareSettings {
   readonly format: 'text' | 'json' | 'markdown';
@@ -107,7 +107,7 @@ async function runSingle(
   const located = files.length + paths.length === 0 ? locate([]) : undefined;
   const onDisk = located && 'sources' in located ? located : undefined;
   if (onDisk?.origin === 'found') notifyOfOtherInventory(system, onDisk.sources[0] ?? '');
-  const origins = await findOrigins(machine, comparison, { ...search, onDisk });
+  const origins = await findSides(machine, comparison, { ...search, onDisk });
   if (!origins.ok) return failureResult(origins.error);
   const [changed, compared] = await Promise.all([
     options.play.playbooks.length > 0 ? [] : listChangedYaml(system, origins.value),

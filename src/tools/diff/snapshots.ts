@@ -1,5 +1,5 @@
 /** What a side of `diff` reads: a revision, the working tree or the whole disk. Each has one analysis. */
-import { analyse, type Analysis } from '../../ansible/analysis/analysis.js';
+import { createAnalysis, type Analysis } from '../../ansible/analysis/analysis.js';
 import { createAsker, type Asker } from '../../ansible/files/revision-files.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { Commit, GitFailure, Repository } from '../../base/git/repository.js';
@@ -52,8 +52,8 @@ export async function openSnapshots(
       ? addInstalledRoles(own, disk, isIgnored)
       : { tree: own, isInstalled: never };
     const kind = commit ? 'revision' : 'working tree';
-    const start = analyse(system, machine.analysis.files.atRevision(tree));
-    const ask = createAsker([tree], start, ({ files }) => analyse(system, files.retry()));
+    const start = createAnalysis(system, machine.analysis.files.atRevision(tree));
+    const ask = createAsker([tree], start, ({ files }) => createAnalysis(system, files.retry()));
     return { kind, name: commit?.revision ?? '', commit: commit?.id, tree, isInstalled, ask };
   };
   const contents = new Map<string, Uint8Array | 'missing'>();

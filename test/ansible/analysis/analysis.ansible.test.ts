@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { analyse, type Analysis } from '../../../src/ansible/analysis/analysis.js';
+import { createAnalysis, type Analysis } from '../../../src/ansible/analysis/analysis.js';
 import { openFiles } from '../../../src/ansible/files/files.js';
 import { createParsedTexts } from '../../../src/ansible/files/parsed-texts.js';
 import { foldValue } from '../../../src/ansible/layers/fold.js';
@@ -48,7 +48,7 @@ function start(cwd: string, counts: Counts = { starts: 0, parsed: [] }): Analysi
     counts.parsed.push(source.name);
     return parseDocument(source, ...rest);
   });
-  return analyse(system, openFiles(system, texts));
+  return createAnalysis(system, openFiles(system, texts));
 }
 
 const open = (analysis: Analysis, vault: readonly string[] = []) =>

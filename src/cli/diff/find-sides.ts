@@ -46,7 +46,7 @@ interface Place {
   readonly accepts?: ((path: string) => boolean) | undefined;
 }
 
-export async function findOrigins(
+export async function findSides(
   machine: Machine,
   comparison: Comparison,
   request: SingleRequest,
