@@ -49,11 +49,11 @@ export async function comparePlays(
     const sides = openPlaySides(system, open, playbooks);
     return { sides, owners: findChangedOwners(sides) };
   });
-  const found = await ask(findChanges);
+  const changed = await ask(findChanges);
   const hasServices =
     listServices(start.old.inventory).length + listServices(start.new.inventory).length > 0;
-  if (!isNamed && !hasServices && found.owners.length === 0) return undefined;
-  for (const { tree, root } of [found.sides.old, found.sides.new])
+  if (!isNamed && !hasServices && changed.owners.length === 0) return undefined;
+  for (const { tree, root } of [changed.sides.old, changed.sides.new])
     await tree?.prefetch(
       (path) => path.startsWith(root) && /\.(?:ya?ml|j2|cfg|sample)$/.test(path),
       maxPrefetchedFiles,
