@@ -8,15 +8,16 @@ import type { Node, UnknownNode } from '../../formats/yaml/node.js';
 import { withValue } from '../../inventory/resolve/overlay.js';
 import { containsTemplate, isTemplate, type Path } from './convert-value.js';
 import type { Evaluator } from './evaluator.js';
-import { isAssumption, type TemplateScope } from './scopes.js';
+import type { TemplateScope } from './scopes.js';
 import type { Evaluation, Obstacle } from './template-inventory.js';
+import type { ResultNote } from './notes.js';
 
 export interface EvaluatedValue {
   /** Undefined if the whole value is `omit`. */
   readonly value: Node | undefined;
   /** One for each unknown part. */
   readonly obstacles: readonly Obstacle[];
-  readonly notes: readonly string[];
+  readonly notes: readonly ResultNote[];
 }
 
 /**
@@ -30,11 +31,11 @@ export function evaluateValue(
   reveals = false,
 ): EvaluatedValue {
   const obstacles: Obstacle[] = [];
-  const notes = new Set<string>();
+  const notes = new Map<string, ResultNote>();
   const evaluate = (node: Node, path: Path): Node | undefined => {
     const evaluation = evaluator.evaluate(scope, node, path);
     if (evaluation.isSecret && !reveals) return hiddenAt(node);
-    for (const note of notesOf(evaluation)) notes.add(note);
+    for (const note of notesOf(evaluation)) notes.set(note.text, note);
     if (evaluation.kind !== 'unknown')
       return evaluation.kind === 'omit' ? undefined : evaluation.value;
     obstacles.push(evaluation.obstacle);
@@ -54,12 +55,12 @@ export function evaluateValue(
     });
     return { ...node, entries };
   };
-  return { value: visit(start.node, start.path), obstacles, notes: [...notes] };
+  return { value: visit(start.node, start.path), obstacles, notes: [...notes.values()] };
 }
 
 /** The notes that are worth showing: an unknown result assumes nothing. */
-export function notesOf({ kind, notes }: Evaluation): readonly string[] {
-  return kind === 'unknown' ? notes.filter((note) => !isAssumption(note)) : notes;
+export function notesOf({ kind, notes }: Evaluation): readonly ResultNote[] {
+  return kind === 'unknown' ? notes.filter((note) => note.kind !== 'assumption') : notes;
 }
 
 function hiddenAt(node: Node): Node {

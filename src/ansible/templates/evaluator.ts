@@ -46,6 +46,7 @@ import {
 } from './parse-template.js';
 import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
+import { includesNote, type ResultNote } from './notes.js';
 
 export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
   readonly inventory: TemplateInventory;
@@ -292,11 +293,16 @@ function hasSameInput(
     frame.readsEscaped === earlier.readsEscaped &&
     frame.readsDiffering === earlier.readsDiffering &&
     frame.notes.length === earlier.notes.length &&
-    frame.notes.every((note) => earlier.notes.includes(note))
+    frame.notes.every((note) => includesNote(earlier.notes, note))
   );
 }
 
-const setOrder = ['Ansible may put the result of a set filter, such as `union`, in another order'];
+const setOrder: readonly ResultNote[] = [
+  {
+    kind: 'run-time',
+    text: 'Ansible may put the result of a set filter, such as `union`, in another order',
+  },
+];
 
 function render(state: State, scope: TemplateScope, node: StringNode, frame: Frame): Value {
   const parsed = state.parse(node.value);

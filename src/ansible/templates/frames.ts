@@ -5,6 +5,7 @@
 import type { Raw, Unknown, Value } from '../../inventory/expr/expressions.js';
 import type { Path } from './convert-value.js';
 import type { Evaluation, Lookup } from './template-inventory.js';
+import { distinctNotes, includesNote, type ResultNote } from './notes.js';
 
 /** The evaluation of one template on one host, or on all hosts that give it the same values. */
 export interface Frame {
@@ -27,7 +28,7 @@ export interface Frame {
   /** Whether the installed old core may evaluate what it has read differently, or the template itself. */
   readsDiffering: boolean;
   differs: boolean;
-  notes: readonly string[];
+  notes: readonly ResultNote[];
   /** Undefined until the template is evaluated. Templates inside the value are still placeholders. */
   value: Value | undefined;
   unknown: Unknown | undefined;
@@ -35,7 +36,7 @@ export interface Frame {
   evaluation: Evaluation | undefined;
 }
 
-const noNotes: readonly string[] = [];
+const noNotes: readonly ResultNote[] = [];
 
 /** More notes than this help nobody, and would make `hostvars` of many hosts quadratic. */
 const maxNotes = 20;
@@ -61,11 +62,11 @@ export function createFrame(path: Path, host: string | undefined): Frame {
   };
 }
 
-export function addNotes(frame: Frame, notes: readonly string[]): void {
+export function addNotes(frame: Frame, notes: readonly ResultNote[]): void {
   if (notes.length === 0 || notes === frame.notes) return;
   if (frame.notes.length === 0) frame.notes = notes;
-  else if (frame.notes.length < maxNotes && notes.some((note) => !frame.notes.includes(note)))
-    frame.notes = [...new Set([...frame.notes, ...notes])];
+  else if (frame.notes.length < maxNotes && notes.some((note) => !includesNote(frame.notes, note)))
+    frame.notes = distinctNotes([...frame.notes, ...notes]);
 }
 
 export function inherit(reader: Frame, read: Frame): void {

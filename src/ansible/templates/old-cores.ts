@@ -17,21 +17,20 @@ import type { OldCore } from './controller.js';
 import { isTemplate } from './convert-value.js';
 import type { Frame } from './frames.js';
 import type { TemplateScope } from './scopes.js';
-
-const lead = 'results are those of ansible-core 2.19 and later';
+import { isOldCoreNote, type ResultNote } from './notes.js';
 
 /** The note is the same for all results of a command. */
-export function addOldCoreNote(notes: readonly string[], { version }: OldCore): readonly string[] {
+export function addOldCoreNote(
+  notes: readonly ResultNote[],
+  { version }: OldCore,
+): readonly ResultNote[] {
   if (notes.some(isOldCoreNote)) return notes;
-  return [`${lead}; the installed ${version} may give another value or type, or fail`, ...notes];
+  const text = `results are those of ansible-core 2.19 and later; the installed ${version} may give another value or type, or fail`;
+  return [{ kind: 'old-core', text }, ...notes];
 }
 
 export function isNumberOrNull(value: Value | undefined): boolean {
   return value === null || typeof value === 'bigint' || typeof value === 'number';
-}
-
-export function isOldCoreNote(note: string): boolean {
-  return note.startsWith(lead);
 }
 
 export interface Rendered {

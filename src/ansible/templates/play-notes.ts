@@ -13,6 +13,7 @@ import { findSetters, listCreated } from '../playbooks/run-time.js';
 import { contentsOf } from '../playbooks/scopes.js';
 import type { ListPlayNotes } from './resolved-variables.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
+import type { ResultNote } from './notes.js';
 
 export interface PlayNotes {
   /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
@@ -36,22 +37,22 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
   const inFolders = once(() => listFolderLayers(openPlays(), applying(), shown));
   const findPlaySetters = once(() => playSetterFinder(openPlays().project, applying()));
   const orGroups = createGroupNotes(openPlays);
-  const findAll = (name: string, isSet: boolean): readonly string[] => {
+  const findAll = (name: string, isSet: boolean): readonly ResultNote[] => {
     const spans = [
       ...inFolders().flatMap((vars) => findEntry(vars, name)?.value ?? []),
       ...findPlaySetters()(name, !isSet),
     ];
     return [...noteSetters(name, spans), ...gaps()];
   };
-  const ofSet = new Map<string, readonly string[]>();
-  const ofUnset = new Map<string, readonly string[]>();
-  const ofHostvars = new Map<string, readonly string[]>();
+  const ofSet = new Map<string, readonly ResultNote[]>();
+  const ofUnset = new Map<string, readonly ResultNote[]>();
+  const ofHostvars = new Map<string, readonly ResultNote[]>();
   return {
     inAnyPlay: orGroups((name, value) =>
       memo(value === undefined ? ofUnset : ofSet, name, () => findAll(name, value !== undefined)),
     ),
     inPlay: (scope, host) => {
-      const notes = new Map<string, readonly string[]>();
+      const notes = new Map<string, readonly ResultNote[]>();
       return orGroups((name) =>
         memo(notes, name, () => {
           const uncertainty = findUncertainty(openPlays(), scope, host, name);
@@ -75,9 +76,11 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
 
 /** Returns a function that adds the note on `groups` and `group_names` to the notes on variables. */
 function createGroupNotes(openPlays: () => Plays): (list: ListPlayNotes) => ListPlayNotes {
-  const notes = once(() => {
+  const notes = once((): readonly ResultNote[] => {
     const spans = listCreated(openPlays().project).map(({ span }) => span);
-    return spans.length === 0 ? [] : [`a play changes the groups (${placesOf(spans)})`];
+    return spans.length === 0
+      ? []
+      : [{ kind: 'run-time', text: `a play changes the groups (${placesOf(spans)})` }];
   });
   return (list) => (name, value) =>
     name === 'groups' || name === 'group_names' ? notes() : list(name, value);
@@ -105,17 +108,15 @@ function listFolderLayers(
   });
 }
 
-/** How the note on the places that set a variable starts. */
-export function setterLead(name: string): string {
-  return `a play may set \`${name}\``;
+function noteSetters(name: string, spans: readonly Span[]): readonly ResultNote[] {
+  if (spans.length === 0) return [];
+  return [
+    { kind: 'setter', subject: name, text: `a play may set \`${name}\` (${placesOf(spans)})` },
+  ];
 }
 
-function noteSetters(name: string, spans: readonly Span[]): readonly string[] {
-  return spans.length === 0 ? [] : [`${setterLead(name)} (${placesOf(spans)})`];
-}
-
-function noteGaps(gaps: readonly Gap[]): readonly string[] {
-  return describeGaps(gaps).map(({ text }) => `${gapLead} ${text}`);
+function noteGaps(gaps: readonly Gap[]): readonly ResultNote[] {
+  return describeGaps(gaps).map(({ text }) => ({ kind: 'gap', text: `${gapLead} ${text}` }));
 }
 
 function placesOf(spans: readonly Span[]): string {

@@ -13,9 +13,10 @@ import { readBack } from '../output/read-back.js';
 import type { HostVariables, TemplateInventory } from './template-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { passwordHelp } from '../vars-files/read-vars-file.js';
+import type { ResultNote } from './notes.js';
 
 /** Sentences about what a play may do to a variable, whose `value` is that of the host. */
-export type ListPlayNotes = (name: string, value: Node | undefined) => readonly string[];
+export type ListPlayNotes = (name: string, value: Node | undefined) => readonly ResultNote[];
 
 const rankNames = /* @__PURE__ */ oncePerObject(
   (names: readonly string[]) => new Map(names.map((name, rank) => [name, rank])),
@@ -46,7 +47,7 @@ export function variablesOfHost(
     return memo(generated, name, () => foldValue(listLayers(), name));
   };
   const unread = host.files === undefined ? [] : describeUnread(host.files.sources);
-  const listNotes = (name: string): readonly string[] => {
+  const listNotes = (name: string): readonly ResultNote[] => {
     const ofFiles = name === 'groups' || name === 'group_names' ? [] : unread;
     const ofPlays = listPlayNotes?.(name, get(name)) ?? [];
     return ofPlays.length === 0 ? ofFiles : [...ofFiles, ...ofPlays];
@@ -59,14 +60,17 @@ export function variablesOfHost(
   };
 }
 
-const describeUnread = /* @__PURE__ */ oncePerObject((sources: HostFiles['sources']): string[] =>
-  listFiles({ sources })
-    .filter(({ unread }) => unread !== undefined)
-    .map(({ vars: { source }, isEncrypted }) =>
-      isEncrypted
-        ? `\`${source.name}\` is encrypted, and may set other values; ${passwordHelp}`
-        : `\`${source.name}\` cannot be read, and may set other values`,
-    ),
+const describeUnread = /* @__PURE__ */ oncePerObject(
+  (sources: HostFiles['sources']): ResultNote[] =>
+    listFiles({ sources })
+      .filter(({ unread }) => unread !== undefined)
+      .map(({ vars: { source }, isEncrypted }) => ({
+        kind: 'unread-file',
+        subject: source.name,
+        text: isEncrypted
+          ? `\`${source.name}\` is encrypted, and may set other values; ${passwordHelp}`
+          : `\`${source.name}\` cannot be read, and may set other values`,
+      })),
 );
 
 /** Each function is called at most once, and only if a template needs it. */

@@ -17,6 +17,7 @@ import { findMagicValue, hasFixedOrder } from './magic-variables.js';
 import { findRunTimeObstacle, hasAlias, isCommonFact } from './run-time-names.js';
 import type { HostVariables, Lookup, Obstacle, TemplateInventory } from './template-inventory.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
+import type { ResultNote } from './notes.js';
 
 /** One host, as a task or `hostvars` sees it. */
 export interface TemplateScope extends Templates {
@@ -141,7 +142,8 @@ function find(
   frame.hasUnreadFiles ||= scope.variables.hasUnreadFiles === true;
   if (node === undefined) return findUnset(scope, name, frame);
   if (listNotes !== undefined) addNotes(frame, listNotes(name));
-  if (isCommonFact(name)) addNotes(frame, [`gathering facts replaces \`${name}\``]);
+  if (isCommonFact(name))
+    addNotes(frame, [{ kind: 'run-time', text: `gathering facts replaces \`${name}\`` }]);
   if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
   if (node.kind !== 'map' && node.kind !== 'list') return context.convert(node, [name], scope);
   if (context.inventory.controller?.oldCore !== undefined)
@@ -155,7 +157,7 @@ function findUnset(scope: TemplateScope, name: string, frame: Frame): string | u
   const value = describeUnset(scope, name);
   if (typeof value === 'object') stopAt(unknownBecause(value));
   addNotes(frame, scope.variables.listNotes?.(name) ?? []);
-  if (value === undefined) addNotes(frame, [assumption(`\`${name}\` is not defined`)]);
+  if (value === undefined) addNotes(frame, [assumption(name, `\`${name}\` is not defined`)]);
   return value;
 }
 
@@ -175,15 +177,8 @@ export function describeUnset(
     : findRunTimeObstacle(name, isTask ? variables : undefined);
 }
 
-const assumes = 'the result assumes that ';
-
-function assumption(text: string): string {
-  return assumes + text;
-}
-
-/** Whether a note only makes sense beside a result. */
-export function isAssumption(note: string): boolean {
-  return note.startsWith(assumes);
+function assumption(subject: string, claim: string): ResultNote {
+  return { kind: 'assumption', subject, text: `the result assumes that ${claim}` };
 }
 
 /** `vars`, or the entry of a host in `hostvars`. Its keys include facts, so it cannot be listed. */
@@ -214,7 +209,7 @@ function createHostvars(
       if (read().hosts.has(host)) return variablesOf(host);
       if (controllerNames.has(host))
         stopAtRunTime('the implicit `localhost` only exists while a play runs');
-      addNotes(current(), [assumption(`no play adds the host \`${host}\``)]);
+      addNotes(current(), [assumption(host, `no play adds the host \`${host}\``)]);
       return undefined;
     },
     () => {
@@ -225,13 +220,18 @@ function createHostvars(
 }
 
 function createGroups({ read }: TemplateInventory, machinery: Machinery): Raw {
-  const groups = new Map<string, { readonly hosts?: Raw; readonly notes: readonly string[] }>();
-  const describe = (group: string): { hosts?: Raw; notes: readonly string[] } => {
+  const groups = new Map<string, { readonly hosts?: Raw; readonly notes: readonly ResultNote[] }>();
+  const describe = (group: string): { hosts?: Raw; notes: readonly ResultNote[] } => {
     if (!read().groups.has(group))
-      return { notes: [assumption(`no play creates the group \`${group}\``)] };
-    const notes = hasFixedOrder(read(), group)
+      return { notes: [assumption(group, `no play creates the group \`${group}\``)] };
+    const notes: readonly ResultNote[] = hasFixedOrder(read(), group)
       ? []
-      : [`Ansible may list the hosts of the group \`${group}\` in another order`];
+      : [
+          {
+            kind: 'run-time',
+            text: `Ansible may list the hosts of the group \`${group}\` in another order`,
+          },
+        ];
     return { hosts: list(read().membersOf(group)), notes };
   };
   return lazyDict(

@@ -3,12 +3,13 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ReadInventory } from '../output/read-back.js';
 import type { Controller } from './controller.js';
+import type { ResultNote } from './notes.js';
 
 /** The variables of one host, under their names in Ansible. */
 export interface HostVariables {
   readonly get: (name: string) => Node | undefined;
   /** Sentences about what else may set a variable, such as an encrypted file. */
-  readonly listNotes?: ((name: string) => readonly string[]) | undefined;
+  readonly listNotes?: ((name: string) => readonly ResultNote[]) | undefined;
   /** True if a variables file of the host was not read, so that any variable may be set. */
   readonly hasUnreadFiles?: boolean;
   /** Where the values come from, for explanations. */
@@ -54,7 +55,7 @@ export type Evaluation = {
   /** True if an unencrypted password was read. Output that tends to be published hides the result. */
   readonly hasPassword: boolean;
   /** Sentences about what could make a play see another result. */
-  readonly notes: readonly string[];
+  readonly notes: readonly ResultNote[];
 } & (
   | { readonly kind: 'value'; readonly value: Node }
   /** The result is Ansible's `omit`. */

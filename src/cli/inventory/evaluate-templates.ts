@@ -8,7 +8,7 @@ import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
 import { listDistinct } from '../../ansible/templates/agree.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { evaluateValue, type EvaluatedValue } from '../../ansible/templates/evaluate-value.js';
-import { isOldCoreNote } from '../../ansible/templates/old-cores.js';
+import { distinctNotes, isOldCoreNote, type ResultNote } from '../../ansible/templates/notes.js';
 import { withTasks, type Task } from '../../ansible/templates/with-tasks.js';
 import { fail, type Result } from '../../base/data/result.js';
 import { escapeControls } from '../../base/text/terminal.js';
@@ -129,23 +129,24 @@ export async function evaluateShownHosts(
 const maxNotes = 20;
 
 function notesText(
-  notes: readonly string[],
+  notes: readonly ResultNote[],
   isEvaluated: boolean,
   { play, warnings = [] }: Subject,
 ): string {
   const isOfInventory = isEvaluated && play.playbooks.length === 0;
-  const isRepeated = (note: string): boolean =>
+  const isRepeated = (note: ResultNote): boolean =>
     warnings.some(
-      ({ message, span }) => message === note || note.startsWith(`\`${span.source.name}\` `),
+      ({ message, span }) =>
+        message === note.text || (note.kind === 'unread-file' && note.subject === span.source.name),
     );
-  const distinct = [...new Set([...notes.filter(isOldCoreNote), ...notes])].filter(
+  const distinct = distinctNotes([...notes.filter(isOldCoreNote), ...notes]).filter(
     (note) => !isRepeated(note),
   );
   return [
     ...(isOfInventory
       ? ["evaluated with the inventory's values; add --playbook for those of a play"]
       : []),
-    ...distinct.slice(0, maxNotes),
+    ...distinct.slice(0, maxNotes).map(({ text }) => text),
     ...(distinct.length > maxNotes ? [`and ${distinct.length - maxNotes} more notes`] : []),
   ]
     .map((note) => `inventory-script: ${escapeControls(note)}\n`)

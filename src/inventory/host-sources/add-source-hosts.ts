@@ -190,7 +190,8 @@ function listNameOwners(written: Inventory): ReadonlyMap<string, NameOwner> {
   for (const name of controllerNames) owners.set(name, { label: 'the machine that runs Ansible' });
   for (const [name, span] of listGroupNames(written)) owners.set(name, { label: 'a group', span });
   for (const { name, definition } of written.hosts)
-    if (!owners.has(name)) owners.set(name, { label: 'a written host', span: definition.name });
+    if (!owners.has(name))
+      owners.set(name, { label: 'a written host', isHost: true, span: definition.name });
   return owners;
 }
 

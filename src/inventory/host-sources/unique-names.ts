@@ -15,6 +15,7 @@ export type RecordDefinition = HostDefinition & { readonly record: HostRecord };
 /** What else has a name: completes "which is the name of …". */
 export interface NameOwner {
   readonly label: string;
+  readonly isHost?: boolean;
   readonly span?: Span | undefined;
 }
 
@@ -52,13 +53,16 @@ export function findTakenNames(
   return { value: dropped, diagnostics };
 }
 
-function reportOwned({ name, record }: RecordDefinition, { label, span }: NameOwner): Diagnostic {
+function reportOwned(
+  { name, record }: RecordDefinition,
+  { label, isHost = false, span }: NameOwner,
+): Diagnostic {
   return reportInvalidRecord(
     record,
     {
       message: ` is named \`${name.name}\`, which is the name of ${label}`,
       related: span === undefined ? [] : [{ span, message: 'defined here' }],
-      help: label.startsWith('a written host')
+      help: isHost
         ? `to add to the record's host instead, give the written one \`amends: ${record.hostSource.name}\``
         : 'rename it in the source, or omit it with `where`',
     },

@@ -11,6 +11,7 @@ import type { Source, Span } from '../../base/source/source.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
+import type { ResultNote } from '../../ansible/templates/notes.js';
 
 /** One of the two inventories. */
 export interface Side {
@@ -173,11 +174,10 @@ export interface DerivedValue {
   readonly notes: readonly Note[];
 }
 
-export interface Note {
-  readonly text: string;
+export type Note = ResultNote & {
   /** For text and Markdown: without a name that was computed from a value. */
   readonly published: string;
-}
+};
 
 /** The hosts on which a template has the same old and new result. */
 export interface DerivedResult {

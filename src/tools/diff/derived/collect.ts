@@ -1,7 +1,7 @@
 /** Collects the values that change through templates. */
 import type { Path } from '../../../ansible/templates/convert-value.js';
 import { notesOf } from '../../../ansible/templates/evaluate-value.js';
-import { isOldCoreNote } from '../../../ansible/templates/old-cores.js';
+import { distinctNotes, isOldCoreNote, type ResultNote } from '../../../ansible/templates/notes.js';
 import type { Evaluation } from '../../../ansible/templates/template-inventory.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { pathText } from '../../../base/text/path-text.js';
@@ -11,7 +11,6 @@ import type { Change, DerivedResult, DerivedValue, SideKey, TemplateResult } fro
 import type { Node } from '../../../formats/yaml/node.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { isAssumption } from '../../../ansible/templates/scopes.js';
 import { redacted } from '../../../base/secrecy/secrecy.js';
 import type { Allowance } from './allowance.js';
 import type { Publisher, WrittenValue } from './publish.js';
@@ -23,7 +22,7 @@ export interface EvaluatedValue extends WrittenValue {
 
 export interface CollectorContext {
   /** Every value gets these notes. */
-  readonly notes: readonly string[];
+  readonly notes: readonly ResultNote[];
   readonly allowance: Allowance;
   readonly publishers: Readonly<Record<SideKey, () => Publisher>>;
   readonly isWritten: (name: string) => boolean;
@@ -39,7 +38,7 @@ interface Collected {
   readonly path: Path;
   readonly results: DerivedResult[];
   last?: { readonly before: Evaluation; readonly after: Evaluation; readonly hosts: string[] };
-  readonly notes: Set<string>;
+  readonly notes: Map<string, ResultNote>;
 }
 
 const secret: TemplateResult = { kind: 'secret' };
@@ -57,7 +56,7 @@ export function createCollector(context: CollectorContext): Collector {
       const collected = memo(byPath, path.length === 1 ? path[0] : pathText(path), () => ({
         path,
         results: [],
-        notes: new Set(common),
+        notes: new Map(common.map((note) => [note.text, note])),
       }));
       const { last, results, notes } = collected;
       // Neighbouring hosts often share their evaluations.
@@ -79,7 +78,7 @@ export function createCollector(context: CollectorContext): Collector {
       results.push({ old, new: current, hosts });
       if (!isSecret && !hasPassword)
         for (const note of [...before.notes.filter(isOldCoreNote), ...notesOf(after)])
-          notes.add(note);
+          notes.set(note.text, note);
     },
     attach(change) {
       const collected = byCause.get(change);
@@ -161,16 +160,18 @@ function toDerived(
     keys,
     isConnection: isConnectionVariable(keys[0] ?? ''),
     results,
-    notes: [...notes].map((text) => ({ text, published: hideComputedName(text, isWritten) })),
+    notes: [...notes.values()].map((note) => ({
+      ...note,
+      published: hideComputedName(note, isWritten),
+    })),
   };
 }
 
 /** An assumption names what is missing, as in `hostvars[x]`, where `x` may hold anything. */
-function hideComputedName(note: string, isWritten: (name: string) => boolean): string {
-  if (!isAssumption(note)) return note;
-  return note.replace(/`(.*)`/s, (quoted, name: string) =>
-    name.split(/\W+/).every(isWritten) ? quoted : redacted,
-  );
+function hideComputedName(note: ResultNote, isWritten: (name: string) => boolean): string {
+  return note.kind !== 'assumption' || note.subject.split(/\W+/).every(isWritten)
+    ? note.text
+    : note.text.replace(`\`${note.subject}\``, redacted);
 }
 
 function connectionFirst(
@@ -186,9 +187,7 @@ export function joinDerived(values: readonly DerivedValue[]): readonly DerivedVa
     .map((same) => ({
       ...same[0],
       results: same.flatMap(({ results }) => results),
-      notes: [
-        ...new Map(same.flatMap(({ notes }) => notes).map((note) => [note.text, note])).values(),
-      ],
+      notes: distinctNotes(same.flatMap(({ notes }) => notes)),
     }))
     .sort(connectionFirst);
 }

@@ -8,7 +8,7 @@ import { shorten } from '../../../base/text/shorten.js';
 import { displayNode } from '../display.js';
 import { contrast, line, maxValueLength, type Block } from '../change-line.js';
 import type { Change, DerivedResult, DerivedValue, TemplateResult } from '../model.js';
-import { isOldCoreNote } from '../../../ansible/templates/old-cores.js';
+import { isOldCoreNote } from '../../../ansible/templates/notes.js';
 import { joinResults, joinDerived, keyOfWholeResult } from './collect.js';
 import { withoutWrittenSecrets } from '../../../base/diagnostics/conceal-plain.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -22,15 +22,17 @@ export function derivedLines(changes: readonly Change[]): Block {
   const values = joinDerived(changes.flatMap(({ derived = [] }) => derived));
   if (values.length === 0) return [];
   const isInPlays = changes.some(({ cause }) => cause?.plays !== undefined);
-  const notes = new Set(values.flatMap((value) => value.notes.map(({ published }) => published)));
+  const notes = new Set(
+    values.flatMap((value) =>
+      value.notes.flatMap((note) => (isOldCoreNote(note) ? [] : note.published)),
+    ),
+  );
   return [
     line(' ', [
       isInPlays ? '  through templates:' : "  through templates, with the inventory's values:",
     ]),
     ...values.flatMap((value) => valueLines(value, isInPlays)),
-    ...[...notes]
-      .filter((note) => !isOldCoreNote(note))
-      .map((note) => line(' ', [`  note: ${note}`])),
+    ...[...notes].map((note) => line(' ', [`  note: ${note}`])),
   ];
 }
 
@@ -42,7 +44,7 @@ export function summarizeDerived(changes: readonly Change[]): string {
     values.flatMap(({ name, isConnection }) => (isConnection ? name : [])),
   );
   const among = connections.size === 0 ? '' : ` (including ${[...connections].join(', ')})`;
-  const note = values.flatMap(({ notes }) => notes).find(({ text }) => isOldCoreNote(text))?.text;
+  const note = values.flatMap(({ notes }) => notes).find(isOldCoreNote)?.text;
   return count === 0
     ? ''
     : `; ${counted(count, 'value')} affected through templates${among}${note ? `; ${note}` : ''}`;

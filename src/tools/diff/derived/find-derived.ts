@@ -34,6 +34,7 @@ import { chargingOmitted, createAllowance, type Allowance } from './allowance.js
 import { createPublisher, type EvaluatedSide } from './publish.js';
 import { findReaders, followReaders, type Readers } from './reach.js';
 import { once } from '../../../base/data/memo.js';
+import type { ResultNote } from '../../../ansible/templates/notes.js';
 
 export interface DerivedRequest {
   readonly old: Side;
@@ -46,7 +47,7 @@ export interface DerivedRequest {
    */
   readonly viewAll?: (key: SideKey) => ResolvedInventory;
   /** Notes that hold for every result. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly ResultNote[];
   /** Pass the same one to requests that are to share the limit on their results. */
   readonly allowance?: Allowance;
   /** Set if an earlier request had the same hosts, and the same values of all variables but these. */

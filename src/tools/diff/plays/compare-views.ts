@@ -45,7 +45,10 @@ export interface ViewChanges {
   readonly hosts: ReadonlySet<string>;
 }
 
-const withoutPlayVars = "evaluated with the inventory's values; add --playbook for those of a play";
+const withoutPlayVars = {
+  kind: 'run-time',
+  text: "evaluated with the inventory's values; add --playbook for those of a play",
+} as const;
 
 /** Without `withLayers`, only the variables folders beside the playbooks count. */
 export function compareViews(

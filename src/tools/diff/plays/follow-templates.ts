@@ -15,6 +15,7 @@ import { listNames, listUnshared } from './changed-names.js';
 import type { Case, CaseViews } from './play-cases.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
+import type { ResultNote } from '../../../ansible/templates/notes.js';
 
 /** Takes the changes that a case sees, and returns them with `derived`. The layers of the case must be complete. */
 export type TemplateFollower = (
@@ -33,7 +34,7 @@ const maxEarlier = 3;
 export function createTemplateFollower(
   sides: Both<PlaySide>,
   allowance: Allowance,
-  notes: readonly string[],
+  notes: readonly ResultNote[],
 ): TemplateFollower {
   const parsed: ParsedTemplates = { trees: new Map(), paths: new Map() };
   const wholeViews = new Map<string, ResolvedInventory>();

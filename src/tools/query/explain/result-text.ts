@@ -1,9 +1,7 @@
 /** Prints the result of a value's templates, and the variables that they read, as text or JSON. */
-import { gapLead } from '../../../ansible/playbooks/gap-messages.js';
 import { counted } from '../../../base/text/counted.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
-import { isOldCoreNote } from '../../../ansible/templates/old-cores.js';
-import { setterLead } from '../../../ansible/templates/play-notes.js';
+import { isOldCoreNote, type ResultNote } from '../../../ansible/templates/notes.js';
 import type { Read } from '../../../ansible/templates/reads.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { pathText } from '../../../base/text/path-text.js';
@@ -33,7 +31,7 @@ export function describeLeaves<Leaf>(
     const { lines, data } = describeResults(own);
     const note: string | undefined = isNoted
       ? undefined
-      : own.flatMap(({ notes }) => notes).find(isOldCoreNote);
+      : own.flatMap(({ notes }) => notes).find(isOldCoreNote)?.text;
     isNoted ||= note !== undefined;
     additions.set(leaf, { lines: note === undefined ? lines : [...lines, noteLine(note)], data });
   }
@@ -62,18 +60,20 @@ function resultLines(result: TaskResult): readonly string[] {
   if (reads === undefined)
     return [notes.length === 0 ? head : `${head}, with ${counted(notes.length, 'note')}`];
   // What plays could not read is listed below the explanation.
-  const own = notes.filter((note) => !note.startsWith(gapLead) && !isOldCoreNote(note));
+  const own = notes.flatMap(({ kind, text }) =>
+    kind === 'gap' || kind === 'old-core' ? [] : text,
+  );
   if (play === undefined && lacksPlayVariable(reads, notes))
     own.push('add --playbook FILE to evaluate it with the values of a play');
   return [head, ...readLines(reads, '    '), ...own.map(noteLine)];
 }
 
 /** Whether a play or role sets a variable that is read, at any depth, and is not defined. */
-function lacksPlayVariable(reads: readonly ExplainedRead[], notes: readonly string[]): boolean {
+function lacksPlayVariable(reads: readonly ExplainedRead[], notes: readonly ResultNote[]): boolean {
   return reads.some(({ read, host, result }) => {
     if (host !== undefined) return false;
     return read.kind === 'missing'
-      ? notes.some((note) => note.startsWith(setterLead(String(read.path[0]))))
+      ? notes.some((note) => note.kind === 'setter' && note.subject === String(read.path[0]))
       : lacksPlayVariable(result?.reads ?? [], notes);
   });
 }
@@ -131,7 +131,7 @@ function resultData({ value, obstacles, notes, reads }: ExplainedResult): object
     ...(obstacles.length > 0 && {
       obstacles: obstacles.map(({ kind, message }) => ({ kind, message })),
     }),
-    notes,
+    notes: notes.map(({ text }) => text),
     ...(reads && { reads: reads.map(readData) }),
   };
 }

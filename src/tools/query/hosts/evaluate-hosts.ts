@@ -25,6 +25,7 @@ import { pathText, parsePath } from '../../../base/text/path-text.js';
 import { withValue } from '../../../inventory/resolve/overlay.js';
 import { listDistinct, listReaders } from '../../../ansible/templates/agree.js';
 import type { HostListFormat } from './host-lists.js';
+import type { ResultNote } from '../../../ansible/templates/notes.js';
 
 export interface HostsEvaluation {
   readonly where: Spanned<string> | undefined;
@@ -56,7 +57,7 @@ function findShown({ format, columns, variables }: HostsEvaluation): ListShown {
 export interface EvaluatedHosts {
   readonly hosts: readonly ResolvedHost[];
   readonly diagnostics: readonly Diagnostic[];
-  readonly notes: readonly string[];
+  readonly notes: readonly ResultNote[];
   /** False if no template was met. */
   readonly isEvaluated: boolean;
 }
@@ -67,7 +68,7 @@ interface Problem {
 }
 
 interface Run {
-  readonly notes: Set<string>;
+  readonly notes: Map<string, ResultNote>;
   isEvaluated: boolean;
   readonly takeRoom: TakeRoom;
   /** By the sentence that describes them. */
@@ -76,7 +77,7 @@ interface Run {
 
 function startRun(): Run {
   return {
-    notes: new Set(),
+    notes: new Map(),
     isEvaluated: false,
     takeRoom: createRoom(maxOutput, smallResult),
     unknownValues: new Map(),
@@ -138,7 +139,7 @@ export function evaluateHosts(
       diagnostic('report/omitted', span, `on ${describeHosts(names)}, ${text}`),
     ),
   ];
-  return { hosts, diagnostics, notes: [...run.notes], isEvaluated: run.isEvaluated };
+  return { hosts, diagnostics, notes: [...run.notes.values()], isEvaluated: run.isEvaluated };
 }
 
 type Undecided = Pick<Obstacle, 'message'> & Partial<Obstacle>;
@@ -147,7 +148,7 @@ type Undecided = Pick<Obstacle, 'message'> & Partial<Obstacle>;
 function decide({ notes }: Run, evaluations: readonly Evaluation[]): boolean | Undecided {
   if (evaluations.some(({ isSecret }) => isSecret))
     return { message: 'it reads a secret, which the list of hosts would reveal' };
-  for (const note of evaluations.flatMap(notesOf)) notes.add(note);
+  for (const note of evaluations.flatMap(notesOf)) notes.set(note.text, note);
   const [result, other] = listDistinct(
     evaluations.map((evaluation) => ({
       value: evaluation.kind === 'value' ? evaluation.value : undefined,
@@ -226,7 +227,7 @@ function evaluateShown(
   );
   const refusal = other ? disagreement : takeRoom(run, result?.value);
   const messages = refusal ? [refusal] : (result?.obstacles.map(({ message }) => message) ?? []);
-  for (const note of result?.notes ?? []) run.notes.add(note);
+  for (const note of result?.notes ?? []) run.notes.set(note.text, note);
   for (const message of new Set(messages)) {
     const text = `the value of \`${pathText(path)}\` is not known: ${message}`;
     memo(run.unknownValues, text, () => ({ span: node, hosts: [] })).hosts.push(

@@ -1,0 +1,32 @@
+/** Notes on what could make a play see another result of a template. */
+
+export type ResultNote = { readonly text: string } & (
+  | {
+      /**
+       * `assumption`: the result assumes that the variable, host or group `subject` does not exist.
+       * `setter`: a play may set the variable `subject`. `unread-file`: the variables file `subject` was not read.
+       */
+      readonly kind: 'assumption' | 'setter' | 'unread-file';
+      readonly subject: string;
+    }
+  | {
+      /**
+       * `gap`: a file of the plays was not read. `old-core`: the installed Ansible may give another result.
+       * `run-time`: a run may have other values, or another order.
+       */
+      readonly kind: 'gap' | 'old-core' | 'run-time';
+    }
+);
+
+export function isOldCoreNote({ kind }: Pick<ResultNote, 'kind'>): boolean {
+  return kind === 'old-core';
+}
+
+export function includesNote(notes: readonly ResultNote[], { text }: ResultNote): boolean {
+  return notes.some((note) => note.text === text);
+}
+
+/** Each text once, in the order of first appearance. */
+export function distinctNotes<Note extends ResultNote>(notes: readonly Note[]): readonly Note[] {
+  return notes.length < 2 ? notes : [...new Map(notes.map((note) => [note.text, note])).values()];
+}
