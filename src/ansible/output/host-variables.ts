@@ -159,7 +159,9 @@ export function entryMakers<T>(
   return {
     entryOf: variableWriter(names, style, inner, make),
     partsOf(host, transport) {
-      const parts = transport.map(variablePart);
+      // The result of `map` changes its kind once this is optimized, and `interleave` is then compiled again.
+      const parts: SlotEntry<T>[] = [];
+      for (const variable of transport) parts.push(variablePart(variable));
       pushAll(parts, secretSourceParts);
       parts.push(servicesOf(host.services, host.isAlone));
       parts.push(tagsOf(host.tags, host.isAlone));

@@ -67,7 +67,7 @@ function candidates(root: Node): Span[] {
         visit(entry.value);
         if (startsLikeNumber(entry) && plainType(entry.key) === 'string') spans.push(entry);
       }
-    } else node.items.forEach(visit);
+    } else for (const item of node.items) visit(item);
   }
   return spans;
 }

@@ -56,7 +56,13 @@ class ListedNames implements NameList {
   readonly names: readonly string[];
 
   constructor(private readonly list: ListNode) {
-    this.names = list.items.map(textOf).filter((name) => name !== undefined);
+    const names: string[] = [];
+    for (const item of list.items) {
+      const name = textOf(item);
+      if (name !== undefined) names.push(name);
+    }
+    // Copying drops the array's spare capacity.
+    this.names = names.slice();
   }
 
   withSpans(): readonly Name[] {

@@ -7,6 +7,7 @@ import type { Entry, Node } from '../node.js';
 import {
   maxDepth,
   noResult,
+  internString,
   isRepeated,
   keysOf,
   readKey,
@@ -52,7 +53,7 @@ function readList(reader: Reader): Node | undefined {
   reader.offset = start + 1;
   if (!passBlanks(reader)) return noResult;
   while (text.charCodeAt(reader.offset) !== 93) {
-    const item = readValue(reader);
+    const item = readWord(reader) ?? readValue(reader);
     if (item === undefined || !passSeparator(reader, 93)) return noResult;
     items.push(item);
   }
@@ -65,6 +66,18 @@ function readList(reader: Reader): Node | undefined {
     items: items.slice(),
     marker: undefined,
   };
+}
+
+/** Lists repeat their words, such as the tags of hosts. An interned word needs no memory and no type test. */
+function readWord(reader: Reader): Node | undefined {
+  const { source, text, offset: start } = reader;
+  word.lastIndex = start;
+  if (!word.test(text)) return undefined;
+  const end = word.lastIndex;
+  const value = internString(reader, text.slice(start, end));
+  if (value === undefined) return undefined;
+  reader.offset = end;
+  return { source, start, end, kind: 'string', value };
 }
 
 /** Reads the flow map at the current offset. */

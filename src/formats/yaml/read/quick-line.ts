@@ -36,7 +36,7 @@ export interface Reader {
    * indented further.
    */
   indent: number;
-  /** Interned plain keys, so that repeated strings share one object. */
+  /** Interned plain keys and flow list items, so that repeated strings share one object. */
   readonly strings: Map<string, string>;
   /**
    * The entries of the last block map at each column, and of the last flow map at each depth. The
@@ -89,7 +89,7 @@ export function readSameKey(reader: Reader, expected: Entry | undefined): string
 }
 
 /** Interns a plain scalar; undefined if it does not resolve to a string. */
-function internString({ strings }: Reader, text: string): string | undefined {
+export function internString({ strings }: Reader, text: string): string | undefined {
   const cached = strings.get(text);
   if (cached !== undefined) return cached;
   if (plainType(text) !== 'string') return noResult;
