@@ -17,7 +17,6 @@ import {
   toPattern,
   type NamePattern,
 } from './name-pattern.js';
-import { mentions } from './play-vars.js';
 import type { Gap, TextTest } from './project-files.js';
 import {
   keyOfFiles,
@@ -29,7 +28,7 @@ import {
 import { isTaskFile, linksOf } from './scopes.js';
 import { listTaskTexts, mayName } from './task-words.js';
 import { inputsOf, listAssigned, type Task } from './tasks.js';
-import { hasWord } from './word-search.js';
+import { hasWord, mentions } from './word-search.js';
 
 /** A group or host that `group_by` or `add_host` creates. */
 export interface Created {

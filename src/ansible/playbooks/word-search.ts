@@ -1,5 +1,13 @@
 /** Finds the texts that have a name as a whole word: by searching at first, and later in an index. */
 import { memo, once } from '../../base/data/memo.js';
+import type { TextTest } from './project-files.js';
+
+/** Whether a text can hold one of the names, also written with escapes. Without names, any text can. */
+export function mentions(names: readonly string[] | undefined): TextTest | undefined {
+  return (
+    names && ((text) => names.some((name) => text.includes(name)) || /\\[xuU]\w+["'] *:/.test(text))
+  );
+}
 
 export function hasWord(text: string, name: string): boolean {
   for (let index = text.indexOf(name); index >= 0; index = text.indexOf(name, index + name.length))

@@ -1,5 +1,5 @@
 /** Loads both sides of one inventory, compares them, and reports their errors. */
-import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
+import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
 import { ok, type Result } from '../../base/data/result.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';

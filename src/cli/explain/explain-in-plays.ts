@@ -10,8 +10,8 @@ import {
   openNamedPlays,
   viewAsNamed,
   type PlaybookOptions,
-} from '../../ansible/playbooks/named-plays.js';
-import type { Plays } from '../../ansible/playbooks/open-plays.js';
+} from '../../ansible/plays/named-plays.js';
+import type { Plays } from '../../ansible/plays/open-plays.js';
 import { findSetFor } from '../../ansible/analysis/definitions.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isNowhere, type Span } from '../../base/source/source.js';

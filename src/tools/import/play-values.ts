@@ -7,7 +7,7 @@ import { isUsed } from '../../ansible/analysis/uses.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay, type PlayRequest } from '../../ansible/layers/play-view.js';
 import { readBack } from '../../ansible/output/read-back.js';
-import { matchPlays, type PlayMatches } from '../../ansible/playbooks/match-plays.js';
+import { matchPlays, type PlayMatches } from '../../ansible/plays/match-plays.js';
 import type { Project } from '../../ansible/playbooks/model.js';
 import { canCreate, listCreated } from '../../ansible/playbooks/run-time.js';
 import { openPlayFolders, rankGroups } from '../../ansible/vars-files/precedence.js';

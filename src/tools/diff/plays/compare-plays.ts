@@ -5,7 +5,7 @@
 import { createAsker } from '../../../ansible/files/revision-files.js';
 import type { TaskScope } from '../../../ansible/playbooks/model.js';
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
-import type { PlaybookOptions } from '../../../ansible/playbooks/named-plays.js';
+import type { PlaybookOptions } from '../../../ansible/plays/named-plays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { System } from '../../../base/platform/system.js';

@@ -2,7 +2,7 @@
 import { dirname, resolve, join, basename } from 'node:path';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { findRoot } from '../../../ansible/playbooks/find-playbooks.js';
-import { openPlays, openProjectOf, type Plays } from '../../../ansible/playbooks/open-plays.js';
+import { openPlays, openProjectOf, type Plays } from '../../../ansible/plays/open-plays.js';
 import { once } from '../../../base/data/memo.js';
 import type { RevisionTree } from '../../../base/git/revision-tree.js';
 import type { System } from '../../../base/platform/system.js';

@@ -2,7 +2,7 @@
 import { listWinners } from '../../../ansible/layers/fold.js';
 import { findSpellings } from '../../../ansible/layers/spellings.js';
 import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
-import type { PlayVars } from '../../../ansible/playbooks/play-vars.js';
+import type { PlayVars } from '../../../ansible/plays/play-vars.js';
 import { iterateReads } from '../../../ansible/playbooks/reads.js';
 import { keyOfFiles } from '../../../ansible/playbooks/scope-files.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';

@@ -1,10 +1,6 @@
 /** The variables that the plays and roles of a project add for any host. */
 import type { Project } from '../../../ansible/playbooks/model.js';
-import {
-  playVarsReader,
-  type PlayVars,
-  type ScopeVars,
-} from '../../../ansible/playbooks/play-vars.js';
+import { playVarsReader, type PlayVars, type ScopeVars } from '../../../ansible/plays/play-vars.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 
 /** Its name stays a template, so that a file which is named after the host has candidates. */

@@ -1,11 +1,11 @@
 /** For each scope of each play: its hosts, and the variables that the play puts above theirs. */
 import { foldValue } from '../../../ansible/layers/fold.js';
 import { readBack } from '../../../ansible/output/read-back.js';
-import { matchPlays } from '../../../ansible/playbooks/match-plays.js';
+import { matchPlays } from '../../../ansible/plays/match-plays.js';
 import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
-import { playVarsReader, type PlayVars } from '../../../ansible/playbooks/play-vars.js';
+import { playVarsReader, type PlayVars } from '../../../ansible/plays/play-vars.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import type { PlayHost } from '../../../ansible/playbooks/vars-file-names.js';
+import type { PlayHost } from '../../../ansible/plays/vars-file-names.js';
 import { rankGroups } from '../../../ansible/vars-files/precedence.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';

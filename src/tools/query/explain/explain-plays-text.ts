@@ -8,7 +8,7 @@ import {
   type Play,
   type TaskScope,
 } from '../../../ansible/playbooks/model.js';
-import type { PossibleValue } from '../../../ansible/playbooks/possible-values.js';
+import type { PossibleValue } from '../../../ansible/plays/possible-values.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Span } from '../../../base/source/source.js';

@@ -4,8 +4,8 @@
  */
 import type { Leaf } from '../../../ansible/layers/fold.js';
 import type { TaskScope } from '../../../ansible/playbooks/model.js';
-import type { Plays } from '../../../ansible/playbooks/open-plays.js';
-import { fromSetter, type PossibleValue } from '../../../ansible/playbooks/possible-values.js';
+import type { Plays } from '../../../ansible/plays/open-plays.js';
+import { fromSetter, type PossibleValue } from '../../../ansible/plays/possible-values.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { iterateReads } from '../../../ansible/playbooks/reads.js';
 import { findTaskVars } from '../../../ansible/playbooks/run-time.js';
@@ -14,7 +14,7 @@ import {
   askPlays,
   type VariableInPlays,
   type VariableInScope,
-} from '../../../ansible/playbooks/variable-in-plays.js';
+} from '../../../ansible/plays/variable-in-plays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import type { Span } from '../../../base/source/source.js';

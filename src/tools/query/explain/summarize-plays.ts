@@ -1,5 +1,5 @@
 /** For `explain HOST`: names the variables that plays replace, and counts those that their folders add. */
-import type { Plays } from '../../../ansible/playbooks/open-plays.js';
+import type { Plays } from '../../../ansible/plays/open-plays.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { memo } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';

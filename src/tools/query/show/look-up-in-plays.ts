@@ -1,9 +1,9 @@
 /** `get --playbook`: the value on which the plays of a host agree, with warnings unless it is certain. */
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
 import { describePlay, lineOf } from '../../../ansible/playbooks/model.js';
-import { viewEachPlay, type PlayView } from '../../../ansible/playbooks/named-plays.js';
-import type { Plays } from '../../../ansible/playbooks/open-plays.js';
-import { findUncertainty } from '../../../ansible/playbooks/possible-values.js';
+import { viewEachPlay, type PlayView } from '../../../ansible/plays/named-plays.js';
+import type { Plays } from '../../../ansible/plays/open-plays.js';
+import { findUncertainty } from '../../../ansible/plays/possible-values.js';
 import { fail, type Result } from '../../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../../base/source/source.js';

@@ -7,13 +7,13 @@ import { holdsRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { rawOfData, rawOfNode } from '../../inventory/expr/convert.js';
 import { render, templateAt, type Raw, type Scope } from '../../inventory/expr/expressions.js';
-import { itemsOf, textOf } from './fields.js';
+import { itemsOf, textOf } from '../playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { locate, type Located } from './locate-files.js';
-import type { Play, Project } from './model.js';
-import { isTemplated } from './name-pattern.js';
-import type { Gap } from './project-files.js';
-import type { VarsSource } from './role-order.js';
+import { locate, type Located } from '../playbooks/locate-files.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
+import type { Gap } from '../playbooks/project-files.js';
+import type { VarsSource } from '../playbooks/role-order.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 
 /** A host as the inventory and the variables folders of a play describe it. */

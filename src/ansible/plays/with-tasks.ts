@@ -11,13 +11,17 @@ import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay, viewAsPlayDecrypted } from '../layers/play-view.js';
 import type { TaskScope } from '../playbooks/model.js';
-import { openNamedPlays, viewEachPlay, type PlaybookOptions } from '../playbooks/named-plays.js';
-import { readController } from './controller.js';
-import { createEvaluator, type Evaluator, type EvaluatorOptions } from './evaluator.js';
-import { withVault } from './open-vault.js';
+import { openNamedPlays, viewEachPlay, type PlaybookOptions } from './named-plays.js';
+import { readController } from '../templates/controller.js';
+import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../templates/evaluator.js';
+import { withVault } from '../templates/open-vault.js';
 import { createPlayNotes } from './play-notes.js';
-import { toTemplateInventory, variablesOfHost, type WholeInventory } from './resolved-variables.js';
-import type { TemplateScope } from './scopes.js';
+import {
+  toTemplateInventory,
+  variablesOfHost,
+  type WholeInventory,
+} from '../templates/resolved-variables.js';
+import type { TemplateScope } from '../templates/scopes.js';
 
 /** A task outside any role, on one host. */
 export interface Task {

@@ -9,11 +9,11 @@ import { compileGlob } from '../output/glob.js';
 import { matchHosts } from '../output/host-pattern.js';
 import type { ReadInventory } from '../output/read-back.js';
 import { splitPattern } from '../output/split-pattern.js';
-import { itemsOf, stringsIn } from './fields.js';
+import { itemsOf, stringsIn } from '../playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Play, Project } from './model.js';
-import { isTemplated, replaceTemplates, wildcard } from './name-pattern.js';
-import { canCreate, listCreated, runsBefore, type Created } from './run-time.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { isTemplated, replaceTemplates, wildcard } from '../playbooks/name-pattern.js';
+import { canCreate, listCreated, runsBefore, type Created } from '../playbooks/run-time.js';
 
 export interface PlayMatches {
   appliesTo(play: Play, host: string): 'yes' | 'may' | 'no';

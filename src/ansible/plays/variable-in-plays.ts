@@ -10,11 +10,11 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { explainLeaves, type Leaf } from '../layers/fold.js';
 import { layersOf } from '../layers/host-layers.js';
-import { readsIn } from './file-reads.js';
-import type { Play, TaskScope } from './model.js';
+import { readsIn } from '../playbooks/file-reads.js';
+import type { Play, TaskScope } from '../playbooks/model.js';
 import type { Plays, ScopeLayers } from './open-plays.js';
 import { findUncertainty, type Uncertainty } from './possible-values.js';
-import { mayRead, readsByName } from './reads.js';
+import { mayRead, readsByName } from '../playbooks/reads.js';
 
 export interface VariableInScope {
   readonly leaves: readonly Leaf[];

@@ -19,14 +19,14 @@ import {
 } from '../layers/play-view.js';
 import { readBack } from '../output/read-back.js';
 import { rankGroups } from '../vars-files/precedence.js';
-import { itemsOf, stringsIn } from './fields.js';
+import { itemsOf, stringsIn } from '../playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { matchPlays, type PlayMatches } from './match-plays.js';
-import type { Play, Project, TaskScope } from './model.js';
-import { isTemplated } from './name-pattern.js';
+import type { Play, Project, TaskScope } from '../playbooks/model.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
 import { playVarsReader, type PlayVars } from './play-vars.js';
-import { openProject, type ProjectRequest } from './project.js';
-import { listServices } from './service-plays.js';
+import { openProject, type ProjectRequest } from '../playbooks/project.js';
+import { listServices } from '../playbooks/service-plays.js';
 import type { PlayHost } from './vars-file-names.js';
 
 export interface PlayLayer extends Layer, Pick<PlayVars, 'condition' | 'gap'> {}

@@ -8,11 +8,17 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { findDecidingLayer, foldValue } from '../layers/fold.js';
 import { describeLayer, layersOf } from '../layers/host-layers.js';
 import { openPlayFolders } from '../vars-files/precedence.js';
-import { lineOf, type Play, type PlaybookFolder, type TaskScope, type Project } from './model.js';
+import {
+  lineOf,
+  type Play,
+  type PlaybookFolder,
+  type TaskScope,
+  type Project,
+} from '../playbooks/model.js';
 import type { Plays } from './open-plays.js';
-import type { Gap } from './project-files.js';
-import { findSetters, listCreated, runsBefore, type Setter } from './run-time.js';
-import { contentsOf } from './scopes.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { findSetters, listCreated, runsBefore, type Setter } from '../playbooks/run-time.js';
+import { contentsOf } from '../playbooks/scopes.js';
 
 export interface PossibleValue {
   /** A layer that may apply, or the action of a task. */

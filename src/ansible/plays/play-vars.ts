@@ -5,17 +5,18 @@
 import { memo } from '../../base/data/memo.js';
 import { startOf } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
-import { itemsOf, mapsOf } from './fields.js';
+import { itemsOf, mapsOf } from '../playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Play, Project, TaskScope } from './model.js';
-import { noteWrongKind, type Gap, type ProjectFiles, type TextTest } from './project-files.js';
+import type { Play, Project, TaskScope } from '../playbooks/model.js';
+import { noteWrongKind, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
 import {
   dropRepeats,
   listExposed,
   listInside,
   type RoleSources,
   type VarsSource,
-} from './role-order.js';
+} from '../playbooks/role-order.js';
+import { mentions } from '../playbooks/word-search.js';
 import { resolveVarsFiles, type PlayHost } from './vars-file-names.js';
 
 export interface PlayVars extends Omit<VarsSource, 'from'> {
@@ -29,13 +30,6 @@ export interface PlayVars extends Omit<VarsSource, 'from'> {
 export interface ScopeVars {
   readonly below: readonly PlayVars[];
   readonly above: readonly PlayVars[];
-}
-
-/** Whether a text can hold one of the names, also written with escapes. Without names, any text can. */
-export function mentions(names: readonly string[] | undefined): TextTest | undefined {
-  return (
-    names && ((text) => names.some((name) => text.includes(name)) || /\\[xuU]\w+["'] *:/.test(text))
-  );
 }
 
 const exposedByPlay = new WeakMap<Play, RoleSources>();

@@ -2,10 +2,10 @@
 import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
-import type { Play, Project } from './model.js';
+import type { Play, Project } from '../playbooks/model.js';
 import { playVarsReader, type PlayVars } from './play-vars.js';
-import { findSetters, findTaskVars } from './run-time.js';
-import { contentsOf } from './scopes.js';
+import { findSetters, findTaskVars } from '../playbooks/run-time.js';
+import { contentsOf } from '../playbooks/scopes.js';
 
 /** Its name stays a template, so that a file which is named after the host has candidates. */
 const anyHost = {

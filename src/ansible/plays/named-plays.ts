@@ -14,11 +14,11 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { layersOf } from '../layers/host-layers.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../layers/play-view.js';
-import { warnOfGaps } from './gap-messages.js';
-import type { Project, TaskScope } from './model.js';
+import { warnOfGaps } from '../playbooks/gap-messages.js';
+import type { Project, TaskScope } from '../playbooks/model.js';
 import { openPlays, openProjectOf, type Plays } from './open-plays.js';
 import { findUncertainty } from './possible-values.js';
-import { contentsOf } from './scopes.js';
+import { contentsOf } from '../playbooks/scopes.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
 
 export interface PlaybookOptions extends PlayOptions {

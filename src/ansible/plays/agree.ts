@@ -5,7 +5,7 @@
 import type { Task } from './with-tasks.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { identical } from '../../inventory/resolve/unify.js';
-import type { Obstacle } from './template-inventory.js';
+import type { Obstacle } from '../templates/template-inventory.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 
 interface Result {

@@ -3,17 +3,17 @@ import { memo, once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { playSetterFinder } from '../playbooks/all-setters.js';
+import { playSetterFinder } from './all-setters.js';
 import { describeGaps, gapLead } from '../playbooks/gap-messages.js';
 import { lineOf, type Play, type TaskScope } from '../playbooks/model.js';
-import type { Plays } from '../playbooks/open-plays.js';
-import { findUncertainty } from '../playbooks/possible-values.js';
+import type { Plays } from './open-plays.js';
+import { findUncertainty } from './possible-values.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { findSetters, listCreated } from '../playbooks/run-time.js';
 import { contentsOf } from '../playbooks/scopes.js';
-import type { ListPlayNotes } from './resolved-variables.js';
+import type { ListPlayNotes } from '../templates/resolved-variables.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
-import type { ResultNote } from './notes.js';
+import type { ResultNote } from '../templates/notes.js';
 
 export interface PlayNotes {
   /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
