@@ -21,7 +21,7 @@ export type Read = {
   /** Ansible provides it, such as `inventory_hostname` or `groups.web`. */
   | { readonly kind: 'magic'; readonly value: string | readonly string[] }
   /** `hostvars`, `groups` or `vars`, where it is not known which entries `template` reads. */
-  | { readonly kind: 'whole'; readonly template: string }
+  | { readonly kind: 'whole'; readonly template: Node }
   /** Without an obstacle, it is not defined. */
   | { readonly kind: 'missing'; readonly obstacle: Obstacle | undefined }
 );
@@ -62,7 +62,7 @@ function readsOf(
     const isCovered = name === 'vars' || indirect.some((read) => isEntryOf(read, name));
     if (isComplete && isCovered) return [];
     const entry = readEntry(evaluator, scope, [name, ...keys]);
-    return entry ?? { kind: 'whole', scope, path: [name], template: node.value };
+    return entry ?? { kind: 'whole', scope, path: [name], template: node };
   };
   const own = [...names]
     .filter((name) => !globalNames.has(name) || scope.variables.get(name) !== undefined)

@@ -1,4 +1,5 @@
 /** Finds the change that makes the result of a template differ, by following what the template reads. */
+import { readsIn } from '../../../ansible/playbooks/file-reads.js';
 import type { Path } from '../../../ansible/templates/convert-value.js';
 import type { Evaluator } from '../../../ansible/templates/evaluator.js';
 import { groupsByHost } from '../../../ansible/templates/magic-variables.js';
@@ -8,7 +9,6 @@ import type { TemplateInventory } from '../../../ansible/templates/template-inve
 import { memo, once } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Change } from '../model.js';
-import { listWords } from './reach.js';
 
 export interface ChangeIndex {
   /** By the name of the variable in Ansible, then by host. */
@@ -134,8 +134,8 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
     const groups = findDiffering(before, after);
     return groups && firstFor([host], groups);
   };
-  const causeOfWords = (template: string, host: string): Change | undefined => {
-    for (const word of listWords(template)) {
+  const causeOfWords = (template: Node, host: string): Change | undefined => {
+    for (const word of readsIn(template).words()) {
       const byHost = variables.get(word) ?? variables.get(roots.get(word) ?? '');
       const [change] = byHost?.get(host) ?? byHost?.values().next().value ?? [];
       if (change !== undefined) return change;

@@ -1,25 +1,20 @@
 /**
- * Finds the variables that a change may reach through templates, from the words in the templates
- * alone. It may find too many, but never too few, and saves evaluating all the others.
+ * Finds the variables that a change may reach through templates, from what their text reads.
+ * It may find too many, but never too few, and saves evaluating all the others.
  */
-import { containsTemplate, listTemplates } from '../../../ansible/templates/convert-value.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { readsIn } from '../../../ansible/playbooks/file-reads.js';
+import { containsTemplate } from '../../../ansible/templates/convert-value.js';
+import { memo } from '../../../base/data/memo.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { variableName } from '../../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { transportVariables } from '../../../inventory/resolve/transport.js';
 
-/** For each word in a template, the variables that have it on some host. */
+/** For each name that a template may read, the variables that have such a template on some host. */
 export type Readers = ReadonlyMap<string, ReadonlySet<string>>;
 
-export function listWords(template: string): readonly string[] {
-  return template.match(/[\p{L}\p{N}_]+/gu) ?? [];
-}
-
-/** The words in the templates of a value. Plays, and the two sides, share most values. */
-const listWordsIn = /* @__PURE__ */ oncePerObject((value: Node): readonly string[] => [
-  ...new Set(listTemplates(value, []).flatMap(({ node }) => listWords(node.value))),
-]);
+/** The key of the variables whose templates read nothing, such as `{{ 1 + 1 }}`. */
+const nothing = '';
 
 /** Reads each map of variables once, however many hosts get it. */
 export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInventory): Readers {
@@ -27,7 +22,9 @@ export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInvent
   const add = (key: string, value: Node): void => {
     if (!containsTemplate(value)) return;
     const name = variableName(key, inventory.ansible);
-    for (const word of listWordsIn(value)) memo(readers, word, () => new Set<string>()).add(name);
+    const words = [...readsIn(value).words()];
+    for (const word of words.length > 0 ? words : [nothing])
+      memo(readers, word, () => new Set<string>()).add(name);
   };
   const maps = new Set<MapNode | undefined>(inventory.vars);
   for (const tag of inventory.tags.values()) maps.add(tag.vars);
