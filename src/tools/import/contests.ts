@@ -106,16 +106,21 @@ function winnersOf(
     const layers = candidates.slice(
       candidates.findLastIndex(({ value }) => value.kind !== 'map') + 1,
     );
-    const toLayer = ({ group: { name }, value }: GroupValue): Layer => {
-      const vars = {
-        ...spanOf(value),
-        kind: 'map',
-        entries: [{ ...spanOf(value), key: variable, value }],
-      } as const;
-      return { kind: 'group', name, order: undefined, vars, combines: behaviour };
-    };
-    if (isSameInOrder(foldValue(layers.map(toLayer), variable), target)) return layers;
+    const stack = layers.map(({ group, value }) => toLayer(group.name, variable, value, behaviour));
+    if (isSameInOrder(foldValue(stack, variable), target)) return layers;
   }
   const winner = candidates.findLast(({ value }) => isSameInOrder(value, target));
   return winner === undefined ? [] : [winner];
+}
+
+/** One value of a group, as the fold takes it. */
+export function toLayer(
+  group: string | undefined,
+  variable: string,
+  value: Node,
+  combines: HashBehaviour,
+): Layer {
+  const entries = [{ ...spanOf(value), key: variable, value }];
+  const vars = { ...spanOf(value), kind: 'map', entries } as const;
+  return { kind: 'group', name: group, order: undefined, vars, combines };
 }

@@ -4,7 +4,6 @@ import type { Analysis } from '../../ansible/analysis/analysis.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import { openVarsFolders, type VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -71,12 +70,12 @@ async function openSources({ analysis, request }: Migration): Promise<OpenInvent
 
 /** The variables folders that the plays read but the import did not, or the other way round. */
 function listUnsharedVars(
-  { analysis, request, sources, result }: Migration,
+  { analysis, sources, result }: Migration,
   { path }: PlayFolder,
 ): readonly VarsFolder[] {
   const { system } = analysis.files;
   const toReal = (folder: string): string => system.realPath(folder);
-  const shared = new Set(findSourceFolders(system, request.sources).map(toReal));
+  const shared = new Set(sources.sourceFolders.map(toReal));
   const imported = toReal(sources.playbookFolder);
   const parents = [
     ...(path === imported ? [] : [path, imported]),

@@ -26,7 +26,8 @@ import { readSources, type Sources, type SourcesRequest } from './read-sources.j
 import { writeInventory, type WrittenInventory } from './write/write-inventory.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { loadInventory } from '../../pipeline.js';
-import { findEncryptedAgain, findLostOverrides, findMovedPaths } from './play-caveats.js';
+import { findLostOverrides } from './lost-overrides.js';
+import { findEncryptedAgain, findMovedPaths } from './play-caveats.js';
 import { findProjectCaveats } from './project-caveats.js';
 
 export interface ImportRequest extends SourcesRequest {
@@ -184,7 +185,7 @@ async function convert(
     request.force && !isEqual
       ? writeInventory(plan, sources.outline, { ...layout, warning })
       : undefined;
-  const lostOverrides = findLostOverrides(plan, sources);
+  const lostOverrides = findLostOverrides(system, plan, sources, hashBehaviour);
   const conversion = {
     sources: original,
     output: request.output,

@@ -3,12 +3,8 @@ import { dirname, resolve } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
-import { identical } from '../../inventory/resolve/unify.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
-import type { GroupValue } from './contests.js';
-import type { ImportedGroup } from './group-tree.js';
 import { mapLeaves } from './leaves.js';
-import type { Plan } from './plan.js';
 import type { Sources } from './read-sources.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { spanIn } from './source-spans.js';
@@ -79,52 +75,4 @@ export function findEncryptedAgain({ encrypted }: Sources): Diagnostic[] {
       },
     ),
   );
-}
-
-/**
- * Finds the values of groups without hosts that used to override another group's value once
- * `group_by` had added a listed host. Now the host has that other value itself, and keeps it.
- * Returns a warning for each such group.
- */
-export function findLostOverrides(
-  { tree, contests }: Plan,
-  sources: Sources,
-): ReadonlyMap<string, Diagnostic> {
-  const inhabited = new Set(tree.memberships.flatMap(({ groups }) => groups));
-  const winners = new Map<string, Set<ImportedGroup>>();
-  for (const { variable, outcomes } of contests)
-    for (const { group } of outcomes.flatMap((outcome) => outcome.winners))
-      winners.set(variable, (winners.get(variable) ?? new Set<ImportedGroup>()).add(group));
-  const locate = ({ name }: ImportedGroup, variable: string) =>
-    spanIn(sources, { kind: 'group', name }, variable);
-  const overrides = (
-    variable: string,
-    { group, value }: GroupValue,
-    rival: ImportedGroup,
-  ): boolean => {
-    const [isInFile, isRivalInFile] = [group, rival].map((owner) =>
-      /[\\/]group_vars[\\/]/.test(locate(owner, variable).source.path),
-    );
-    const wins = isInFile === isRivalInFile ? group.rank > rival.rank : isInFile === true;
-    return wins && !identical(value, rival.vars.get(variable) ?? value);
-  };
-  const warnings = tree.groups
-    .filter((group) => !inhabited.has(group))
-    .flatMap((group) => {
-      const names = [...group.vars]
-        .filter(([name, value]) =>
-          [...(winners.get(name) ?? [])].some((rival) => overrides(name, { group, value }, rival)),
-        )
-        .map(([name]) => name);
-      const [first] = names;
-      if (first === undefined) return [];
-      const warning = diagnostic(
-        'import/play-differs',
-        locate(group, first),
-        `a listed host that \`group_by\` puts into \`${group.name}\` no longer gets its ${agreeing(names, 'value', 'values')} of ${someNames(names)}, but keeps its own`,
-        { help: 'if a play does that, give the tag to these hosts, or use `set_fact`' },
-      );
-      return [[group.name, warning] as const];
-    });
-  return new Map(warnings);
 }

@@ -36,6 +36,7 @@ import {
 import { serveJson } from './serve-json.js';
 import { emptyFolders, skippedFiles } from '../../ansible/ask/unused-files.js';
 import { findSourceFiles, findVarsFiles, type VarsFiles } from '../../ansible/ask/source-files.js';
+import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { addPlayGroups, findMisspeltGroups } from './play-groups.js';
 import { checkLimits } from '../../ansible/ask/check-limits.js';
@@ -62,6 +63,8 @@ export interface Sources {
   readonly files: readonly string[];
   /** The folders that Ansible has searched for `group_vars` and `host_vars`. */
   readonly varsParents: readonly string[];
+  /** Those among them that hold a source. */
+  readonly sourceFolders: readonly string[];
   /** The one among them that stands for the folder of the playbooks. */
   readonly playbookFolder: string;
   /** An error for each source whose plugin complained, and may have returned only some hosts. */
@@ -158,6 +161,7 @@ async function readFiles(
       playGroups: [...inventory.groups.keys()].filter((name) => !original.groups.has(name)),
       files: read,
       varsParents: folders,
+      sourceFolders: findSourceFolders(system, request.sources),
       playbookFolder: playbookFolderOf(system, session, request),
       complaints: findComplaints(system, log),
     },

@@ -20,6 +20,13 @@ const beside = (name: string, text: string): Project => ({
 const overriding = beside('group_vars/web.yml', 'port: 8080\n');
 const lost = `\`${deep}/group_vars/web.yml\` is beside playbooks but was not imported, so its value of \`port\` will no longer override the inventory on \`web1\``;
 const forDb = beside('group_vars/db.yml', 'port: 1\n');
+const withSpare = (spare: string, files: Project = {}): Project => ({
+  'inv/main.ini': `[web]\nweb1\n[zone]\n[spare]\n[zone:children]\nspare\n${spare}`,
+  ...files,
+});
+const keepsOwn = 'into `spare` no longer gets its value of `port`';
+const onlyNewHosts = 'a host that `add_host` puts into group `spare`';
+const merging = { 'ansible.cfg': '[defaults]\nhash_behaviour = merge\n' };
 
 function prepare(project: Project) {
   const folder = temporaryFolder('caveats');
@@ -88,6 +95,52 @@ const rows: readonly (readonly [string, Project, string | undefined, ...string[]
       [`${deep}/site.yml`]: play('group_by: {key: "{{ ansible_os_family }}"}'),
     },
     'if a play puts `web1` into `Debian`',
+  ],
+  [
+    'a group without hosts that outranks another',
+    withSpare('[spare:vars]\nport=1\n[web:vars]\nport=2\n'),
+    keepsOwn,
+  ],
+  [
+    'the same against a file',
+    withSpare('[spare:vars]\nport=1\n', { 'inv/group_vars/all': 'port: 2\n' }),
+    onlyNewHosts,
+  ],
+  [
+    'the same if `precedence` puts files first',
+    withSpare('[spare:vars]\nport=1\n', {
+      'inv/group_vars/all': 'port: 2\n',
+      'ansible.cfg': '[defaults]\nprecedence = all_plugins_inventory, groups_inventory\n',
+    }),
+    keepsOwn,
+  ],
+  [
+    'the same if its parent restores the value',
+    withSpare('[spare:vars]\nport=1\n[web:vars]\nport=2\n', { 'inv/group_vars/zone': 'port: 2\n' }),
+    onlyNewHosts,
+  ],
+  [
+    'its file against one beside the playbooks',
+    withSpare('', { 'inv/group_vars/spare': 'port: 1\n', 'group_vars/web': 'port: 2\n' }),
+    undefined,
+  ],
+  [
+    'its map that only adds a key to a merged one',
+    withSpare('', {
+      ...merging,
+      'inv/group_vars/spare': 'port: {a: 1}\n',
+      'inv/group_vars/web': 'port: {b: 2}\n',
+    }),
+    undefined,
+  ],
+  [
+    'its map that overrides a key of a merged one',
+    withSpare('', {
+      ...merging,
+      'inv/group_vars/spare': 'port: {b: 1}\n',
+      'inv/group_vars/web': 'port: {b: 2}\n',
+    }),
+    keepsOwn,
   ],
   [
     'a role that uses inventory_file',
