@@ -38,6 +38,11 @@ export function findUses(project: Project, name: string, inventory: readonly Sou
   };
 }
 
+/** The uses in the files that have the name, which include all certain ones. Parses no other file. */
+export function findWrittenUses(project: Project, name: string): readonly Use[] {
+  return [...searchFiles(project, name, [], computesNothing)].flatMap(({ uses }) => uses);
+}
+
 /** Whether `findUses` has any use. Files are parsed only up to the first. */
 export function isUsed(project: Project, name: string, inventory: readonly Source[] = []): boolean {
   for (const { uses } of searchFiles(project, name, inventory)) if (uses.length > 0) return true;
@@ -59,25 +64,27 @@ export function lineAround({ source, start }: Span): Span {
 }
 
 const mayComputeNames = (text: string): boolean => computesNames.test(text);
+const computesNothing = (): boolean => false;
 
 function* searchFiles(
   project: Project,
   name: string,
   inventory: readonly Source[],
+  mayCompute = mayComputeNames,
 ): Generator<Uses> {
   const { files } = project;
   const own = new Set(inventory.map(({ path }) => files.system.realPath(path)));
   for (const source of inventory)
-    if (source.text.includes(name) || mayComputeNames(source.text))
+    if (source.text.includes(name) || mayCompute(source.text))
       yield { uses: readInventory(files, source).find(name), gaps: [] };
   const hasName = mayRead(name);
-  for (const path of indexNames(project).list(name, mayComputeNames)) {
+  for (const path of indexNames(project).list(name, mayCompute)) {
     if (own.has(files.system.realPath(path))) continue;
     const source = files.readIf(path, (text) => !isVaultText(text));
     if (source === undefined) {
       const { gap } = mayHoldVariables(path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
-    } else if (hasName(source.text) || mayComputeNames(source.text)) {
+    } else if (hasName(source.text) || mayCompute(source.text)) {
       const { reads, gap } = readFile(files, source);
       yield { uses: reads.find(name), gaps: gap && hasName(source.text) ? [gap] : [] };
     }

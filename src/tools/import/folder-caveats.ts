@@ -13,6 +13,7 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { startOf, type Span } from '../../base/source/source.js';
 import { fileWord } from '../../base/text/shell-word.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
+import { hasOtherGroups, hasRivalFiles, hasRivalGroups } from './may-differ.js';
 import type { PlayFolder } from './play-folders.js';
 import { listJoinable, openComparison, type ValueChange } from './play-values.js';
 import type { Sources, SourcesRequest } from './read-sources.js';
@@ -36,7 +37,8 @@ export async function findFolderCaveats(migration: Migration): Promise<readonly 
   const { system } = analysis.files;
   const folders = migration.folders.filter(
     (folder) =>
-      listUnsharedVars(migration, folder).length > 0 || listJoinable(folder, result).length > 0,
+      mayDiffer(migration, folder) &&
+      (listUnsharedVars(migration, folder).length > 0 || listJoinable(folder, result).length > 0),
   );
   if (folders.length === 0) return [];
   const before = await openSources(migration);
@@ -54,6 +56,23 @@ export async function findFolderCaveats(migration: Migration): Promise<readonly 
     ...[...causes.values()].map((cause) => reportChanges(system, cause, sources.playbookFolder)),
     ...[...unread.values()].map((span) => reportUnknown(span, 'it cannot be read')),
   ];
+}
+
+/** In a JSON document, the values of groups may already stand on the hosts. */
+function mayDiffer(migration: Migration, folder: PlayFolder): boolean {
+  const { analysis, request, sources, result } = migration;
+  const { files } = analysis;
+  if (request.json !== undefined || hasRivalGroups(sources.inventory)) return true;
+  const isImported = sources.varsParents.some((own) => files.system.realPath(own) === folder.path);
+  const own = isImported ? [] : [folder.path];
+  const { extensions } = result.readSettings(undefined);
+  const open = (parents: readonly string[]): readonly VarsFolder[] =>
+    openVarsFolders(files.system, parents, extensions).filter(({ kind }) => kind === 'group_vars');
+  return (
+    listUnsharedVars(migration, folder).some(({ path }) => !own.includes(dirname(path))) ||
+    open(sources.varsParents).some((vars) => hasOtherGroups(vars, sources.inventory)) ||
+    open(own).some((vars) => hasRivalFiles(files, vars, sources.inventory))
+  );
 }
 
 /** Undefined if that would run a source a second time, or ask for a password again. */

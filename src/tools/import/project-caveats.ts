@@ -1,7 +1,7 @@
 /** Warns about what an import changes for the playbooks, roles and templates of the project. */
 import { dirname, join, resolve } from 'node:path';
 import { openAnalysis } from '../../ansible/analysis/analysis.js';
-import { findUses, isCertain, type Use } from '../../ansible/analysis/uses.js';
+import { findWrittenUses, isCertain, type Use } from '../../ansible/analysis/uses.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';
 import { findKind } from '../../ansible/files/file-kind.js';
@@ -81,7 +81,7 @@ function listReaders(
 ): readonly Use[] {
   const { system } = project.files;
   const imported = new Set([...files, ...varsParents].map((path) => system.realPath(path)));
-  return findUses(project, name).uses.filter(({ span: { source } }) => {
+  return findWrittenUses(project, name).filter(({ span: { source } }) => {
     const parent = /^(.*)[\\/](?:group|host)_vars[\\/]/.exec(source.path)?.[1];
     return parent === undefined
       ? !imported.has(source.path) && !['typed', 'static'].includes(findKind(source))

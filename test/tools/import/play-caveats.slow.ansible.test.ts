@@ -26,6 +26,9 @@ const withSpare = (spare: string, files: Project = {}): Project => ({
 });
 const keepsOwn = 'into `spare` no longer gets its value of `port`';
 const onlyNewHosts = 'a host that `add_host` puts into group `spare`';
+const script = (name: string): Project => ({
+  'inv/main.ini': `#!/bin/sh\necho '{"web": {"hosts": ["web1"], "vars": {"${name}": 80}}, "_meta": {"hostvars": {}}}'\n`,
+});
 const merging = { 'ansible.cfg': '[defaults]\nhash_behaviour = merge\n' };
 
 function prepare(project: Project) {
@@ -161,12 +164,10 @@ const rows: readonly (readonly [string, Project, string | undefined, ...string[]
   ],
   [
     'a script as the source',
-    {
-      ...overriding,
-      'inv/main.ini': `#!/bin/sh\necho '{"web": ["web1"], "_meta": {"hostvars": {}}}'\n`,
-    },
+    { ...overriding, ...script('port') },
     `\`${deep}/group_vars\` applies to other plays or in another order after the import`,
   ],
+  ['the same if no file sets its variables', { ...overriding, ...script('other') }, undefined],
 ];
 
 describe('the verdict of `import` with', () => {
