@@ -1,5 +1,5 @@
 /**
- * Decides from the names of variables whether the plays of a folder can see other values after an
+ * Decides without a comparison whether the plays of a folder can see other values after an
  * import. It may say yes too often, but never too seldom, and saves starting Ansible a second time.
  * An import turns the values of groups into those of hosts, so only a rival of such a value can lose.
  */
@@ -34,19 +34,22 @@ export function hasOtherGroups(folder: VarsFolder, { groups }: AnsibleInventory)
   return folder.entries.some((entry) => !groups.has(folder.findOwner(entry)));
 }
 
-/** Whether these `group_vars`, which were not imported, may set a variable that an imported group sets. */
+/** Whether `group_vars` that were not imported may contradict the imported groups, which agree with each other. */
 export function hasRivalFiles(
   files: Files,
   folder: VarsFolder,
   { groupVars }: AnsibleInventory,
 ): boolean {
-  const names = new Set([...groupVars.values()].flatMap((vars) => [...vars.keys()]));
-  if (names.size === 0) return false;
+  const values = new Map([...groupVars.values()].flatMap((vars) => [...vars]));
+  if (values.size === 0) return false;
   const owners = new Set(folder.entries.map((entry) => folder.findOwner(entry)));
   return [...owners].some((owner) =>
     folder.findFiles(owner).some((path) => {
       const { vars, unread } = readVarsFile(files, { kind: folder.kind, owner, path });
-      return unread !== undefined || vars.entries.some(({ key }) => names.has(key));
+      return (
+        unread !== undefined ||
+        vars.entries.some(({ key, value }) => !identical(values.get(key) ?? value, value))
+      );
     }),
   );
 }
