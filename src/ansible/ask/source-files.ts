@@ -3,12 +3,11 @@
  * contents of inventory folders, and skipped or unused files. Looks only at each file's name and
  * first bytes, not at its variables.
  */
-import { join, resolve } from 'node:path';
-import { regexMatcher } from '../../inventory/expr/expressions.js';
+import { basename, join, resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import type { AnsibleInventory } from './ansible-document.js';
-import type { AnsibleSettings } from './settings.js';
+import { listSourceFiles, type IgnoredNames } from '../environments/source-folders.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import type { VarsFolder } from '../vars-files/vars-folder.js';
@@ -64,53 +63,18 @@ export interface SourceFiles {
   readonly skipped: readonly string[];
 }
 
-export type IgnoredNames = Pick<AnsibleSettings, 'ignoredEnds' | 'ignoredPatterns'>;
-
-/** What every version ignores by default. For use while Ansible has not been asked. */
-export const defaultIgnoredNames: IgnoredNames = {
-  ignoredEnds: '~ .pyc .pyo .swp .bak .rpm .md .txt .rst .orig .cfg .retry'.split(' '),
-  ignoredPatterns: [],
-};
-
 export function findSourceFiles(
   system: System,
   sources: readonly string[],
   settings: IgnoredNames,
 ): SourceFiles {
-  const [read, skipped]: [string[], string[]] = [[], []];
-  const visit = (path: string): void => {
-    const kind = system.kindOf(path);
-    if (kind !== 'folder') {
-      if (kind !== undefined) read.push(path);
-      return;
-    }
-    for (const entry of system.listFolder(path) ?? []) {
-      const inner = join(path, entry);
-      if (/^(?:host_vars|group_vars|vars_plugins)$/.test(entry)) continue;
-      if (!isIgnored(entry, settings)) visit(inner);
-      else if (mayHoldHosts(entry)) skipped.push(inner);
-    }
-  };
-  for (const source of sources) visit(resolve(system.cwd, source));
+  const skipped: string[] = [];
+  const paths = sources.map((source) => resolve(system.cwd, source));
+  const read = listSourceFiles(system, paths, settings, (path) => {
+    if (mayHoldHosts(basename(path))) skipped.push(path);
+  }).filter((path) => system.kindOf(path) !== undefined);
   const readPaths = new Set(read);
   return { read, skipped: skipped.filter((path) => !readPaths.has(path)) };
-}
-
-function isIgnored(name: string, { ignoredEnds, ignoredPatterns }: IgnoredNames): boolean {
-  return (
-    name.startsWith('.') ||
-    ignoredEnds.some((end) => name.endsWith(end)) ||
-    ignoredPatterns.some((pattern) => isFoundIn(name, pattern))
-  );
-}
-
-/**
- * Whether a pattern from the user's configuration matches. Invalid patterns and patterns that take
- * too long match nothing.
- */
-function isFoundIn(name: string, pattern: string): boolean {
-  const matcher = regexMatcher(pattern, 'search');
-  return typeof matcher === 'function' && matcher(name) === true;
 }
 
 /** Excludes version control, editor and documentation files, which are never inventories. */

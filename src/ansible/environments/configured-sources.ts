@@ -3,7 +3,7 @@
  * others Ansible reads together with an inventory.
  * Loads late: most runs name their inventory, or have it in the working directory.
  */
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import {
   type Setting,
   readAnsibleConfig,
@@ -16,11 +16,17 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { recognizeFile } from '../../inventory/load/recognize.js';
 import { readPluginConfig } from './plugin-use.js';
+import { listSourceFiles, readIgnoredNames } from './source-folders.js';
 
-/** The absolute paths of the listed inventories in our format, in Ansible's order. */
+/**
+ * The absolute paths of the listed inventories in our format, in Ansible's order. One in an inner
+ * folder is no candidate for the default inventory.
+ */
 export function findConfiguredInventories(system: System): readonly string[] {
   const sources = readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
-  return listTypedSources(system, sources);
+  const listed = new Set(sources.map((source) => resolve(source)));
+  const isOuter = (file: string): boolean => listed.has(resolve(file)) || listed.has(dirname(file));
+  return listTypedSources(system, listSourceFiles(system, sources).filter(isOuter));
 }
 
 /** The inventories in our format that these sources are, hold or stand for. */
@@ -62,7 +68,8 @@ export function findOtherSources(system: System, path: string): readonly string[
     system.realPath(followPluginFile(system, file)) === system.realPath(path) ||
     (dirname(file) === dirname(path) && /[\\/]inventory-script$/.test(system.realPath(file)));
   return configs.flatMap((config) => {
-    const files = listSourceFiles(system, config.get(settings.DEFAULT_HOST_LIST)?.value ?? []);
+    const sources = config.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+    const files = listSourceFiles(system, sources, readIgnoredNames(config));
     const others = files.some(isOwn) ? files.filter((file) => !isOwn(file)) : [];
     return others.map((file) => displayName(system.cwd, file));
   });
@@ -73,19 +80,4 @@ export function findNearestConfig(system: System, inventory: string): string | u
   return pathAndParents(dirname(inventory))
     .map((folder) => join(folder, 'ansible.cfg'))
     .find((file) => system.kindOf(file) === 'file');
-}
-
-/** What Ansible skips in a folder by default. */
-const ignoredNames =
-  /^(?:\..*|host_vars|group_vars|vars_plugins)$|(?:~|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))$/;
-
-/** Replaces each folder with its entries. */
-export function listSourceFiles(system: System, sources: readonly string[]): readonly string[] {
-  return sources.flatMap(
-    (source) =>
-      system
-        .listFolder(source)
-        ?.filter((name) => !ignoredNames.test(name))
-        .map((name) => join(source, name)) ?? [source],
-  );
 }

@@ -6,8 +6,8 @@ import { basename, join, resolve } from 'node:path';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
-import { isInventoryName } from '../../inventory/load/recognize.js';
-import { findKind, type FileKind } from '../files/file-kind.js';
+import { hasOwnSection, isInventoryName, isList } from '../../inventory/load/recognize.js';
+import { findKindOfSource, type FileKind } from '../files/file-kind.js';
 
 /** `typed` if any file is in our format, or else `unconverted` if any is in one of Ansible's. */
 export type SourceFormat = 'typed' | 'unconverted' | 'unknown';
@@ -63,9 +63,14 @@ function classify(system: System, path: string, visited = new Set<string>()): So
   const kind = system.kindOf(path);
   if (kind === 'file') {
     if (isProgramLink(system, path)) return 'typed';
-    const origin = visited.size === 0 ? 'named' : 'in-named-folder';
-    if (origin !== 'named' && !sourceName.test(basename(path))) return 'unknown';
-    return formatOf(findKind(readLeniently(system, path), origin));
+    const isNamed = visited.size === 0;
+    if (!isNamed && !sourceName.test(basename(path))) return 'unknown';
+    const file = readLeniently(system, path);
+    const fileKind = findKindOfSource(file);
+    // In a folder, a file with some of our sections may be a part of an inventory elsewhere.
+    const isPart =
+      isNamed && fileKind === 'other' && !isList(file.text) && hasOwnSection(file.text);
+    return isPart ? 'typed' : formatOf(fileKind);
   }
   // A pipe can be read only once, and only by us.
   if (kind !== 'folder') return kind === 'other' ? 'typed' : 'unknown';

@@ -9,7 +9,7 @@ import { memo, once } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
-import { listSourceFiles } from '../environments/configured-sources.js';
+import { listSourceFiles } from '../environments/source-folders.js';
 import { findEnvironments } from '../environments/find-environments.js';
 import { findKind, isNeverInventory } from '../files/file-kind.js';
 import { listProjectFiles } from '../playbooks/all-files.js';

@@ -7,7 +7,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Source } from '../../base/source/source.js';
 import { hasShebang } from '../../base/text/shebang.js';
-import { hasOwnSection, isList, readSections, recognize } from '../../inventory/load/recognize.js';
+import { hasOwnShape, isList, readSections, recognize } from '../../inventory/load/recognize.js';
 import { sections as ownSections } from '../../inventory/schema/sections.js';
 
 /**
@@ -16,54 +16,83 @@ import { sections as ownSections } from '../../inventory/schema/sections.js';
  */
 export type FileKind = 'typed' | 'static' | 'dynamic' | 'encrypted' | 'playbook' | 'other';
 
-/**
- * How we came to a file. One that the user or a setting calls an inventory needs less evidence than
- * one that a search has `found`: it may have any name, and mistakes.
- */
-export type FileOrigin = 'named' | 'in-named-folder' | 'found';
+export interface Identity {
+  readonly kind: FileKind;
+  /**
+   * False if the file has that kind only when the user or a setting calls it an inventory. It may
+   * then have any name, and mistakes.
+   */
+  readonly isEvident: boolean;
+  /** It may as well be a broken inventory of ours, or a part of one, whose errors must be reported. */
+  readonly mayBeTyped?: boolean;
+}
 
 type TextFile = Pick<Source, 'path' | 'text'>;
 
-export function findKind(file: TextFile, origin: FileOrigin = 'found'): FileKind {
-  return origin === 'found' ? findKindInSearch(file) : findKindOfSource(file, origin);
+/** The kind of a file that a search has come across. */
+export function findKind(file: TextFile): FileKind {
+  const { kind, isEvident } = identify(file);
+  return isEvident ? kind : 'other';
 }
 
-const findKindInSearch = /* @__PURE__ */ oncePerObject(({ path, text }: TextFile): FileKind => {
-  if (isVaultText(text)) return 'encrypted';
-  if (/\.ya?ml(?:\.sample)?$/.test(path) && looksLikePlaybook(text)) return 'playbook';
+/** The kind of a file that is said to be an inventory. */
+export function findKindOfSource(file: TextFile): FileKind {
+  const { kind, mayBeTyped = false } = identify(file);
+  return mayBeTyped ? 'other' : kind;
+}
+
+const other: Identity = { kind: 'other', isEvident: true };
+
+const identify = /* @__PURE__ */ oncePerObject(({ path, text }: TextFile): Identity => {
+  if (isVaultText(text)) return { kind: 'encrypted', isEvident: true };
   const name = basename(path);
-  if (isNeverInventory(path)) return 'other';
+  if (/\.ya?ml(?:\.sample)?$/.test(name) && looksLikePlaybook(text))
+    return { kind: 'playbook', isEvident: true };
+  const isCandidate = !isNeverInventory(path);
   const mayBeYaml = /^[^.]+$|\.(?:ya?ml|json)\b/.test(name) && !isList(text);
-  if (mayBeYaml && recognize(path, text) !== undefined) return 'typed';
-  if (text.startsWith('#!'))
-    return text.includes('--list') && /--host\b|_meta/.test(text) ? 'dynamic' : 'other';
-  if (name.endsWith('.toml'))
-    return /^\[.*\bhosts\b|^(?:hosts|children)\b/m.test(text) ? 'static' : 'other';
-  if (hasIniForm(path, text)) return 'static';
-  if ((mayBeYaml || name.endsWith('.config')) && /^plugin: *["']?\w/m.test(text)) return 'dynamic';
-  return mayBeYaml && /(?:^ {0,8}|[{,] *)["']?(?:hosts|children)["']? *:/m.test(text)
-    ? 'static'
-    : 'other';
+  if (recognize(path, text) !== undefined)
+    return { kind: 'typed', isEvident: isCandidate && mayBeYaml };
+  const isData = isCandidate && !text.startsWith('#!');
+  const isToml = name.endsWith('.toml');
+  if (!/\.(?:ya?ml|json)$/.test(name)) {
+    if (hasShebang(text) || text.startsWith('\x7fELF'))
+      return { kind: 'dynamic', isEvident: isCandidate && answersAnsible(text) };
+    const isEvident = isData && (isToml ? hasTomlGroups(text) : hasIniForm(path, text));
+    const isIni = name.endsWith('.ini') || startsLikeIni(text);
+    if (isIni || isEvident) return { kind: 'static', isEvident, mayBeTyped: !isIni };
+  }
+  if (looksLikePlaybook(text)) return { kind: 'playbook', isEvident: false };
+  return identifyMap(text, isData && (mayBeYaml || name.endsWith('.config')));
 });
 
-/** Which of Ansible's plugins would take a source. What may be a broken inventory of ours is never `static`. */
-function findKindOfSource({ path, text }: TextFile, origin: FileOrigin): FileKind {
-  if (isVaultText(text)) return 'encrypted';
-  if (recognize(path, text) !== undefined) return 'typed';
-  const name = basename(path);
-  if (!/\.(?:ya?ml|json)$/.test(name)) {
-    if (hasShebang(text) || text.startsWith('\x7fELF')) return 'dynamic';
-    if (name.endsWith('.ini') || startsLikeIni(text)) return 'static';
-  }
-  if (looksLikePlaybook(text)) return 'playbook';
-  if (isList(text)) return 'other';
+const groupKey = /(?:^ {0,8}|[{,] *)["']?(?:hosts|children)["']? *:/m;
+
+/** An inventory in YAML or JSON, or the configuration of a plugin. */
+function identifyMap(text: string, hasFittingName: boolean): Identity {
+  // Most files of a search end here, without being scanned.
+  if (!/\b(?:all|plugin|hosts|children)["']?\s*:/.test(text) || isList(text)) return other;
   const sections = readSections(text);
-  if (sections.has('all')) return 'static';
-  if (hasOwnSection(text)) return origin === 'named' ? 'typed' : 'other';
-  if (sections.has('plugin')) return 'dynamic';
-  const isGroup = ([key, value]: readonly [string, string]): boolean =>
-    !ownSections.has(key) && !key.startsWith('x-') && /\b(?:hosts|children)["']?\s*:/.test(value);
-  return [...sections].some(isGroup) ? 'static' : 'other';
+  const isLikeOurs = !sections.has('all') && hasOwnShape(sections);
+  const namesPlugin = /^plugin: *["']?\w/m.test(text);
+  if (namesPlugin || (sections.has('plugin') && !sections.has('all')))
+    return { kind: 'dynamic', isEvident: hasFittingName && namesPlugin, mayBeTyped: isLikeOurs };
+  const hasGroup = [...sections].some(
+    ([key, value]) =>
+      key === 'all' ||
+      (!ownSections.has(key) &&
+        !key.startsWith('x-') &&
+        /\b(?:hosts|children)["']?\s*:/.test(value)),
+  );
+  const isEvident = hasFittingName && groupKey.test(text);
+  return { kind: 'static', isEvident, mayBeTyped: isLikeOurs || !hasGroup };
+}
+
+function answersAnsible(script: string): boolean {
+  return script.startsWith('#!') && script.includes('--list') && /--host\b|_meta/.test(script);
+}
+
+function hasTomlGroups(text: string): boolean {
+  return /^\[.*\bhosts\b|^(?:hosts|children)\b/m.test(text);
 }
 
 /** Whether the first line that is not a comment is a heading or a host. */

@@ -26,7 +26,8 @@ import {
 } from '../ask/log-diagnostics.js';
 import { failureDiagnostics } from '../ask/failure-diagnostics.js';
 import { skippedFiles } from '../ask/unused-files.js';
-import { defaultIgnoredNames, findSourceFiles, type IgnoredNames } from '../ask/source-files.js';
+import { findSourceFiles } from '../ask/source-files.js';
+import { defaultIgnoredNames, type IgnoredNames } from '../environments/source-folders.js';
 import {
   findSourceFolders,
   readPlaySettings,

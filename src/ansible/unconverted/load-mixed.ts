@@ -12,7 +12,8 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js
 import { everything } from '../../inventory/resolve/select.js';
 import { fileStart } from '../ask/log-diagnostics.js';
 import type { StandIn } from '../ask/session.js';
-import { defaultIgnoredNames, findSourceFiles } from '../ask/source-files.js';
+import { findSourceFiles } from '../ask/source-files.js';
+import { defaultIgnoredNames } from '../environments/source-folders.js';
 import { listTypedSources } from '../environments/configured-sources.js';
 import { findKind } from '../files/file-kind.js';
 import type { OpenInventory } from '../layers/open-inventory.js';

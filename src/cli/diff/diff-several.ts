@@ -1,6 +1,7 @@
 /** `diff` for several environments. One that cannot be compared does not stop the others. */
 import { resolve } from 'node:path';
-import { defaultIgnoredNames, findSourceFiles } from '../../ansible/ask/source-files.js';
+import { findSourceFiles } from '../../ansible/ask/source-files.js';
+import { defaultIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { findAnsible } from '../../ansible/ask/start-driver.js';
 import { findUnreadSources } from '../../ansible/unconverted/unread-sources.js';
 import { pushAll } from '../../base/data/arrays.js';

@@ -108,7 +108,7 @@ export function hasOwnSection(text: string): boolean {
   return hasOwnShape(readSections(text));
 }
 
-function hasOwnShape(sections: Sections): boolean {
+export function hasOwnShape(sections: Sections): boolean {
   return [...ownSections].some(([name, { typicalText }]) =>
     typicalText?.test(sections.get(name) ?? ''),
   );

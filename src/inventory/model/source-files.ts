@@ -5,7 +5,7 @@ import type { FileDefinitions } from './inventory.js';
 import { nonEmptyTextAt, textAt } from './read.js';
 
 /** Absolute paths. A state or a command is not among them: only `refresh` reads it. */
-export function listSourceFiles(inventory: string, files: readonly FileDefinitions[]): string[] {
+export function listRecordFiles(inventory: string, files: readonly FileDefinitions[]): string[] {
   return files
     .flatMap((file) => file.hostSources)
     .flatMap(({ key, value }) => {

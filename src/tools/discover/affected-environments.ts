@@ -1,6 +1,7 @@
 /** Finds the environments that changed files can affect. Nothing runs, not even Ansible. */
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
+import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { openFiles, type Files } from '../../ansible/files/files.js';
 import { listParentFolders, readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
@@ -88,7 +89,7 @@ function listDependencies(search: Search, environment: Environment): Dependencie
   const varsFolders = [...new Set(readings.flatMap((reading) => listVarsFolders(files, reading)))];
   return [
     ...typed.flatMap(({ own }) => own),
-    ['inventory', environment.sources.flatMap((source) => listSourceFiles(search, source))],
+    ['inventory', listInventoryFiles(search, environment)],
     ['inventory', listRemovedSiblings(search, environment)],
     ['variables', varsFolders],
     ['variables', varsFolders.flatMap((folder) => listFilesIn(search, folder))],
@@ -100,12 +101,18 @@ function listDependencies(search: Search, environment: Environment): Dependencie
   ];
 }
 
-/** A list of hosts has none, and Ansible skips the documentation in a folder. */
-function listSourceFiles(search: Search, source: string): readonly string[] {
-  if (!isAbsolute(source)) return [];
-  return search.files.system.kindOf(source) === 'folder'
-    ? listFilesIn(search, source).filter((path) => !/\.(?:md|rst|txt)$/.test(path))
-    : [source];
+/** A list of hosts has none. */
+function listInventoryFiles(
+  { files, hasRemovals }: Search,
+  { sources, config }: Environment,
+): readonly string[] {
+  const { system } = files;
+  const ignored = readIgnoredNames(
+    (config === undefined ? files : files.withConfig(config)).config(),
+  );
+  return listSourceFiles(system, sources.filter(isAbsolute), ignored).filter(
+    (path) => hasRemovals || sources.includes(path) || system.kindOf(path) !== undefined,
+  );
 }
 
 /** The search has no way to know that a removed file was one of the sources in its folder. */

@@ -17,7 +17,7 @@ import {
   readLeniently,
   resolveSources,
 } from '../../ansible/environments/source-format.js';
-import { findKind } from '../../ansible/files/file-kind.js';
+import { findKindOfSource } from '../../ansible/files/file-kind.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { notify } from '../../base/platform/notices.js';
 import type { System } from '../../base/platform/system.js';
@@ -104,7 +104,7 @@ function yieldsToSetting(system: System, path: string): boolean {
   if (system.kindOf(path) !== 'file') return false;
   const file = readLeniently(system, path);
   if (file.text.startsWith('#!/usr/bin/env inventory-script\n')) return false;
-  const kind = findKind(file, 'named');
+  const kind = findKindOfSource(file);
   if (kind === 'playbook') return true;
   const isUnconverted = formatOf(kind) === 'unconverted';
   if (!isUnconverted && !isForeignData(file.text)) return false;

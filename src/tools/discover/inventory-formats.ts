@@ -3,7 +3,8 @@
  * Loads late: only the action asks.
  */
 import { openAnalysis } from '../../ansible/analysis/analysis.js';
-import { defaultIgnoredNames, findSourceFiles } from '../../ansible/ask/source-files.js';
+import { findSourceFiles } from '../../ansible/ask/source-files.js';
+import { defaultIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import type { System } from '../../base/platform/system.js';
 import { expandOperands } from './expand-operands.js';

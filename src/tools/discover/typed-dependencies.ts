@@ -16,7 +16,7 @@ import { loadWorkspace, type Workspace } from '../../inventory/load/load.js';
 import { readDeclarations } from '../../inventory/load/read-declarations.js';
 import type { FileDefinitions, Service } from '../../inventory/model/inventory.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
-import { listSourceFiles } from '../../inventory/model/source-files.js';
+import { listRecordFiles } from '../../inventory/model/source-files.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
 import type { Dependencies } from './dependencies.js';
 
@@ -43,7 +43,7 @@ export function listTypedDependencies(store: FileStore, inventory: string): Type
       ['service', services.flatMap(({ file }) => pathOf(file))],
       ['template', listTemplates(store.system, inventory, services)],
       ['secrets', secretSources.flatMap(({ file }) => pathOf(file))],
-      ['hosts', listSourceFiles(inventory, workspace.files)],
+      ['hosts', listRecordFiles(inventory, workspace.files)],
       ['state', stateOf(workspace.files[0])],
     ],
     ofUpstreams: [

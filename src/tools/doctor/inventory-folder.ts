@@ -3,7 +3,8 @@
  * they are tables, or are meant to be read by the inventory.
  */
 import { findSourceFiles } from '../../ansible/ask/source-files.js';
-import { overlay, type System } from '../../base/platform/system.js';
+import { readIgnoredNames } from '../../ansible/environments/source-folders.js';
+import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { fileWord } from '../../base/text/shell-word.js';
@@ -14,9 +15,6 @@ import { textAt } from '../../inventory/model/read.js';
 import { serviceFiles, taskFiles } from '../../inventory/model/service-files.js';
 import type { LoadedInventory } from '../../pipeline.js';
 import type { CheckResult } from './finding.js';
-
-/** Up to ansible-core 2.18, `.ini` is ignored too. */
-const ignoredByDefault = '.pyc .pyo .swp .bak ~ .rpm .md .txt .rst .orig .cfg .retry'.split(' ');
 
 /** Checks the folders in Ansible's `inventory` setting, and the one that the user has named. */
 export function inspectInventoryFolders(
@@ -73,18 +71,6 @@ function listParts({ workspace, inventory, hostSources }: LoadedInventory): read
   ];
 }
 
-/** The files that Ansible reads in and below a folder. Links can form a loop, so each folder is listed once. */
 function listReadFiles(system: System, folder: string): readonly string[] {
-  const config = readAnsibleConfig(system);
-  const listed = new Set<string>();
-  const listFolder = (path: string): ReturnType<System['listFolder']> => {
-    const real = system.realPath(path);
-    if (listed.has(real)) return [];
-    listed.add(real);
-    return system.listFolder(path);
-  };
-  return findSourceFiles(overlay(system, { listFolder }), [folder], {
-    ignoredEnds: config.get(settings.INVENTORY_IGNORE_EXTS)?.value ?? ignoredByDefault,
-    ignoredPatterns: config.get(settings.INVENTORY_IGNORE_PATTERNS)?.value ?? [],
-  }).read;
+  return findSourceFiles(system, [folder], readIgnoredNames(readAnsibleConfig(system))).read;
 }

@@ -1,9 +1,7 @@
 /** Checks whether Ansible's `inventory` setting names a typed inventory, or still the one that it was imported from. */
 import { basename, dirname } from 'node:path';
-import {
-  findNearestConfig,
-  listSourceFiles,
-} from '../../ansible/environments/configured-sources.js';
+import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
+import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import {
   describeSetting,
   findReplacingSetting,
@@ -11,7 +9,7 @@ import {
 } from '../../ansible/environments/inventory-setting.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import { readSourceNames, type SourceNames } from '../../ansible/file-use/source-names.js';
-import { findKind } from '../../ansible/files/file-kind.js';
+import { findKindOfSource } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
 import { displayName } from '../../base/source/display-name.js';
 import { relativePath } from '../../base/source/relative-path.js';
@@ -81,7 +79,7 @@ function listStaticSources(
 ): readonly { readonly name: string; readonly names: SourceNames }[] {
   return listSourceFiles(files.system, sources).flatMap((path) => {
     const read = files.read(path);
-    return read.ok && findKind(read.value, 'named') === 'static'
+    return read.ok && findKindOfSource(read.value) === 'static'
       ? { name: read.value.name, names: readSourceNames(files, read.value) }
       : [];
   });

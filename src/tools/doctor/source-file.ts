@@ -3,6 +3,7 @@
  * a script, but may parse its text if the script is not run or fails. See `docs/ansible.md`.
  */
 import { basename, dirname, extname, isAbsolute, join } from 'node:path';
+import { isReadInFolder } from '../../ansible/environments/source-folders.js';
 
 import { hasPluginKey } from '../../ansible/environments/plugin-use.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -43,14 +44,10 @@ export function inspectFile(system: System, file: SourceFile): readonly CheckRes
   ]);
 }
 
-/** Names that Ansible ignores if `-i` is a folder. */
-const ignored =
-  /^(?:\.|(?:host_vars|group_vars|vars_plugins)$)|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry)$|~$/;
-
 function inspectFolder(system: System, { path, namedFolder }: SourceFile): readonly CheckResult[] {
   if (namedFolder === undefined) return [];
   const otherFiles = (system.listFolder(namedFolder) ?? []).filter(
-    (name) => !ignored.test(name) && name !== basename(path),
+    (name) => isReadInFolder(name) && name !== basename(path),
   );
   const fileList = otherFiles
     .slice(0, 5)

@@ -192,3 +192,18 @@ describe('without an inventory, the message', () => {
     );
   });
 });
+
+describe('a typed inventory in an inner folder of a configured source', () => {
+  const project = { ...naming('inv'), 'inv/inventory.yaml': typed, 'inv/eu/inventory.yaml': typed };
+
+  it('belongs to the environment, but does not compete for the default', () => {
+    const located = findEnvironment(open(project), {
+      files: [],
+      scriptPath: '/bin/inventory-script',
+    });
+    expect(located.ok && located.value.typed).to.deep.equal([
+      '/p/inv/inventory.yaml',
+      '/p/inv/eu/inventory.yaml',
+    ]);
+  });
+});
