@@ -2,7 +2,7 @@
  * The variables that a play adds to those of the inventory, in Ansible's order: role defaults below
  * them; play `vars`, `vars_files`, role variables and parameters above them.
  */
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { startOf } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf } from '../playbooks/fields.js';
@@ -17,6 +17,7 @@ import {
   type VarsSource,
 } from '../playbooks/role-order.js';
 import { mentions } from '../playbooks/word-search.js';
+import { mergesMaps } from '../vars-files/play-settings.js';
 import { resolveVarsFiles, type PlayHost } from './vars-file-names.js';
 
 export interface PlayVars extends Omit<VarsSource, 'from'> {
@@ -51,7 +52,7 @@ export function playVarsReader(
       const sources = memo(exposedByPlay, play, () => listExposed(project, play));
       return {
         exposed: sources,
-        own: ownSources(play),
+        own: mergesMaps(project.files.all.config()) ? replacingSources(play) : ownSources(play),
         below: load(sources.defaults),
         above: load(sources.vars),
       };
@@ -87,6 +88,22 @@ function ownSources({ node, importVars }: Play): readonly VarsSource[] {
     ...importVars.map((from) => ({ kind: 'import_vars' as const, from })),
   ];
 }
+
+/** The `vars` of an import replace those below them even where Ansible merges maps, so the replaced are left out. */
+const replacingSources = oncePerObject((play: Play): readonly VarsSource[] => {
+  const { importVars } = play;
+  return ownSources(play).map((source) => {
+    const { from } = source;
+    if (typeof from === 'string') return source;
+    const higher = importVars.slice(importVars.indexOf(from) + 1);
+    const entries = from.entries.filter(
+      ({ key }) => !higher.some((vars) => findEntry(vars, key)?.value.kind === 'map'),
+    );
+    return entries.length === from.entries.length
+      ? source
+      : { ...source, from: { ...from, entries } };
+  });
+});
 
 function findValue(sources: readonly PlayVars[], name: string): Node | 'uncertain' | undefined {
   const top = sources.findLast(({ vars }) => findEntry(vars, name) !== undefined);

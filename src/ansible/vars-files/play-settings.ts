@@ -66,7 +66,7 @@ export function readPlaySettings(
       playbookDir === undefined
         ? (config.get(settings.PLAYBOOK_DIR)?.value ?? findProjectFolder(system, config))
         : resolve(system.cwd, playbookDir),
-    mergesMaps: config.get(settings.DEFAULT_HASH_BEHAVIOUR)?.value === 'merge',
+    mergesMaps: mergesMaps(config),
     readsVarsFiles: listVarsPlugins(config).includes('host_group_vars'),
     readsFilesEarly: readsFilesEarly(config),
     varsRoot: config.get(settings.PLAYBOOK_VARS_ROOT)?.value ?? 'top',
@@ -149,4 +149,8 @@ function findSourcesWith(
 function findProjectFolder(system: System, { file }: AnsibleConfig): string | undefined {
   const general = [expandPath(system, system.cwd, '~/.ansible.cfg'), '/etc/ansible/ansible.cfg'];
   return file === undefined || general.includes(file.path) ? undefined : dirname(file.path);
+}
+
+export function mergesMaps(config: AnsibleConfig): boolean {
+  return config.get(settings.DEFAULT_HASH_BEHAVIOUR)?.value === 'merge';
 }

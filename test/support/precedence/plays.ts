@@ -82,6 +82,19 @@ const givenValues = [
     file('f'),
     imported('vars_files: [f.yml]'),
   ),
+  {
+    ...row(
+      "the vars of import_playbook replace the play's, and are merged with the inventory's",
+      "{{ m | sort | join('+') }}: host+outer",
+      typed('', 'vars: {m: {host: 1}}'),
+      playsIn('inner.yml', `vars: {m: {play: 1}, x: "{{ m | sort | join('+') }}"}, tasks: [SHOW]`),
+      {
+        'site.yml': '- {import_playbook: middle.yml, vars: {m: {outer: 1}}}',
+        'middle.yml': '- {import_playbook: inner.yml, vars: {m: {middle: 1}}}',
+      },
+    ),
+    env: { ANSIBLE_HASH_BEHAVIOUR: 'merge' },
+  },
 ];
 
 const template = "{{ hostvars.h.y | default('none') }}";
