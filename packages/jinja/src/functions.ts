@@ -7,6 +7,7 @@ import { dictFrom } from './compare.js';
 import { fail, failRefused } from './error.js';
 import { failBlank, items, requireDefined } from './run.js';
 import { isBlank, isDict, isInt, isObject, omit, undefinedValue, type Value } from './values.js';
+import { lookUpVars } from './vars-lookup.js';
 
 function refused(name: string, reason: string): Definition {
   return {
@@ -17,7 +18,16 @@ function refused(name: string, reason: string): Definition {
   };
 }
 
-const lookup = 'is not available: an inventory can only use its own data';
+function lookup(name: string): Definition {
+  const reason = 'is not available: an inventory can only use its own data';
+  return {
+    ...refused(name, reason),
+    run: (run, _self, args) => {
+      const value = lookUpVars(run, args, name !== 'lookup');
+      return value === undefined ? failRefused(name, reason) : value;
+    },
+  };
+}
 
 const functions: Definitions = {
   range: {
@@ -77,9 +87,9 @@ const functions: Definitions = {
         : undefinedValue(args.text('hint'));
     },
   },
-  lookup: refused('lookup', lookup),
-  query: refused('query', lookup),
-  q: refused('q', lookup),
+  lookup: lookup('lookup'),
+  query: lookup('query'),
+  q: lookup('q'),
   now: refused(
     'now',
     'is not available: it returns the current time, but an inventory must always give the same result',

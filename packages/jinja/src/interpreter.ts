@@ -10,7 +10,7 @@ import { tryEvaluate, type EvalResult, type TemplateText } from './jinja.js';
 import { freshBudget, pooledWork, spend, spendText } from './limits.js';
 import { callDefinition, pluginsOf, shortName } from './registry.js';
 import { renderStatements } from './render.js';
-import { force, type Run } from './run.js';
+import { force, type ReadVariable, type Run } from './run.js';
 import type { Scope } from './session.js';
 import type { Dict, Entry, Key, Raw, Unknown, Value } from './values.js';
 
@@ -20,8 +20,13 @@ export interface Interpreter {
   /**
    * Only during `finish`: evaluates one template, but not those inside a list or map that it
    * returns. An unknown value or an exceeded limit throws an error that `finish` catches.
+   * `readVariable` serves `lookup('vars', …)`, if that needs other treatment than a name.
    */
-  readonly render: (template: TemplateText, lookup: Scope['lookup']) => Value;
+  readonly render: (
+    template: TemplateText,
+    lookup: Scope['lookup'],
+    readVariable?: ReadVariable,
+  ) => Value;
   /** Only during `finish`: counts work of the caller towards the limits. */
   readonly spend: (steps: number) => void;
   /** The unknown value behind an error from `render`; undefined for other errors. */
@@ -48,7 +53,15 @@ export function createInterpreter(): Interpreter {
   const scope: Scope = { lookup, work: pooledWork(), session: { run, locals: noLocals, lookup } };
   return {
     finish: (start) => tryEvaluate('', scope, () => force(run, start())),
-    render: (template, variables) => render(run, template, variables),
+    render: (template, variables, readVariable = (name) => variables(name)) => {
+      const outer = run.readVariable;
+      run.readVariable = readVariable;
+      try {
+        return render(run, template, variables);
+      } finally {
+        run.readVariable = outer;
+      }
+    },
     spend: (steps) => {
       spend(run.budget, steps);
     },

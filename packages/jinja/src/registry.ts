@@ -52,7 +52,8 @@ function table(...parts: readonly Definitions[]): ReadonlyMap<string, Definition
   return new Map(parts.flatMap((part) => Object.entries(part)));
 }
 
-const ipCollectionPrefix = /^ansible\.(?:utils|netcommon)\.(?=ip(?:addr|v4|v6)$)/;
+const ipCollectionPrefix =
+  /^ansible\.(?:(?:utils|netcommon)\.(?=ip(?:addr|v4|v6)$)|utils\.(?=ipwrap$))/;
 
 /**
  * Strips a supported collection prefix: `ansible.builtin.upper` becomes `upper`, and
@@ -75,7 +76,7 @@ export function unknownPlugin(kind: PluginKind, name: string): { message: string
   return name.includes('.')
     ? {
         message,
-        help: 'the only supported filters and tests from collections are `ipaddr`, `ipv4` and `ipv6`',
+        help: 'the only supported filters and tests from collections are `ipaddr`, `ipv4`, `ipv6` and `ipwrap`',
       }
     : { message };
 }

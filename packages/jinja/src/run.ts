@@ -33,7 +33,12 @@ export interface Run {
   resolve(template: Template): Value;
   readonly plugins: Plugins;
   readonly access: Access;
+  /** The variables of the template that is being evaluated. Without it, `lookup('vars', …)` is refused. */
+  readVariable?: ReadVariable | undefined;
 }
+
+/** `hasDefault` is true if the lookup has a value for a variable that does not exist. */
+export type ReadVariable = (name: string, hasDefault: boolean) => Raw | undefined;
 
 /** Attribute and item lookup for the fields of `str.format`. */
 export interface Access {

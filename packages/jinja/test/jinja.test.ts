@@ -87,7 +87,9 @@ describe('jinja: vectors measured with ansible-core', () => {
         .filter(
           ([name, member]) =>
             member.refused === undefined &&
-            !new RegExp(`(?:\\| *(?:ansible\\.builtin\\.)?|map\\(')${name}\\b`).test(text),
+            !new RegExp(`(?:\\| *(?:ansible\\.(?:builtin|utils)\\.)?|map\\(')${name}\\b`).test(
+              text,
+            ),
         )
         .map(([name]) => name),
       ...[...tests]
@@ -148,7 +150,7 @@ function errorOf(text: string, scope: Scope = scopeOf(variables)): ExpressionErr
 describe('jinja: errors point into the expression', () => {
   // The expected position is between ‹ and ›.
   const table: readonly (readonly [string, string])[] = [
-    ['name | ‹ipwrap›', 'unknown filter `ipwrap`'],
+    ['name | ‹ipmath›', 'unknown filter `ipmath`'],
     ['name | ‹uper›', 'unknown filter `uper`'],
     ['name is ‹nope2›', 'unknown test `nope2`'],
     ['1 + ‹nope›', "'nope' is undefined"],
@@ -202,7 +204,7 @@ describe('jinja: errors point into the expression', () => {
       name: 'matc',
     });
     expect(errorOf("name | community.general.json_query('x')")?.help).to.equal(
-      'the only supported filters and tests from collections are `ipaddr`, `ipv4` and `ipv6`',
+      'the only supported filters and tests from collections are `ipaddr`, `ipv4`, `ipv6` and `ipwrap`',
     );
   });
 

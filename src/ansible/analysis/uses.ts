@@ -3,6 +3,7 @@
  * too many possible uses, but none is missing unless the answer has a gap.
  */
 import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { findKind } from '../files/file-kind.js';
 import {
@@ -15,8 +16,10 @@ import {
   type Use,
 } from '../playbooks/file-reads.js';
 import type { Project } from '../playbooks/model.js';
+import { fitsPattern } from '../playbooks/name-pattern.js';
 import { distinctGaps, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
 import { isTemplateFile, mayRead } from '../playbooks/reads.js';
+import { callsLookup } from '../templates/lookup-reads.js';
 import { indexNames } from './name-index.js';
 import { listMissing, mayHoldVariables } from './project-gaps.js';
 
@@ -31,7 +34,7 @@ export interface Uses {
 
 /** `inventory` has the files of the inventory, which count also if they are outside the project. */
 export function findUses(project: Project, name: string, inventory: readonly Source[] = []): Uses {
-  const inFiles = [...searchFiles(project, name, inventory)];
+  const inFiles = [...searchFiles(project, name, inventory, mayReadOpenly)];
   return {
     uses: inFiles.flatMap(({ uses }) => uses),
     gaps: distinctGaps([...listMissing(project), ...inFiles.flatMap(({ gaps }) => gaps)]),
@@ -43,7 +46,7 @@ export function findWrittenUses(project: Project, name: string): readonly Use[] 
   return [...searchFiles(project, name, [], computesNothing)].flatMap(({ uses }) => uses);
 }
 
-/** Whether `findUses` has any use. Files are parsed only up to the first. */
+/** Whether a use has the name, or a part of it. Files are parsed only up to the first. */
 export function isUsed(project: Project, name: string, inventory: readonly Source[] = []): boolean {
   for (const { uses } of searchFiles(project, name, inventory)) if (uses.length > 0) return true;
   return false;
@@ -64,6 +67,7 @@ export function lineAround({ source, start }: Span): Span {
 }
 
 const mayComputeNames = (text: string): boolean => computesNames.test(text);
+const mayReadOpenly = (text: string): boolean => mayComputeNames(text) || callsLookup.test(text);
 const computesNothing = (): boolean => false;
 
 function* searchFiles(
@@ -74,9 +78,11 @@ function* searchFiles(
 ): Generator<Uses> {
   const { files } = project;
   const own = new Set(inventory.map(({ path }) => files.system.realPath(path)));
+  const find = (reads: Reads): readonly Use[] =>
+    mayCompute === mayReadOpenly ? findWithOpenReads(reads, name) : reads.find(name);
   for (const source of inventory)
     if (source.text.includes(name) || mayCompute(source.text))
-      yield { uses: readInventory(files, source).find(name), gaps: [] };
+      yield { uses: find(readInventory(files, source)), gaps: [] };
   const hasName = mayRead(name);
   for (const path of indexNames(project).list(name, mayCompute)) {
     if (own.has(files.system.realPath(path))) continue;
@@ -86,9 +92,27 @@ function* searchFiles(
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
     } else if (hasName(source.text) || mayCompute(source.text)) {
       const { reads, gap } = readFile(files, source);
-      yield { uses: reads.find(name), gaps: gap && hasName(source.text) ? [gap] : [] };
+      yield { uses: find(reads), gaps: gap && hasName(source.text) ? [gap] : [] };
     }
   }
+}
+
+/** What the lookup `template` reads is found in its file. A line that is listed already is not listed again. */
+function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
+  const uses = reads.find(name);
+  const open = reads.open.filter(
+    ({ pattern, through }) => through !== 'file' && fitsPattern(pattern, name),
+  );
+  if (open.length === 0) return uses;
+  const lineOf = ({ span }: Pick<Use, 'span'>): number => positionAt(span.source, span.start).line;
+  const listed = new Set(uses.map(lineOf));
+  const added = new Map(open.map((read) => [lineOf(read), read.span]));
+  return [
+    ...uses,
+    ...[...added].flatMap(([line, span]) =>
+      listed.has(line) ? [] : { how: 'computed' as const, span },
+    ),
+  ];
 }
 
 /** A file that is not valid YAML is scanned as a template, which misses its conditions. */

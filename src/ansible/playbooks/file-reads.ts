@@ -2,6 +2,7 @@
  * The variables that a file or a value reads, certainly or possibly. These facts depend only on its
  * text, and are computed once.
  */
+import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
@@ -10,6 +11,12 @@ import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { scanJinja, type JinjaForm, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
+import {
+  callsLookup,
+  listLookupReads,
+  patternsOfExpression,
+  type LookupRead,
+} from '../templates/lookup-reads.js';
 import { itemsOf } from './fields.js';
 import { fitsPattern, hasFixedText, toPattern, type NamePattern } from './name-pattern.js';
 
@@ -30,6 +37,13 @@ export interface Reads {
   words(): Iterable<string>;
   /** In the order of the text, with computed names last. */
   find(name: string): readonly Use[];
+  /** The names that it may read and does not spell out, also those of which it has no part. */
+  readonly open: readonly OpenRead[];
+}
+
+export interface OpenRead extends Pick<LookupRead, 'through'> {
+  readonly pattern: NamePattern;
+  readonly span: Span;
 }
 
 /** Locating a word is costly, and is left until somebody asks for it. */
@@ -100,6 +114,7 @@ function wholeText(source: Source): Code {
 function collect(read: (collector: Collector) => void): Reads {
   const words = new Map<string, Word[]>();
   const computed: (Use & { readonly pattern: NamePattern })[] = [];
+  const open: OpenRead[] = [];
   const add = (name: string, word: Word): void => void memo(words, name, () => []).push(word);
   read({
     scan(code, form) {
@@ -124,6 +139,7 @@ function collect(read: (collector: Collector) => void): Reads {
         } else if (nameKinds.has(kind))
           add(text, { how: classify(token, index, tokens), code, start });
       }
+      if (callsLookup.test(code.value)) pushAll(open, listOpenReads(code, tokens, add));
     },
     match(source, pattern) {
       const code = wholeText(source);
@@ -145,9 +161,29 @@ function collect(read: (collector: Collector) => void): Reads {
   };
   return {
     words: () => words.keys(),
+    open,
     find: (name) => (words.has(name) ? memo(uses, name, list) : list(name)),
   };
 }
+
+/** Passes the names that lookups spell out to `add`, and returns the rest. */
+function listOpenReads(
+  code: Code,
+  tokens: readonly JinjaToken[],
+  add: (name: string, word: Word) => void,
+): readonly OpenRead[] {
+  return listLookupReads(tokens).flatMap(({ token, pattern, through }) => {
+    if (pattern.length > 1) return { pattern, through, span: wordSpan(code, token) };
+    const [name = ''] = pattern;
+    const call = code.value.slice(token.start, token.start + maxCallLength);
+    const offset = /^\w+$/.test(name) ? call.search(new RegExp(`\\b${name}\\b`)) : -1;
+    if (offset >= 0) add(name, { how: 'name', code, start: token.start + offset });
+    else add(name, { how: 'word', code, start: token.start });
+    return [];
+  });
+}
+
+const maxCallLength = 1000;
 
 const nameKinds: ReadonlySet<JinjaToken['kind']> = new Set([
   'variable',
@@ -217,7 +253,7 @@ function listComputedNames(
   const joint = (offset: number): readonly string[] => (/^[~+]$/.test(wordAt(offset)) ? [''] : []);
   const value = text.slice(1, -1);
   const patterns = /varnames["']$/.test(wordAt(-2))
-    ? value.split('|').map(patternOfExpression)
+    ? patternsOfExpression([value])
     : [[...joint(-1), ...toPattern(value.replaceAll(/%[sd]|\{\d*\}/g, '{{ x }}')), ...joint(1)]];
   return patterns.filter(
     (pattern) => pattern.length > 1 && hasFixedText(pattern) && /^\w{3,}$/.test(pattern.join('')),
@@ -244,13 +280,3 @@ function isInLookup(tokens: readonly JinjaToken[], index: number): boolean {
 }
 
 const lookupName = /(?:^|["'.])extract["']?$|["'.]var(?:name)?s["']$/;
-
-/** Keeps the longest word of a regular expression, which each match contains. */
-function patternOfExpression(expression: string): NamePattern {
-  const words = expression.replaceAll(/\\.|\[[^\]]{0,200}\]|\w[?*]/g, ' ').match(/\w+/g) ?? [];
-  return [
-    '',
-    words.reduce((longest, word) => (word.length > longest.length ? word : longest), ''),
-    '',
-  ];
-}

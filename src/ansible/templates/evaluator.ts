@@ -24,7 +24,7 @@ import {
 } from './convert-value.js';
 import { assess } from './assess.js';
 import type { OldCore } from './controller.js';
-import { addOldCoreNote, isNumberOrNull } from './old-cores.js';
+import { addOldCoreNote, isNumberOrNull, type LookedUp } from './old-cores.js';
 import { createTrial } from './trial.js';
 import { addNotes, createFrame, inherit, type Frame } from './frames.js';
 import {
@@ -308,11 +308,16 @@ function render(state: State, scope: TemplateScope, node: StringNode, frame: Fra
   const parsed = state.parse(node.value);
   if (parsed.obstacle !== undefined) return stopAt(unknownBecause(parsed.obstacle));
   if (parsed.usesSets) addNotes(frame, setOrder);
-  const value = state.interpreter.render(parsed.template, (name) =>
-    state.scopes.lookUp(scope, name, node.variables?.get(name)),
-  );
+  const lookUp = (name: string): Raw | undefined =>
+    state.scopes.lookUp(scope, name, node.variables?.get(name));
+  const asked: LookedUp[] = [];
+  const value = state.interpreter.render(parsed.template, lookUp, (name, hasDefault) => {
+    const raw = lookUp(name);
+    asked.push({ value: raw, hasDefault });
+    return raw;
+  });
   if (parsed.inspectsTypes && frame.hasOpaqueType)
     stopAt(unknownBecause({ kind: 'unsupported', message: 'only Ansible knows this type' }));
-  assess(frame, { scope, node, template: parsed.template, value }, state.oldCore);
+  assess(frame, { scope, node, template: parsed.template, value, asked }, state.oldCore);
   return value;
 }

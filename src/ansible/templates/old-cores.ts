@@ -16,7 +16,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { OldCore } from './controller.js';
 import { isTemplate } from './convert-value.js';
 import type { Frame } from './frames.js';
-import type { TemplateScope } from './scopes.js';
+import { globalNames, type TemplateScope } from './scopes.js';
 import { isOldCoreNote, type ResultNote } from './notes.js';
 
 /** The note is the same for all results of a command. */
@@ -33,18 +33,28 @@ export function isNumberOrNull(value: Value | undefined): boolean {
   return value === null || typeof value === 'bigint' || typeof value === 'number';
 }
 
+/** What the lookup `vars` has found for one name. */
+export interface LookedUp {
+  readonly value: Raw | undefined;
+  readonly hasDefault: boolean;
+}
+
 export interface Rendered {
   readonly scope: TemplateScope;
   readonly node: StringNode;
   readonly template: TemplateText;
   readonly value: Value;
+  readonly asked: readonly LookedUp[];
 }
 
 /** Looks at one template, and not at those that it reads. */
 export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame): boolean {
   const { template, value } = rendered;
-  const mayLack = lookups.some((read) => read.value === undefined || isKind(read.value, 'dict'));
+  const mayLack = lookups.some((read) =>
+    read.value === undefined ? !globalNames.has(read.name) : isKind(read.value, 'dict'),
+  );
   if (isKind(value, 'undefined')) return false;
+  if (rendered.asked.some(failsAtOnce)) return true;
   if (mayLack && guardsFilter(template)) return true;
   if (/\|\s*type_debug\b/.test(template.text)) return true;
   // Up to 2.18, `bool` returns null as it is.
@@ -54,6 +64,11 @@ export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame)
   if (isNumberOrNull(value)) return !core.isNative && !copiesWrittenValue(rendered);
   if (typeof value === 'string') return isLiteral(value, core) && !endsAsText(template, core);
   return typeof value === 'object' && !/^(?:list|dict|omit)$/.test(value.kind);
+}
+
+/** Up to 2.18, the lookup fails for an undefined value even if nothing uses it, or else takes its default. */
+function failsAtOnce({ value, hasDefault }: LookedUp): boolean {
+  return value === undefined ? !hasDefault : isKind(value, 'undefined');
 }
 
 function isKind(value: Raw | undefined, kind: string): boolean {

@@ -3,6 +3,7 @@ import { memo } from '../../base/data/memo.js';
 import { parseTemplate, type TemplateText } from '../../inventory/expr/expressions.js';
 import { readsOfTemplate } from '../../inventory/expr/read-variables.js';
 import { scanJinja } from '../../inventory/expr/scan-jinja.js';
+import { listLookupReads } from './lookup-reads.js';
 import type { Obstacle } from './template-inventory.js';
 
 export type ParsedTemplate = {
@@ -73,9 +74,14 @@ function parse(text: string): ParsedTemplate {
 /** The scanner also reads templates that do not parse, and knows which names a template sets itself. */
 function listPaths(text: string): NamedPaths {
   const paths = new Map<string, (readonly string[])[]>();
-  for (const { kind, text: name } of scanJinja(text, 'template'))
+  const tokens = scanJinja(text, 'template');
+  for (const { kind, text: name } of tokens)
     if (kind === 'variable' && name !== 'omit') paths.set(name, []);
   for (const { name, keys } of readsOfTemplate(text)) paths.get(name)?.push(keys);
+  for (const {
+    pattern: [name = '', ...open],
+  } of listLookupReads(tokens))
+    if (open.length === 0) paths.set(name, []);
   for (const list of paths.values()) if (list.length === 0) list.push([]);
   return paths;
 }

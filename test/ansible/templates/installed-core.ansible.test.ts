@@ -23,6 +23,7 @@ deep: {z: {b: "{{ nope }}"}}
 with_fact: {a: x, b: "{{ playbook_dir }}"}
 jdk: {release: "17", url: "{{ jdk.release }}.zip"}
 copied: "{{ port }}"
+lacking: "{{ nope }}"
 copied_day: "{{ day }}"
 escaped: "{{ '<' | e }}"
 peers: "[{% for word in words %}'{{ word }}',{% endfor %}]"
@@ -56,6 +57,15 @@ const stable = [
   '[{{ db.host }}]',
   '{{ words | string }}',
   "{{ nope | default('x') | upper }}",
+  "{{ lookup('vars', 'wo' ~ 'rds') }}",
+  "{{ lookup('ansible.builtin.vars', 'quoted', 'inventory_hostname') }}",
+  "{{ lookup('ansible.legacy.vars', 'quoted', 'port') }}",
+  "{{ query('vars', 'quoted') + q('vars', 'db', wantlist=false) + lookup('vars') }}",
+  "{{ lookup('vars', *['quoted'], wantlist=true) }}",
+  "{{ q('vars', 'nope', 'db.port', 'nothing', 'range', default='') }}",
+  "{{ lookup('vars', 'quoted') | default('x') }}",
+  "{% set quoted = 'local' %}{{ lookup('vars', 'quoted') }}",
+  "{{ q('vars', 1, errors='ignore') }}",
 ];
 
 /** Known, but different up to 2.18. */
@@ -76,6 +86,11 @@ const changed = [
   'x{{ nope | default(omit) }}',
   'x{{ db | dictsort }}',
   'x{{ db | combine(deep) | length }}',
+  "{{ lookup('vars', 'port') }}",
+  "x{{ lookup('vars', 'broken').a }}",
+  "{{ lookup('vars', 'port', 'nope') | default('x') }}",
+  "{{ q('vars', 'nope', 'quoted') | last }}",
+  "{{ lookup('vars', 'lacking', default='x') | default('y') }}",
 ];
 
 /** The play fails on all cores. */
@@ -90,6 +105,9 @@ const failing = [
   '{{ ({"x": nope} | combine(db)).host }}',
   '{{ deep | combine({"z": {"c": 1}}) | length }}',
   '{{ [broken] | flatten | length }}',
+  "{{ lookup('vars', 'nope', errors='ignore') }}",
+  "{{ lookup('vars', 'nope', default=none) }}",
+  "{{ lookup('vars', ['port']) }}",
 ];
 
 /** Only Ansible knows these. */
@@ -103,6 +121,8 @@ const unsupported = [
   "{% set x = '<' | e %}{{ x.replace('l', '<') }}",
   "x{{ ['<' | e] }}",
   "{{ escaped + '<' }}",
+  "{{ lookup('env', 'HOME') }}",
+  `{{ lookup('vars', '{{ "port" }}') }}`,
 ];
 
 interface Result {

@@ -14,11 +14,15 @@ const readers = {
   as_key: ['{{ by_secret[secret[:2]] | upper }}', 'CHOSEN'],
   in_map: ['{{ wrapper | to_json | upper }}', '{"INNER": "HUNTER2"}'],
   other_host: ['{{ hostvars.web2.direct | reverse }}', '2retnuh'],
+  looked_up: ["{{ lookup('vars', 'sec' ~ 'ret') | title }}", 'Hunter2'],
+  queried: ["{{ q('vars', 'otherwise', 'direct') | join('-') }}", 'x-hunter2'],
+  as_name: ["{{ lookup('vars', secret, default='unnamed') | upper }}", 'UNNAMED'],
   fallback: ["{{ by_secret[secret ~ '!'] | default('absent') | upper }}", 'ABSENT'],
 } as const;
 
 const failing = {
   failure: '{{ by_secret[secret | upper] }}',
+  no_name: "{{ lookup('vars', secret | upper) }}",
   cycle: "{{ cycle if secret else '' }}",
 };
 

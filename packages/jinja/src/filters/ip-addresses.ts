@@ -1,10 +1,10 @@
 /**
- * The filters `ipaddr`, `ipv4` and `ipv6` of `ansible.utils`. They return `false` for values that are not an address or
- * network.
+ * The filters `ipaddr`, `ipv4`, `ipv6` and `ipwrap` of `ansible.utils`. For a value that is not an address or network,
+ * `ipwrap` returns the value, and the others `false`.
  */
 import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { truthy } from '../compare.js';
-import { fail } from '../error.js';
+import { fail, isFatal, JinjaError } from '../error.js';
 import {
   addressText,
   firstAddress,
@@ -114,7 +114,34 @@ function byIndex({ network, isNetwork }: QueriedValue, query: string): Value {
   return `${addressText(value, network.version)}/${network.prefix}`;
 }
 
+/** The collection ignores positional arguments, and returns the value if a query fails. */
+const ipwrap: Definition = {
+  signature: '* **',
+  description: 'the value, with IPv6 addresses in square brackets',
+  run: (run, value, { named }) => {
+    if (typeof value !== 'string' && typeof value !== 'boolean' && !isList(value))
+      return fail('type', `Unrecognized type <${typeName(value)}> for ipwrap filter <value>`);
+    if ([...named.keys()].some((name) => name !== 'query'))
+      return fail('type', '`ipwrap` has no argument but `query`');
+    const query = str(run, named.get('query') ?? '');
+    const wrap = (item: Value): Value => {
+      const answer = runQuery(run, item, query, undefined);
+      return truthy(answer)
+        ? runQuery(run, isList(value) ? item : answer, 'wrap', undefined)
+        : item;
+    };
+    const listed = isList(value) ? items(run, value) : undefined;
+    try {
+      return listed === undefined ? wrap(value) : { kind: 'list', items: listed.map(wrap) };
+    } catch (error) {
+      if (error instanceof JinjaError && !isFatal(error)) return value;
+      throw error;
+    }
+  },
+};
+
 export const ipFilters: Definitions = {
+  ipwrap,
   ipaddr: filterOf(
     'ipaddr',
     'an IP address or network, or the result of a query on it',

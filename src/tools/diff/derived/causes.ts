@@ -1,75 +1,14 @@
 /** Finds the change that makes the result of a template differ, by following what the template reads. */
 import { readsIn } from '../../../ansible/playbooks/file-reads.js';
-import type { Path } from '../../../ansible/templates/convert-value.js';
-import type { Evaluator } from '../../../ansible/templates/evaluator.js';
 import { groupsByHost } from '../../../ansible/templates/magic-variables.js';
 import { listReads, type Read } from '../../../ansible/templates/reads.js';
 import type { TemplateScope } from '../../../ansible/templates/scopes.js';
 import type { TemplateInventory } from '../../../ansible/templates/template-inventory.js';
-import { memo, once } from '../../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Change } from '../model.js';
-
-export interface ChangeIndex {
-  /** By the name of the variable in Ansible, then by host. */
-  readonly variables: ReadonlyMap<string, ReadonlyMap<string, readonly Change[]>>;
-  /** The changes of hosts, tags, groups and services. */
-  readonly structure: readonly Change[];
-  /** The changes in `structure` that concern each host. */
-  readonly memberships: ReadonlyMap<string, readonly Change[]>;
-}
-
-const structural: ReadonlySet<Change['subject']> = new Set([
-  'host',
-  'tag',
-  'group',
-  'service',
-  'option',
-]);
-
-export function indexChanges(
-  changes: readonly Change[],
-  nameInAnsible: (name: string) => string,
-): ChangeIndex {
-  const variables = new Map<string, Map<string, Change[]>>();
-  const memberships = new Map<string, Change[]>();
-  const structure = changes.filter(({ subject }) => structural.has(subject));
-  for (const change of changes) {
-    if (change.subject !== 'variable') continue;
-    const name = nameInAnsible(change.keys[0] ?? '');
-    const byHost = memo(variables, name, () => new Map<string, Change[]>());
-    for (const host of change.hosts ?? []) memo(byHost, host, () => []).push(change);
-  }
-  for (const change of structure) {
-    const { subject, action, name, hosts = [], old } = change;
-    if (subject !== 'host' && action === 'changed') continue;
-    for (const host of subject === 'host' ? [name, old?.name ?? name, ...hosts] : hosts)
-      memo(memberships, host, () => []).push(change);
-  }
-  return { variables, structure, memberships };
-}
-
-/** The change of a host's variable at, above or below a path. */
-export function findChangeAt(
-  { variables }: ChangeIndex,
-  host: string,
-  path: Path,
-): Change | undefined {
-  return variables
-    .get(String(path[0]))
-    ?.get(host)
-    ?.find(({ keys }) =>
-      keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key)),
-    );
-}
-
-/** A value of a host on one side. */
-export interface Start {
-  readonly evaluator: Evaluator;
-  readonly scope: TemplateScope;
-  readonly node: Node;
-  readonly path: Path;
-}
+import { findChangeAt, type ChangeIndex } from './change-index.js';
+import { createOpenReadComparer, type Start } from './open-reads.js';
 
 interface CauseContext {
   readonly index: ChangeIndex;
@@ -84,6 +23,7 @@ interface CauseContext {
 /** Returns a function that gives the first change that a value reads, at any depth. */
 export function createCauseFinder(context: CauseContext): (start: Start) => Change | undefined {
   const causeOfRead = createReadComparer(context);
+  const causeOfOpenReads = createOpenReadComparer(context.index, context.roots);
   // Many hosts read the same value through `hostvars`, and many values the same variable.
   const causes = new WeakMap<TemplateScope, Map<Node, Change | undefined>>();
   const find = ({ evaluator, scope, node, path }: Start, depth: number): Change | undefined => {
@@ -99,7 +39,11 @@ export function createCauseFinder(context: CauseContext): (start: Start) => Chan
       ofScope.set(node, cause);
       return cause;
     }
-    return undefined;
+    const cause = causeOfOpenReads({ evaluator, scope, node, path }, (next) =>
+      find(next, depth + 1),
+    );
+    ofScope.set(node, cause);
+    return cause;
   };
   return (start) => find(start, 0);
 }
@@ -134,8 +78,13 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
     const groups = findDiffering(before, after);
     return groups && firstFor([host], groups);
   };
+  const listComputed = oncePerObject((template: Node) =>
+    [...variables.keys(), ...roots.keys()].filter(
+      (name) => readsIn(template).find(name).length > 0,
+    ),
+  );
   const causeOfWords = (template: Node, host: string): Change | undefined => {
-    for (const word of readsIn(template).words()) {
+    for (const word of [...readsIn(template).words(), ...listComputed(template)]) {
       const byHost = variables.get(word) ?? variables.get(roots.get(word) ?? '');
       const [change] = byHost?.get(host) ?? byHost?.values().next().value ?? [];
       if (change !== undefined) return change;

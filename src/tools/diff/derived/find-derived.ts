@@ -22,13 +22,9 @@ import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host
 import type { HostPair } from '../match-hosts.js';
 import type { Change, Side, SideKey } from '../model.js';
 import { sameValue } from '../node-differences.js';
-import {
-  createCauseFinder,
-  findChangeAt,
-  indexChanges,
-  type ChangeIndex,
-  type Start,
-} from './causes.js';
+import { createCauseFinder } from './causes.js';
+import { findChangeAt, indexChanges, type ChangeIndex } from './change-index.js';
+import type { Start } from './open-reads.js';
 import { createCollector, type Collector } from './collect.js';
 import { chargingOmitted, createAllowance, type Allowance } from './allowance.js';
 import { createPublisher, type EvaluatedSide } from './publish.js';
@@ -135,11 +131,7 @@ function createNoveltyTest(
   const { ansible } = current.resolved.inventory;
   const names = new Set([...unseen].flatMap((name) => [name, variableName(name, ansible)]));
   // Through these, a template reads variables that it does not name.
-  const indirect = [
-    'vars',
-    'varnames',
-    ...(changed.some((name) => names.has(name)) ? ['hostvars'] : []),
-  ];
+  const indirect = ['vars', ...(changed.some((name) => names.has(name)) ? ['hostvars'] : [])];
   const isSetting = (name: string): boolean => name.startsWith('ansible_');
   const reached = [readers, findReaders(old.resolved)].map((own) => {
     const aliases = [...names].some(isSetting) ? [...own.keys()].filter(isSetting) : [];

@@ -22,7 +22,7 @@ import {
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import type { HostPair } from '../match-hosts.js';
 import type { SideKey } from '../model.js';
-import { findChangeAt, type ChangeIndex } from './causes.js';
+import { findChangeAt, type ChangeIndex } from './change-index.js';
 import { isLimited, markUntouched, type HostSide } from './mark-untouched.js';
 
 export interface EvaluatedSide {

@@ -2,7 +2,7 @@
  * Finds the variables that a change may reach through templates, from what their text reads.
  * It may find too many, but never too few, and saves evaluating all the others.
  */
-import { readsIn } from '../../../ansible/playbooks/file-reads.js';
+import { readsIn, type OpenRead } from '../../../ansible/playbooks/file-reads.js';
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { memo } from '../../../base/data/memo.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
@@ -16,13 +16,22 @@ export type Readers = ReadonlyMap<string, ReadonlySet<string>>;
 /** The key of the variables whose templates read nothing, such as `{{ 1 + 1 }}`. */
 const nothing = '';
 
+export function readsOtherHosts({ through }: OpenRead): boolean {
+  return through === 'file' || through === 'plugin';
+}
+
 /** Reads each map of variables once, however many hosts get it. */
 export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInventory): Readers {
   const readers = new Map<string, Set<string>>();
   const add = (key: string, value: Node): void => {
     if (!containsTemplate(value)) return;
     const name = variableName(key, inventory.ansible);
-    const words = [...readsIn(value).words()];
+    const reads = readsIn(value);
+    // Like these two, a lookup reads variables that the template does not name.
+    const words = [
+      ...reads.words(),
+      ...reads.open.map((read) => (readsOtherHosts(read) ? 'hostvars' : 'vars')),
+    ];
     for (const word of words.length > 0 ? words : [nothing])
       memo(readers, word, () => new Set<string>()).add(name);
   };
