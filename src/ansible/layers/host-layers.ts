@@ -131,6 +131,7 @@ export function describeLayer({
 
 const otherLayers = {
   tool: 'inventory-script',
+  ansible: "Ansible's own variable",
   play_vars: "the play's vars",
   import_vars: 'vars of import_playbook',
   role_defaults: 'default of role',

@@ -16,6 +16,7 @@ import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../layers/play-view.js';
 import { warnOfGaps } from '../playbooks/gap-messages.js';
 import type { Project, TaskScope } from '../playbooks/model.js';
+import { warnOfHiddenValues, withoutHiddenValues } from './hidden-values.js';
 import { openPlays, openProjectOf, type Plays } from './open-plays.js';
 import { findUncertainty } from './possible-values.js';
 import { contentsOf } from '../playbooks/scopes.js';
@@ -29,6 +30,8 @@ export interface PlaybookOptions extends PlayOptions {
 /** What the tasks of a play see outside its roles. It has only the hosts that the play can apply to. */
 export interface PlayView extends Outcome<ResolvedInventory> {
   readonly scope: TaskScope;
+  /** The variables that are left out, because Ansible's own hide them. */
+  readonly hidden: readonly string[];
 }
 
 /** The named playbooks, or without any the whole project with its services. */
@@ -51,7 +54,9 @@ export function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): read
   return plays.project.plays.flatMap((play) => {
     const own = hosts.filter(({ host }) => plays.appliesTo(play, host.name) !== 'no');
     const [scope] = own.length === 0 ? [] : contentsOf(plays.project, play).scopes;
-    return scope === undefined ? [] : { scope, ...plays.view(scope, own) };
+    return scope === undefined
+      ? []
+      : { scope, ...withoutHiddenValues(plays.inventory, plays.view(scope, own)) };
   });
 }
 
@@ -148,6 +153,7 @@ function warnOfUncertainty(
     .map(({ name }) => name);
   const message = `${someNames(names)} may be overridden while the plays run`;
   return [
+    ...warnOfHiddenValues(views, isUsed),
     ...warnOfGaps([...plays.project.gaps, ...results.flatMap(({ gaps }) => gaps)]),
     ...(names.length === 0
       ? []

@@ -10,8 +10,10 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { explainLeaves, type Leaf } from '../layers/fold.js';
 import { layersOf } from '../layers/host-layers.js';
+import { isOwnName } from '../layers/own-names.js';
 import { readsIn } from '../playbooks/file-reads.js';
-import type { Play, TaskScope } from '../playbooks/model.js';
+import type { TaskScope } from '../playbooks/model.js';
+import { withOwnLayer } from './hidden-values.js';
 import type { Plays, ScopeLayers } from './open-plays.js';
 import { findUncertainty, type Uncertainty } from './possible-values.js';
 import { mayRead, readsByName } from '../playbooks/reads.js';
@@ -51,7 +53,7 @@ export function askPlays(
     const [seen = host] = value.hosts;
     const layers = layersOf(seen, value.inventory);
     const answer = {
-      leaves: explainLeaves(layers, keys),
+      leaves: explainLeaves(withOwnLayer(plays.inventory, layers, name, scope), keys),
       playLayers: [...below, ...above],
       sources: layers.map(({ vars }) => vars.source),
       warnings,
@@ -59,13 +61,17 @@ export function askPlays(
     };
     return [answer, seen];
   };
-  const keyOfPlay = (play: Play): string =>
-    [play.folder.path, ...plays.listJoined(play, host.host.name)].join('\n');
+  const keyOfScope = ({ play, use }: TaskScope): string =>
+    [
+      play.folder.path,
+      isOwnName(name) && use !== undefined,
+      ...plays.listJoined(play, host.host.name),
+    ].join('\n');
   const byPlay = new Map<string, Map<ScopeLayers, Seen>>();
   const byScope = new Map<TaskScope, Seen>();
   const look = (scope: TaskScope): Seen =>
     memo(byScope, scope, () => {
-      const byLayers = memo(byPlay, keyOfPlay(scope.play), () => new Map<ScopeLayers, Seen>());
+      const byLayers = memo(byPlay, keyOfScope(scope), () => new Map<ScopeLayers, Seen>());
       return memo(byLayers, plays.listLayers(scope, host), (layers) => compute(scope, layers));
     });
   return {

@@ -37,7 +37,7 @@ import {
 } from './obstacles.js';
 import type { Span } from '../../base/source/source.js';
 import { createSecretReader, type SecretOptions } from './read-secret.js';
-import { createScopes, type TemplateScope, type Scopes, type Trial } from './scopes.js';
+import { createScopes, findHidden, type TemplateScope, type Scopes, type Trial } from './scopes.js';
 import {
   createTemplateReader,
   type NamedPaths,
@@ -52,11 +52,13 @@ export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'>
   readonly inventory: TemplateInventory;
   /** Evaluates a value of a host with all its templates. `path` names it in the chain of a cycle. */
   readonly evaluate: (scope: TemplateScope, node: Node, path: Path) => Evaluation;
-  /** Evaluates an expression, such as a condition. Its result gets the position `span`. */
+  /** Evaluates an expression, such as a condition. Its result gets the position `span`.
+   * With `asksInventory`, a name such as `environment` is the host's variable even though Ansible would hide it. */
   readonly evaluateExpression: (
     scope: TemplateScope,
     expression: Expression,
     span: Span,
+    asksInventory?: boolean,
   ) => Evaluation;
   /** What a template has looked up when it was evaluated in this scope, in order. */
   readonly listLookups: (scope: TemplateScope, node: StringNode) => readonly Lookup[];
@@ -146,11 +148,11 @@ function openEvaluator(
         : finish(state, node, () => convert(node, path, scope));
       return complete(state, evaluation, { scope, node, path });
     },
-    evaluateExpression: (scope, { text, node }, span) => {
+    evaluateExpression: (scope, { text, node }, span, asksInventory = false) => {
       noteWritten(text);
       return finish(state, span, () =>
         interpreter.render({ text, statements: [{ type: 'output', value: node }] }, (name) =>
-          scopes.lookUp(scope, name),
+          scopes.lookUp(scope, name, asksInventory ? findHidden(scope, name) : undefined),
         ),
       );
     },

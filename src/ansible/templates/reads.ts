@@ -8,7 +8,7 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { listTemplates, type FoundTemplate, type Path } from './convert-value.js';
 import type { Evaluator } from './evaluator.js';
 import { findMagicValue } from './magic-variables.js';
-import { describeUnset, globalNames, type TemplateScope } from './scopes.js';
+import { describeUnset, globalNames, isMagic, type TemplateScope } from './scopes.js';
 import type { Obstacle } from './template-inventory.js';
 
 export type Read = {
@@ -102,8 +102,9 @@ function readPath(
   [name = '', ...keys]: readonly string[],
 ): Read {
   const path: (string | number)[] = [name];
-  const magic = findMagicValue(inventory, scope.host, name);
-  let node = magic === undefined ? scope.variables.get(name) : undefined;
+  const isOfAnsible = isMagic(scope, name);
+  const magic = isOfAnsible ? findMagicValue(inventory, scope.host, name) : undefined;
+  let node = isOfAnsible ? undefined : scope.variables.get(name);
   if (node === undefined) {
     const value = magic ?? describeUnset(scope, name);
     return value === undefined || (typeof value === 'object' && 'kind' in value)

@@ -8,6 +8,7 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import type { Variable } from '../../inventory/resolve/variables.js';
 import { foldValue } from '../layers/fold.js';
 import { layersOf } from '../layers/host-layers.js';
+import { isHiddenByAnsible } from '../layers/own-names.js';
 import { carrierNames } from '../output/host-carriers.js';
 import { readBack } from '../output/read-back.js';
 import type { HostVariables, TemplateInventory } from './template-inventory.js';
@@ -55,6 +56,7 @@ export function variablesOfHost(
   return {
     get,
     listLayers,
+    replacesMagic: (name) => ranks.has(name) && !isHiddenByAnsible(name, 'task', listLayers),
     hasUnreadFiles: unread.length > 0,
     listNotes: unread.length > 0 || listPlayNotes !== undefined ? listNotes : undefined,
   };

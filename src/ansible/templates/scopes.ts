@@ -5,6 +5,7 @@
 import { memo } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { lazyDict, list, stopAt, type Raw, type Value } from '../../inventory/expr/expressions.js';
+import { isOwnName, isSetOnTop } from '../layers/own-names.js';
 import {
   isTemplate,
   unknownBecause,
@@ -122,8 +123,24 @@ function findMagic(context: Context, scope: TemplateScope, name: string): Raw | 
     context.current().hasOpaqueType = true;
     return name === 'vars' ? allVariables(context, scope) : context.hostvars;
   }
-  const magic = findMagicValue(context.inventory, scope.host, name);
+  const magic = isMagic(scope, name)
+    ? findMagicValue(context.inventory, scope.host, name)
+    : undefined;
   return typeof magic === 'object' ? list(magic) : magic;
+}
+
+/** Whether a template gets Ansible's value of a name, whatever the host's variables say. */
+export function isMagic({ isTask, variables }: TemplateScope, name: string): boolean {
+  if (!isOwnName(name)) return false;
+  if (isSetOnTop(name, 'role')) return isSetOnTop(name, isTask ? 'task' : 'hostvars');
+  return variables.replacesMagic?.(name) !== true;
+}
+
+/** The host's value of a name that Ansible only sets for a task, such as `environment`. */
+export function findHidden({ variables }: TemplateScope, name: string): Node | undefined {
+  return isSetOnTop(name, 'task') && !isSetOnTop(name, 'hostvars')
+    ? variables.get(name)
+    : undefined;
 }
 
 /** With `isEager`, a variable that is a template is evaluated at once. */
@@ -137,13 +154,12 @@ function find(
   if (magic !== undefined) return magic;
   const frame = context.current();
   const { get, listNotes } = scope.variables;
-  const node = get(name);
+  const node = isMagic(scope, name) ? undefined : get(name);
   if (node === undefined && globalNames.has(name)) return undefined;
   frame.hasUnreadFiles ||= scope.variables.hasUnreadFiles === true;
   if (node === undefined) return findUnset(scope, name, frame);
   if (listNotes !== undefined) addNotes(frame, listNotes(name));
-  if (isCommonFact(name))
-    addNotes(frame, [{ kind: 'run-time', text: `gathering facts replaces \`${name}\`` }]);
+  noteReplacements(scope, name, frame);
   if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
   if (node.kind !== 'map' && node.kind !== 'list') return context.convert(node, [name], scope);
   if (context.inventory.controller?.oldCore !== undefined)
@@ -151,6 +167,15 @@ function find(
   return memo((scope.converted ??= new Map<string, Raw>()), name, () =>
     context.convert(node, [name], scope),
   );
+}
+
+/** Notes where Ansible replaces a variable that is set. */
+function noteReplacements(scope: TemplateScope, name: string, frame: Frame): void {
+  if (isCommonFact(name))
+    addNotes(frame, [{ kind: 'run-time', text: `gathering facts replaces \`${name}\`` }]);
+  if (scope.isTask && isSetOnTop(name, 'role'))
+    addNotes(frame, [{ kind: 'run-time', text: `inside a role, Ansible replaces \`${name}\`` }]);
+  frame.readsDiffering ||= name === 'omit';
 }
 
 function findUnset(scope: TemplateScope, name: string, frame: Frame): string | undefined {
@@ -166,6 +191,14 @@ export function describeUnset(
   { host, variables, isTask, fromSettings }: TemplateScope,
   name: string,
 ): string | Obstacle | undefined {
+  // `hostvars` lacks what Ansible sets for a task.
+  if (!isTask && isSetOnTop(name, 'role') && !isSetOnTop(name, 'hostvars')) return undefined;
+  if (isSetOnTop(name, 'task') && (name === 'environment' || variables.get(name) !== undefined))
+    return {
+      kind: 'run-time',
+      message: `\`${name}\` is set by Ansible while a play runs, whatever the project says`,
+      subject: name,
+    };
   const key = fromSettings?.get(name);
   if (key !== undefined && !hasAlias(name, variables))
     return {

@@ -12,6 +12,8 @@ export interface HostVariables {
   readonly listNotes?: ((name: string) => readonly ResultNote[]) | undefined;
   /** True if a variables file of the host was not read, so that any variable may be set. */
   readonly hasUnreadFiles?: boolean;
+  /** Whether a value takes the place of one that Ansible gives each host, such as `inventory_hostname`. */
+  readonly replacesMagic?: (name: string) => boolean;
   /** Where the values come from, for explanations. */
   readonly listLayers?: () => readonly Layer[];
 }

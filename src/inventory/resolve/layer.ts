@@ -24,6 +24,7 @@ export interface Layer {
     | 'groups'
     | 'keyed_groups'
     | 'tool'
+    | 'ansible'
     | 'group'
     | 'unattributed'
     | VarsKind

@@ -2,7 +2,7 @@
 import { readsIn } from '../../../ansible/playbooks/file-reads.js';
 import { groupsByHost } from '../../../ansible/templates/magic-variables.js';
 import { listReads, type Read } from '../../../ansible/templates/reads.js';
-import type { TemplateScope } from '../../../ansible/templates/scopes.js';
+import { isMagic, type TemplateScope } from '../../../ansible/templates/scopes.js';
 import type { TemplateInventory } from '../../../ansible/templates/template-inventory.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -97,7 +97,7 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
     if (name === 'groups')
       return typeof group === 'string' ? memo(byGroup, group, causeOfGroup) : structure[0];
     if (read.kind === 'whole') return causeOfWords(read.template, scope.host);
-    const change = findChangeAt(index, scope.host, path);
+    const change = isMagic(scope, String(name)) ? undefined : findChangeAt(index, scope.host, path);
     return change ?? (structure.length === 0 ? undefined : causeOfMagic(scope.host, String(name)));
   };
 }

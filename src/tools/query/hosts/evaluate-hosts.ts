@@ -106,8 +106,8 @@ export function evaluateHosts(
     if (where === undefined || parsed?.ok !== true) return withResults(run, tasks, host, listShown);
     const answer = decide(
       run,
-      tasks.map(({ evaluator, scope }) =>
-        evaluator.evaluateExpression(scope, parsed.value, where.span),
+      tasks.map(({ evaluator, scope, play }) =>
+        evaluator.evaluateExpression(scope, parsed.value, where.span, play === undefined),
       ),
     );
     const hasTemplate = tasks.some(({ scope }) => scope.frames.size > 0);

@@ -1,6 +1,7 @@
 /** `get --playbook`: the value on which the plays of a host agree, with warnings unless it is certain. */
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
 import { describePlay, lineOf } from '../../../ansible/playbooks/model.js';
+import { warnOfHiddenValues } from '../../../ansible/plays/hidden-values.js';
 import { viewEachPlay, type PlayView } from '../../../ansible/plays/named-plays.js';
 import type { Plays } from '../../../ansible/plays/open-plays.js';
 import { findUncertainty } from '../../../ansible/plays/possible-values.js';
@@ -40,6 +41,7 @@ export function lookUpInPlays(plays: Plays, listed: ResolvedHost, path: string):
     views: withValue.length > 0 ? withValue : all,
     warnings: [
       ...new Map(unread.map((warning) => [warning.message, warning])).values(),
+      ...warnOfHiddenValues(all, (own) => own === name),
       ...warnOfGaps([...plays.project.gaps, ...uncertainties.flatMap(({ gaps }) => gaps)]),
       ...(origins.size === 0
         ? []
