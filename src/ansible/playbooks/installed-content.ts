@@ -7,7 +7,8 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { listCollectionFolders, listRoleFolders } from './locations.js';
+import { listCollectionFolders } from './collections.js';
+import { listRoleFolders } from './locations.js';
 import type { PlaybookFolder } from './model.js';
 
 /** Returns a function that says whether a real path is in content that a folder of playbooks can use. */

@@ -1,12 +1,11 @@
-/** Where Ansible looks for the roles and collections of a playbook. */
+/** Where Ansible looks for the roles of a playbook. */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
-import { oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
-import { listCollectionsPaths } from '../plugin-setup/locations.js';
+import { findCollection, listSourceCollections, oncePerFolder } from './collections.js';
 import type { PlaybookFolder, Role } from './model.js';
 import type { ProjectFiles } from './project-files.js';
 
@@ -55,16 +54,6 @@ export function listRolesPaths(system: System, config: AnsibleConfig): readonly 
   );
 }
 
-/** Returns a function that computes something once for each folder of playbooks. */
-function oncePerFolder<T>(
-  compute: (system: System, folder: PlaybookFolder) => T,
-): (system: System, folder: PlaybookFolder) => T {
-  const bySystem = oncePerObject((system: System) =>
-    oncePerObject((folder: PlaybookFolder) => compute(system, folder)),
-  );
-  return (system, folder) => bySystem(system)(folder);
-}
-
 /** The folders that hold nothing but roles, in Ansible's order. */
 export const listRoleFolders = oncePerFolder((system, { path, config }) =>
   [join(path, 'roles'), ...listRolesPaths(system, config)].filter(
@@ -72,50 +61,59 @@ export const listRoleFolders = oncePerFolder((system, { path, config }) =>
   ),
 );
 
-export const listCollectionFolders = oncePerFolder((system, { path, config }) =>
-  [join(path, 'collections'), ...listCollectionsPaths(system, config)].map((folder) =>
-    join(folder, 'ansible_collections'),
-  ),
-);
-
-/** The folder of an installed collection such as `acme.web`. */
-export function findCollection(
-  files: ProjectFiles,
-  folder: PlaybookFolder,
-  name: string,
-): string | undefined {
-  if (!/^\w+\.\w+$/.test(name)) return undefined;
-  return listCollectionFolders(files.system, folder)
-    .map((parent) => join(parent, ...name.split('.')))
-    .find((candidate) => files.system.kindOf(candidate) === 'folder');
-}
-
 export interface RoleSearch {
   readonly folder: PlaybookFolder;
   /** The keyword `collections`. */
   readonly collections: readonly string[];
   /** The role that names the other as a dependency. */
   readonly parent?: Role | undefined;
+  /** True for `include_role`, whose role is looked up while the play runs. */
+  readonly isIncluded?: boolean;
 }
 
 /** An empty folder, such as a submodule that is not checked out, is not a role. */
 export function findRole(files: ProjectFiles, name: string, search: RoleSearch): Role | undefined {
-  const { folder, collections, parent } = search;
+  const { folder, parent, isIncluded } = search;
+  const { system } = files;
+  const defaultCollection = isIncluded === true ? folder.run?.atEnd : folder.run?.atLoad;
   const isRole = (path: string): boolean => files.listNames(path).length > 0;
   const qualified = /^(\w+\.\w+)\.([\w.]+)$/.exec(name);
-  for (const collection of qualified === null ? collections : [qualified[1] ?? '']) {
-    const home = findCollection(files, folder, collection);
-    const path = home && join(home, 'roles', ...(qualified?.[2] ?? name).split('.'));
-    if (path !== undefined && isRole(path)) return { name, path, collection };
-  }
-  const roleFolders = listRoleFolders(files.system, folder);
+  const findIn = (collections: readonly string[]): Role | undefined => {
+    for (const collection of collections) {
+      const home = findCollection(system, folder, collection);
+      const path = home && join(home, 'roles', ...(qualified?.[2] ?? name).split('.'));
+      if (path !== undefined && isRole(path)) return { name, path, collection, defaultCollection };
+    }
+    return undefined;
+  };
+  const inCollection = findIn(qualified === null ? listSearched(search) : [qualified[1] ?? '']);
+  if (inCollection !== undefined) return inCollection;
   const others = [...(parent ? [dirname(parent.path)] : []), folder.path, ...folder.workingFolders];
-  for (const place of [...roleFolders, ...others]) {
+  for (const place of [...listRoleFolders(system, folder), ...others]) {
     const path = resolve(place, name);
     if (!isRole(path)) continue;
     const isPlain = !isAbsolute(name) && !name.includes('..');
     const shortName = isPlain && !name.startsWith('roles/') ? name : basename(path);
-    return { name: shortName, path: files.system.realPath(path), collection: undefined };
+    return {
+      name: shortName,
+      path: system.realPath(path),
+      collection: undefined,
+      defaultCollection,
+    };
   }
-  return undefined;
+  // A playbook among the sources of a collection finds its roles once that is installed.
+  const sources = /^\w+$/.test(name) ? [...listSourceCollections(system, folder)] : [];
+  return findIn(sources.flatMap(([own, home]) => (isWithin(home, folder.path) ? own : [])));
+}
+
+/** The collections in which Ansible looks for a short name. The keyword does not count for dependencies. */
+function listSearched({
+  folder: { run },
+  collections,
+  parent,
+  isIncluded,
+}: RoleSearch): readonly string[] {
+  if (parent !== undefined) return [parent.collection ?? [], parent.defaultCollection ?? []].flat();
+  const first = isIncluded === true && collections.length === 0 ? run?.atEnd : run?.atLoad;
+  return first === undefined || collections.includes(first) ? collections : [first, ...collections];
 }

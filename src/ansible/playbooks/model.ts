@@ -34,6 +34,20 @@ export interface PlaybookFolder {
   readonly config: AnsibleConfig;
   /** The folders in which `ansible-playbook` may be started. */
   readonly workingFolders: readonly string[];
+  /** Set if the playbooks that lead here change where roles are found. Each such way is a folder of its own. */
+  readonly run?: RunCollections;
+}
+
+/**
+ * Ansible first looks for a short name in its default collection. That is the collection of the last
+ * playbook that it has read from one, and stays so for all that follow.
+ */
+export interface RunCollections {
+  /** The default collection when the play is read, and when all plays have been. */
+  readonly atLoad: string | undefined;
+  readonly atEnd: string | undefined;
+  /** The folder of the playbook that is run, if it has `collections/`. */
+  readonly start: string | undefined;
 }
 
 /** A play that is imported with different `vars` is a different play each time. */
@@ -55,6 +69,8 @@ export interface Role {
   readonly path: string;
   /** Such as `acme.web`, for a role of a collection. */
   readonly collection: string | undefined;
+  /** Ansible's default collection when it reads the role. */
+  readonly defaultCollection?: string | undefined;
 }
 
 /** One place that names a role. */

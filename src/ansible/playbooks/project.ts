@@ -13,8 +13,9 @@ import { mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findPlaybookFiles, findRoot } from './find-playbooks.js';
 import { installedContentTest } from './installed-content.js';
-import { findCollection, openPlaybookFolder } from './locations.js';
-import type { Play, PlaybookFolder, Project, ServicePlay } from './model.js';
+import { findCollectionAround, findCollectionPlaybook } from './collections.js';
+import { openPlaybookFolder } from './locations.js';
+import type { Play, PlaybookFolder, Project, RunCollections, ServicePlay } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { noteWrongKind, openProjectFiles, type ProjectFiles } from './project-files.js';
@@ -90,8 +91,9 @@ function readProject(all: Files, request: ProjectRequest): Project {
           ownFolders: ownFolders.map((folder) => system.realPath(folder)),
           otherFiles: new Set(request.inventoryFiles),
         });
-  const readPlays = playReader(files, (path) => {
-    const folder = openFolder(dirname(path));
+  const inRun = runFolderOpener();
+  const readPlays = playReader(files, (path, run) => {
+    const folder = inRun(openFolder(dirname(path)), run);
     users.add(folder);
     return folder;
   });
@@ -111,64 +113,112 @@ function readProject(all: Files, request: ProjectRequest): Project {
   };
 }
 
+/** Returns a function that gives the same object for equal runs, and the plain folder where the run changes nothing. */
+function runFolderOpener(): (folder: PlaybookFolder, run?: RunCollections) => PlaybookFolder {
+  const folders = new Map<string, PlaybookFolder>();
+  return (folder, run) => {
+    if (run === undefined) return folder;
+    const { atLoad, atEnd, start = folder.path } = run;
+    if ((atLoad ?? atEnd) === undefined && start === folder.path) return folder;
+    return memo(folders, [folder.path, atLoad, atEnd, start].join('\n'), () => ({
+      ...folder,
+      run,
+    }));
+  };
+}
+
 /** How deeply playbooks, task files and roles may include each other. */
 export const maxDepth = 64;
 const maxImports = 2000;
 
+/** The plays of a playbook, and Ansible's default collection after it has read them. */
+interface ReadPlays {
+  readonly plays: readonly Play[];
+  readonly last: string | undefined;
+}
+
+type FolderOpener = (path: string, run?: RunCollections) => PlaybookFolder;
+
 /** Returns a function that lists the plays of a playbook. */
 function playReader(
   files: ProjectFiles,
-  folderOf: (path: string) => PlaybookFolder,
+  folderOf: FolderOpener,
 ): (path: string) => readonly Play[] {
   const { system } = files;
-  const results = new Map<string, readonly Play[]>();
+  const read = importReader(files, folderOf);
+  return (path) => {
+    const folder = folderOf(path);
+    const hasCollections =
+      system.kindOf(join(folder.path, 'collections', 'ansible_collections')) === 'folder';
+    const own = findCollectionAround(system, folder, path);
+    const run = { atLoad: own, atEnd: own, start: hasCollections ? folder.path : undefined };
+    const { plays, last } = read(path, [], run);
+    return last === own ? plays : read(path, [], { ...run, atEnd: last }).plays;
+  };
+}
+
+function importReader(
+  files: ProjectFiles,
+  folderOf: FolderOpener,
+): (path: string, importVars: readonly MapNode[], run: RunCollections) => ReadPlays {
+  const { system } = files;
+  const results = new Map<PlaybookFolder, Map<string, ReadPlays>>();
   const open = new Set<string>();
   let importsWithVars = 0;
-  const read = (path: string, importVars: readonly MapNode[]): readonly Play[] => {
-    const folder = folderOf(path);
-    const key = [folder.path, system.realPath(path)];
+  const read = (path: string, importVars: readonly MapNode[], run: RunCollections): ReadPlays => {
     const varsKey = importVars.map(({ source, start }) => `${source.path}:${start}`);
-    return memo(results, [...key, ...varsKey].join('\n'), () => {
+    const ofFolder = memo(results, folderOf(path, run), () => new Map<string, ReadPlays>());
+    return memo(ofFolder, [system.realPath(path), ...varsKey].join('\n'), () => {
       open.add(system.realPath(path));
       const { root } = files.parseIf(path);
       if (root !== undefined && root.kind !== 'list' && root.kind !== 'null')
         noteWrongKind(files, root, 'a list of plays');
+      let last = run.atLoad;
       const plays = (root?.kind === 'list' ? mapsOf(root) : []).flatMap((node): readonly Play[] => {
+        const folder = folderOf(path, { ...run, atLoad: last });
         const target = node.entries.find(
           (entry) => shortPluginName(entry.key) === 'import_playbook',
         );
-        if (target !== undefined)
-          return follow(target.value, folder, [...mapsOf(nodeAt(node, 'vars')), ...importVars]);
         const name = textOf(nodeAt(node, 'name'));
-        return nodeAt(node, 'hosts') === undefined ? [] : [{ name, node, folder, importVars }];
+        if (target === undefined)
+          return nodeAt(node, 'hosts') === undefined ? [] : [{ name, node, folder, importVars }];
+        const vars = [...mapsOf(nodeAt(node, 'vars')), ...importVars];
+        const next = follow(target.value, folder, vars);
+        if (next === undefined) return [];
+        const atLoad = findCollectionAround(system, folder, next) ?? last;
+        const imported = read(next, vars, { ...run, atLoad });
+        last = imported.last;
+        return imported.plays;
       });
       open.delete(system.realPath(path));
-      // A play that runs several times keeps its first and its last position.
-      const [first, last] = [
-        new Map<Play, number>(),
-        new Map(plays.map((play, index) => [play, index])),
-      ];
-      return plays.filter(
-        (play, index) => memo(first, play, () => index) === index || last.get(play) === index,
-      );
+      return { plays: keepFirstAndLast(plays), last };
     });
   };
   const follow = (
     target: Node,
     folder: PlaybookFolder,
     vars: readonly MapNode[],
-  ): readonly Play[] => {
+  ): string | undefined => {
     const path = locatePlaybook(files, target, folder);
-    if (path === undefined) return [];
+    if (path === undefined) return undefined;
     const name = displayName(system.cwd, path);
     if (open.has(system.realPath(path)))
       files.note('cycle', name, target, `the playbook \`${name}\` imports itself`);
     else if (open.size >= maxDepth || (vars.length > 0 && ++importsWithVars > maxImports))
       files.note('limit', 'imports', target, `there are too many imports to follow \`${name}\``);
-    else return read(path, vars);
-    return [];
+    else return path;
+    return undefined;
   };
-  return (path) => read(path, []);
+  return read;
+}
+
+/** A play that runs several times keeps its first and its last position. */
+function keepFirstAndLast(plays: readonly Play[]): readonly Play[] {
+  const first = new Map<Play, number>();
+  const last = new Map(plays.map((play, index) => [play, index]));
+  return plays.filter(
+    (play, index) => memo(first, play, () => index) === index || last.get(play) === index,
+  );
 }
 
 function locatePlaybook(
@@ -182,12 +232,10 @@ function locatePlaybook(
       ?.trim()
       .replace(/(\.ya?ml) .*$/s, '$1') ?? '';
   const name = replaceTemplates(written, (code) => (code === 'playbook_dir' ? folder.path : '{{'));
-  const [, collection, rest = ''] = /^(\w+\.\w+)\.([\w.]+)$/.exec(name) ?? [];
-  const home = collection && findCollection(files, folder, collection);
-  const stem = home && join(home, 'playbooks', ...rest.replace(/\.ya?ml$/, '').split('.'));
-  const path = [...(stem ? [`${stem}.yml`, `${stem}.yaml`] : []), resolve(folder.path, name)].find(
-    (candidate) => files.system.kindOf(candidate) === 'file',
-  );
+  const plain = resolve(folder.path, name);
+  const path =
+    findCollectionPlaybook(files.system, folder, name) ??
+    (files.system.kindOf(plain) === 'file' ? plain : undefined);
   const note = (kind: 'templated' | 'missing-playbook' | 'outside', reason: string): void => {
     files.note(kind, written, target, `the playbook \`${written}\` ${reason}`);
   };

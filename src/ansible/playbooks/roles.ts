@@ -60,10 +60,13 @@ export function readRoleEntries(
 export function readRoleTask(
   files: ProjectFiles,
   task: Task,
-  search: RoleSearch,
+  outer: RoleSearch,
 ): readonly (RoleUse | Gap)[] {
   const { node, args, vars } = task;
   const how = task.action === 'import_role' ? 'import_role' : 'include_role';
+  const keyword = nodeAt(node, 'collections');
+  const collections = keyword === undefined ? outer.collections : stringsIn(itemsOf(keyword));
+  const search = { ...outer, collections, isIncluded: how === 'include_role' };
   const written = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
   const use = (role: Role): RoleUse => ({ role, how, node, params: undefined, vars, args });
   const candidates =
@@ -117,6 +120,7 @@ function namesOthers(text: string): boolean {
 
 export interface RoleMeta {
   readonly dependencies: Node | undefined;
+  /** Where its tasks look for a role with a short name. Never empty, since the role does not inherit the list. */
   readonly collections: readonly string[];
   readonly gap: Gap | undefined;
 }
@@ -127,7 +131,11 @@ export function readMeta(files: ProjectFiles, role: Role): RoleMeta {
   const collections = stringsIn(itemsOf(nodeAt(root, 'collections')));
   return {
     dependencies: nodeAt(root, 'dependencies'),
-    collections: role.collection === undefined ? collections : [role.collection, ...collections],
+    collections: [
+      role.collection ?? role.defaultCollection ?? [],
+      collections,
+      role.defaultCollection ?? 'ansible.legacy',
+    ].flat(),
     gap,
   };
 }

@@ -1,6 +1,8 @@
 /** The flags of commands that show what a play sees. */
 import { resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { findCollectionPlaybook } from '../../ansible/playbooks/collections.js';
 import { openKeyring, type Keyring } from '../../formats/vault/keyring.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -49,12 +51,9 @@ interface PlayFlagValues {
   readonly 'ask-vault-pass'?: boolean;
 }
 
-/** Throws a `Misuse` if `--playbook-dir` is not a folder, or `--playbook` is not a file. */
+/** Throws a `Misuse` if `--playbook-dir` is not a folder, or `--playbook` names no playbook. */
 export function readPlayFlags(system: System, options: PlayFlagValues): PlaybookOptions {
-  const { playbook: playbooks = [] } = options;
-  const missing = playbooks.find((path) => system.kindOf(resolve(system.cwd, path)) !== 'file');
-  if (missing !== undefined)
-    throw new Misuse(`--playbook expects a file, got ${JSON.stringify(missing)}`);
+  const playbooks = (options.playbook ?? []).map((name) => locatePlaybook(system, name));
   const playbookDir = options['playbook-dir'];
   if (playbookDir !== undefined && system.kindOf(resolve(system.cwd, playbookDir)) !== 'folder')
     throw new Misuse(`--playbook-dir expects a folder, got ${JSON.stringify(playbookDir)}`);
@@ -70,4 +69,16 @@ export function readPlayFlags(system: System, options: PlayFlagValues): Playbook
         distrustsConfig: true,
       })),
   };
+}
+
+/** The path of a playbook, which may be named as in `acme.web.deploy`. */
+function locatePlaybook(system: System, name: string): string {
+  if (system.kindOf(resolve(system.cwd, name)) === 'file') return name;
+  const folder = { path: system.cwd, config: readAnsibleConfig(system), workingFolders: [] };
+  const path = findCollectionPlaybook(system, folder, name);
+  if (path !== undefined) return path;
+  const expected = /^\w+\.\w+\.[\w.]+$/.test(name)
+    ? 'a file or a playbook of an installed collection'
+    : 'a file';
+  throw new Misuse(`--playbook expects ${expected}, got ${JSON.stringify(name)}`);
 }

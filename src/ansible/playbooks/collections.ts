@@ -1,0 +1,99 @@
+/** Where the collections of a playbook are: installed, beside it, or the very repository that holds it. */
+import { dirname, join, sep } from 'node:path';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { System } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { listCollectionsPaths } from '../plugin-setup/locations.js';
+import type { PlaybookFolder } from './model.js';
+
+/** Returns a function that computes something once for each folder of playbooks. */
+export function oncePerFolder<T>(
+  compute: (system: System, folder: PlaybookFolder) => T,
+): (system: System, folder: PlaybookFolder) => T {
+  const bySystem = oncePerObject((system: System) =>
+    oncePerObject((folder: PlaybookFolder) => compute(system, folder)),
+  );
+  return (system, folder) => bySystem(system)(folder);
+}
+
+export const listCollectionFolders = oncePerFolder((system, { path, config, run }) =>
+  [
+    ...[run?.start ?? [], path].flat().map((folder) => join(folder, 'collections')),
+    ...listCollectionsPaths(system, config),
+  ].map((folder) => join(folder, 'ansible_collections')),
+);
+
+/** The collections whose sources hold the folder or the working directory, or lie directly in the latter, by their names. */
+export const listSourceCollections = oncePerFolder(
+  (system, { path }): ReadonlyMap<string, string> => {
+    const inside = (system.listFolder(system.cwd) ?? []).map((name) => join(system.cwd, name));
+    const folders = new Set([...pathAndParents(path), ...pathAndParents(system.cwd), ...inside]);
+    const collections = new Map<string, string>();
+    for (const folder of folders) {
+      const name = readCollectionName(system, folder);
+      if (name !== undefined && !collections.has(name)) collections.set(name, folder);
+    }
+    return collections;
+  },
+);
+
+/** Enough for the keys, which come first in every `galaxy.yml`. */
+const maxStart = 64 * 1024;
+
+function readCollectionName(system: System, folder: string): string | undefined {
+  const path = join(folder, 'galaxy.yml');
+  const read = system.kindOf(path) === 'file' ? system.readFile(path) : undefined;
+  if (read === undefined || !('bytes' in read)) return undefined;
+  const text = decodeLeniently(read.bytes.subarray(0, maxStart));
+  const [namespace, name] = [/^namespace: *["']?(\w+)/m, /^name: *["']?(\w+)/m].map(
+    (key) => key.exec(text)?.[1],
+  );
+  return namespace && name && `${namespace}.${name}`;
+}
+
+/** The folder of a collection such as `acme.web`. Its sources stand in for one that is not installed. */
+export function findCollection(
+  system: System,
+  folder: PlaybookFolder,
+  name: string,
+): string | undefined {
+  if (!/^\w+\.\w+$/.test(name)) return undefined;
+  return findInstalled(system, folder, name) ?? listSourceCollections(system, folder).get(name);
+}
+
+function findInstalled(system: System, folder: PlaybookFolder, name: string): string | undefined {
+  return listCollectionFolders(system, folder)
+    .map((parent) => join(parent, ...name.split('.')))
+    .find((candidate) => system.kindOf(candidate) === 'folder');
+}
+
+/** The file of a playbook with a name such as `acme.web.deploy`. */
+export function findCollectionPlaybook(
+  system: System,
+  folder: PlaybookFolder,
+  name: string,
+): string | undefined {
+  const [, collection, rest = '', extension] = /^(\w+\.\w+)\.([\w.]+?)(\.ya?ml)?$/.exec(name) ?? [];
+  const home = collection && findCollection(system, folder, collection);
+  if (home === undefined) return undefined;
+  const stem = join(home, 'playbooks', ...rest.split('.'));
+  return (extension === undefined ? ['.yml', '.yaml'] : [extension])
+    .map((end) => stem + end)
+    .find((path) => system.kindOf(path) === 'file');
+}
+
+/** The installed collection that holds a playbook, if `folder` finds that very copy under its name. */
+export function findCollectionAround(
+  system: System,
+  folder: PlaybookFolder,
+  playbook: string,
+): string | undefined {
+  const parts = dirname(playbook).split(sep);
+  const index = parts.indexOf('ansible_collections');
+  if (index < 0 || index + 3 > parts.length) return undefined;
+  const name = parts.slice(index + 1, index + 3).join('.');
+  const home = findInstalled(system, folder, name);
+  const own = parts.slice(0, index + 3).join(sep);
+  return home !== undefined && system.realPath(home) === system.realPath(own) ? name : undefined;
+}

@@ -1,0 +1,25 @@
+/** Real plays run the roles that the table of collections says. */
+import { expect } from 'chai';
+import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
+import { collectionFiles, collectionRuns } from '../../support/collection-project.js';
+import { writeFiles } from '../../support/repository.js';
+
+for (const ansible of await ansibleVersions())
+  describe(`roles in collections on ${ansible.label}`, () => {
+    for (const [playbook, expected] of Object.entries(collectionRuns))
+      it(playbook, async () => {
+        const cwd = temporaryFolder('collections');
+        writeFiles(cwd, collectionFiles);
+        const env = { ANSIBLE_CONFIG: 'ansible.cfg', ANSIBLE_COLLECTIONS_PATH: 'collections' };
+        const { stdout, stderr } = await ansible.run(
+          'ansible-playbook',
+          ['-i', 'h,', '-c', 'local', playbook],
+          { cwd, env },
+        );
+        const seen = [...stdout.matchAll(/"SAW (\w+) (\w+)"/g)].map(([, play, home]) => [
+          play,
+          home,
+        ]);
+        expect(Object.fromEntries(seen), stderr).to.deep.equal(expected);
+      });
+  });
