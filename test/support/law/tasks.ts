@@ -69,6 +69,14 @@ export function buildSteps(place: Place, count: number): Data[] {
   return tasks;
 }
 
+/**
+ * Whether other hosts may run another file in place of this one. Ansible runs such files in any
+ * order, so they must change nothing for other hosts.
+ */
+function isAlternative({ path }: Place): boolean {
+  return sizes.some((size) => path.includes(`_${size}`));
+}
+
 function withProbe(step: Step): Step {
   return (place) => [...step(place), buildProbe(place.draft)];
 }
@@ -138,9 +146,10 @@ function includeVars(place: Place): Data[] {
   return [{ include_vars: "{{ lookup('first_found', search) }}", vars }];
 }
 
-function groupBy({ draft, selectors }: Place): Data[] {
+function groupBy(place: Place): Data[] {
+  const { draft, selectors } = place;
   const form = draft.pick(['declared', 'template', 'template', 'loop']);
-  const parents = draft.chance(30) && { parents: ['outer'] };
+  const parents = draft.chance(30) && !isAlternative(place) && { parents: ['outer'] };
   if (parents) draft.filledGroups.push('outer');
   if (form !== 'template') draft.filledGroups.push('late');
   if (form === 'declared') return [{ group_by: { key: 'late', ...parents } }];
@@ -152,7 +161,9 @@ function groupBy({ draft, selectors }: Place): Data[] {
 }
 
 /** Runs once for all hosts, so its values do not depend on the host. */
-function addHost({ draft }: Place): Data[] {
+function addHost(place: Place): Data[] {
+  if (isAlternative(place)) return setFact(place);
+  const { draft } = place;
   const groups = draft.pick(['added', 'late']);
   draft.filledGroups.push(groups);
   const name = draft.pick(['v0', 'v1']);
@@ -254,7 +265,9 @@ function callRole(place: Place): Data[] {
   }
   if (isDynamic && playbookFolder.startsWith(collectionFolder))
     args.name = `acme.web.${String(args.name)}`;
-  if (isDynamic && draft.chance(45)) args.public = draft.chance(70);
+  // A public role reaches all hosts.
+  const isSameForAll = !isAlternative(place) && !JSON.stringify(args).includes('{{');
+  if (isDynamic && draft.chance(45)) args.public = draft.chance(70) && isSameForAll;
   const call = {
     [action]: { ...args, ...(isDynamic && maybeApply(place, action)) },
     ...maybeVars(place, `${action}.vars`),
@@ -290,6 +303,7 @@ function notify(place: Place): Data[] {
 }
 
 function runOnce(place: Place): Data[] {
+  if (isAlternative(place)) return setFact(place);
   return place.draft
     .pick([setFact, includeVars])(place)
     .map((task) => ({ ...task, run_once: true }));
