@@ -9,6 +9,9 @@ inputs:
   playbook:
     description: playbooks, one on each line; lint and the comment then use all variables of their plays and roles
     default: ""
+  all-playbooks:
+    description: set to true to compare the variables of all playbooks in the comment, without listing them
+    default: "false"
   checks:
     description: any of validate, lint, format and doctor, separated by spaces
     default: validate
@@ -59,6 +62,7 @@ runs:
         FOLDER: ${{ steps.locate.outputs.folder }}
         INPUT_FILE: ${{ inputs.file }}
         INPUT_PLAYBOOK: ${{ inputs.playbook }}
+        INPUT_ALL_PLAYBOOKS: ${{ inputs.all-playbooks }}
         INPUT_CHECKS: ${{ inputs.checks }}
         INPUT_STRICT: ${{ inputs.strict }}
         INPUT_BASE: ${{ inputs.base }}

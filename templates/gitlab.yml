@@ -18,6 +18,9 @@ spec:
     playbook:
       description: playbooks, one on each line; lint and the comment then use all variables of their plays and roles
       default: ""
+    all-playbooks:
+      description: set to "true" to compare the variables of all playbooks in the comment, without listing them
+      default: "false"
     checks:
       description: any of validate, lint, format and doctor, separated by spaces
       default: validate
@@ -37,6 +40,7 @@ inventory-script:
     INPUT_VERSION: $[[ inputs.version ]]
     INPUT_FILE: $[[ inputs.file ]]
     INPUT_PLAYBOOK: $[[ inputs.playbook ]]
+    INPUT_ALL_PLAYBOOKS: $[[ inputs.all-playbooks ]]
     INPUT_CHECKS: $[[ inputs.checks ]]
     INPUT_STRICT: $[[ inputs.strict ]]
     INPUT_COMMENT: $[[ inputs.comment ]]

@@ -20,6 +20,10 @@ const playbooks = input('PLAYBOOK')
   .map((line) => line.trim())
   .filter(Boolean)
   .map((file) => `--playbook=${file}`);
+const playFlags = new Map([
+  ['lint', playbooks],
+  ['diff', input('ALL_PLAYBOOKS') === 'true' ? ['--all-playbooks'] : playbooks],
+]);
 /** For an inventory in Ansible's own formats, `lint` reports all that `validate` does, and its unused files. */
 const validate = isOrdinary ? 'lint' : 'validate';
 const strict = input('STRICT') === 'true' ? ['--strict'] : [];
@@ -48,7 +52,7 @@ if (input('COMMENT') === 'true' && env.CI_OPEN_MERGE_REQUESTS && !env.CI_MERGE_R
 process.exitCode = Math.max(0, ...exitCodes);
 
 function run(args, output) {
-  const ofPlays = args[0] === 'lint' || args[0] === 'diff' ? playbooks : [];
+  const ofPlays = playFlags.get(args[0]) ?? [];
   return runProgram([...args, '--recursive', ...inventories, ...ofPlays], output);
 }
 
@@ -129,7 +133,8 @@ async function comment() {
     );
   const text = stdout || 'The inventories could not be compared. See the log of the job.\n';
   if (env.GITHUB_STEP_SUMMARY) appendFileSync(env.GITHUB_STEP_SUMMARY, text);
-  const hasChanges = status !== 0 || isIncomplete;
+  const hasNotices = stdout.endsWith('\n<!-- inventory-script: notices -->\n');
+  const hasChanges = status !== 0 || isIncomplete || hasNotices;
   const review = reviewOf(env);
   if (review === undefined) return;
   try {

@@ -242,6 +242,25 @@ describe('in the CI of examples/company,', function () {
     expect(server.comments[0]?.body).to.include('workers  2 → 3');
   });
 
+  it('GitHub comments on a file that is not compared, and compares all playbooks on request', async () => {
+    repository.git('rm', '-rq', '.');
+    repository.commit({
+      'inventory.yaml': 'hosts: [{name: web1}]\n',
+      'site.yml': '- {hosts: all, roles: [app]}\n',
+      'roles/app/defaults/main.yml': 'workers: 2\n',
+    });
+    repository.commit({ 'roles/app/defaults/main.yml': 'workers: 3\n' });
+    const inputs = { base: 'HEAD~1', checks: '', comment: 'true' };
+    const { exitCode, log } = await runAction(inputs);
+    expect(exitCode, log).to.equal(0);
+    expect(log).to.not.include('::warning::');
+    expect(server.comments[0]?.body).to.include(
+      'roles/app/defaults/main.yml  reaches 1 host: web1',
+    );
+    await runAction({ ...inputs, 'all-playbooks': 'true' });
+    expect(server.comments[0]?.body).to.include('workers  2 → 3').and.not.include('Not compared');
+  });
+
   it('GitHub reports a SARIF file that cannot be written', async () => {
     const { exitCode, log } = await runAction({ checks: '', sarif: 'web' });
     expect(exitCode).to.equal(2);

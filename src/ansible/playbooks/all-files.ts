@@ -49,6 +49,10 @@ export function readDefaults({ files }: Project, role: Role): readonly Entry[] {
 const binary =
   /\.(?:png|jpe?g|gif|ico|svg|pdf|gz|xz|bz2|zip|tgz|tar|rpm|deb|iso|img|jar|so|pyc|woff2?|ttf)$/i;
 
+export function mayHaveText(path: string): boolean {
+  return !binary.test(path);
+}
+
 /** The files of the project, with its variables folders, and those of the installed roles that it uses. */
 export const listProjectFiles = oncePerObject((project: Project): readonly string[] => {
   const { files, root, inventoryFolders, plays } = project;
@@ -64,7 +68,5 @@ export const listProjectFiles = oncePerObject((project: Project): readonly strin
     .filter((folder) => files.admits(folder))
     .flatMap((folder) => files.listFiles(folder));
   const inRoles = listRoles(project).installed.flatMap(({ path }) => files.listFiles(path));
-  return [...new Set([...walked, ...inVarsFolders, ...inRoles])].filter(
-    (path) => !binary.test(path),
-  );
+  return [...new Set([...walked, ...inVarsFolders, ...inRoles])].filter(mayHaveText);
 });

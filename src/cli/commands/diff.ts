@@ -3,6 +3,7 @@
  * `cli/diff/run-diff.ts`.
  */
 import { defineCommand } from '../arguments/define-command.js';
+import { Misuse } from '../arguments/misuse.js';
 import { runDiff } from '../diff/run-diff.js';
 import { flags, formatFlag, printsByJson } from '../flags.js';
 import { filesOperand, targetFlags } from '../several/targets.js';
@@ -45,6 +46,10 @@ export const diffCommand = defineCommand({
       offers: 'folders',
     },
     ...playbooksFlag,
+    'all-playbooks': {
+      kind: 'switch',
+      description: 'like --playbook for every playbook of either side, each as a run of its own',
+    },
     ...unconvertedFlags,
     format: formatFlag('text', 'json', 'markdown'),
     json: flags.json,
@@ -57,13 +62,16 @@ export const diffCommand = defineCommand({
   examples: [
     'inventory-script diff main...HEAD',
     'inventory-script diff main...HEAD --playbook site.yml',
-    'inventory-script diff --recursive main...HEAD --markdown',
+    'inventory-script diff --recursive main...HEAD --all-playbooks --markdown',
   ],
   prints: printsByJson,
   isAboutInventory: false,
   run(context, options) {
     const { OLD, NEW, PATH, git, recursive, consumers, format } = options;
     const operands = [OLD, NEW, ...PATH].filter((operand) => operand !== undefined);
+    const takesAll = options['all-playbooks'];
+    if (takesAll && options.playbook.length > 0)
+      throw new Misuse('--all-playbooks cannot be combined with --playbook');
     const open = readOpenOptions(context.system, options);
     return runDiff(context.system, context, {
       operands,
@@ -73,7 +81,7 @@ export const diffCommand = defineCommand({
       hasPassword: open.vault.length > 0 || open.runsSources,
       open,
       format,
-      play: readPlayFlags(context.system, options),
+      play: { ...readPlayFlags(context.system, options), takesAll },
       consumers: consumers.length === 0 ? undefined : consumers,
     });
   },

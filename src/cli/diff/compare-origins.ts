@@ -1,5 +1,4 @@
 /** Loads both sides of one inventory, compares them, and reports their errors. */
-import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
 import { ok, type Result } from '../../base/data/result.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
@@ -10,7 +9,7 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { awaitBoth, type Both } from '../../tools/diff/both.js';
 import { compareInventories } from '../../tools/diff/compare.js';
 import { findUses } from '../../tools/diff/consumers.js';
-import { comparePlays } from '../../tools/diff/plays/compare-plays.js';
+import { addPlays, type DiffPlayOptions } from '../../tools/diff/add-plays.js';
 import type { OpenSide } from '../../tools/diff/plays/play-side.js';
 import type { Compared } from '../../tools/diff/render-several.js';
 import {
@@ -25,7 +24,7 @@ import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
 export interface CompareSettings extends LoadOptions {
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
-  readonly play: PlaybookOptions;
+  readonly play: DiffPlayOptions;
 }
 
 export type SideOutcome = Omit<LoadedSide, 'side' | 'inventory'>;
@@ -34,15 +33,14 @@ interface ComparedSides {
   readonly result: Compared | 'errors';
   /** The old side comes first. */
   readonly sides: readonly SideOutcome[];
-  /** The paths of the inventory's own files. */
-  readonly files: readonly string[];
 }
 
-/** Undefined if the inventory does not exist on either side. */
+/** Undefined if the inventory does not exist on either side. `changed` is what Git says, as soon as it knows. */
 export async function compareOrigins(
   { system, analysis }: Machine,
   origins: Both<SideOrigin>,
   settings: CompareSettings,
+  changed: Promise<Result<readonly string[], GitFailure>>,
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) return undefined;
@@ -53,22 +51,28 @@ export async function compareOrigins(
     diagnostics,
     unreadSources,
   }));
-  if (!before.valid || !after.valid) return ok({ result: 'errors', sides, files: [] });
+  if (!before.valid || !after.valid) return ok({ result: 'errors', sides });
   const { consumers } = settings;
   const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
   const path = environment.typed[0] ?? origins.new.target;
   const uses = consumers && (await findUses(analysis.files, { folders: consumers, tree }, path));
   if (uses?.ok === false) return uses;
   const [old, current] = [openSide(before, origins.old), openSide(after, origins.new)];
-  const inPlays =
-    old && current && (await comparePlays(system, { old, new: current }, settings.play));
-  const listed = compareInventories(before.side, after.side, uses?.value);
-  const diff = inPlays?.amend(listed) ?? listed;
-  const diagnostics = inPlays?.warnings ?? [];
+  const inGit = await changed;
+  if (!inGit.ok) return inGit;
+  const listed = { ...compareInventories(before.side, after.side, uses?.value), notCompared: [] };
+  const { value: diff, diagnostics } =
+    old && current
+      ? await addPlays(
+          system,
+          { start: { old, new: current }, inGit: inGit.value },
+          listed,
+          settings.play,
+        )
+      : { value: listed, diagnostics: [] };
   return ok({
     result: { diff, names: { old: before.name, new: after.name } },
     sides: [...sides, { name: after.name, valid: true, diagnostics, unreadSources: [] }],
-    files: [before, after].flatMap(({ side }) => side.documents.map(({ source }) => source.path)),
   });
 }
 
@@ -93,10 +97,11 @@ async function loadSides(
 }
 
 function openSide(
-  { side, inventory }: LoadedSide,
+  { side, inventory, unreadSources: unread }: LoadedSide,
   { tree, isInstalled }: SideOrigin,
 ): OpenSide | undefined {
-  return inventory && { side, inventory, tree, isInstalled };
+  const unreadSources = unread.map(({ span }) => span.source.path);
+  return inventory && { side, inventory, tree, isInstalled, unreadSources };
 }
 
 /**

@@ -1,5 +1,4 @@
 /** `diff` for several environments. One that cannot be compared does not stop the others. */
-import { resolve } from 'node:path';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';
 import { defaultIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { findAnsible } from '../../ansible/ask/start-driver.js';
@@ -10,7 +9,7 @@ import type { GitFailure } from '../../base/git/repository.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { InventoryPair } from '../../tools/diff/pair-inventories.js';
-import { listChangedYaml, noteUncompared } from '../../tools/diff/plays/uncompared-files.js';
+import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
 import type { InventoryDiff, LeftOut, NotCompared } from '../../tools/diff/render-several.js';
 import { listRefusals } from '../../tools/diff/side.js';
 import type { Machine } from '../../tools/diff/snapshots.js';
@@ -47,12 +46,17 @@ export async function diffSeveral(
     const { file, causes } = pair;
     const isCompared =
       causes !== undefined || pair === main || (await mayBeUnread(machine, pair, settings));
-    const compared = isCompared ? await compareOrigins(machine, pair, settings) : undefined;
+    const isReached = !isCompared && (await reachesEnvironment(system, pair, pair.changed));
+    const changed = Promise.resolve(ok(pair.changed));
+    const compared =
+      isCompared || isReached ? await compareOrigins(machine, pair, settings, changed) : undefined;
     if (compared?.ok === false) return fail(compared.error);
     const { result, sides: own = [] } = compared?.value ?? {};
-    const entry = { file, causes: causes ?? [], isMain: pair === main };
+    const entry = { file, causes: causes ?? [], isReached, isMain: pair === main };
     if (result === 'errors' || isAbsent(pair)) {
-      const refusal = explainRefusal(pair, own, settings);
+      const { reason, isFailure } = explainRefusal(pair, own, settings);
+      // Files that are only listed never fail the command.
+      const refusal = { reason, isFailure: isFailure && (!isReached || settings.play.takesAll) };
       inventories.push({ ...entry, leftOut: [], result: refusal });
       if (refusal.isFailure) pushAll(sides.counted, own);
       else if (refusal.reason === undefined) pushAll(sides.advisory, own);
@@ -64,8 +68,7 @@ export async function diffSeveral(
   const messages = [sides.counted, sides.advisory].map((own) =>
     sideMessages(system, own, settings.colour),
   );
-  const note = await noteForSeveral(machine, pairs, settings);
-  return ok({ inventories, stderr: messages.join('') + note });
+  return ok({ inventories, stderr: messages.join('') });
 }
 
 function isAbsent({ old, new: current }: InventoryPair): boolean {
@@ -136,21 +139,4 @@ function findReason(sides: readonly SideOutcome[]): string | undefined {
     ...diagnostics.filter(({ code }) => code === 'import/no-ansible'),
   ]);
   return errors[0]?.message;
-}
-
-async function noteForSeveral(
-  { system, analysis }: Machine,
-  pairs: readonly InventoryPair[],
-  { play }: SeveralSettings,
-): Promise<string> {
-  const [first] = pairs;
-  if (first === undefined || play.playbooks.length > 0) return '';
-  const compared = pairs.flatMap(({ causes = [] }) =>
-    causes.map(({ file }) => resolve(system.cwd, file)),
-  );
-  const changed = await listChangedYaml(system, {
-    old: first.old,
-    new: { ...first.new, target: first.old.target },
-  });
-  return noteUncompared(analysis.files, first.new.target, changed, compared);
 }

@@ -21,7 +21,7 @@ import {
   type PairOptions,
   type SortedOperands,
 } from '../../tools/diff/pair-inventories.js';
-import { listChangedYaml, noteUncompared } from '../../tools/diff/plays/uncompared-files.js';
+import { askGitForChanges } from '../../tools/diff/account/changed-files.js';
 import { renderDiffJson } from '../../tools/diff/render-json.js';
 import { renderDiffMarkdown } from '../../tools/diff/render-markdown.js';
 import {
@@ -91,7 +91,7 @@ async function runSingle(
   options: DiffOptions,
   { operands, files }: Pick<PairOptions, 'operands' | 'files'>,
 ): Promise<CommandResult> {
-  const { system, analysis } = machine;
+  const { system } = machine;
   const comparison = comparisonOf(system, operands, options.git);
   const search = { scriptPath: request.scriptPath, hasPassword: options.hasPassword, files };
   const locate: Locate = (words) => {
@@ -109,14 +109,15 @@ async function runSingle(
   if (onDisk?.origin === 'found') notifyOfOtherInventory(system, onDisk.sources[0] ?? '');
   const origins = await findSides(machine, comparison, { ...search, onDisk });
   if (!origins.ok) return failureResult(origins.error);
-  const [changed, compared] = await Promise.all([
-    options.play.playbooks.length > 0 ? [] : listChangedYaml(system, origins.value),
-    compareOrigins(machine, origins.value, options),
+  const changed = askGitForChanges(system, origins.value);
+  const [compared] = await Promise.all([
+    compareOrigins(machine, origins.value, options, changed),
+    changed,
   ]);
   if (compared === undefined)
     return notFoundResult(system, request, located ?? locate([...files, ...paths]), origins.value);
   if (!compared.ok) return failureResult(compared.error);
-  const { result, sides, files: own } = compared.value;
+  const { result, sides } = compared.value;
   const stderr = sideMessages(system, sides, request.colour);
   if (result === 'errors') return { exitCode: 2, stdout: '', stderr };
   const { diff, names } = result;
@@ -130,10 +131,7 @@ async function runSingle(
     exitCode: diff.changes.length === 0 ? 0 : 1,
     exitCodeOnWriteError: 2,
     stdout: render[options.format](),
-    stderr:
-      stderr +
-      noteMissing(system, origins.value) +
-      noteUncompared(analysis.files, origins.value.new.target, changed, own),
+    stderr: stderr + noteMissing(system, origins.value),
   };
 }
 
@@ -191,6 +189,7 @@ function textCommandLine(options: DiffOptions): string {
     ...otherFiles.flatMap((otherFile) => ['-i', fileWord(otherFile)]),
     ...consumers.flatMap((folder) => ['--consumers', shellWord(folder)]),
     ...(options.open.runsSources ? ['--run-sources'] : []),
+    ...(play.takesAll ? ['--all-playbooks'] : []),
     ...play.playbooks.flatMap((playbook) => ['--playbook', shellWord(playbook)]),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];

@@ -10,6 +10,14 @@ export interface ChangeLine {
 /** Lines that belong together. */
 export type Block = readonly ChangeLine[];
 
+export interface DiffSection {
+  readonly title: string;
+  /** The number of differences. A section without any has a `label` in their place. */
+  readonly count: number;
+  readonly label?: string;
+  readonly blocks: readonly Block[];
+}
+
 export function line(sign: ChangeLine['sign'], parts: readonly string[]): ChangeLine {
   return { sign, text: escapeControls(parts.filter((part) => part !== '').join('  ')) };
 }

@@ -9,8 +9,16 @@ import { namesText } from '../../base/text/fold-ranges.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
 import { pathText } from '../../base/text/path-text.js';
-import { contrast, line, maxValueLength, type Block, type ChangeLine } from './change-line.js';
-import { derivedLines, movesConnection, summarizeDerived } from './derived/derived-lines.js';
+import { describeNotices, listFileSections } from './account/account-lines.js';
+import {
+  contrast,
+  line,
+  maxValueLength,
+  type Block,
+  type ChangeLine,
+  type DiffSection,
+} from './change-line.js';
+import { derivedLines, movesConnection } from './derived/derived-lines.js';
 import { groupByHosts, type HostGroup } from './host-groups.js';
 import { maxShortChange, partDifference, type PartDifference } from './part-differences.js';
 import type { Aspect, Cause, Change, Diff, Subject, DisplayValue } from './model.js';
@@ -18,13 +26,7 @@ import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 
-export type { Block, ChangeLine } from './change-line.js';
-
-export interface DiffSection {
-  readonly title: string;
-  readonly count: number;
-  readonly blocks: readonly Block[];
-}
+export type { Block, ChangeLine, DiffSection } from './change-line.js';
 
 const titles: Readonly<Record<Subject, string>> = {
   option: 'Options',
@@ -37,12 +39,28 @@ const titles: Readonly<Record<Subject, string>> = {
   upstream: 'Upstreams',
   file: 'Files that cannot be read',
   variable: 'Variables',
+  play: 'Plays',
+  definition: 'Variables that are no longer set',
 };
 
 /** Returns the sections that have changes, in the order of `titles`. */
-export function sectionsOf({ changes, hosts, isUnconverted }: Diff): readonly DiffSection[] {
+export function sectionsOf(diff: Diff): readonly DiffSection[] {
+  return [...listChangeSections(diff), ...listFileSections(diff)];
+}
+
+function listChangeSections({
+  changes,
+  notices = [],
+  hosts,
+  isUnconverted,
+}: Diff): readonly DiffSection[] {
   return (Object.keys(titles) as Subject[]).flatMap((subject): DiffSection[] => {
     const subjectChanges = changes.filter((change) => change.subject === subject);
+    if (subject === 'play' || subject === 'definition') {
+      const all = [...subjectChanges, ...notices.filter((notice) => notice.subject === subject)];
+      const section = { title: titles[subject], count: subjectChanges.length };
+      return all.length === 0 ? [] : [{ ...section, ...describeNotices(subject, all) }];
+    }
     if (subjectChanges.length === 0) return [];
     if (subject === 'variable') {
       const groups = groupByHosts(subjectChanges);
@@ -81,32 +99,6 @@ function connectionsFirst<T>(
   const first = new Set(items.filter((item) => changesOf(item).some(movesConnection)));
   return [...first, ...items.filter((item) => !first.has(item))];
 }
-
-/**
- * The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that
- * several hosts share counts once.
- */
-export function summaryOf(
-  { changes, hosts, hiddenSides }: Diff,
-  sections: readonly DiffSection[],
-): string {
-  const count = (action: Change['action']): number =>
-    changes.filter((change) => change.subject === 'host' && change.action === action).length;
-  const parts = [
-    ['added', count('added')],
-    ['removed', count('removed')],
-    ['renamed', count('renamed')],
-  ] as const;
-  const total = sections.reduce((sum, section) => sum + section.count, 0);
-  const notes = hiddenSides.map((side) => hiddenNotes[side]);
-  const hostCounts = parts.flatMap(([verb, number]) => (number === 0 ? [] : [`${number} ${verb}`]));
-  return `${hosts.touched === 0 ? `no ${count('removed') === 0 ? '' : 'remaining '}hosts` : `${hosts.touched} of ${counted(hosts.new, 'host')}`} touched${hostCounts.length === 0 ? '' : ` (${hostCounts.join(', ')})`}, ${counted(total, 'change')}${summarizeDerived(changes)}${notes.join('')}`;
-}
-
-const hiddenNotes = {
-  old: '; some old values are hidden because a secret was added',
-  new: '; some new values are hidden because a secret was removed',
-};
 
 const signs: Readonly<Record<Change['action'], ChangeLine['sign']>> = {
   added: '+',

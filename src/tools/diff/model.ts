@@ -3,6 +3,7 @@
  * each difference, which lists all hosts that share it. Values are already formatted for display
  * and contain no secrets.
  */
+import type { FileUse } from '../../ansible/analysis/file-users.js';
 import type { Controller } from '../../ansible/templates/controller.js';
 import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
@@ -59,10 +60,12 @@ export type Subject =
   | 'export'
   | 'upstream'
   | 'file'
+  | 'play'
+  | 'definition'
   | 'variable';
 
 /**
- * `joined` and `left`: hosts gained or lost the tag, group or service. `moved`: the position of hosts in the order
+ * `joined` and `left`: hosts gained or lost the tag, group, service or play. `moved`: the position of hosts in the order
  * changed.
  */
 export type Action = 'added' | 'removed' | 'changed' | 'renamed' | 'joined' | 'left' | 'moved';
@@ -156,7 +159,9 @@ export interface Change {
   readonly effects?: Readonly<Record<'restarts' | 'reloads', readonly string[]>> | undefined;
   /** For a value of an upstream: where the newer value comes from. */
   readonly origins?: readonly ExportOrigin[] | undefined;
-  /** For an export that existed before: the references to it, if they were looked up. */
+  /** For a play or a definition: true if only a run decides it, or a file that cannot be read. */
+  readonly isUncertain?: boolean;
+  /** For an export that existed before: the references to it, if they were looked up. For a definition: its reads. */
   readonly consumers?: readonly ConsumerReference[] | undefined;
   /** The values that it changes through templates, those of connection variables first. */
   readonly derived?: readonly DerivedValue[] | undefined;
@@ -216,9 +221,25 @@ export function addedOrRemoved(
   };
 }
 
+/** A changed file that a play or the inventory reaches, and whose effect is not known. */
+export interface UncomparedFile {
+  /** The display name. */
+  readonly file: string;
+  readonly action: 'added' | 'removed' | 'changed';
+  readonly kind: FileUse['kind'] | 'source';
+  /** The display name of the folder of its role. */
+  readonly role: string | undefined;
+  readonly hosts: readonly string[];
+}
+
 /** All changes, in the order in which they are displayed. */
 export interface Diff {
   readonly changes: readonly Change[];
+  /** What a reviewer should know too, but does not count as a difference. */
+  readonly notices?: readonly Change[];
+  readonly notCompared?: readonly UncomparedFile[];
+  /** True if the variables of plays and roles were compared. */
+  readonly comparesPlays?: boolean;
   /** True for an inventory in Ansible's own formats, which has groups in place of tags. */
   readonly isUnconverted?: boolean;
   /** The sides on which values are hidden because the other side has a secret of its own. */

@@ -10,6 +10,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { findRepository, resolveRevision, type GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { affectedEnvironments, type AffectingFile } from '../discover/affected-environments.js';
 import { expandOperands, type Operands } from '../discover/expand-operands.js';
@@ -37,6 +38,8 @@ export interface InventoryPair extends Origins {
    * comparing folders, whose changed files are unknown.
    */
   readonly causes: readonly AffectingFile[] | undefined;
+  /** The absolute paths that Git shows as changed, without the own files of other inventories. */
+  readonly changed: readonly string[];
 }
 
 export interface PairOptions {
@@ -116,7 +119,26 @@ export async function pairInventories(
   const affected = await snapshots.value.new.ask((analysis) =>
     affectedEnvironments(analysis.files, all, changed, { playbooks, machine: system }),
   );
-  return ok(pairs.map((pair) => ({ ...pair, causes: joinCauses(pair, affected) })));
+  const isOwn = ({ role }: AffectingFile): boolean =>
+    /^(?:inventory|include|hosts|state|variables)$/.test(role);
+  const owned = new Set(
+    [...affected.values()]
+      .flat()
+      .filter(isOwn)
+      .map(({ file }) => file),
+  );
+  return ok(
+    pairs.map((pair) => {
+      const causes = joinCauses(pair, affected);
+      const own = new Set(causes?.map(({ file }) => file));
+      const mayMatter = (file: string): boolean => own.has(file) || !owned.has(file);
+      return {
+        ...pair,
+        causes,
+        changed: changed.filter((path) => mayMatter(displayName(system.cwd, path))),
+      };
+    }),
+  );
 }
 
 async function pairFolders(
@@ -212,7 +234,7 @@ async function openPairs(
     });
     const { path, environment } = member;
     const file = describeEnvironment(root, path ? { sources: [path] } : environment);
-    pairs.push({ ...(await dropMissingSources(origins)), file, member, causes: [] });
+    pairs.push({ ...(await dropMissingSources(origins)), file, member, causes: [], changed: [] });
   }
   return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));
 }

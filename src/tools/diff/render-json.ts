@@ -9,7 +9,7 @@ import { originData } from '../query/explain/explain-text.js';
 import { createAllowance } from './derived/allowance.js';
 import { derivedJson } from './derived/derived-json.js';
 import { hostSets } from './host-groups.js';
-import type { Aspect, Cause, Change, Diff } from './model.js';
+import type { Aspect, Cause, Change, Diff, UncomparedFile } from './model.js';
 import type { SideName, SideNames } from './render-text.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
@@ -28,7 +28,7 @@ export function renderDiffJson(
 
 /** The fields of the document, each with its JSON. */
 export function listDiffFields(
-  { changes, hosts }: Diff,
+  { changes, hosts, notices = [], notCompared }: Diff,
   { old, new: current }: SideNames,
   allowance = createAllowance(),
 ): Pairs {
@@ -42,6 +42,8 @@ export function listDiffFields(
   // The sets of the changes themselves keep their numbers, whatever their templates add.
   for (const change of changes) if (change.hosts !== undefined) numberOf(change.hosts);
   const texts = changes.map((change) => changeJson(change, numberOf, allowance));
+  const noticeTexts = notices.map((notice) => changeJson(notice, numberOf, allowance));
+  const fileTexts = notCompared?.map((file) => uncomparedJson(file, numberOf));
   return [
     ['format', '1'],
     ['equal', String(changes.length === 0)],
@@ -56,6 +58,8 @@ export function listDiffFields(
       ]),
     ],
     ['changes', jsonList(texts, style, '  ')],
+    ...(notices.length === 0 ? [] : [['notices', jsonList(noticeTexts, style, '  ')] as const]),
+    ...optional('not_compared', fileTexts, (items) => jsonList(items, style, '  ')),
     [
       'host_sets',
       jsonList(
@@ -65,6 +69,21 @@ export function listDiffFields(
       ),
     ],
   ];
+}
+
+/** Without `numberOf`, the hosts are left out. */
+export function uncomparedJson(
+  { file, action, kind, role, hosts }: UncomparedFile,
+  numberOf?: (names: readonly string[]) => number,
+): string {
+  return object([
+    ['file', string(file)],
+    ['action', string(action)],
+    ['kind', string(kind)],
+    ...optional('role', role, string),
+    ...optional('host_count', numberOf, () => String(hosts.length)),
+    ...optional('host_set', numberOf, (find) => String(find(hosts))),
+  ]);
 }
 
 function sideJson({ kind, name, commit, path, exists }: SideName): string {
@@ -93,6 +112,7 @@ export function changeJson(
     origins,
     consumers,
     derived,
+    isUncertain,
   }: Change,
   numberOf: (names: readonly string[]) => number = () => 0,
   allowance = createAllowance(),
@@ -104,6 +124,7 @@ export function changeJson(
     ...(keys.length === 0 ? [] : [['keys', JSON.stringify(keys)] as const]),
     ...optional('old', old, aspectJson),
     ...optional('new', current, aspectJson),
+    ...(isUncertain === true ? [['uncertain', 'true'] as const] : []),
     ...optional('cause', cause, causeJson),
     ...optional('tags', tags, JSON.stringify),
     ...optional('restarts', effects?.restarts, JSON.stringify),

@@ -6,7 +6,8 @@
  */
 import { maxOf } from '../../base/data/arrays.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { sectionsOf, summaryOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
+import { sectionsOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
+import { hasNews, summaryOf } from './summary.js';
 import type { Diff } from './model.js';
 import { lineText, sideText, type SideNames } from './render-text.js';
 import { counted } from '../../base/text/counted.js';
@@ -41,7 +42,7 @@ export function renderDiffMarkdown(
   const title = `**Inventory:** ${codeSpan(sideText(old))} → ${codeSpan(sideText(current))}`;
   const unread = leftOut.map(({ file }) => codeSpan(escapeControls(file))).join(', ');
   const caveat = unread === '' ? '' : ` Not compared: ${unread}.`;
-  if (diff.changes.length === 0)
+  if (!hasNews(diff))
     return `${title}\n\n${unread === '' ? 'No changes for Ansible' : 'No differences'}.${caveat}\n`;
   const sections = sectionsOf(diff);
   const head = `${title}\n\n${summaryOf(diff, sections)}.${caveat}\n`;
@@ -79,13 +80,13 @@ export function sharesOf(lengths: readonly number[], room: number): readonly num
 
 /** As many lines of a section as fit. */
 function sectionMarkdown(
-  { title, count, blocks }: DiffSection,
+  { title, count, label = counted(count, 'change'), blocks }: DiffSection,
   room: number,
 ): { readonly text: string; readonly omitted: number } {
   const fence = '`'.repeat(Math.max(3, longestTicks(blocks) + 1));
   const wrap = (lines: readonly string[]): string => {
     const open = lines.length <= maxOpenLines ? ' open' : '';
-    return `<details${open}><summary>${title}: ${counted(count, 'change')}</summary>\n\n${fence}diff\n${lines.join('\n')}\n${fence}\n\n</details>\n`;
+    return `<details${open}><summary>${title}: ${label}</summary>\n\n${fence}diff\n${lines.join('\n')}\n${fence}\n\n</details>\n`;
   };
   const lines = blocks.flatMap((block) => block.map(markdownLine));
   const fullText = wrap(lines);

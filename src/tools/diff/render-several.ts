@@ -6,10 +6,11 @@
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
 import { counted } from '../../base/text/counted.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { sectionsOf, summaryOf } from './lines.js';
-import type { Diff } from './model.js';
+import { sectionsOf } from './lines.js';
+import { hasNews, summaryOf } from './summary.js';
+import type { Diff, UncomparedFile } from './model.js';
 import { createAllowance } from './derived/allowance.js';
-import { listDiffFields, renderDiffJson } from './render-json.js';
+import { listDiffFields, renderDiffJson, uncomparedJson } from './render-json.js';
 import { codeSpan, maxMarkdownLength, renderDiffMarkdown, sharesOf } from './render-markdown.js';
 import { renderDiffText, type DiffPaint, type SideNames } from './render-text.js';
 
@@ -18,6 +19,8 @@ export interface InventoryDiff {
   readonly file: string;
   /** The changed files that the inventory depends on, with their roles. */
   readonly causes: readonly { readonly file: string; readonly role: string }[];
+  /** True if a changed file reaches it only through its plays, or through a variable that names the file. */
+  readonly isReached: boolean;
   /** Undefined if the change cannot affect it. */
   readonly result: Compared | NotCompared | undefined;
   /** The sources without which it was compared. */
@@ -41,6 +44,9 @@ export interface NotCompared {
 /** Ends a review comment that lacks an inventory which the change affects, so that the action posts it. */
 const incompleteMarker = '<!-- inventory-script: incomplete -->\n';
 
+/** Marks a comment that has no difference but more to say, such as a file that is not compared. */
+const noticeMarker = '<!-- inventory-script: notices -->\n';
+
 export interface Compared {
   readonly diff: Diff;
   readonly names: SideNames;
@@ -54,9 +60,7 @@ const minDiffLength = 2000;
 
 /** Formats the non-empty diffs, followed by one line per inventory and a total. */
 export function renderSeveralText(inventories: readonly InventoryDiff[], paint: DiffPaint): string {
-  const diffs = withChanges(inventories).map(({ diff, names }) =>
-    renderDiffText(diff, names, paint),
-  );
+  const diffs = withNews(inventories).map(({ diff, names }) => renderDiffText(diff, names, paint));
   const lines = inventories.map((inventory) =>
     escapeControls(summaryLine(inventory, (name) => name)),
   );
@@ -88,6 +92,11 @@ export function renderSeveralJson(inventories: readonly InventoryDiff[]): string
     ...(isCompared(main) && Object.fromEntries(listDiffFields(main.diff, main.names))),
     format: '1',
     equal: String(exitCodeOf(inventories) === 0),
+    not_compared: jsonList(
+      listUncompared(inventories).map((file) => uncomparedJson(file)),
+      style,
+      '  ',
+    ),
     inventories: jsonList(items, style, '  '),
   };
   return `${jsonObject(Object.entries(fields), style, '')}\n`;
@@ -108,15 +117,17 @@ export function renderSeveralMarkdown(
   const head = `**${totalOf(inventories)}**\n\n${listed.join('')}${unlisted}`;
   const note = (count: number): string =>
     `\n… and the changes of ${counted(count, 'more inventory', 'more inventories')}. To see all changes, run ${code(command)}.\n`;
-  const changed = withChanges(inventories);
-  const isIncomplete = inventories.some(({ result, causes, leftOut }) =>
+  const changed = withNews(inventories);
+  const isIncomplete = inventories.some(({ result, causes, leftOut, isReached }) =>
     isCompared(result)
       ? causes.some(({ file, role }) =>
           leftOut.some((source) => source.file === file || role === 'variables'),
         )
-      : causes.length > 0,
+      : causes.length > 0 || isReached,
   );
-  const end = isIncomplete ? `\n${incompleteMarker}` : '';
+  const hasNotices = changed.some(({ diff }) => diff.changes.length === 0);
+  const markers = (hasNotices ? noticeMarker : '') + (isIncomplete ? incompleteMarker : '');
+  const end = markers === '' ? '' : `\n${markers}`;
   const room = maxMarkdownLength - head.length - note(inventories.length).length - end.length;
   const section = ({ diff, names }: Compared, limit: number): string =>
     `\n${renderDiffMarkdown(diff, names, { limit, command })}`;
@@ -141,7 +152,7 @@ export function renderSeveralMarkdown(
 /** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes. */
 export function exitCodeOf(inventories: readonly InventoryDiff[]): 0 | 1 | 2 {
   if (inventories.some((inventory) => statusOf(inventory) === 'errors')) return 2;
-  return withChanges(inventories).length > 0 ? 1 : 0;
+  return inventories.some((inventory) => statusOf(inventory) === 'changed') ? 1 : 0;
 }
 
 /** Returns the longest prefix of `texts` whose total length is at most `maxLength`. */
@@ -162,10 +173,18 @@ function statusOf({ result }: InventoryDiff): Status {
   return result.diff.changes.length === 0 ? 'equal' : 'changed';
 }
 
-function withChanges(inventories: readonly InventoryDiff[]): readonly Compared[] {
-  return inventories.flatMap(({ result }) =>
-    isCompared(result) && result.diff.changes.length > 0 ? [result] : [],
+/** Those with differences come first, so that the others cannot take their room. */
+function withNews(inventories: readonly InventoryDiff[]): readonly Compared[] {
+  const all = inventories.flatMap(({ result }) =>
+    isCompared(result) && hasNews(result.diff) ? [result] : [],
   );
+  return [...new Set([...all.filter(({ diff }) => diff.changes.length > 0), ...all])];
+}
+
+/** The files that any inventory lists, each once. */
+function listUncompared(inventories: readonly InventoryDiff[]): readonly UncomparedFile[] {
+  const files = withNews(inventories).flatMap(({ diff }) => diff.notCompared ?? []);
+  return [...new Map(files.map((each) => [each.file, each])).values()];
 }
 
 function summaryLine(
@@ -192,7 +211,7 @@ function resultText(result: InventoryDiff['result'], quote: (text: string) => st
   const { diff, names } = result;
   if (!names.old.exists) return `added with ${counted(diff.hosts.new, 'host')}`;
   if (!names.new.exists) return `removed with ${counted(diff.hosts.old, 'host')}`;
-  return diff.changes.length === 0 ? 'no differences' : summaryOf(diff, sectionsOf(diff));
+  return summaryOf(diff, sectionsOf(diff));
 }
 
 function totalOf(inventories: readonly InventoryDiff[]): string {
@@ -204,5 +223,7 @@ function totalOf(inventories: readonly InventoryDiff[]): string {
     ...(count('errors') === 0 ? [] : [`${count('errors')} with errors`]),
     ...(count('not_compared') === 0 ? [] : [`${count('not_compared')} not compared`]),
   ];
-  return `${counted(inventories.length, 'inventory', 'inventories')}: ${counts.join(', ')}`;
+  const { length } = listUncompared(inventories);
+  const files = length === 0 ? '' : `; ${counted(length, 'changed file')} not compared`;
+  return `${counted(inventories.length, 'inventory', 'inventories')}: ${counts.join(', ')}${files}`;
 }

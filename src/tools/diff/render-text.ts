@@ -3,7 +3,8 @@
  * are escaped.
  */
 import { escapeControls } from '../../base/text/terminal.js';
-import { sectionsOf, summaryOf, type ChangeLine } from './lines.js';
+import { sectionsOf, type ChangeLine } from './lines.js';
+import { hasNews, summaryOf } from './summary.js';
 import type { Diff } from './model.js';
 
 /** The name of a side. */
@@ -32,7 +33,7 @@ export function renderDiffText(
   paint: DiffPaint,
 ): string {
   const head = [paint('-', `--- ${sideText(old)}`), paint('+', `+++ ${sideText(current)}`)];
-  if (diff.changes.length === 0) return [...head, 'no differences', ''].join('\n');
+  if (!hasNews(diff)) return [...head, 'no differences', ''].join('\n');
   const sections = sectionsOf(diff);
   const texts = sections.map(({ title, blocks }) =>
     [

@@ -1,30 +1,29 @@
 /**
- * What `diff` learns from the playbooks. Without `--playbook`, they are read only if a variables
- * folder has changed, to find out whom that reaches. With it, all layers of its plays are compared.
+ * Compares what plays see: whom a changed variables folder reaches, the roles of services, and with
+ * `--playbook` or `--all-playbooks` all layers of the plays.
  */
-import { createAsker } from '../../../ansible/files/revision-files.js';
 import type { TaskScope } from '../../../ansible/playbooks/model.js';
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
-import type { PlaybookOptions } from '../../../ansible/plays/named-plays.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { memo } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import type { System } from '../../../base/platform/system.js';
 import { matchHosts } from '../match-hosts.js';
 import { findTagRenames } from '../match-tags.js';
 import type { Change, Diff } from '../model.js';
-import { findChangedOwners, type OwnerFiles } from './changed-folders.js';
-import { compareFiles, readMaps } from './compare-files.js';
+import type { OwnerFiles } from './changed-folders.js';
+import { compareFiles, readMaps, type ReachedFiles } from './compare-files.js';
 import { compareViews, describeScopes, type SeenChange } from './compare-views.js';
 import { pairScopes } from './pair-scopes.js';
 import { mapBoth, type Both } from '../both.js';
-import { openPlaySides, type OpenSide, type PlaySide } from './play-side.js';
+import type { PlaySide } from './play-side.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import { listServices } from '../../../ansible/playbooks/service-plays.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { findReach, findLoaded, listUncompared, listInVarsFolders } from './find-reach.js';
+import type { PlayLayers } from '../../../ansible/layers/play-view.js';
+import type { Coverage } from '../account/not-compared.js';
+import type { Entry } from './play-cases.js';
 import { amendDiff } from './amend-diff.js';
 import { createAllowance } from '../derived/allowance.js';
 import { joinDerived } from '../derived/collect.js';
@@ -33,48 +32,14 @@ export interface PlayChanges {
   /** Takes the changes that the inventory shows, and returns them with those of the plays. */
   readonly amend: (diff: Diff) => Diff;
   readonly warnings: readonly Diagnostic[];
+  readonly coverage: () => Coverage;
 }
 
-const maxPrefetchedFiles = 20_000;
-
-/** Undefined if the playbooks have nothing to add. */
-export async function comparePlays(
-  system: System,
-  start: Both<OpenSide>,
-  { playbooks, openKeyring }: PlaybookOptions,
-): Promise<PlayChanges | undefined> {
-  const isNamed = playbooks.length > 0;
-  const ask = createAsker([start.old.tree, start.new.tree], start, (open) => mapBoth(open, retry));
-  const findChanges = oncePerObject((open: Both<OpenSide>) => {
-    const sides = openPlaySides(system, open, playbooks);
-    return { sides, owners: findChangedOwners(sides) };
-  });
-  const changed = await ask(findChanges);
-  const hasServices =
-    listServices(start.old.inventory).length + listServices(start.new.inventory).length > 0;
-  if (!isNamed && !hasServices && changed.owners.length === 0) return undefined;
-  for (const { tree, root } of [changed.sides.old, changed.sides.new])
-    await tree?.prefetch(
-      (path) => path.startsWith(root) && /\.(?:ya?ml|j2|cfg|sample)$/.test(path),
-      maxPrefetchedFiles,
-    );
-  return await ask((open) => {
-    const { sides, owners } = findChanges(open);
-    const inner = (): Promise<PlayChanges> =>
-      sides.new.plays().withDecrypted(openKeyring, () => compareSides(sides, owners, isNamed));
-    return sides.old.plays().withDecrypted(openKeyring, inner);
-  });
-}
-
-function retry(side: OpenSide): OpenSide {
-  const { inventory, tree } = side;
-  return tree ? { ...side, inventory: { ...inventory, files: inventory.files.retry() } } : side;
-}
-
-function compareSides(
+/** `isWhole` is true to compare all layers of the plays. */
+export function comparePlays(
   sides: Both<PlaySide>,
   owners: readonly OwnerFiles[],
-  isNamed: boolean,
+  isWhole: boolean,
 ): PlayChanges {
   const { old, new: current } = mapBoth(sides, ({ side }) => side.resolved);
   const { pairs, added } = matchHosts(old, current);
@@ -91,12 +56,12 @@ function compareSides(
     (pair.old?.use ?? pair.new?.use) === undefined;
   const whole = compareViews(
     comparison,
-    pairScopes(sides, (play) => isNamed || play.service !== undefined),
+    pairScopes(sides, (play) => isWhole || play.service !== undefined),
     true,
   );
   const inFolders = compareViews(
     comparison,
-    isNamed
+    isWhole
       ? []
       : pairScopes(sides, (play) => !play.service && isBesideChange(play)).filter(outsideRoles),
     false,
@@ -104,8 +69,8 @@ function compareSides(
   const addedHosts = new Set(added.map(({ host }) => host.name));
   const reached = [
     ...owners.flatMap((files) => findReach(files, sides.new, addedHosts) ?? []),
-    ...(isNamed ? findLoaded(sides, listUncompared) : []),
-    ...(!isNamed && owners.length > 0 ? findLoaded(sides, listInVarsFolders) : []),
+    ...(isWhole ? findLoaded(sides, listUncompared) : []),
+    ...(!isWhole && owners.length > 0 ? findLoaded(sides, listInVarsFolders) : []),
   ];
   const inFiles = reached.map((files) => compareFiles(sides, files));
   const withVars = mapBoth(sides, ({ side }, key) => ({
@@ -122,22 +87,47 @@ function compareSides(
   const changes = {
     seen: mergeSeen([...whole.changes, ...inFolders.changes], current),
     inFiles: inFiles.flatMap((result) => result.changes),
-    hostsInPlays: isNamed ? whole.hosts : new Set<string>(),
+    hostsInPlays: isWhole ? whole.hosts : new Set<string>(),
   };
   return {
     amend: (diff) => amendDiff(diff, changes, withVars, differences),
-    warnings: warnOfGaps(listWarnedGaps(sides.new, isNamed, whole.hosts)),
+    warnings: warnOfGaps(listWarnedGaps(sides.new, isWhole, whole.hosts)),
+    coverage: () => describeCoverage(sides, whole.entries, reached),
   };
+}
+
+function describeCoverage(
+  sides: Both<PlaySide>,
+  entries: readonly Entry[],
+  reached: readonly ReachedFiles[],
+): Coverage {
+  const layersByPlay = new Map<Play, Set<PlayLayers>>();
+  const [plays, files] = [new Map<Play, ReadonlySet<string>>(), new Set<string>()];
+  for (const key of ['old', 'new'] as const) {
+    const { system } = sides[key].inventory.files;
+    for (const { paths } of reached)
+      for (const path of paths[key]) files.add(system.realPath(path));
+    for (const { contexts } of entries) {
+      const { play, layers } = contexts[key];
+      if (play && layers) memo(layersByPlay, play, () => new Set()).add(layers);
+    }
+    for (const [play, lists] of layersByPlay) {
+      const layers = new Set([...lists].flatMap(({ below, above }) => [...below, ...above]));
+      plays.set(play, new Set([...layers].map(({ vars }) => system.realPath(vars.source.path))));
+    }
+    layersByPlay.clear();
+  }
+  return { plays, files };
 }
 
 function listWarnedGaps(
   side: PlaySide,
-  isNamed: boolean,
+  isWhole: boolean,
   hosts: ReadonlySet<string>,
 ): readonly Gap[] {
   const plays = side.plays();
   const { project } = plays;
-  if (!isNamed) return project.gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit');
+  if (!isWhole) return project.gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit');
   const applied = project.plays.filter((play) =>
     [...hosts].some((host) => plays.appliesTo(play, host) !== 'no'),
   );

@@ -43,6 +43,7 @@ export interface ViewChanges {
   readonly layers: Both<readonly MapNode[]>;
   /** The hosts that a play applies to. */
   readonly hosts: ReadonlySet<string>;
+  readonly entries: readonly Entry[];
 }
 
 const withoutPlayVars = {
@@ -72,21 +73,14 @@ export function compareViews(
       changes,
       differences: listDifferences(inFolders),
       hosts,
+      entries,
       layers: { old: [], new: [] },
     };
   }
   const names = new Set(
     inFolders.flatMap(({ changes }) => changes.flatMap(({ keys }) => keys[0] ?? [])),
   );
-  const changedNames = oncePerObject((old: PlayLayers) =>
-    oncePerObject((current: PlayLayers) => findChangedNames(old, current)),
-  );
-  const lists = new Set(
-    entries.map(({ contexts }) =>
-      changedNames(contexts.old.layers ?? noLayers)(contexts.new.layers ?? noLayers),
-    ),
-  );
-  for (const list of lists) for (const name of list) names.add(name);
+  for (const name of listChangedNames(entries)) names.add(name);
   const restrictors = mapBoth(comparison.sides, (side) => layerRestrictor(side, names));
   const restrict = (layers: PlayLayers, key: SideKey): PlayLayers | undefined =>
     names.size === 0 ? undefined : restrictors[key](layers);
@@ -107,7 +101,25 @@ export function compareViews(
     withScopes(each, changesOf(each)),
   );
   const derived = seen.length === 0 ? [] : followTemplates(comparison, entries, changesOf);
-  return { changes: [...seen, ...derived], differences: listDifferences(results), hosts, layers };
+  return {
+    changes: [...seen, ...derived],
+    differences: listDifferences(results),
+    hosts,
+    layers,
+    entries,
+  };
+}
+
+function listChangedNames(entries: readonly Entry[]): readonly string[] {
+  const changedNames = oncePerObject((old: PlayLayers) =>
+    oncePerObject((current: PlayLayers) => findChangedNames(old, current)),
+  );
+  const lists = new Set(
+    entries.map(({ contexts }) =>
+      changedNames(contexts.old.layers ?? noLayers)(contexts.new.layers ?? noLayers),
+    ),
+  );
+  return [...lists].flat();
 }
 
 /** Returns a function that gives the changes of a case that is a part of a compared one. */

@@ -3,17 +3,13 @@
  * host, a group or host that a task creates, `localhost`, or a play that loads the file by its name.
  */
 import { sep, join, dirname, resolve } from 'node:path';
-import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
-import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
 import { describePlay, lineOf, type Play } from '../../../ansible/playbooks/model.js';
 import { canCreate, listCreated, type Created } from '../../../ansible/playbooks/run-time.js';
-import { readBack } from '../../../ansible/output/read-back.js';
-import { oncePerObject } from '../../../base/data/memo.js';
 import type { Cause } from '../model.js';
 import { haveSameText, type OwnerFiles } from './changed-folders.js';
 import { mapBoth, type Both } from '../both.js';
-import type { PlaySide } from './play-side.js';
+import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -69,14 +65,6 @@ export function findReach(
   return unread && !isOwn
     ? reach(members, `beside ${unread.name}, which cannot be read`)
     : undefined;
-}
-
-const readInventory = oncePerObject(({ side }: PlaySide) => readBack(side.resolved));
-
-function targetsLocalhost({ node }: Play): boolean {
-  return stringsIn(itemsOf(nodeAt(node, 'hosts'))).some((text) =>
-    /\blocalhost\b|127\.0\.0\.1/.test(text),
-  );
 }
 
 /** A host that joins a group also joins its parents. */

@@ -37,15 +37,14 @@ function describeChain({ use, parents }: TaskScope): string {
   return [...parents, use].map((each) => each?.role.name).join('\n');
 }
 
-/** A role that only one side uses is paired with the tasks outside roles of the other. */
-export function pairScopes(
+export function pairPlays(
   sides: Both<PlaySide>,
   isCompared: (play: Play) => boolean,
-): readonly Pair<TaskScope>[] {
+): readonly Pair<Play>[] {
   const fileOf = (play: Play, side: 'old' | 'new'): string =>
     play.service ? 'service' : sides[side].identify(play.node.source.path);
   const hostsOf = ({ node }: Play): string => stringsIn(itemsOf(nodeAt(node, 'hosts'))).join();
-  const plays = pairBy(
+  return pairBy(
     mapBoth(sides, (side) => side.plays().project.plays.filter(isCompared)),
     [
       (play, side) => [fileOf(play, side), play.name, hostsOf(play)].join('\n'),
@@ -54,7 +53,14 @@ export function pairScopes(
       (play, side) => [fileOf(play, side), play.name].join('\n'),
     ],
   );
-  return plays.flatMap((pair) => {
+}
+
+/** A role that only one side uses is paired with the tasks outside roles of the other. */
+export function pairScopes(
+  sides: Both<PlaySide>,
+  isCompared: (play: Play) => boolean,
+): readonly Pair<TaskScope>[] {
+  return pairPlays(sides, isCompared).flatMap((pair) => {
     const scopes = mapBoth(pair, (play, key) =>
       play ? contentsOf(sides[key].plays().project, play).scopes : [],
     );

@@ -13,6 +13,8 @@ import type { PlaySide } from './play-side.js';
 
 /** What one side adds to the inventory for a host. */
 interface Context {
+  /** Undefined if the play does not apply to the host on this side. */
+  readonly play: Play | undefined;
   readonly playbookDir: string;
   /** The groups that the host joins for the play. */
   readonly joined: readonly string[];
@@ -69,6 +71,7 @@ function findContexts(
     const [side, other] = [sides[key], key === 'old' ? 'new' : 'old'] as const;
     const isUsed = withLayers && scope !== undefined;
     return {
+      play: scope?.play,
       playbookDir:
         scopes[key]?.play.folder.path ??
         resolve(side.root, relativePath(sides[other].root, scopes[other]?.play.folder.path ?? '')),

@@ -3,7 +3,12 @@ import { dirname, resolve, join, basename } from 'node:path';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { findRoot } from '../../../ansible/playbooks/find-playbooks.js';
 import { openPlays, openProjectOf, type Plays } from '../../../ansible/plays/open-plays.js';
-import { once } from '../../../base/data/memo.js';
+import { mayNameFiles } from '../../../ansible/analysis/file-namers.js';
+import { readBack } from '../../../ansible/output/read-back.js';
+import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import type { Play } from '../../../ansible/playbooks/model.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { once, oncePerObject } from '../../../base/data/memo.js';
 import type { RevisionTree } from '../../../base/git/revision-tree.js';
 import type { System } from '../../../base/platform/system.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
@@ -17,12 +22,18 @@ export interface OpenSide {
   readonly tree: RevisionTree | undefined;
   /** Whether a path is in a role or collection that Git ignores. */
   readonly isInstalled: (path: string) => boolean;
+  /** The paths of the inventory's sources that were not read. */
+  readonly unreadSources: readonly string[];
 }
 
 export interface PlaySide extends OpenSide {
   readonly root: string;
   /** Reads the playbooks on its first call. */
   readonly plays: () => Plays;
+  /** With the playbooks that the user has not named. */
+  readonly allPlays: () => Plays;
+  /** Whether the `group_vars` and `host_vars` in a folder are compared for all who read them. */
+  readonly isCompared: (folder: string) => boolean;
   /** The same for a file and its counterpart on the other side. */
   readonly identify: (path: string) => string;
 }
@@ -57,11 +68,46 @@ export function openPlaySides(
       if (index >= 0) return `${index}:${relativePath(folders[index] ?? '', path)}`;
       return isWithin(root, path) ? relativePath(root, path) : path;
     };
-    const plays = once(() =>
-      openPlays(openProjectOf(inventory, { root, playbooks: own }), inventory, side.resolved),
-    );
-    return { ...open, root, plays, identify };
+    const opener = (paths: readonly string[]): (() => Plays) =>
+      once(() =>
+        openPlays(openProjectOf(inventory, { root, playbooks: paths }), inventory, side.resolved),
+      );
+    const plays = opener(own);
+    const isCompared = (folder: string): boolean =>
+      own.length === 0 ||
+      folders.includes(folder) ||
+      plays().project.plays.some((play) => play.folder.path === folder);
+    return {
+      ...open,
+      root,
+      plays,
+      allPlays: own.length === 0 ? plays : opener([]),
+      isCompared,
+      identify,
+    };
   });
+}
+
+const maxPrefetchedFiles = 20_000;
+
+/** Fetches at once what reading the plays would ask a revision for, file by file. */
+export async function prefetchProject(
+  tree: RevisionTree | undefined,
+  root: string,
+  isNeeded = (name: string): boolean => mayNameFiles(name) || /\.(?:cfg|sample)$/.test(name),
+): Promise<void> {
+  await tree?.prefetch(
+    (path) => path.startsWith(root) && isNeeded(path.slice(root.length)),
+    maxPrefetchedFiles,
+  );
+}
+
+export const readInventory = oncePerObject(({ side }: PlaySide) => readBack(side.resolved));
+
+export function targetsLocalhost({ node }: Play): boolean {
+  return stringsIn(itemsOf(nodeAt(node, 'hosts'))).some((text) =>
+    /\blocalhost\b|127\.0\.0\.1/.test(text),
+  );
 }
 
 /**

@@ -1,0 +1,120 @@
+/**
+ * Finds the files that name a path: as the `src` of a task, in a lookup, in the `include` of a template,
+ * or in the value of a variable. A templated name counts if it could name it.
+ */
+import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { memo } from '../../base/data/memo.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import type { Files } from '../files/files.js';
+import {
+  inRole,
+  listNamesInTemplate,
+  listNamesInYaml,
+  searchedFolders,
+  type FileName,
+} from '../playbooks/file-names.js';
+import { fitsPattern, hasFixedText, wildcard } from '../playbooks/name-pattern.js';
+import { maxLength } from '../playbooks/project-files.js';
+
+/** Where the relative names in a file start. */
+export interface Origins {
+  readonly role: string | undefined;
+  /** The folders of playbooks and inventories. */
+  readonly folders: readonly string[];
+}
+
+export interface Namer extends Pick<FileName, 'range'> {
+  readonly file: string;
+  /** True if the name can lead to a file that is copied or rendered, whose layout matters too. */
+  readonly readsText: boolean;
+}
+
+export type NamerSearch = (path: string, originsOf: (file: string) => Origins) => readonly Namer[];
+
+interface Written extends FileName {
+  readonly file: string;
+}
+
+/** Whether a file is one in which names are searched. */
+export function mayNameFiles(path: string): boolean {
+  return /\.(?:ya?ml|j2|jinja2?)$|[/\\](?:templates|group_vars|host_vars)[/\\]/.test(path);
+}
+
+/** `root` is the folder of the project. */
+export function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
+  const [literal, templated] = [new Map<string, Written[]>(), new Map<string, Written[]>()];
+  for (const file of readers) {
+    const source = all.read(file, maxLength);
+    if (!source.ok) continue;
+    const isTemplate = /\.j(?:inja)?2?$|[/\\]templates[/\\]/.test(relativePath(root, file));
+    for (const name of (isTemplate ? listNamesInTemplate : listNamesInYaml)(source.value)) {
+      const last = basename(name.path);
+      if (name.folders === undefined && !isSpecific(name.path)) continue;
+      memo(last.includes(wildcard) ? templated : literal, last, () => []).push({ ...name, file });
+    }
+  }
+  const candidates = new Map<string, readonly Written[]>();
+  const listCandidates = (name: string): readonly Written[] => [
+    ...(literal.get(name) ?? []),
+    ...[...templated].flatMap(([last, own]) =>
+      fitsPattern(last.split(wildcard), name) ? own : [],
+    ),
+  ];
+  return (path, originsOf) =>
+    pathAndParents(path)
+      .filter((place) => place.startsWith(root + sep))
+      .flatMap((place) =>
+        memo(candidates, basename(place), listCandidates).filter(
+          (name) =>
+            name.file !== path &&
+            (place === path || mayNameFolder(name)) &&
+            leadsTo(name, place, root, originsOf(name.file)),
+        ),
+      )
+      .map(({ file, range, folders }) => ({
+        file,
+        range,
+        readsText: folders?.includes('templates') === true && !folders.includes('vars'),
+      }));
+}
+
+/** Whether a path has fixed text apart from its extension. */
+function isSpecific(path: string): boolean {
+  return hasFixedText(path.replace(/(?:\.\w+)+$/, '').split(wildcard));
+}
+
+/** Words such as `docs` or `{{ home }}/scripts` mostly mean something else than a folder of the project. */
+function mayNameFolder({ path, folders }: FileName): boolean {
+  return folders !== undefined || (path.includes('/') && !path.startsWith(wildcard));
+}
+
+function leadsTo(name: Written, place: string, root: string, origins: Origins): boolean {
+  const { file, folders = searchedFolders } = name;
+  const path = name.path.replace(/(?<=.)\/$/, '');
+  const fits = (pattern: string): boolean => fitsPattern(pattern.split(wildcard), place);
+  // The project may be at another place where it runs.
+  if (isAbsolute(path)) {
+    const own = relativePath(root, place);
+    const tail = path.split('/').slice(-own.split('/').length).join('/');
+    const isDeep = own.includes('/') && isSpecific(tail.split('/')[0] ?? '');
+    return path === place || (isDeep && fits(join(root, tail)));
+  }
+  if (path.startsWith(inRole)) return fits(join(origins.role ?? dirname(file), path.slice(1)));
+  const isOpen = path.startsWith(wildcard) && !isSpecific(path);
+  if (path.startsWith(`${wildcard}/`) && !isOpen)
+    return fits(path.replaceAll('../', '').replaceAll('/', sep));
+  const parents = [...(origins.role === undefined ? [] : [origins.role]), ...origins.folders];
+  const subfolders = [...parents, dirname(file)].flatMap((parent) =>
+    folders.map((folder) => join(parent, folder)),
+  );
+  if (subfolders.some((folder) => fits(resolve(folder, isOpen ? basename(path) : path))))
+    return true;
+  // Beside a playbook, `{{ name }}` would be every file and folder of the project.
+  if (!hasFixedText(path.split(wildcard))) return false;
+  return [...parents, dirname(file)].some((parent) => {
+    const pattern = resolve(parent, path);
+    const staysFlat = path.replace(/^(?:\.\.?\/)+/, '').startsWith(wildcard);
+    return fits(pattern) && (!staysFlat || pattern.split(sep).length === place.split(sep).length);
+  });
+}

@@ -1,0 +1,103 @@
+/**
+ * Who reaches a file: the plays that run, render or load it, and the variables that name it. It may
+ * find too many, but never too few.
+ */
+import { join, sep } from 'node:path';
+import { memo, once } from '../../base/data/memo.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { walkProject } from '../playbooks/project-walk.js';
+import { varsKinds } from '../vars-files/vars-folder.js';
+import {
+  indexNamers,
+  mayNameFiles,
+  type Namer,
+  type NamerSearch,
+  type Origins,
+} from './file-namers.js';
+import { findDirectUse, type FileUse, type FileUser } from './loaded-places.js';
+
+export type { FileUse, FileUser };
+
+export function isPlay(user: FileUser): user is Play {
+  return typeof user === 'object' && 'node' in user;
+}
+
+/** `sources` are the files of the inventory. The function takes the real path of a file or folder. */
+export function openFileUses(
+  project: Project,
+  sources: readonly string[],
+): (path: string) => FileUse | undefined {
+  const { files, root, inventoryFolders } = project;
+  const ownFiles = new Set(sources.map((path) => files.system.realPath(path)));
+  const uses = new Map<string, FileUse | undefined>();
+  const findDirect = (path: string): FileUse | undefined =>
+    memo(uses, path, () =>
+      ownFiles.has(path)
+        ? { users: ['all'], kind: 'variables', role: undefined }
+        : findDirectUse(project, path),
+    );
+  const searches = once(() => [
+    searchProject(project),
+    indexNamers(
+      files.all,
+      root,
+      [...ownFiles].filter((path) => !mayNameFiles(path) || !isWithin(root, path)),
+    ),
+  ]);
+  const everywhere = once(() => [
+    ...new Set([root, ...inventoryFolders, ...project.plays.map(({ folder }) => folder.path)]),
+  ]);
+  const origins = new Map<string, Origins>();
+  const findOrigins = (file: string): Origins => {
+    const { users = [], role } = findDirect(file) ?? {};
+    const folders = users.flatMap((user) => (isPlay(user) ? user.folder.path : []));
+    const isOfPlays = folders.length > 0 && folders.length === users.length;
+    return {
+      role,
+      folders: isOfPlays ? [...new Set([...folders, ...inventoryFolders])] : everywhere(),
+    };
+  };
+  const listNamers = (path: string): readonly Namer[] =>
+    searches().flatMap((search) => search(path, (file) => memo(origins, file, findOrigins)));
+  return (path) => {
+    const direct = findDirect(path);
+    // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
+    if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
+    const users = new Set(direct?.users);
+    const chain = new Set([path]);
+    let readsText = false;
+    for (const named of chain)
+      for (const namer of listNamers(named)) {
+        const use = findDirect(namer.file);
+        if (use === undefined) chain.add(namer.file);
+        for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
+        readsText ||= use !== undefined && namer.readsText;
+      }
+    if (users.size === 0) return undefined;
+    const kind = readsText ? 'content' : (direct?.kind ?? 'content');
+    return { users: [...users], kind, role: direct?.role };
+  };
+}
+
+/** A name in a play is not one of the other plays of its playbook. */
+function narrowToPlay(users: readonly FileUser[], { file, range }: Namer): readonly FileUser[] {
+  const isAround = ({ node: { source, start } }: Play): boolean =>
+    range !== undefined && source.path === file && range.start <= start && start < range.end;
+  const own = users.filter((user) => isPlay(user) && isAround(user));
+  return own.length === 0 ? users : own;
+}
+
+/** All environments of a project share the search. */
+function searchProject({ files, root }: Project): NamerSearch {
+  return files.all.keep(searchProject, root, () => {
+    const walk = walkProject(files.all, root);
+    const inVarsFolders = walk.varsParents
+      .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
+      .flatMap((folder) => (files.admits(folder) ? files.listFiles(folder) : []));
+    const paths = [...walk.files, ...inVarsFolders].filter(
+      (path) => mayNameFiles(sep + relativePath(root, path)) && files.admits(path),
+    );
+    return indexNamers(files.all, root, paths);
+  });
+}

@@ -1,0 +1,202 @@
+/** The files and folders that Ansible loads for the plays of a project, and for whom. */
+import { basename, dirname, join } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { VarsKind } from '../../inventory/resolve/layer.js';
+import { listNamedFiles } from '../playbooks/loaded-files.js';
+import { listRoleFolders } from '../playbooks/locations.js';
+import type { Play, PlaybookFolder, Project } from '../playbooks/model.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { walkProject } from '../playbooks/project-walk.js';
+import { contentsOf } from '../playbooks/scopes.js';
+
+/** A play, the hosts that have the variables of a group or host, or all hosts. */
+export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string } | 'all';
+
+export interface FileUse {
+  readonly users: readonly FileUser[];
+  /** What it is to Ansible. The layout of `content` matters too, such as that of a template. */
+  readonly kind: 'playbook' | 'tasks' | 'variables' | 'settings' | 'content';
+  /** The folder of the role that has it. */
+  readonly role: string | undefined;
+}
+
+type Place = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
+
+/** `path` is a real path. The files that tasks, templates and variables name are not found here. */
+export function findDirectUse(project: Project, path: string): FileUse | undefined {
+  const { files } = project;
+  const { places, openRoles } = listPlaces(project);
+  const around = pathAndParents(path).flatMap((place) => [
+    ...(places.get(place) ?? []),
+    ...(openRoles.get(dirname(dirname(place))) ?? []).flatMap((play): Place | [] => {
+      const kind = findKindOfPart(basename(place));
+      return kind ? { users: new Set([play]), kind, role: dirname(place) } : [];
+    }),
+  ]);
+  // A link or submodule stands for all that is in it.
+  const inside =
+    files.system.kindOf(path) === 'folder'
+      ? [...places].flatMap(([place, own]) => (isWithin(path, place) ? own : []))
+      : [];
+  const all = [...around, ...inside];
+  const users = [...new Set(all.flatMap((place) => [...place.users]))];
+  const owner = findOwner(project, path);
+  if (owner !== undefined) return { users: [owner, ...users], kind: 'variables', role: undefined };
+  const [first] = all;
+  if (first === undefined) return isUnreadPlaybook(project, path) ? unreadPlaybook : undefined;
+  const isContent = inside.length > 0 || all.some(({ kind }) => kind === 'content');
+  const role = all.find((place) => place.role !== undefined)?.role;
+  return { users, kind: isContent ? 'content' : first.kind, role };
+}
+
+const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook', role: undefined };
+
+/** Also one whose imports all lead nowhere. */
+function isUnreadPlaybook({ gaps, files }: Project, path: string): boolean {
+  return gaps.some(({ span: { source } }) => files.system.realPath(source.path) === path);
+}
+
+function findOwner(
+  { plays, inventoryFolders, files }: Project,
+  path: string,
+): FileUser | undefined {
+  const [, parent = '', kind, entry = ''] =
+    /^(.*)[/\\](group_vars|host_vars)[/\\]([^/\\]+)/.exec(path) ?? [];
+  const isRead =
+    kind !== undefined &&
+    (basename(path) === entry || /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path))) &&
+    (inventoryFolders.some((folder) => files.system.realPath(folder) === parent) ||
+      plays.some(({ folder }) => folder.path === parent));
+  return isRead
+    ? { kind: kind as VarsKind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') }
+    : undefined;
+}
+
+const pluginFolder = /^(?:library|module_utils|plugins|\w+_plugins)$/;
+
+function findKindOfPart(name: string): FileUse['kind'] | undefined {
+  if (/^(?:tasks|handlers|meta)$/.test(name)) return 'tasks';
+  if (/^(?:defaults|vars)$/.test(name)) return 'variables';
+  return /^(?:templates|files)$/.test(name) || pluginFolder.test(name) ? 'content' : undefined;
+}
+
+/** What Ansible loads for the plays, by real path, and the folders of which they may use any role. */
+const listPlaces = oncePerObject((project: Project) => {
+  const { files } = project;
+  const places = new Map<string, Place[]>();
+  const openRoles = new Map<string, Play[]>();
+  const add: Add = (path, kind, users, role) => {
+    const own = memo(places, files.system.realPath(path), () => []);
+    const place = own.find((other) => other.kind === kind) ?? { users: new Set(), kind, role };
+    if (!own.includes(place)) own.push(place);
+    for (const user of users) place.users.add(user);
+  };
+  const playsOfRoles = new Map<string, Set<Play>>();
+  for (const { path, plays } of project.playbooks) add(path, 'playbook', plays);
+  for (const play of project.plays) {
+    for (const { source } of play.service ? [] : [play.node, ...play.importVars])
+      add(source.path, 'playbook', [play]);
+    const { scopes, gaps } = contentsOf(project, play);
+    for (const { use, taskFiles } of scopes) {
+      for (const path of taskFiles) add(path, 'tasks', [play]);
+      if (use !== undefined) memo(playsOfRoles, use.role.path, () => new Set()).add(play);
+    }
+    for (const parent of gaps.length === 0 ? [] : listRoleFolders(files.system, play.folder)) {
+      if (gaps.some(hidesRoles))
+        memo(openRoles, files.system.realPath(parent), () => []).push(play);
+      for (const { kind, name } of gaps)
+        if (kind === 'missing-role') add(join(parent, name), 'content', [play], join(parent, name));
+    }
+  }
+  for (const [role, plays] of playsOfRoles)
+    for (const name of files.listNames(role)) {
+      const kind = findKindOfPart(name);
+      // The plugins of a role stay loaded for the rest of a run.
+      const users = pluginFolder.test(name) ? listFellows(project, plays) : plays;
+      if (kind !== undefined) add(join(role, name), kind, users, role);
+    }
+  for (const { paths, plays } of listNamedFiles(project))
+    for (const path of paths) add(path, 'variables', plays);
+  addSurroundings(project, add);
+  return { places, openRoles };
+});
+
+type Add = (path: string, kind: Place['kind'], users: Iterable<FileUser>, role?: string) => void;
+
+/** The settings and plugins with which Ansible runs. */
+function addSurroundings(project: Project, add: Add): void {
+  for (const folder of new Set(project.plays.map((play) => play.folder))) {
+    const plays = listFellows(
+      project,
+      new Set(project.plays.filter((play) => play.folder === folder)),
+    );
+    for (const path of listPluginFolders(project, folder)) add(path, 'content', plays);
+    for (const path of listRequirements(project, folder)) add(path, 'settings', plays);
+    if (folder.config.file) add(folder.config.file.path, 'settings', plays);
+  }
+  for (const folder of project.inventoryFolders.map(project.openFolder)) {
+    for (const path of listPluginFolders(project, folder))
+      if (/(?:vars|inventory)(?:_plugins)?$/.test(path)) add(path, 'content', ['all']);
+    if (folder.config.file) add(folder.config.file.path, 'settings', ['all']);
+  }
+}
+
+function hidesRoles({ kind, isRole }: Gap): boolean {
+  return kind === 'limit' || kind === 'encrypted' || (kind === 'templated' && isRole === true);
+}
+
+/** The plays, and those that run in a playbook with one of them. */
+function listFellows({ playbooks }: Project, plays: ReadonlySet<Play>): readonly Play[] {
+  const together = playbooks.filter((playbook) => playbook.plays.some((play) => plays.has(play)));
+  return [...new Set([...plays, ...together.flatMap((playbook) => playbook.plays)])];
+}
+
+const pluginSettings = [
+  'library',
+  'module_utils',
+  ...'action become cache callback connection filter inventory lookup strategy test vars'
+    .split(' ')
+    .map((kind) => `${kind}_plugins`),
+];
+
+/** Those beside the playbook, of the settings, and of the collections in the project. */
+function listPluginFolders(
+  { files, root }: Project,
+  { path, config }: PlaybookFolder,
+): readonly string[] {
+  const configured = pluginSettings.flatMap(
+    (name) => config.get({ type: 'pathspec', env: [], ini: [`defaults.${name}`] })?.value ?? [],
+  );
+  const beside = files.listNames(path).filter((name) => pluginSettings.includes(name));
+  const ofCollections = files.all.keep(listPluginFolders, root, () =>
+    walkProject(files.all, root).files.flatMap((file) => {
+      const [installed] =
+        /^.*[/\\]ansible_collections(?:[/\\][^/\\]+){2}(?=[/\\])/.exec(file) ?? [];
+      return installed ?? (basename(file) === 'galaxy.yml' ? dirname(file) : []);
+    }),
+  );
+  return [
+    ...configured,
+    ...beside.map((name) => join(path, name)),
+    ...[...new Set(ofCollections)].flatMap((home) => [
+      join(home, 'plugins'),
+      join(home, 'meta', 'runtime.yml'),
+    ]),
+  ];
+}
+
+/** They decide which versions of roles and collections run. */
+function listRequirements(
+  { root, files }: Project,
+  { path, config }: PlaybookFolder,
+): readonly string[] {
+  const isRequirements = (file: string): boolean =>
+    /requirements.*\.ya?ml$/.test(basename(file)) ||
+    (basename(file) === 'galaxy.yml' && !!files.readIf(file, (text) => /^[ -]*src:/m.test(text)));
+  return [root, path, dirname(config.file?.path ?? path)]
+    .flatMap((parent) => ['', 'roles', 'collections'].map((folder) => join(parent, folder)))
+    .flatMap((folder) => files.listNames(folder).map((name) => join(folder, name)))
+    .filter(isRequirements);
+}

@@ -1,0 +1,107 @@
+/** The lines on plays, on lost definitions, and on the files that are not compared. Each list has a bound. */
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { formatLocation } from '../../../base/source/position.js';
+import { counted } from '../../../base/text/counted.js';
+import { namesText } from '../../../base/text/fold-ranges.js';
+import { line, type Block, type DiffSection } from '../change-line.js';
+import type { Change, Diff, UncomparedFile } from '../model.js';
+
+const maxLines = 12;
+
+export function describeNotices(
+  subject: 'play' | 'definition',
+  changes: readonly Change[],
+): Pick<DiffSection, 'label' | 'blocks'> {
+  const { size } = new Set(changes.map(({ name }) => name));
+  return subject === 'play'
+    ? { label: counted(size, 'play'), blocks: playBlocks(changes) }
+    : { label: counted(size, 'variable'), blocks: definitionBlocks(changes) };
+}
+
+export function listFileSections({
+  notCompared = [],
+  comparesPlays,
+}: Diff): readonly DiffSection[] {
+  if (notCompared.length === 0) return [];
+  const hasVariables = notCompared.some(({ kind }) => kind === 'variables' || kind === 'playbook');
+  const hint = line(' ', ['--all-playbooks compares the variables of plays and roles']);
+  const blocks = [...fileBlocks(notCompared), ...(hasVariables && !comparesPlays ? [[hint]] : [])];
+  return [{ title: 'Not compared', count: 0, label: counted(notCompared.length, 'file'), blocks }];
+}
+
+/** Plays that gain or lose the same hosts share a line. */
+function playBlocks(changes: readonly Change[]): readonly Block[] {
+  const groups = groupedBy(changes, ({ action, hosts = [], isUncertain, old, new: current }) =>
+    [action, isUncertain, old === undefined, current === undefined, ...hosts].join(' '),
+  );
+  return withinBound([...groups.values()], 'play', (similar) => {
+    const [{ action, hosts = [], isUncertain, old, new: current }] = similar;
+    const verb = action === 'joined' ? 'gain' : 'lose';
+    const state = old === undefined ? 'added' : 'removed';
+    return [
+      line(action === 'joined' ? '+' : '-', [
+        listSome(similar.map(({ name }) => name)) + (old && current ? '' : `, ${state},`),
+        `${isUncertain ? `may ${verb}` : verb + (similar.length === 1 ? 's' : '')} ${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`,
+      ]),
+    ];
+  });
+}
+
+function definitionBlocks(changes: readonly Change[]): readonly Block[] {
+  return withinBound(
+    changes.map((change) => [change] as const),
+    'variable',
+    ([{ name, old, consumers = [], isUncertain }]) => [
+      line('-', [
+        name,
+        `is read at ${listSome(consumers.map(({ span }) => formatLocation(span)))}, but ${isUncertain ? 'may no longer be' : 'no longer'} set anywhere`,
+        old?.span ? `was at ${formatLocation(old.span)}` : '',
+      ]),
+    ],
+  );
+}
+
+/** The files of a role share a line. Those that reach no host come last. */
+function fileBlocks(files: readonly UncomparedFile[]): readonly Block[] {
+  const isLong = files.length > maxLines;
+  const folderOf = ({ file, role }: UncomparedFile): string =>
+    role !== undefined && file.startsWith(`${role}/`)
+      ? `${role}/`
+      : file.slice(0, isLong ? file.lastIndexOf('/') + 1 : undefined);
+  const groups = [...groupedBy(files, folderOf).values()];
+  const reachesHosts = (group: readonly UncomparedFile[]): boolean =>
+    group.some(({ hosts }) => hosts.length > 0);
+  const sorted = [...groups.filter(reachesHosts), ...groups.filter((own) => !reachesHosts(own))];
+  return withinBound(sorted, 'file', (group) => {
+    const folder = group.length === 1 ? '' : folderOf(group[0]);
+    const names = group.map(
+      ({ file, action }) =>
+        file.slice(folder.length) + (action === 'changed' ? '' : ` (${action})`),
+    );
+    const hosts = [...new Set(group.flatMap((file) => file.hosts))];
+    return [
+      line(' ', [
+        `${folder === '' ? '' : `${folder}: `}${listSome(names, 3)}`,
+        hosts.length === 0
+          ? 'reaches no host'
+          : `reaches ${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`,
+      ]),
+    ];
+  });
+}
+
+function withinBound<Group extends readonly unknown[]>(
+  groups: readonly Group[],
+  noun: string,
+  toBlock: (group: Group) => Block,
+): readonly Block[] {
+  const shown = groups.slice(0, groups.length === maxLines + 1 ? undefined : maxLines);
+  const rest = groups.slice(shown.length).flat().length;
+  const more = line(' ', [`… and ${counted(rest, `more ${noun}`)}; --json lists all`]);
+  return [...shown.map(toBlock), ...(rest === 0 ? [] : [[more]])];
+}
+
+function listSome(names: readonly string[], max = 2): string {
+  const rest = names.length > max ? ` and ${names.length - max} more` : '';
+  return names.slice(0, max).join(', ') + rest;
+}

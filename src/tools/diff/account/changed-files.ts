@@ -1,0 +1,98 @@
+/** Lists the files that differ between the sides, apart from those that the inventory's comparison covers. */
+import { dirname, join } from 'node:path';
+import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
+import { openProjectFiles } from '../../../ansible/playbooks/project-files.js';
+import { once } from '../../../base/data/memo.js';
+import { changedFiles } from '../../../base/git/changed-files.js';
+import { findRepository, type GitFailure } from '../../../base/git/repository.js';
+import { ok, type Result } from '../../../base/data/result.js';
+import type { System } from '../../../base/platform/system.js';
+import { isWithin, relativePath } from '../../../base/source/relative-path.js';
+import { listTypedDependencies } from '../../discover/typed-dependencies.js';
+import { mapBoth, type Both } from '../both.js';
+import type { OwnerFiles } from '../plays/changed-folders.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { SideOrigin } from '../side.js';
+
+/** The path on each side, where it need not exist. */
+export type ChangedFile = Both<string>;
+
+/** The absolute paths that Git shows as changed; none if no side is a revision. */
+export async function askGitForChanges(
+  system: System,
+  origins: Both<SideOrigin>,
+): Promise<Result<readonly string[], GitFailure>> {
+  const [from, to] = [origins.old, origins.new].flatMap(({ commit }) => commit ?? []);
+  if (from === undefined) return ok([]);
+  const lookup = await findRepository(system, origins.new.target);
+  return lookup.ok ? await changedFiles(system, lookup.value.repository, from, to) : lookup;
+}
+
+/** It may list equal files too. Two copies of a project have all their files as candidates. */
+export function listCandidates(
+  sides: Both<PlaySide>,
+  owners: readonly OwnerFiles[],
+  inGit: readonly string[],
+): readonly ChangedFile[] {
+  const all =
+    sides.old.root === sides.new.root
+      ? inGit.map((path) => ({ old: path, new: path }))
+      : pairCopies(sides);
+  const isCovered = mapBoth(sides, (side, key) =>
+    coverageTest(
+      side,
+      owners.flatMap((own) => (own.side.isCompared(own.parent) ? own.paths[key] : [])),
+    ),
+  );
+  return all.filter((file) => !isCovered.old(file.old) && !isCovered.new(file.new));
+}
+
+function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {
+  const hasPlays = [sides.old, sides.new].some((side) => side.plays().project.plays.length > 0);
+  const names = [sides.old, sides.new].flatMap(({ inventory, root }) => {
+    const files = openProjectFiles(inventory.files, [root]);
+    const folder = hasPlays ? root : inventory.files.system.realPath(dirname(inventory.path));
+    const paths = isWithin(root, folder) ? files.listFiles(folder) : [];
+    return [...paths.map((path) => relativePath(root, path)), 'ansible.cfg'];
+  });
+  return [...new Set(names)]
+    .filter((name) => !name.split('/').includes('node_modules'))
+    .map((name) => mapBoth(sides, ({ root }) => join(root, name)));
+}
+
+/** The cheap answers come first, because most changes are in these files. */
+function coverageTest(
+  { inventory, side, unreadSources }: PlaySide,
+  varsFiles: readonly string[],
+): (path: string) => boolean {
+  const { system } = inventory.files;
+  const toSet = (paths: readonly string[]): ReadonlySet<string> =>
+    new Set(paths.flatMap((path) => [path, system.realPath(path)]));
+  const unread = toSet(unreadSources);
+  const own = toSet([
+    ...side.documents.map(({ source }) => source.path),
+    ...inventory.sourceFiles.map(({ path }) => path),
+    ...varsFiles,
+  ]);
+  const others = once(() => toSet(listTypedFiles(inventory)));
+  return (path) => !unread.has(path) && (own.has(path) || others().has(path));
+}
+
+/** Of a file of secrets, only the path is compared. A template may be used by a play too. */
+function listTypedFiles({ loaded, files, path }: OpenInventory): readonly string[] {
+  if (loaded === undefined) return [];
+  const { own, ofUpstreams } = listTypedDependencies(files.store(), path);
+  return [...own, ...ofUpstreams].flatMap(([role, paths]) =>
+    role === 'secrets' || role === 'template' ? [] : paths,
+  );
+}
+
+/** False if only the mode has changed. A folder is a submodule or a link, which Git has compared. */
+export function differs(sides: Both<PlaySide>, file: ChangedFile): boolean {
+  const { old, new: current } = mapBoth(sides, ({ inventory: { files } }, key) =>
+    files.system.kindOf(file[key]) === undefined ? undefined : files.system.readFile(file[key]),
+  );
+  if (old === undefined || current === undefined) return old !== current;
+  if ('bytes' in old && 'bytes' in current) return Buffer.compare(old.bytes, current.bytes) !== 0;
+  return true;
+}

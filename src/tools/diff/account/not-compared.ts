@@ -1,0 +1,132 @@
+/** Finds the changed files that a play or the inventory reaches, and that `diff` has not compared. */
+import { basename, dirname } from 'node:path';
+import { isPlay, type FileUse, type FileUser } from '../../../ansible/analysis/file-users.js';
+import type { Play } from '../../../ansible/playbooks/model.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import type { Plays } from '../../../ansible/plays/open-plays.js';
+import { once, oncePerObject } from '../../../base/data/memo.js';
+import { byCodePoint } from '../../../base/data/order.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { mapBoth, type Both } from '../both.js';
+import { actionOf, type SideKey, type UncomparedFile } from '../model.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { ChangedFile } from './changed-files.js';
+import { haveSameMeaning, omitPlayVars, omitRoleParameters } from './same-meaning.js';
+import { findUse, listReachedHosts } from './side-users.js';
+
+/** What the comparison of plays has covered, on both sides. All paths are real paths. */
+export interface Coverage {
+  /** The plays whose variables were compared for some host, each with the files that gave them. */
+  readonly plays: ReadonlyMap<Play, ReadonlySet<string>>;
+  /** The variables files that were compared as a whole. */
+  readonly files: ReadonlySet<string>;
+}
+
+/** The users of a file on one side. */
+interface Reach extends FileUse {
+  readonly key: SideKey;
+  readonly plays: Plays;
+}
+
+export function listNotCompared(
+  sides: Both<PlaySide>,
+  files: readonly ChangedFile[],
+  coverage: Coverage = { plays: new Map(), files: new Set() },
+): readonly UncomparedFile[] {
+  const { system } = sides.new.inventory.files;
+  const order = [...new Set([...sides.new.inventory.listHosts(), 'localhost'])];
+  return files
+    .flatMap((file): UncomparedFile | [] => {
+      const paths = mapBoth(sides, ({ inventory }, key) =>
+        inventory.files.system.kindOf(file[key]) === undefined ? undefined : file[key],
+      );
+      const key = paths.new === undefined ? 'old' : 'new';
+      const own = {
+        file: displayName(system.cwd, file[key]),
+        action: actionOf(paths.old, paths.new),
+      };
+      if (sides[key].unreadSources.includes(file[key]))
+        return { ...own, kind: 'source', role: undefined, hosts: sides.new.inventory.listHosts() };
+      const reaches = findReaches(sides, file, key);
+      const [first] = reaches;
+      if (first === undefined || (first.kind !== 'content' && haveSameMeaning(sides, file)))
+        return [];
+      const isCovered = coverageTest(sides, file, coverage);
+      const open = reaches.flatMap((reach) =>
+        reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
+      );
+      const hosts = new Set(
+        open.flatMap(({ reach, user }) => listReachedHosts(sides[reach.key], reach.plays, user)),
+      );
+      const isPartlyCovered = open.length < reaches.flatMap(({ users }) => users).length;
+      if (hosts.size === 0 && isPartlyCovered) return [];
+      return {
+        ...own,
+        kind: first.kind,
+        role: first.role && displayName(system.cwd, first.role),
+        hosts: order.filter((host) => hosts.has(host)),
+      };
+    })
+    .sort((left, right) => byCodePoint(left.file, right.file));
+}
+
+/** What the named playbooks do not reach may be a file of another one. A playbook can lose hosts. */
+function findReaches(sides: Both<PlaySide>, file: ChangedFile, own: SideKey): readonly Reach[] {
+  const findOn = (key: SideKey): readonly Reach[] => {
+    for (const open of [sides[key].plays, sides[key].allPlays]) {
+      const use = findUse(open(), file[key]);
+      if (use !== undefined) return [{ ...use, key, plays: open() }];
+    }
+    return [];
+  };
+  const reaches = findOn(own);
+  const mayBePlaybook = reaches[0] ? reaches[0].kind === 'playbook' : /\.ya?ml$/.test(file.old);
+  const isInOld = sides.old.inventory.files.system.kindOf(file.old) !== undefined;
+  if (own === 'old' || !mayBePlaybook || !isInOld) return reaches;
+  const wasPlaybook = sides.old.allPlays().project.playbooks.some(({ path }) => path === file.old);
+  return wasPlaybook ? [...reaches, ...findOn('old')] : reaches;
+}
+
+function coverageTest(
+  sides: Both<PlaySide>,
+  file: ChangedFile,
+  coverage: Coverage,
+): (reach: Reach, user: FileUser) => boolean {
+  const isMeta = basename(dirname(file.new)) === 'meta';
+  const onlyPlayVars = once(() => haveSameMeaning(sides, file, omitPlayVars));
+  const onlyValues = once(() =>
+    haveSameMeaning(sides, file, (root) => omitRoleParameters(omitPlayVars(root))),
+  );
+  return ({ key, kind, plays: { project } }, user) => {
+    const path = project.files.system.realPath(file[key]);
+    const isOfInventory = !isPlay(user) || user.service !== undefined;
+    if (isOfInventory && listServiceFiles(sides[key]).has(path)) return true;
+    if (kind === 'variables' && coverage.files.has(path)) return true;
+    const layers = isPlay(user) ? coverage.plays.get(user) : undefined;
+    if (layers === undefined || !isPlay(user)) return false;
+    if (kind === 'variables') return layers.has(path);
+    if (kind === 'playbook' && onlyPlayVars()) return true;
+    return (
+      (kind === 'playbook' || (kind === 'tasks' && isMeta)) &&
+      contentsOf(project, user).gaps.length === 0 &&
+      onlyValues()
+    );
+  };
+}
+
+/** The templates, roles and task files that are compared as parts of a service. */
+const listServiceFiles = oncePerObject(({ side, inventory }: PlaySide): ReadonlySet<string> => {
+  const templates = [...(side.templates?.values() ?? [])];
+  const maps = [
+    ...templates.flatMap(({ included }) => included ?? []),
+    ...[...(side.serviceTasks?.values() ?? [])].flatMap(({ roles, files }) => [
+      files,
+      ...roles.values(),
+    ]),
+  ];
+  return new Set(
+    [...templates, ...maps.flatMap((files) => [...files.values()])].flatMap((file) =>
+      file ? inventory.files.system.realPath(file.source.path) : [],
+    ),
+  );
+});

@@ -1,0 +1,61 @@
+/** Finds the plays that gain or lose hosts, also because they were added or removed. */
+import { describePlay, type Play } from '../../../ansible/playbooks/model.js';
+import { spanOf } from '../../../base/source/source.js';
+import { mapBoth, type Both } from '../both.js';
+import { matchHosts } from '../match-hosts.js';
+import type { Change } from '../model.js';
+import { pairPlays } from '../plays/pair-scopes.js';
+import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
+
+type Applies = 'yes' | 'may' | 'no';
+
+const ranks: Readonly<Record<Applies, number>> = { no: 0, may: 1, yes: 2 };
+
+export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
+  const { pairs, added, removed } = matchHosts(sides.old.side.resolved, sides.new.side.resolved);
+  const hosts: readonly Both<string | undefined>[] = [
+    ...pairs.map((pair) => mapBoth(pair, ({ host }) => host.name)),
+    ...added.map(({ host }) => ({ old: undefined, new: host.name })),
+    ...removed.map(({ host }) => ({ old: host.name, new: undefined })),
+  ];
+  const listsLocalhost = hosts.some((host) => (host.new ?? host.old) === 'localhost');
+  return pairPlays(sides, (play) => play.service === undefined).flatMap((plays) => {
+    const states = hosts.map((host) => ({
+      name: host.new ?? host.old ?? '',
+      isOnBothSides: host.old !== undefined && host.new !== undefined,
+      ...mapBoth(plays, (play, key): Applies => {
+        const name = host[key];
+        return play && name !== undefined ? sides[key].plays().appliesTo(play, name) : 'no';
+      }),
+    }));
+    if (!listsLocalhost)
+      states.push({
+        name: 'localhost',
+        isOnBothSides: true,
+        ...mapBoth(plays, (play): Applies => (play && targetsLocalhost(play) ? 'yes' : 'no')),
+      });
+    return (['joined', 'left'] as const).flatMap((action) =>
+      [false, true].flatMap((isUncertain) => {
+        const step = (action === 'joined' ? 1 : -1) * (isUncertain ? 1 : 2);
+        // A play such as `hosts: "{{ target }}"` may run on any host, so also on a new one.
+        const own = states.filter(
+          (state) =>
+            ranks[state.new] - ranks[state.old] === step && (state.isOnBothSides || !isUncertain),
+        );
+        const names = own.map(({ name }) => name);
+        return names.length === 0 ? [] : { ...describe(plays), action, hosts: names, isUncertain };
+      }),
+    );
+  });
+}
+
+function describe(plays: Both<Play | undefined>): Omit<Change, 'action' | 'hosts'> {
+  const play = plays.new ?? plays.old;
+  return {
+    subject: 'play',
+    name: play ? describePlay(play) : '',
+    keys: [],
+    ...mapBoth(plays, (own) => own && { span: spanOf(own.node) }),
+    cause: undefined,
+  };
+}

@@ -1,0 +1,56 @@
+/** Decides without reading its hosts whether a changed file can reach an environment or its plays. */
+import { openFileUses } from '../../../ansible/analysis/file-users.js';
+import { findRoot } from '../../../ansible/playbooks/find-playbooks.js';
+import { openProject } from '../../../ansible/playbooks/project.js';
+import { findSourceFolders } from '../../../ansible/vars-files/play-settings.js';
+import type { System } from '../../../base/platform/system.js';
+import { listTypedDependencies } from '../../discover/typed-dependencies.js';
+import type { Both } from '../both.js';
+import { prefetchProject } from '../plays/play-side.js';
+import type { SideOrigin } from '../side.js';
+
+/** `system` is this machine, and the paths are absolute. */
+export async function reachesEnvironment(
+  system: System,
+  origins: Both<SideOrigin>,
+  changed: readonly string[],
+): Promise<boolean> {
+  let paths = changed;
+  for (const { environment, tree, ask } of [origins.new, origins.old]) {
+    if (environment === undefined || paths.length === 0) continue;
+    const { sources, typed, config } = environment;
+    const root = await ask(({ files }) => {
+      const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
+      return findRoot(system, folder, (config ? files.withConfig(config) : files).config());
+    });
+    await prefetchProject(tree, root);
+    const { isReached, missing } = await ask(({ files }) => {
+      const own = config === undefined ? files : files.withConfig(config);
+      const parts = typed
+        .flatMap((path) => listTypedDependencies(files.store(), path).own)
+        .flatMap(([role, each]) => (role === 'include' || role === 'service' ? each : []));
+      const inFolders = files.walk(
+        sources.filter((path) => files.system.kindOf(path) === 'folder'),
+      );
+      const findUse = openFileUses(
+        openProject(own, { inventories: sources, root }),
+        [
+          ...sources,
+          ...typed,
+          ...parts,
+          ...(typed.length > 0
+            ? []
+            : inFolders.files.filter((path) => !/\.(?:md|rst|txt)$/.test(path))),
+        ].filter((path) => files.system.kindOf(path) === 'file'),
+      );
+      return {
+        isReached: paths.some((path) => findUse(files.system.realPath(path)) !== undefined),
+        // A playbook may have become another kind of file.
+        missing: paths.filter((path) => !files.system.kindOf(path) || /\.ya?ml$/.test(path)),
+      };
+    });
+    if (isReached) return true;
+    paths = missing;
+  }
+  return false;
+}

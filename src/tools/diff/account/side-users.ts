@@ -1,0 +1,44 @@
+/** Who uses a file on one side of `diff`, and which hosts that means. */
+import {
+  isPlay,
+  openFileUses,
+  type FileUse,
+  type FileUser,
+} from '../../../ansible/analysis/file-users.js';
+import type { Plays } from '../../../ansible/plays/open-plays.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { readInventory, targetsLocalhost, type PlaySide } from '../plays/play-side.js';
+import type { Play } from '../../../ansible/playbooks/model.js';
+
+const usesOf = oncePerObject(({ project, inventory }: Plays) =>
+  openFileUses(
+    project,
+    inventory.sourceFiles.map(({ path }) => path),
+  ),
+);
+
+export function findUse(plays: Plays, path: string): FileUse | undefined {
+  return usesOf(plays)(plays.project.files.system.realPath(path));
+}
+
+const hostsOfPlays = oncePerObject((plays: Plays) =>
+  oncePerObject((play: Play) =>
+    plays.inventory.listHosts().filter((host) => plays.appliesTo(play, host) !== 'no'),
+  ),
+);
+
+/** With `localhost` if a play names it, although the inventory need not have it. */
+export function listReachedHosts(side: PlaySide, plays: Plays, user: FileUser): readonly string[] {
+  if (user === 'all') return plays.inventory.listHosts();
+  if (isPlay(user))
+    return [...hostsOfPlays(plays)(user), ...(targetsLocalhost(user) ? ['localhost'] : [])];
+  const { kind, owner } = user;
+  const read = readInventory(side);
+  if (kind === 'host_vars') return read.hosts.has(owner) || owner === 'localhost' ? [owner] : [];
+  const members = new Set(read.membersOf(owner));
+  return [...read.hosts].filter(
+    (host) =>
+      members.has(host) ||
+      plays.project.plays.some((play) => plays.mayJoin(play, host, owner) !== undefined),
+  );
+}
