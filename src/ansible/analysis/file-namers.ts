@@ -6,6 +6,7 @@ import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { relativePath } from '../../base/source/relative-path.js';
+import type { Source } from '../../base/source/source.js';
 import type { Files } from '../files/files.js';
 import {
   inRole,
@@ -15,7 +16,9 @@ import {
   type FileName,
 } from '../playbooks/file-names.js';
 import { fitsPattern, hasFixedText, wildcard } from '../playbooks/name-pattern.js';
-import { maxLength } from '../playbooks/project-files.js';
+import { maxLength, openProjectFiles } from '../playbooks/project-files.js';
+import { walkProject } from '../playbooks/project-walk.js';
+import { varsKinds } from '../vars-files/vars-folder.js';
 
 /** Where the relative names in a file start. */
 export interface Origins {
@@ -41,14 +44,32 @@ export function mayNameFiles(path: string): boolean {
   return /\.(?:ya?ml|j2|jinja2?)$|[/\\](?:templates|group_vars|host_vars)[/\\]/.test(path);
 }
 
+/** The files of a project in which names are searched. */
+export function listReaders(all: Files, root: string): readonly string[] {
+  return all.keep(listReaders, root, () => {
+    const files = openProjectFiles(all, [root]);
+    const walk = walkProject(all, root);
+    const inVarsFolders = walk.varsParents
+      .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
+      .flatMap((folder) => (files.admits(folder) ? files.listFiles(folder) : []));
+    return [...walk.files, ...inVarsFolders].filter(
+      (path) => mayNameFiles(path.slice(root.length)) && files.admits(path),
+    );
+  });
+}
+
+export function listNames(root: string, source: Source): readonly FileName[] {
+  const isTemplate = /\.(?:j2|jinja2?)$|(?:^|\/)templates\//.test(relativePath(root, source.path));
+  return (isTemplate ? listNamesInTemplate : listNamesInYaml)(source);
+}
+
 /** `root` is the folder of the project. */
 export function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
   const [literal, templated] = [new Map<string, Written[]>(), new Map<string, Written[]>()];
   for (const file of readers) {
     const source = all.read(file, maxLength);
     if (!source.ok) continue;
-    const isTemplate = /\.j(?:inja)?2?$|[/\\]templates[/\\]/.test(relativePath(root, file));
-    for (const name of (isTemplate ? listNamesInTemplate : listNamesInYaml)(source.value)) {
+    for (const name of listNames(root, source.value)) {
       const last = basename(name.path);
       if (name.folders === undefined && !isSpecific(name.path)) continue;
       memo(last.includes(wildcard) ? templated : literal, last, () => []).push({ ...name, file });
@@ -80,12 +101,12 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
 }
 
 /** Whether a path has fixed text apart from its extension. */
-function isSpecific(path: string): boolean {
+export function isSpecific(path: string): boolean {
   return hasFixedText(path.replace(/(?:\.\w+)+$/, '').split(wildcard));
 }
 
 /** Words such as `docs` or `{{ home }}/scripts` mostly mean something else than a folder of the project. */
-function mayNameFolder({ path, folders }: FileName): boolean {
+export function mayNameFolder({ path, folders }: FileName): boolean {
   return folders !== undefined || (path.includes('/') && !path.startsWith(wildcard));
 }
 

@@ -2,14 +2,12 @@
  * Who reaches a file: the plays that run, render or load it, and the variables that name it. It may
  * find too many, but never too few.
  */
-import { join, sep } from 'node:path';
 import { memo, once } from '../../base/data/memo.js';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import type { Play, Project } from '../playbooks/model.js';
-import { walkProject } from '../playbooks/project-walk.js';
-import { varsKinds } from '../vars-files/vars-folder.js';
 import {
   indexNamers,
+  listReaders,
   mayNameFiles,
   type Namer,
   type NamerSearch,
@@ -89,15 +87,6 @@ function narrowToPlay(users: readonly FileUser[], { file, range }: Namer): reado
 }
 
 /** All environments of a project share the search. */
-function searchProject({ files, root }: Project): NamerSearch {
-  return files.all.keep(searchProject, root, () => {
-    const walk = walkProject(files.all, root);
-    const inVarsFolders = walk.varsParents
-      .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
-      .flatMap((folder) => (files.admits(folder) ? files.listFiles(folder) : []));
-    const paths = [...walk.files, ...inVarsFolders].filter(
-      (path) => mayNameFiles(sep + relativePath(root, path)) && files.admits(path),
-    );
-    return indexNamers(files.all, root, paths);
-  });
+function searchProject({ files: { all }, root }: Project): NamerSearch {
+  return all.keep(searchProject, root, () => indexNamers(all, root, listReaders(all, root)));
 }

@@ -9,7 +9,7 @@ import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
-import { differs, listCandidates, type ChangedFile } from './account/changed-files.js';
+import { listCandidates, mayMatter, type ChangedFile } from './account/changed-files.js';
 import { findLostDefinitions, listRemovedNames } from './account/lost-definitions.js';
 import { listNotCompared } from './account/not-compared.js';
 import { comparePlayHosts } from './account/play-hosts.js';
@@ -45,8 +45,8 @@ export async function addPlays(
   );
   const comparesValues = isWhole || hasServices || first.owners.length > 0;
   const movesHosts = listed.changes.some(changesGroups);
-  const mayMatter = comparesValues || movesHosts || first.candidates.length > 0;
-  if (!mayMatter && listRemovedNames(first.sides, listed, []).length === 0)
+  const isNeeded = comparesValues || movesHosts || first.candidates.length > 0;
+  if (!isNeeded && listRemovedNames(first.sides, listed, []).length === 0)
     return { value: listed, diagnostics: [] };
   const paths = new Set(first.candidates.flatMap((file) => [file.old, file.new]));
   for (const { tree, root } of [first.sides.old, first.sides.new]) {
@@ -60,7 +60,7 @@ export async function addPlays(
       ? await sides.old.plays().withDecrypted(openKeyring, compare)
       : undefined;
     const amended = inPlays?.amend(listed) ?? listed;
-    const files = candidates.filter((file) => differs(sides, file));
+    const files = candidates.filter((file) => mayMatter(sides, file));
     const notCompared =
       files.length === 0 ? [] : listNotCompared(sides, files, inPlays?.coverage());
     const mayMove =

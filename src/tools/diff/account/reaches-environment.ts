@@ -1,5 +1,8 @@
 /** Decides without reading its hosts whether a changed file can reach an environment or its plays. */
 import { openFileUses } from '../../../ansible/analysis/file-users.js';
+import { mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
+import { isNeverInventory } from '../../../ansible/files/file-kind.js';
+import { once } from '../../../base/data/memo.js';
 import { findRoot } from '../../../ansible/playbooks/find-playbooks.js';
 import { openProject } from '../../../ansible/playbooks/project.js';
 import { findSourceFolders } from '../../../ansible/vars-files/play-settings.js';
@@ -32,19 +35,21 @@ export async function reachesEnvironment(
       const inFolders = files.walk(
         sources.filter((path) => files.system.kindOf(path) === 'folder'),
       );
-      const findUse = openFileUses(
-        openProject(own, { inventories: sources, root }),
-        [
-          ...sources,
-          ...typed,
-          ...parts,
-          ...(typed.length > 0
-            ? []
-            : inFolders.files.filter((path) => !/\.(?:md|rst|txt)$/.test(path))),
-        ].filter((path) => files.system.kindOf(path) === 'file'),
+      const others = inFolders.files.filter(
+        (path) => typed.length === 0 && !isNeverInventory(path),
       );
+      const ownFiles = [...sources, ...typed, ...parts, ...others].filter(
+        (path) => files.system.kindOf(path) === 'file',
+      );
+      const uses = once(() =>
+        openFileUses(openProject(own, { inventories: sources, root }), ownFiles),
+      );
+      const reaches = (path: string): boolean =>
+        files.system.kindOf(path) !== undefined &&
+        mayBeReached(files, root, ownFiles, path) &&
+        uses()(files.system.realPath(path)) !== undefined;
       return {
-        isReached: paths.some((path) => findUse(files.system.realPath(path)) !== undefined),
+        isReached: paths.some(reaches),
         // A playbook may have become another kind of file.
         missing: paths.filter((path) => !files.system.kindOf(path) || /\.ya?ml$/.test(path)),
       };

@@ -1,0 +1,66 @@
+/**
+ * Rules out that anything reaches a file, such as a page of documentation, without reading a play. Most
+ * changes of a large project are then accounted for without `file-users.ts`.
+ */
+import { basename, dirname, join, sep } from 'node:path';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { looksLikePlaybook } from '../files/file-kind.js';
+import type { Files } from '../files/files.js';
+import { inRole } from '../playbooks/file-names.js';
+import { fitsPattern, hasFixedText, wildcard } from '../playbooks/name-pattern.js';
+import { maxLength } from '../playbooks/project-files.js';
+import { isSpecific, listNames, listReaders, mayNameFolder } from './file-namers.js';
+
+const ofAnsible =
+  /(?:^|\/)(?:tasks|handlers|meta|defaults|vars|templates|files|library|module_utils|(?:\w+_)?plugins|(?:group|host)_vars)\/|\.(?:cfg|py|ps1)$|(?:requirements[^/]*|galaxy)\.ya?ml$/;
+
+/** `sources` are the files of the inventory. Links and submodules always count. */
+export function mayBeReached(
+  all: Files,
+  root: string,
+  sources: readonly string[],
+  path: string,
+): boolean {
+  const { system } = all;
+  const name = relativePath(root, path);
+  const isPlain = system.kindOf(path) === 'file' && system.realPath(path) === path;
+  if (!isPlain || !isWithin(root, path) || ofAnsible.test(name) || sources.includes(path))
+    return true;
+  if (isPlaybook(all, path)) return true;
+  const words = name.match(/\p{L}+/gu) ?? [];
+  const hasWord = new RegExp(words.join('|'), 'u');
+  const places = pathAndParents(path).filter((place) => place.startsWith(root + sep));
+  const folder = dirname(path);
+  // Only in these folders does Ansible look for a name such as `{{ stage }}.yml`.
+  const isSearched =
+    folder === root ||
+    sources.some((source) => dirname(source) === folder) ||
+    (system.listFolder(folder) ?? []).some(
+      (other) => other === 'tasks' || isPlaybook(all, join(folder, other)),
+    );
+  return [...listReaders(all, root), ...sources].some((file) => {
+    const source = all.read(file, maxLength);
+    if (file === path || !source.ok || !hasWord.test(source.value.text)) return false;
+    return listNames(root, source.value).some((written) => {
+      const tail = written.path.replace(leadingFolders, '').replace(/\/$/, '');
+      const isOpen = !isSpecific(tail);
+      if (isOpen && (written.folders === undefined || !hasFixedText(tail.split(wildcard))))
+        return false;
+      if (isOpen && !isSearched && dirname(file) !== folder && !written.path.includes('..'))
+        return false;
+      const pattern = (tail.startsWith('/') ? basename(tail) : tail).split(wildcard);
+      return (mayNameFolder(written) && !isOpen ? places : [path]).some((place) =>
+        fitsPattern(['', `/${pattern[0] ?? ''}`, ...pattern.slice(1)], place.replaceAll(sep, '/')),
+      );
+    });
+  });
+}
+
+const leadingFolders = new RegExp(String.raw`^(?:(?:\.\.?|${inRole}|${wildcard})/)+`);
+
+function isPlaybook(all: Files, path: string): boolean {
+  if (!/\.ya?ml(?:\.sample)?$/.test(path)) return false;
+  const source = all.read(path, maxLength);
+  return !source.ok || looksLikePlaybook(source.value.text);
+}
