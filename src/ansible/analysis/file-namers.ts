@@ -3,7 +3,7 @@
  * or in the value of a variable. A templated name counts if it could name it.
  */
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
@@ -33,7 +33,9 @@ export interface Namer extends Pick<FileName, 'range'> {
   readonly readsText: boolean;
 }
 
-export type NamerSearch = (path: string, originsOf: (file: string) => Origins) => readonly Namer[];
+type OriginFinder = (file: string) => Origins;
+
+export type NamerSearch = (path: string, originsOf: OriginFinder) => readonly Namer[];
 
 interface Written extends FileName {
   readonly file: string;
@@ -82,15 +84,19 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
       fitsPattern(last.split(wildcard), name) ? own : [],
     ),
   ];
-  return (path, originsOf) =>
-    pathAndParents(path)
+  const compiled = oncePerObject((originsOf: OriginFinder) =>
+    oncePerObject((name: Written) => compile(name, root, originsOf(name.file))),
+  );
+  return (path, originsOf) => {
+    const testsOf = compiled(originsOf);
+    return pathAndParents(path)
       .filter((place) => place.startsWith(root + sep))
       .flatMap((place) =>
         memo(candidates, basename(place), listCandidates).filter(
           (name) =>
             name.file !== path &&
             (place === path || mayNameFolder(name)) &&
-            leadsTo(name, place, root, originsOf(name.file)),
+            testsOf(name).some((fits) => fits(place)),
         ),
       )
       .map(({ file, range, folders }) => ({
@@ -98,6 +104,7 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
         range,
         readsText: folders?.includes('templates') === true && !folders.includes('vars'),
       }));
+  };
 }
 
 /** Whether a path has fixed text apart from its extension. */
@@ -110,32 +117,48 @@ export function mayNameFolder({ path, folders }: FileName): boolean {
   return folders !== undefined || (path.includes('/') && !path.startsWith(wildcard));
 }
 
-function leadsTo(name: Written, place: string, root: string, origins: Origins): boolean {
+type PathTest = (place: string) => boolean;
+
+function fitting(pattern: string): PathTest {
+  const parts = pattern.split(wildcard);
+  return (place) => fitsPattern(parts, place);
+}
+
+/** The paths to which a name can lead. */
+function compile(name: Written, root: string, origins: Origins): readonly PathTest[] {
   const { file, folders = searchedFolders } = name;
   const path = name.path.replace(/(?<=.)\/$/, '');
-  const fits = (pattern: string): boolean => fitsPattern(pattern.split(wildcard), place);
-  // The project may be at another place where it runs.
-  if (isAbsolute(path)) {
-    const own = relativePath(root, place);
-    const tail = path.split('/').slice(-own.split('/').length).join('/');
-    const isDeep = own.includes('/') && isSpecific(tail.split('/')[0] ?? '');
-    return path === place || (isDeep && fits(join(root, tail)));
-  }
-  if (path.startsWith(inRole)) return fits(join(origins.role ?? dirname(file), path.slice(1)));
+  if (isAbsolute(path)) return [(place) => path === place || endsAlike(path, root, place)];
+  if (path.startsWith(inRole)) return [fitting(join(origins.role ?? dirname(file), path.slice(1)))];
   const isOpen = path.startsWith(wildcard) && !isSpecific(path);
-  if (path.startsWith(`${wildcard}/`) && !isOpen)
-    return fits(path.replaceAll('../', '').replaceAll('/', sep));
-  const parents = [...(origins.role === undefined ? [] : [origins.role]), ...origins.folders];
-  const subfolders = [...parents, dirname(file)].flatMap((parent) =>
-    folders.map((folder) => join(parent, folder)),
+  if (path.startsWith(`${wildcard}/`) && !isOpen) return [belowAnyFolder(path)];
+  const parents = [...new Set([origins.role ?? [], origins.folders, dirname(file)].flat())];
+  const inSubfolders = parents.flatMap((parent) =>
+    folders.map((folder) => fitting(resolve(parent, folder, isOpen ? basename(path) : path))),
   );
-  if (subfolders.some((folder) => fits(resolve(folder, isOpen ? basename(path) : path))))
-    return true;
   // Beside a playbook, `{{ name }}` would be every file and folder of the project.
-  if (!hasFixedText(path.split(wildcard))) return false;
-  return [...parents, dirname(file)].some((parent) => {
+  if (!hasFixedText(path.split(wildcard))) return inSubfolders;
+  const staysFlat = path.replace(/^(?:\.\.?\/)+/, '').startsWith(wildcard);
+  const beside = parents.map((parent): PathTest => {
     const pattern = resolve(parent, path);
-    const staysFlat = path.replace(/^(?:\.\.?\/)+/, '').startsWith(wildcard);
-    return fits(pattern) && (!staysFlat || pattern.split(sep).length === place.split(sep).length);
+    const [fits, depth] = [fitting(pattern), pattern.split(sep).length];
+    return (place) => fits(place) && (!staysFlat || place.split(sep).length === depth);
   });
+  return [...inSubfolders, ...beside];
+}
+
+/** The project may be at another place where it runs. */
+function endsAlike(path: string, root: string, place: string): boolean {
+  const depth = place.slice(root.length + 1).split(sep).length;
+  const tail = path.split('/').slice(-depth);
+  return depth > 1 && isSpecific(tail[0] ?? '') && fitting(join(root, ...tail))(place);
+}
+
+/** `{{ settings }}/nginx/{{ name }}` does not mean the role `nginx`, but `{{ roles }}/nginx/files` does. */
+function belowAnyFolder(path: string): PathTest {
+  const [, first = '', second = ''] = path.replaceAll('../', '').split('/');
+  const fits = fitting(path.replaceAll('../', '').replaceAll('/', sep));
+  if (/^(?:files|templates|vars|defaults|tasks|handlers)$/.test(second)) return fits;
+  return (place) =>
+    fits(place.replace(`${sep}roles${sep}${first}`, `${sep}roles${sep}${wildcard}`));
 }

@@ -56,9 +56,10 @@ export function openFileUses(
       folders: isOfPlays ? [...new Set([...folders, ...inventoryFolders])] : everywhere(),
     };
   };
+  const originsOf = (file: string): Origins => memo(origins, file, findOrigins);
   const listNamers = (path: string): readonly Namer[] =>
-    searches().flatMap((search) => search(path, (file) => memo(origins, file, findOrigins)));
-  return (path) => {
+    searches().flatMap((search) => search(path, originsOf));
+  const find = (path: string): FileUse | undefined => {
     const direct = findDirect(path);
     // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
     if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
@@ -76,6 +77,8 @@ export function openFileUses(
     const kind = readsText ? 'content' : (direct?.kind ?? 'content');
     return { users: [...users], kind, role: direct?.role };
   };
+  const answers = new Map<string, FileUse | undefined>();
+  return (path) => memo(answers, path, find);
 }
 
 /** A name in a play is not one of the other plays of its playbook. */

@@ -23,11 +23,25 @@ export function mayBeReached(
   path: string,
 ): boolean {
   const { system } = all;
+  const chain = new Set([path]);
+  for (const file of chain) {
+    const isPlain = system.kindOf(file) === 'file' && system.realPath(file) === file;
+    const isOwn = ofAnsible.test(relativePath(root, file)) || sources.includes(file);
+    if (!isPlain || !isWithin(root, file) || isOwn || isPlaybook(all, file)) return true;
+    for (const namer of listPossibleNamers(all, root, sources, file)) chain.add(namer);
+  }
+  return false;
+}
+
+/** Compares only the ends of paths, because the folders of the plays are not known. */
+function listPossibleNamers(
+  all: Files,
+  root: string,
+  sources: readonly string[],
+  path: string,
+): readonly string[] {
+  const { system } = all;
   const name = relativePath(root, path);
-  const isPlain = system.kindOf(path) === 'file' && system.realPath(path) === path;
-  if (!isPlain || !isWithin(root, path) || ofAnsible.test(name) || sources.includes(path))
-    return true;
-  if (isPlaybook(all, path)) return true;
   const words = name.match(/\p{L}+/gu) ?? [];
   const hasWord = new RegExp(words.join('|'), 'u');
   const places = pathAndParents(path).filter((place) => place.startsWith(root + sep));
@@ -39,7 +53,7 @@ export function mayBeReached(
     (system.listFolder(folder) ?? []).some(
       (other) => other === 'tasks' || isPlaybook(all, join(folder, other)),
     );
-  return [...listReaders(all, root), ...sources].some((file) => {
+  return [...listReaders(all, root), ...sources].filter((file) => {
     const source = all.read(file, maxLength);
     if (file === path || !source.ok || !hasWord.test(source.value.text)) return false;
     return listNames(root, source.value).some((written) => {

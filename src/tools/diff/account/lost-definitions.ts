@@ -8,7 +8,7 @@ import { mapBoth, type Both } from '../both.js';
 import type { Change, Diff } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from './changed-files.js';
-import { findUse, listReachedHosts } from './side-users.js';
+import { findUse, isReached, listReachedHosts } from './side-users.js';
 
 /** The names that no host has any longer, and those that a changed file has lost. It may find too many. */
 export function listRemovedNames(
@@ -56,6 +56,8 @@ export function findLostDefinitions(
   const { project, inventory } = plays;
   const before = new Set(sides.old.side.resolved.names);
   return names.flatMap((name): Change | [] => {
+    const remaining = listInUse(sides.new, name);
+    if (remaining.definitions.some(({ isComputed }) => isComputed !== true)) return [];
     const reads = findUses(project, name, inventory.sourceFiles)
       .uses.filter(isCertain)
       .flatMap(({ span }) => {
@@ -65,8 +67,6 @@ export function findLostDefinitions(
     const users = [...new Set(reads.flatMap((read) => read.users))];
     const hosts = new Set(users.flatMap((user) => listReachedHosts(sides.new, plays, user)));
     if (hosts.size === 0) return [];
-    const remaining = listInUse(sides.new, name);
-    if (remaining.definitions.some(({ isComputed }) => isComputed !== true)) return [];
     const last = listInUse(sides.old, name).definitions.find(
       ({ isComputed }) => isComputed !== true,
     );
@@ -83,7 +83,7 @@ export function findLostDefinitions(
       ),
       cause: undefined,
       consumers: reads.slice(0, maxReads).map(({ span }) => ({ reference: name, span })),
-      isUncertain: remaining.hasGaps || remaining.definitions.length > 0,
+      isUncertain: remaining.hasGaps() || remaining.definitions.length > 0,
     };
   });
 }
@@ -92,10 +92,10 @@ export function findLostDefinitions(
 function listInUse(
   side: PlaySide,
   name: string,
-): { readonly definitions: readonly Definition[]; readonly hasGaps: boolean } {
+): { readonly definitions: readonly Definition[]; readonly hasGaps: () => boolean } {
   const plays = side.plays();
   const { definitions, gaps } = findDefinitions(plays.project, name, side.inventory.sourceFiles);
   const isInUse = ({ span }: Pick<Definition, 'span'>): boolean =>
-    findUse(plays, span.source.path) !== undefined;
-  return { definitions: definitions.filter(isInUse), hasGaps: gaps.some(isInUse) };
+    isReached(plays, span.source.path);
+  return { definitions: definitions.filter(isInUse), hasGaps: () => gaps.some(isInUse) };
 }

@@ -5,6 +5,7 @@ import {
   type FileUse,
   type FileUser,
 } from '../../../ansible/analysis/file-users.js';
+import { findDirectUse } from '../../../ansible/analysis/loaded-places.js';
 import type { Plays } from '../../../ansible/plays/open-plays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { readInventory, targetsLocalhost, type PlaySide } from '../plays/play-side.js';
@@ -19,6 +20,15 @@ const usesOf = oncePerObject(({ project, inventory }: Plays) =>
 
 export function findUse(plays: Plays, path: string): FileUse | undefined {
   return usesOf(plays)(plays.project.files.system.realPath(path));
+}
+
+/** Quicker than `findUse` for a file that Ansible loads. */
+export function isReached(plays: Plays, path: string): boolean {
+  const { project } = plays;
+  return (
+    (findDirectUse(project, project.files.system.realPath(path)) ?? findUse(plays, path)) !==
+    undefined
+  );
 }
 
 const hostsOfPlays = oncePerObject((plays: Plays) =>
