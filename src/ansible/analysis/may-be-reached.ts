@@ -42,7 +42,7 @@ function listPossibleNamers(
 ): readonly string[] {
   const { system } = all;
   const name = relativePath(root, path);
-  const words = name.match(/\p{L}+/gu) ?? [];
+  const words = name.match(/\p{L}{3,}|(?<![\p{L}\d])\p{L}+(?![\p{L}])/gu) ?? [];
   const hasWord = new RegExp(words.join('|'), 'u');
   const places = pathAndParents(path).filter((place) => place.startsWith(root + sep));
   const folder = dirname(path);
