@@ -11,6 +11,8 @@ export interface Environment {
   readonly origin: 'named' | 'configured' | 'found';
   /** The `ansible.cfg` that names it, or else the nearest one above it. Undefined for the settings in use. */
   readonly config: string | undefined;
+  /** True if a search has found it, and it has only scripts and files of plugins. */
+  readonly isOnlyDynamic?: boolean;
 }
 
 /** Such as `inventories/staging/hosts`, or `hosts.ini, cloud.yml`. */

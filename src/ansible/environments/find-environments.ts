@@ -1,6 +1,6 @@
 /**
  * Finds the environments below a folder: one for each `ansible.cfg` that names an inventory, one for
- * each other typed inventory, and those that static files form. Nothing runs, not even Ansible.
+ * each other typed inventory, and those that other files form. Nothing runs, not even Ansible.
  * Loads late: most runs name their inventory.
  */
 import { basename, dirname, join, resolve } from 'node:path';
@@ -59,8 +59,10 @@ export function findEnvironments(
     ...configured,
     ...typed.map((path) => toEnvironment([path], [path])),
     ...folders
-      .flatMap(([folder, siblings]) => groupSiblings(files, folder, siblings.filter(isNew)))
-      .map((sources) => toEnvironment(sources, [])),
+      .flatMap(([folder, siblings]) =>
+        groupSiblings(files, folder, siblings.filter(isNew), searchedTyped),
+      )
+      .map(({ sources, ...rest }) => ({ ...toEnvironment(sources, []), ...rest })),
   ].sort((a, b) => byCodePoint(a.sources[0] ?? '', b.sources[0] ?? ''));
 }
 
@@ -169,7 +171,8 @@ function groupSiblings(
   files: Files,
   folder: string,
   siblings: readonly string[],
-): readonly (readonly string[])[] {
+  typed: readonly string[],
+): readonly Pick<Environment, 'sources' | 'isOnlyDynamic'>[] {
   const described = siblings
     .filter((path) => !isNeverInventory(path) && !/\.(?:j2|tm?pl|sample|example|dist)$/.test(path))
     .flatMap((path) => readSibling(files, path) ?? [])
@@ -180,12 +183,33 @@ function groupSiblings(
     ({ source, groups }) => groups.length > 0 || (isOwnFolder && mayHideHosts(files, source)),
   );
   const filled = withHosts.flatMap(({ groups }) => groups);
-  if (withHosts.length === 0 || !isOwnFolder || new Set(filled).size < filled.length)
-    return withHosts.map(({ source }) => [source.path]);
+  if (withHosts.length === 0 || !isOwnFolder || new Set(filled).size < filled.length) {
+    const dynamic = described.flatMap(({ source, kind }) =>
+      kind === 'dynamic' && !servesTyped(files, source, typed) ? source.path : [],
+    );
+    const areOne = isOwnFolder && withHosts.length === 0 && dynamic.length > 0;
+    return [
+      ...withHosts.map(({ source }) => ({ sources: [source.path] })),
+      ...(areOne ? [dynamic] : dynamic.map((path) => [path])).map((sources) => ({
+        sources,
+        isOnlyDynamic: true,
+      })),
+    ];
+  }
   const members = described.filter(
     (file) => withHosts.includes(file) || file.kind === 'static' || file.kind === 'dynamic',
   );
-  return [members.map(({ source }) => source.path)];
+  return [{ sources: members.map(({ source }) => source.path) }];
+}
+
+/** Whether a script starts a typed inventory, or one of those names the file, as for a host source. */
+function servesTyped(files: Files, { path }: Source, typed: readonly string[]): boolean {
+  return typed.some((own) => {
+    const read = files.read(own, maxBytes);
+    return (
+      (read.ok && read.value.text.includes(basename(path))) || isWrapper(files.system, path, own)
+    );
+  });
 }
 
 /** Ansible tolerates other encodings in the comments of an INI file. */

@@ -81,7 +81,8 @@ function explainRefusal(
   settings: SeveralSettings,
 ): NotCompared {
   const reason = isAbsent(pair) ? 'its sources do not exist' : findReason(sides);
-  const hasErrors = reason === undefined && !pair.member.isBesideTyped;
+  const { isBesideTyped, isOptional = false } = pair.member;
+  const hasErrors = reason === undefined && !isBesideTyped && !isOptional;
   return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
 }
 
@@ -110,7 +111,8 @@ function isMain({ member }: InventoryPair, { mainSources = [] }: SeveralSettings
  * passes as long as its typed inventories, or else those that it names, can be read.
  */
 function mustBeRead(pair: InventoryPair, settings: SeveralSettings): boolean {
-  const { path, environment, isBesideTyped } = pair.member;
+  const { path, environment, isBesideTyped, isOptional } = pair.member;
+  if (isOptional === true) return false;
   if (path !== undefined || environment.origin === 'named') return true;
   return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
 }

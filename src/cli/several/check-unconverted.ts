@@ -49,8 +49,8 @@ export function skipWithoutAnsible(
 }
 
 /** Whether nothing that is found in an environment may change the exit code. */
-export function isAdvisory({ isBesideTyped, environment }: Member): boolean {
-  return isBesideTyped && environment.origin === 'found';
+export function isAdvisory({ isBesideTyped, isOptional, environment }: Member): boolean {
+  return isOptional === true || (isBesideTyped && environment.origin === 'found');
 }
 
 /** Gives the findings of an environment their final severity. `isStrict` makes warnings errors. */

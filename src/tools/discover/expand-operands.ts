@@ -58,17 +58,27 @@ async function expandFolder(
   request: Operands,
 ): Promise<Contents> {
   const { system } = analysis.files;
-  const members = await search(analysis, folder, request);
+  const all = await search(analysis, folder, request);
+  const members = all.filter(({ environment }) => environment.isOnlyDynamic !== true);
   const isHere = folder === system.cwd;
   const single = members.every(({ path }) => isHere && path === undefined)
     ? findUnconverted(system, isHere ? [] : [folder], request)
     : undefined;
-  const sources = members.flatMap(({ environment }) => environment.sources);
-  const isNew = (source: string): boolean =>
-    !sources.some((other) => isWithin(other, source) || isWithin(source, other));
-  if (single?.environment.sources.some(isNew) === true)
-    return { members: [...members, single], diagnostics: [] };
-  return { members, diagnostics: members.length > 0 ? [] : [reportEmpty(system, folder)] };
+  const main = single && isNew(single, members) ? [single] : [];
+  const isOptional = members.length + main.length > 0;
+  const searched = all.flatMap((member) => {
+    if (member.environment.isOnlyDynamic !== true) return member;
+    return isNew(member, main) ? { ...member, isOptional } : [];
+  });
+  const chosen = [...searched, ...main];
+  return { members: chosen, diagnostics: chosen.length > 0 ? [] : [reportEmpty(system, folder)] };
+}
+
+function isNew({ environment }: Member, others: readonly Member[]): boolean {
+  const sources = others.flatMap((other) => other.environment.sources);
+  return environment.sources.some(
+    (source) => !sources.some((other) => isWithin(other, source) || isWithin(source, other)),
+  );
 }
 
 /** A typed inventory that `ansible.cfg` names outside the search counts only if the search has none. */

@@ -15,6 +15,8 @@ export interface Member {
    * rely on a check that needs no Ansible, and that passes whatever such files hold.
    */
   readonly isBesideTyped: boolean;
+  /** True for one with only scripts and plugins that a search has found beside others. It fails no command. */
+  readonly isOptional?: boolean;
 }
 
 export function typedMember(cwd: string, path: string, environment: Environment): Member {

@@ -37,7 +37,8 @@ export function mergeNamed(system: System, expansions: readonly Expansion[]): re
       if (own.has(each) && !isNamedSource(each)) return member.environment.sources;
       return own.has(each) || shared.has(each) ? sourceOf(each) : [];
     });
-    return unconvertedMember(system.cwd, { ...member.environment, sources }, member.isBesideTyped);
+    const environment = { ...member.environment, sources };
+    return { ...member, ...unconvertedMember(system.cwd, environment, member.isBesideTyped) };
   };
   return expansions.flatMap((each) => {
     const own = groups.get(each) ?? (isNamedSource(each) ? undefined : new Set([each]));

@@ -22,6 +22,23 @@ const rows: readonly (readonly [string, Record<string, string>, readonly string[
     ['configured hosts, cloud.ini', 'configured lab/inv'],
   ],
   [
+    'scripts and files of plugins are one without a static file, unless a typed inventory uses them',
+    {
+      'inventories/prod/aws_ec2.yml': 'plugin: amazon.aws.aws_ec2\n',
+      'inventories/prod/groups.yml': 'plugin: constructed\n',
+      'inventories/prod/group_vars/all.yml': vars,
+      'environments/lab.sh': '#!/bin/sh\n# --list or --host\n',
+      'environments/setup.sh': '#!/bin/sh\n',
+      'inventory/inventory.yaml': `${typed}host_sources: {cloud: {inventory: cloud.yml}}\n`,
+      'inventory/cloud.yml': 'plugin: amazon.aws.aws_ec2\n',
+    },
+    [
+      'found environments/lab.sh',
+      'found inventories/prod/aws_ec2.yml, inventories/prod/groups.yml',
+      'found inventory/inventory.yaml',
+    ],
+  ],
+  [
     'two ansible.cfg that name the same sources give one',
     { 'ansible.cfg': configure('a/hosts'), 'a/ansible.cfg': configure('hosts'), 'a/hosts': web },
     ['configured a/hosts'],
