@@ -111,6 +111,11 @@ export function describeLayer({
     case 'host_defaults':
     case 'host_vars':
     case 'vars_files':
+    case 'vars_prompt':
+    case 'include_vars':
+    case 'set_fact':
+    case 'register':
+    case 'add_host':
       return kind;
     case 'group_vars':
       return `group_vars of ${name ?? ''}`;
@@ -138,6 +143,8 @@ const otherLayers = {
   role_vars: 'vars of role',
   role_entry_vars: 'vars given to role',
   role_params: 'parameter of role',
+  'task vars': 'vars of a task or block',
+  loop_var: 'item of a loop',
 };
 
 function transportLayer(

@@ -20,6 +20,8 @@ import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { PlaySettings } from '../vars-files/play-settings.js';
 import {
+  addLinks,
+  type GroupLinks,
   type HostPlan,
   openPlayFolders,
   rankGroups,
@@ -40,6 +42,8 @@ export interface PlayRequest {
   readonly playbookDir?: string | undefined;
   /** The groups that a host has joined through `group_by` or `add_host`. */
   readonly addedGroups?: (host: string) => readonly string[];
+  /** The groups that `group_by` has given children. */
+  readonly addedLinks?: readonly GroupLinks[];
   /** The layers of a play and its roles. Hosts with the same layers should get the same object. */
   readonly playLayers?: (host: string) => PlayLayers | undefined;
 }
@@ -92,7 +96,7 @@ interface PlayPlan {
 function planPlay(
   inventory: OpenInventory,
   shown: ResolvedInventory,
-  { playbookDir, addedGroups, playLayers }: PlayRequest,
+  { playbookDir, addedGroups, addedLinks = [], playLayers }: PlayRequest,
 ): PlayPlan {
   const { varsFiles } = inventory;
   const { system } = inventory.files;
@@ -107,7 +111,10 @@ function planPlay(
     (settings.mergesMaps && resolved.inventory.ansible.groupVariables !== undefined);
   const names = withoutFiles.map(({ host }) => host.name);
   const hosts = hasLayers
-    ? folders.planHosts(names, rankGroups(inventory.listGroups(), addedGroups))
+    ? folders.planHosts(
+        names,
+        rankGroups(addLinks(inventory.listGroups(), addedLinks), addedGroups),
+      )
     : new Map<string, HostPlan>();
   const files = new Map<VarsPath, VarsFile>();
   for (const planned of listPlannedFiles(hosts)) {

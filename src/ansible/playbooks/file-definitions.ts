@@ -16,18 +16,7 @@ import { listAssigned, readTasks, type Task } from './tasks.js';
 
 export interface Definition {
   /** `file` is a map of variables that nothing is known to load, and `inventory` any file with hosts. */
-  readonly kind:
-    | VarsKind
-    | PlayVarsKind
-    | 'inventory'
-    | 'file'
-    | 'include_vars'
-    | 'vars_prompt'
-    | 'task vars'
-    | 'loop_var'
-    | 'set_fact'
-    | 'register'
-    | 'add_host';
+  readonly kind: VarsKind | PlayVarsKind | 'inventory' | 'file';
   /** The group, host or role that it belongs to. */
   readonly owner?: string | undefined;
   /** The value if it is written down, and otherwise the name. */

@@ -8,6 +8,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listSpellings, locate, locateForTask, type Located, type Place } from './locate-files.js';
 import type { Project, TaskScope, Play } from './model.js';
 import { listDistinctScopes, listTasks, type PlacedTask, keyOfFiles } from './scope-files.js';
+import { nameOfFile } from './tasks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 
 export interface FileReference extends Located {
@@ -54,7 +55,7 @@ export function listNamedFiles(project: Project): readonly FileReference[] {
   const scopes = project.plays.flatMap((play) => listDistinctScopes(project, [play]));
   const included = [...groupedBy(scopes, keyOfFiles).values()].flatMap((alike) =>
     listIncludeTasks(project, alike[0]).flatMap((task) =>
-      listSpellings(includedName(task), task).map((text) => ({
+      listSpellings(nameOfFile(task), task).map((text) => ({
         ...reference('include_vars', task.node, text, locate(task.place, 'vars', text)),
         plays: alike.map(({ play }) => play),
       })),
@@ -82,13 +83,9 @@ export function listIncludeTasks(project: Project, scope: TaskScope): readonly P
   );
 }
 
-export function includedName({ operand, args }: PlacedTask): string {
-  return operand ?? textOf(nodeAt(args, 'file') ?? nodeAt(args, 'dir')) ?? '';
-}
-
 /** The files that an `include_vars` task can load, also those outside the project. */
 export function locateIncluded(task: PlacedTask): Located {
-  const located = locateForTask(task.place, 'vars', includedName(task), task);
+  const located = locateForTask(task.place, 'vars', nameOfFile(task), task);
   const hasFolders = nodeAt(task.args, 'dir') !== undefined;
   const { project } = task.place;
   const paths = hasFolders

@@ -3,11 +3,14 @@
  * of the path, so a templated name has candidates.
  */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { looksLikePlaybook } from '../files/file-kind.js';
 import { stringsIn } from './fields.js';
 import type { PlaybookFolder, Project, Role } from './model.js';
 import { fitsPattern, isTemplated, replaceTemplates, wildcard } from './name-pattern.js';
 import { inputsOf, type Task } from './tasks.js';
-import type { ProjectFiles } from './project-files.js';
+import type { Gap, ProjectFiles } from './project-files.js';
+import type { ResolvedName } from './resolve-name.js';
+import type { Span } from '../../base/source/source.js';
 import { pushAll } from '../../base/data/arrays.js';
 
 /** Where a name is written. */
@@ -47,9 +50,7 @@ export function locate(place: Place, subfolder: string, name: string): Located {
       .find((candidate) => project.files.system.kindOf(candidate) !== undefined);
     return { paths: existing === undefined ? [] : [existing], isTemplated: false };
   }
-  // A name without fixed text would match every playbook and task file beside it.
-  const isOpen = /^(?:\.ya?ml)?$/.test(path.replaceAll(wildcard, ''));
-  const starts = bases.filter((base) => !isOpen || basename(base) === subfolder);
+  const starts = bases.filter((base) => !isOpenName(path) || basename(base) === subfolder);
   const paths = (isAbsolute(path) ? ['/'] : starts).flatMap((base) =>
     expandPattern(project.files, base, path),
   );
@@ -67,6 +68,74 @@ export function locateForTask(place: Place, subfolder: string, name: string, tas
     isTemplated:
       located.some((result) => result.isTemplated) || listSpellings(name, task)[0] !== name,
   };
+}
+
+/** What a name leads to for one host. */
+export interface Found {
+  /** Only those that may be read. */
+  readonly paths: readonly string[];
+  /** False if they are candidates. */
+  readonly isKnown: boolean;
+  /** True if it also leads to a path that may not be read. */
+  readonly isOutside?: boolean;
+  readonly gap?: Gap | undefined;
+}
+
+/** For a name that has been evaluated as far as possible. */
+export function locateResolved(
+  place: Place,
+  subfolder: string,
+  { text, reach }: ResolvedName,
+  task?: Task,
+): Found {
+  const located = task
+    ? locateForTask(place, subfolder, text, task)
+    : locate(place, subfolder, text);
+  const all =
+    reach === 'facts' ? [...located.paths, ...listBeside(place, subfolder, text)] : located.paths;
+  const paths = [...new Set(all)].filter((path) => place.project.files.admits(path));
+  return { paths, isKnown: reach === 'known', isOutside: paths.length < new Set(all).size };
+}
+
+/** `locate` skips the files beside playbooks and tasks for a name such as `{{ ansible_system }}.yml`. */
+function listBeside(place: Place, subfolder: string, name: string): readonly string[] {
+  const { project, folder, role, file } = place;
+  const path = replaceTemplates(name, () => wildcard);
+  if (!isOpenName(path)) return [];
+  const fits = (text: string): boolean =>
+    subfolder === 'vars' ? !/^- /m.test(text) : /^- /m.test(text) && !looksLikePlaybook(text);
+  // Facts are capitalized, or are named after the few systems that there are.
+  return [...new Set([role?.path ?? [], dirname(file), folder.path].flat())]
+    .flatMap((base) => expandPattern(project.files, base, path))
+    .filter((other) => other !== file && mayBeFact(basename(other)))
+    .filter((other) => project.files.readIf(other, fits));
+}
+
+/** Whether a name could be that of a system, a distribution or a processor. */
+export function mayBeFact(name: string): boolean {
+  return /^[A-Z]|linux|bsd|debian|ubuntu|redhat|rhel|centos|fedora|rocky|suse|darwin|windows|amazon|alpine|gentoo|x86|amd64|aarch|arm|ppc|s390|^(?:apt|dnf|yum|zypper|pacman|apk|systemd)\b/.test(
+    name,
+  );
+}
+
+/** A name without fixed text would match every playbook and task file beside it. */
+function isOpenName(path: string): boolean {
+  return /^(?:\.ya?ml)?$/.test(path.replaceAll(wildcard, ''));
+}
+
+/** The gap of a name, if it leads to nothing that may be read, or may lead to more than was found. */
+export function noteUnlocated(
+  { files }: Project,
+  { paths, isOutside }: Pick<Found, 'paths' | 'isOutside'>,
+  { text, written, reach }: ResolvedName & { readonly written: string },
+  span: Span,
+): Gap | undefined {
+  const note = (kind: Gap['kind'], name: string, reason: string): Gap =>
+    files.note(kind, name, span, `\`${name}\` ${reason}`);
+  if (reach === 'open' || (reach === 'facts' && paths.length === 0))
+    return note('templated', written, 'is a name that only a run decides');
+  if (isOutside === true) return note('outside', text, 'is outside the project');
+  return paths.length === 0 ? note('missing-file', text, 'does not exist') : undefined;
 }
 
 /** The names that a task's loop or `vars` give for a name without fixed text, or else the name itself. */

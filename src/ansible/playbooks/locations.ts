@@ -3,6 +3,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
+import type { Span } from '../../base/source/source.js';
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { findCollection, listSourceCollections, oncePerFolder } from './collections.js';
@@ -69,6 +70,8 @@ export interface RoleSearch {
   readonly parent?: Role | undefined;
   /** True for `include_role`, whose role is looked up while the play runs. */
   readonly isIncluded?: boolean;
+  /** Evaluates a name that Ansible needs while it loads the play. */
+  readonly resolve?: ((name: string, span: Span) => string) | undefined;
 }
 
 /** An empty folder, such as a submodule that is not checked out, is not a role. */

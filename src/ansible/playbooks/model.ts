@@ -13,6 +13,8 @@ export interface Project {
   readonly playbooks: readonly Playbook[];
   /** The plays of all playbooks, each once, and those that stand for services. */
   readonly plays: readonly Play[];
+  /** The plays that are imported with a condition. */
+  readonly conditional: ReadonlySet<Play>;
   /** Equal folders give the same object. */
   readonly openFolder: (path: string) => PlaybookFolder;
   /** The playbooks that could not be read. */

@@ -2,23 +2,17 @@
  * Opens a project: finds its playbooks, and reads their plays and imports. Roles and other files are
  * read only when a question needs them. Nothing of the project runs.
  */
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
-import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { findSourceFolders } from '../vars-files/play-settings.js';
-import { mapsOf, textOf } from './fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findPlaybookFiles, findRoot } from './find-playbooks.js';
 import { installedContentTest } from './installed-content.js';
-import { findCollectionAround, findCollectionPlaybook } from './collections.js';
 import { openPlaybookFolder } from './locations.js';
 import type { Play, PlaybookFolder, Project, RunCollections, ServicePlay } from './model.js';
-import { isTemplated, replaceTemplates } from './name-pattern.js';
-import { shortPluginName } from '../../base/text/ansible-names.js';
-import { noteWrongKind, openProjectFiles, type ProjectFiles } from './project-files.js';
+import { playReader } from './read-playbooks.js';
+import { openProjectFiles } from './project-files.js';
 import type { Files } from '../files/files.js';
 
 export interface ProjectRequest {
@@ -92,7 +86,8 @@ function readProject(all: Files, request: ProjectRequest): Project {
           otherFiles: new Set(request.inventoryFiles),
         });
   const inRun = runFolderOpener();
-  const readPlays = playReader(files, (path, run) => {
+  const conditional = new Set<Play>();
+  const readPlays = playReader(files, conditional, (path, run) => {
     const folder = inRun(openFolder(dirname(path)), run);
     users.add(folder);
     return folder;
@@ -107,6 +102,7 @@ function readProject(all: Files, request: ProjectRequest): Project {
     inventoryFolders,
     playbooks,
     plays,
+    conditional,
     openFolder,
     gaps: files.gaps(),
     isNamed: named.length > 0,
@@ -125,124 +121,4 @@ function runFolderOpener(): (folder: PlaybookFolder, run?: RunCollections) => Pl
       run,
     }));
   };
-}
-
-/** How deeply playbooks, task files and roles may include each other. */
-export const maxDepth = 64;
-const maxImports = 2000;
-
-/** The plays of a playbook, and Ansible's default collection after it has read them. */
-interface ReadPlays {
-  readonly plays: readonly Play[];
-  readonly last: string | undefined;
-}
-
-type FolderOpener = (path: string, run?: RunCollections) => PlaybookFolder;
-
-/** Returns a function that lists the plays of a playbook. */
-function playReader(
-  files: ProjectFiles,
-  folderOf: FolderOpener,
-): (path: string) => readonly Play[] {
-  const { system } = files;
-  const read = importReader(files, folderOf);
-  return (path) => {
-    const folder = folderOf(path);
-    const hasCollections =
-      system.kindOf(join(folder.path, 'collections', 'ansible_collections')) === 'folder';
-    const own = findCollectionAround(system, folder, path);
-    const run = { atLoad: own, atEnd: own, start: hasCollections ? folder.path : undefined };
-    const { plays, last } = read(path, [], run);
-    return last === own ? plays : read(path, [], { ...run, atEnd: last }).plays;
-  };
-}
-
-function importReader(
-  files: ProjectFiles,
-  folderOf: FolderOpener,
-): (path: string, importVars: readonly MapNode[], run: RunCollections) => ReadPlays {
-  const { system } = files;
-  const results = new Map<PlaybookFolder, Map<string, ReadPlays>>();
-  const open = new Set<string>();
-  let importsWithVars = 0;
-  const read = (path: string, importVars: readonly MapNode[], run: RunCollections): ReadPlays => {
-    const varsKey = importVars.map(({ source, start }) => `${source.path}:${start}`);
-    const ofFolder = memo(results, folderOf(path, run), () => new Map<string, ReadPlays>());
-    return memo(ofFolder, [system.realPath(path), ...varsKey].join('\n'), () => {
-      open.add(system.realPath(path));
-      const { root } = files.parseIf(path);
-      if (root !== undefined && root.kind !== 'list' && root.kind !== 'null')
-        noteWrongKind(files, root, 'a list of plays');
-      let last = run.atLoad;
-      const plays = (root?.kind === 'list' ? mapsOf(root) : []).flatMap((node): readonly Play[] => {
-        const folder = folderOf(path, { ...run, atLoad: last });
-        const target = node.entries.find(
-          (entry) => shortPluginName(entry.key) === 'import_playbook',
-        );
-        const name = textOf(nodeAt(node, 'name'));
-        if (target === undefined)
-          return nodeAt(node, 'hosts') === undefined ? [] : [{ name, node, folder, importVars }];
-        const vars = [...mapsOf(nodeAt(node, 'vars')), ...importVars];
-        const next = follow(target.value, folder, vars);
-        if (next === undefined) return [];
-        const atLoad = findCollectionAround(system, folder, next) ?? last;
-        const imported = read(next, vars, { ...run, atLoad });
-        last = imported.last;
-        return imported.plays;
-      });
-      open.delete(system.realPath(path));
-      return { plays: keepFirstAndLast(plays), last };
-    });
-  };
-  const follow = (
-    target: Node,
-    folder: PlaybookFolder,
-    vars: readonly MapNode[],
-  ): string | undefined => {
-    const path = locatePlaybook(files, target, folder);
-    if (path === undefined) return undefined;
-    const name = displayName(system.cwd, path);
-    if (open.has(system.realPath(path)))
-      files.note('cycle', name, target, `the playbook \`${name}\` imports itself`);
-    else if (open.size >= maxDepth || (vars.length > 0 && ++importsWithVars > maxImports))
-      files.note('limit', 'imports', target, `there are too many imports to follow \`${name}\``);
-    else return path;
-    return undefined;
-  };
-  return read;
-}
-
-/** A play that runs several times keeps its first and its last position. */
-function keepFirstAndLast(plays: readonly Play[]): readonly Play[] {
-  const first = new Map<Play, number>();
-  const last = new Map(plays.map((play, index) => [play, index]));
-  return plays.filter(
-    (play, index) => memo(first, play, () => index) === index || last.get(play) === index,
-  );
-}
-
-function locatePlaybook(
-  files: ProjectFiles,
-  target: Node,
-  folder: PlaybookFolder,
-): string | undefined {
-  // Older versions accept parameters after the name.
-  const written =
-    textOf(target)
-      ?.trim()
-      .replace(/(\.ya?ml) .*$/s, '$1') ?? '';
-  const name = replaceTemplates(written, (code) => (code === 'playbook_dir' ? folder.path : '{{'));
-  const plain = resolve(folder.path, name);
-  const path =
-    findCollectionPlaybook(files.system, folder, name) ??
-    (files.system.kindOf(plain) === 'file' ? plain : undefined);
-  const note = (kind: 'templated' | 'missing-playbook' | 'outside', reason: string): void => {
-    files.note(kind, written, target, `the playbook \`${written}\` ${reason}`);
-  };
-  if (isTemplated(name)) note('templated', 'has a name that only a run decides');
-  else if (path === undefined)
-    note('missing-playbook', /\.ya?ml$/.test(name) ? 'does not exist' : 'is not installed');
-  else if (!files.admits(path)) note('outside', 'is outside the project');
-  else return path;
-  return undefined;
 }

@@ -9,7 +9,7 @@ import { readsIn, readsInTemplate, type Reads } from './file-reads.js';
 import type { Project, TaskScope } from './model.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
-import { keyOfFiles, listPlayFiles } from './scope-files.js';
+import { keyOfFiles, listPlayFiles, listTaskFiles } from './scope-files.js';
 
 /** The places that read a variable by its name, and so get the value of their scope. */
 export function readsByName(reads: Reads, name: string): readonly Span[] {
@@ -35,40 +35,42 @@ export function isTemplateFile(path: string): boolean {
 }
 
 /** A file that is not valid YAML is scanned as a template. */
-function readsInFile({ files }: Project, path: string, name: string): readonly Span[] {
+export function readsInFile({ files }: Project, path: string, name: string): readonly Span[] {
   const source = files.readIf(path, mayRead(name));
   if (source === undefined) return [];
   const root = isTemplateFile(path) ? undefined : files.parseIf(path).root;
   return readsByName(root === undefined ? readsInTemplate(source) : readsIn(root), name);
 }
 
-const filesOfScopes = oncePerObject((_project: Project) => new Map<unknown, readonly string[]>());
-
-function listScannedFiles(project: Project, scope: TaskScope): readonly string[] {
-  const { use, taskFiles } = scope;
-  return memo(filesOfScopes(project), keyOfFiles(scope), () => [
-    ...taskFiles,
-    ...(use === undefined
-      ? listPlayFiles(project, scope)
-      : listPart(
-          project.files,
-          use.role,
-          'tasks',
-          'templates',
-          'handlers',
-          'defaults',
-          'vars',
-          'meta',
-        )),
-  ]);
+/** The reads in the files of a scope that hold no tasks: its templates and variables. */
+export function listReadsInFiles(
+  project: Project,
+  scope: TaskScope,
+  name: string,
+): readonly Span[] {
+  return listOtherFiles(project, scope).flatMap((path) => readsInFile(project, path, name));
 }
 
-/** The reads in the order of the files. Files are parsed only as far as the caller iterates. */
-export function* iterateReads(project: Project, scope: TaskScope, name: string): Generator<Span> {
+function listOtherFiles(project: Project, scope: TaskScope): readonly string[] {
+  return memo(filesOfScopes(project), keyOfFiles(scope), () =>
+    scope.use === undefined
+      ? listPlayFiles(project, scope)
+      : listPart(project.files, scope.use.role, 'templates', 'defaults', 'vars', 'meta'),
+  );
+}
+
+const filesOfScopes = oncePerObject((_project: Project) => new Map<unknown, readonly string[]>());
+
+/** The first read in any file of a scope. Files are parsed only up to that one. */
+export function findFirstRead(project: Project, scope: TaskScope, name: string): Span | undefined {
   const { play, use } = scope;
-  for (const node of use === undefined ? [play.node, ...play.importVars] : [])
-    if (node.source.text.includes(name)) yield* readsByName(readsIn(node), name);
-  const test = mayRead(name);
-  for (const path of listScannedFiles(project, scope))
-    if (project.files.readIf(path, test)) yield* readsInFile(project, path, name);
+  for (const node of use === undefined ? [play.node, ...play.importVars] : []) {
+    const [span] = node.source.text.includes(name) ? readsByName(readsIn(node), name) : [];
+    if (span !== undefined) return span;
+  }
+  for (const path of [...listTaskFiles(project, scope), ...listOtherFiles(project, scope)]) {
+    const [span] = readsInFile(project, path, name);
+    if (span !== undefined) return span;
+  }
+  return undefined;
 }

@@ -3,14 +3,15 @@
  * versions differ, or a task decides, a source has a condition. Opens no variables file.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { MapNode } from '../../formats/yaml/node.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { flagOf, mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate } from './locate-files.js';
 import { privateRoleVars } from './locations.js';
 import { lineOf, type Play, type Project, type RoleUse, type TaskScope } from './model.js';
 import { isTemplated } from './name-pattern.js';
-import { maxDepth } from './project.js';
+import type { Gap } from './project-files.js';
+import { maxDepth } from './read-playbooks.js';
 import { findRoleFiles } from './roles.js';
 import { keepLast, linksOf, type Links, type RoleCall } from './scopes.js';
 import type { PlayVarsKind } from '../../inventory/resolve/layer.js';
@@ -22,6 +23,10 @@ export interface VarsSource {
   readonly from: string | MapNode;
   /** Set if the source only may apply. It completes "may apply …". */
   readonly condition?: string | undefined;
+  /** Set if it cannot be read. `from` is then only where it is named. */
+  readonly gap?: Gap | undefined;
+  /** The task after which it applies, if that is the condition. */
+  readonly after?: Node | undefined;
 }
 
 /** Each list has its lowest source first. */
@@ -45,9 +50,13 @@ export function listExposed(project: Project, play: Play): RoleSources {
     const isHidden = isPublic === false || isPrivate === true;
     const inSomeVersions = isHidden || isRepeated ? byVersion : undefined;
     const condition = isStatic ? inSomeVersions : `after the task at ${lineOf(use.node)}`;
+    const mark = (sources: readonly VarsSource[]): readonly VarsSource[] =>
+      isStatic || !isIncluded || isHidden
+        ? onCondition(sources, condition)
+        : sources.map((own) => (own.condition ? own : { ...own, condition, after: use.node }));
     return {
-      defaults: onCondition(defaults, condition),
-      vars: isPrivate === true && isPublic !== true ? [] : onCondition(vars, condition),
+      defaults: mark(defaults),
+      vars: isPrivate === true && isPublic !== true ? [] : mark(vars),
     };
   };
   const exposed = [
@@ -61,9 +70,16 @@ export function listExposed(project: Project, play: Play): RoleSources {
   };
 }
 
-/** What the tasks of a role see on top of what is exposed. Its parameters come last in `vars`. */
-export function listInside(project: Project, { play, use, parents }: TaskScope): RoleSources {
-  if (use === undefined) return { defaults: [], vars: [] };
+export interface InsideSources extends RoleSources {
+  /** The parameters of the role, and of those above it. */
+  readonly params: readonly VarsSource[];
+  /** What the tasks that call these roles give them, above all that. */
+  readonly given: readonly VarsSource[];
+}
+
+/** What the tasks of a role see on top of what is exposed. */
+export function listInside(project: Project, { play, use, parents }: TaskScope): InsideSources {
+  if (use === undefined) return { defaults: [], vars: [], params: [], given: [] };
   const own = (part: 'defaults' | 'vars', user: RoleUse): readonly VarsSource[] =>
     ownSources(project, play, user, part);
   const chain = [...parents, use];
@@ -87,10 +103,9 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
       ...own('vars', use),
       ...onCondition(entryVars(use), byVersion),
       ...chain.filter(isCall).flatMap(entryVars),
-      ...handDown(parameters),
-      ...parameters(use),
-      ...chain.flatMap((user, index) => callParameters(user, chain[index - 1])),
     ],
+    params: [...handDown(parameters), ...parameters(use)],
+    given: chain.flatMap((user, index) => callParameters(user, chain[index - 1])),
   };
 }
 
@@ -98,7 +113,7 @@ function isCall({ how }: RoleUse): boolean {
   return how === 'import_role' || how === 'include_role';
 }
 
-function parameters(use: RoleUse): readonly VarsSource[] {
+export function parameters(use: RoleUse): readonly VarsSource[] {
   return entrySources(use, 'role_params', use.params ? [use.params] : []);
 }
 

@@ -42,7 +42,7 @@ export function readRoleEntries(
   return itemsOf(list).flatMap((node): RoleUse | Gap | [] => {
     const name = nameOfRoleEntry(node);
     if (name === undefined) return [];
-    const role = locateRole(files, name, node, search);
+    const role = locateRole(files, search.resolve?.(name, node) ?? name, node, search);
     if ('message' in role) return role;
     const entries = listParameters(node);
     return {
@@ -67,7 +67,8 @@ export function readRoleTask(
   const keyword = nodeAt(node, 'collections');
   const collections = keyword === undefined ? outer.collections : stringsIn(itemsOf(keyword));
   const search = { ...outer, collections, isIncluded: how === 'include_role' };
-  const written = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
+  const given = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
+  const written = (how === 'import_role' ? search.resolve?.(given, node) : undefined) ?? given;
   const use = (role: Role): RoleUse => ({ role, how, node, params: undefined, vars, args });
   const candidates =
     how === 'include_role' && isTemplated(written) ? guessRoles(files, written, task, search) : [];

@@ -8,12 +8,13 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { computesDefinitions } from './file-definitions.js';
-import { includedName, listIncludeTasks, locateIncluded } from './loaded-files.js';
+import { listIncludeTasks, locateIncluded } from './loaded-files.js';
 import type { Play, Project, TaskScope } from './model.js';
 import {
   fitsPattern,
   hasFixedText,
   isTemplated,
+  replaceTemplates,
   toPattern,
   type NamePattern,
 } from './name-pattern.js';
@@ -25,9 +26,10 @@ import {
   listTasks,
   type PlacedTask,
 } from './scope-files.js';
-import { isTaskFile, linksOf } from './scopes.js';
+import { readsOnlyFacts } from './resolve-name.js';
+import { isTaskFile } from './scopes.js';
 import { listTaskTexts, mayName } from './task-words.js';
-import { inputsOf, listAssigned, type Task } from './tasks.js';
+import { inputsOf, listAssigned, nameOfFile, type Task } from './tasks.js';
 import { hasWord, mentions } from './word-search.js';
 
 /** A group or host that `group_by` or `add_host` creates. */
@@ -40,6 +42,8 @@ export interface Created {
   readonly patterns: readonly NamePattern[];
   /** True if the name has no fixed text, and may therefore be any other too. */
   readonly isOpen: boolean;
+  /** True if it only reads facts. */
+  readonly isOfFacts: boolean;
 }
 
 export function canCreate({ patterns }: Created, name: string): boolean {
@@ -56,9 +60,7 @@ export function listCreated(project: Project, plays?: readonly Play[]): readonly
     memo(createdByPlay, play, () =>
       listDistinctScopes(project, [play])
         .flatMap((scope) => creatingTasks(project, scope))
-        .flatMap((task) =>
-          readCreated(task).map((created) => ({ ...renamed(created, play), play })),
-        ),
+        .flatMap((task) => readCreated(play, task)),
     ),
   );
 }
@@ -80,31 +82,41 @@ const creatingTasks = oncePerFiles((project, scope) =>
   ).filter(({ action }) => action === 'group_by' || action === 'add_host'),
 );
 
-/** `force_valid_group_names` also applies to the groups that a play creates. */
-function renamed(created: Omit<Created, 'play'>, { folder }: Play): Omit<Created, 'play'> {
-  if (created.kind !== 'group' || !renamesGroups(folder.config)) return created;
-  // Only the first part can begin with the digit that Ansible replaces.
-  const rename = (part: string, index: number): string =>
-    index === 0 ? constructedGroup(part) : constructedGroup(`_${part}`).slice(1);
-  return { ...created, patterns: created.patterns.map((parts) => parts.map(rename)) };
+/** `text` is one name in the arguments of the task. */
+export function describeCreated(
+  play: Play,
+  task: Task,
+  kind: Created['kind'],
+  text: string,
+): Created {
+  const how = task.action === 'group_by' ? 'group_by' : 'add_host';
+  const isOpen = isTemplated(text) && !hasFixedText(toPattern(text));
+  const literals = Array.from(text.matchAll(/["']([\w.-]+)["']/g), ([, word = '']) => word);
+  const names = isOpen ? [...stringsIn(inputsOf(task), true), ...literals] : [text];
+  // Ansible replaces spaces in the key of `group_by`, and applies `force_valid_group_names`.
+  const spell = (written: string, index: number): string => {
+    const part = written.replaceAll(' ', '-');
+    if (kind !== 'group' || !renamesGroups(play.folder.config)) return part;
+    // Only the first part can begin with the digit that Ansible replaces.
+    return index === 0 ? constructedGroup(part) : constructedGroup(`_${part}`).slice(1);
+  };
+  const patterns = names
+    .map(toPattern)
+    .filter(hasFixedText)
+    .map((parts) => parts.map(spell));
+  const isOfFacts =
+    replaceTemplates(text, (code) => (readsOnlyFacts(code) ? '' : '{{')) ===
+    toPattern(text).join('');
+  return { kind, how, play, span: task.node, patterns, isOpen, isOfFacts };
 }
 
-function readCreated(task: Task): readonly Omit<Created, 'play'>[] {
-  const how = task.action === 'group_by' ? 'group_by' : 'add_host';
-  const read = (kind: Created['kind'], keys: readonly string[]): readonly Omit<Created, 'play'>[] =>
+function readCreated(play: Play, task: Task): readonly Created[] {
+  const read = (kind: Created['kind'], keys: readonly string[]): readonly Created[] =>
     keys
       .flatMap((key) => stringsIn(itemsOf(nodeAt(task.args, key))))
       .flatMap((text) => (isTemplated(text) ? text : text.split(',').map((name) => name.trim())))
-      .map((text) => {
-        const isOpen = !hasFixedText(toPattern(text));
-        const literals = Array.from(text.matchAll(/["']([\w.-]+)["']/g), ([, word = '']) => word);
-        const names = isOpen ? [...stringsIn(inputsOf(task), true), ...literals] : [text];
-        const patterns = names.map(toPattern).filter(hasFixedText);
-        // Ansible replaces spaces in the key of `group_by`.
-        const spelled = patterns.map((parts) => parts.map((part) => part.replaceAll(' ', '-')));
-        return { kind, how, span: task.node, patterns: spelled, isOpen };
-      });
-  return how === 'group_by'
+      .map((text) => describeCreated(play, task, kind, text));
+  return task.action === 'group_by'
     ? read('group', ['key', 'parents'])
     : [
         ...read('host', ['name', 'host', 'hostname']),
@@ -114,8 +126,10 @@ function readCreated(task: Task): readonly Omit<Created, 'play'>[] {
 
 /** A task or prompt that may set a variable. */
 export interface Setter {
-  readonly how: 'set_fact' | 'register' | 'include_vars' | 'vars_prompt' | 'add_host' | 'task vars';
+  readonly how: 'set_fact' | 'register' | 'include_vars' | 'vars_prompt' | 'add_host';
   readonly span: Span;
+  /** Undefined for a prompt, and for a task file that cannot be read. */
+  readonly task?: Span;
   /** Undefined if it is not written down. */
   readonly value?: Node | undefined;
   /** True if the task can set it for other hosts than those of its play. */
@@ -212,29 +226,13 @@ function listUnparsed(project: Project, scope: TaskScope, setsName: TextTest): r
     });
 }
 
-/**
- * The `vars` of blocks and tasks in a scope, which apply only to those tasks, and of the
- * `include_tasks` and `import_tasks` that may lead to its role.
- */
-export function findTaskVars(project: Project, scope: TaskScope, name: string): readonly Setter[] {
-  const { play, use, parents } = scope;
-  if (!mayName(project, play, name)) return [];
+/** The `vars` of the blocks and tasks in a scope, which apply only to those tasks and to what they include. */
+export function findTaskVars(project: Project, scope: TaskScope, name: string): readonly Span[] {
+  if (!mayName(project, scope.play, name)) return [];
   const test = (text: string): boolean =>
     text.includes(name) && ['', '"', "'", ' '].some((end) => text.includes(`${name}${end}:`));
-  const leading = [...parents, ...(use ? [use] : [])].flatMap(({ args, node }, index) => {
-    if (args === undefined) return [];
-    const caller = parents[index - 1];
-    const { taskFiles } = linksOf(project, play, caller);
-    return listTasks(project, { play, use: caller, parents: [], taskFiles }, test).filter(
-      (task) => task.action.endsWith('_tasks') && task.node.source.path !== node.source.path,
-    );
-  });
-  const own = listTasks(project, scope, test).filter(({ action }) => !action.endsWith('_role'));
-  const maps = [...leading, ...own].flatMap(({ vars }) => vars);
-  return [...new Set(maps)].flatMap((vars) => {
-    const value = findEntry(vars, name)?.value;
-    return value === undefined ? [] : { how: 'task vars', span: value, value };
-  });
+  const maps = listTasks(project, scope, test).flatMap(({ vars }) => vars);
+  return [...new Set(maps)].flatMap((vars) => findEntry(vars, name)?.value ?? []);
 }
 
 const candidatesByName = oncePerFiles(() => new Map<string | undefined, Candidates>());
@@ -246,20 +244,26 @@ function maySet(name: string | undefined): TextTest {
       : computesDefinitions(text);
 }
 
+export function isDelegated({ action, node, blocks }: Task): boolean {
+  return (
+    action === 'add_host' || [...blocks, node].some((own) => flagOf(nodeAt(own, 'delegate_facts')))
+  );
+}
+
 function readSetters(task: Task, name: string): readonly Setter[] {
   const { node, action } = task;
   const registered = nodeAt(node, 'register');
   if (registered !== undefined && textOf(registered) === name)
-    return [{ how: 'register', span: registered }];
+    return [{ how: 'register', span: registered, task: node }];
   if (action !== 'set_fact' && action !== 'add_host') return [];
-  const isDelegated = action === 'add_host' || flagOf(nodeAt(node, 'delegate_facts')) === true;
   return listAssigned(task)
     .filter(({ key }) => fitsPattern(toPattern(key), name))
     .map(({ key, value }) => ({
       how: action,
       span: value,
+      task: node,
       value: key === name ? value : undefined,
-      isDelegated,
+      isDelegated: isDelegated(task),
     }));
 }
 
@@ -274,7 +278,7 @@ const includedFiles = oncePerFiles((project, scope) =>
     const { files } = project;
     const located = locateIncluded(task);
     const paths = located.paths.filter((path) => files.admits(path));
-    const name = includedName(task);
+    const name = nameOfFile(task);
     const note = (kind: Gap['kind'], reason: string): Included => ({
       task,
       paths,
@@ -295,13 +299,14 @@ function findIncluded(
 ): readonly Setter[] {
   const [how, span] = ['include_vars' as const, task.node];
   const holder = textOf(nodeAt(task.args, 'name'));
-  if (holder !== undefined) return fitsPattern(toPattern(holder), name) ? [{ how, span }] : [];
-  if (gap !== undefined) return [{ how, span, gap }];
+  if (holder !== undefined)
+    return fitsPattern(toPattern(holder), name) ? [{ how, span, task: span }] : [];
+  if (gap !== undefined) return [{ how, span, task: span, gap }];
   return paths.flatMap((path): Setter | [] => {
     const parsed = files.parseIf(path, mentions([name]));
-    if (parsed.gap !== undefined) return { how, span, gap: parsed.gap };
+    if (parsed.gap !== undefined) return { how, span, task: span, gap: parsed.gap };
     const value = nodeAt(parsed.root, name);
-    return value === undefined ? [] : { how, span: value, value };
+    return value === undefined ? [] : { how, span: value, task: span, value };
   });
 }
 

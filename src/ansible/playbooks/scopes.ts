@@ -11,9 +11,12 @@ import { locate, locateForTask, type Place } from './locate-files.js';
 import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './model.js';
 import { isTemplated } from './name-pattern.js';
 import type { Gap } from './project-files.js';
-import { maxDepth } from './project.js';
+import { maxDepth } from './read-playbooks.js';
 import { findRoleFiles, listPart, readMeta, readRoleEntries, readRoleTask } from './roles.js';
-import { readTasks, tasksOfPlay, type Task } from './tasks.js';
+import { resolveInPlay } from './loading-names.js';
+import type { RoleSearch } from './locations.js';
+import type { Span } from '../../base/source/source.js';
+import { includesTasks, nameOfFile, readTasks, tasksOfPlay, type Task } from './tasks.js';
 
 /** A role that a task imports or includes. */
 export interface RoleCall {
@@ -30,6 +33,8 @@ export interface Links {
   readonly calls: readonly RoleCall[];
   readonly taskFiles: readonly string[];
   readonly gaps: readonly Gap[];
+  /** Where its tasks look for roles. */
+  readonly search: RoleSearch;
 }
 
 export interface PlayContents {
@@ -121,10 +126,10 @@ export function linksOf(project: Project, play: Play, use: RoleUse | undefined):
   return memo(linksOfPlays, play, () => {
     const collections = stringsIn(itemsOf(nodeAt(node, 'collections')));
     const place = { project, folder, file: node.source.path };
-    const walk = startWalk(place, collections);
-    const entries = walk.keep(
-      readRoleEntries(project.files, nodeAt(node, 'roles'), { folder, collections }),
-    );
+    const resolve = (name: string, span: Span): string => resolveInPlay(project, play, name, span);
+    const search = { folder, collections, resolve };
+    const walk = startWalk(place, search);
+    const entries = walk.keep(readRoleEntries(project.files, nodeAt(node, 'roles'), search));
     walk.followTasks(tasksOfPlay(play), place.file);
     return { entries, ...walk.finish() };
   });
@@ -134,7 +139,7 @@ function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }:
   const { files } = project;
   const { dependencies, collections, gap } = readMeta(files, role);
   const place = { project, folder, role, file: [role.path, 'tasks', 'main.yml'].join(sep) };
-  const walk = startWalk(place, collections);
+  const walk = startWalk(place, { folder, collections });
   const entries = walk.keep([
     ...(gap === undefined ? [] : [gap]),
     ...listUnopened(project, role),
@@ -167,6 +172,10 @@ const namesRole = /(?:import|include)_role\b/;
 const namesTasks = /(?:import|include)_tasks\b|\binclude["']? *:/;
 const namesOtherFolder = /\.\.\/|_(?:dir|path) *\}\}\/|roles\/|tasks\//;
 
+export function includesSomething(text: string): boolean {
+  return namesRole.test(text) || namesTasks.test(text);
+}
+
 function mayLeaveRole({ files }: Project, role: Role): boolean {
   const leaves = (text: string): boolean =>
     namesRole.test(text) || (namesTasks.test(text) && namesOtherFolder.test(text));
@@ -181,8 +190,8 @@ interface Walk {
   finish(): Omit<Links, 'entries'>;
 }
 
-function startWalk(place: Place, collections: readonly string[]): Walk {
-  const { project, folder, role } = place;
+function startWalk(place: Place, search: RoleSearch): Walk {
+  const { project, role } = place;
   const { files } = project;
   const gaps = new Set<Gap>();
   const callsByFile = new Map<string, readonly RoleCall[]>();
@@ -199,12 +208,16 @@ function startWalk(place: Place, collections: readonly string[]): Walk {
       tasks.flatMap((task) => {
         const isImport = task.action.startsWith('import_');
         if (task.action.endsWith('_role'))
-          return keep(readRoleTask(files, task, { folder, collections })).map((use) => ({
+          return keep(readRoleTask(files, task, search)).map((use) => ({
             use,
             isStatic: isImport,
           }));
-        if (!/^(?:include|\w+_tasks)$/.test(task.action)) return [];
-        const { paths, isTemplated: isGuess, gap } = locateTasks({ ...place, file }, task);
+        if (!includesTasks(task)) return [];
+        const {
+          paths,
+          isTemplated: isGuess,
+          gap,
+        } = locateTasks({ ...place, file }, task, isImport ? search.resolve : undefined);
         if (gap !== undefined) gaps.add(gap);
         return paths.flatMap((path) => callsOfFile(path, isImport && !isGuess));
       }),
@@ -218,7 +231,7 @@ function startWalk(place: Place, collections: readonly string[]): Walk {
     if (gap !== undefined || open.has(path)) return [];
     taskFiles.add(path);
     const own = memo(callsByFile, path, () => {
-      const parsed = files.parseIf(path, (text) => namesRole.test(text) || namesTasks.test(text));
+      const parsed = files.parseIf(path, includesSomething);
       if (parsed.gap !== undefined) gaps.add(parsed.gap);
       open.set(path, isStatic);
       const inner = parsed.root === undefined ? [] : callsIn(readTasks(parsed.root), path);
@@ -238,6 +251,7 @@ function startWalk(place: Place, collections: readonly string[]): Walk {
         (path) => role === undefined || !path.startsWith(role.path + sep),
       ),
       gaps: [...gaps],
+      search,
     }),
   };
 }
@@ -261,12 +275,13 @@ function checkNesting(
     : files.note('limit', 'tasks', span, `task files are nested too deeply to follow \`${name}\``);
 }
 
-function locateTasks(
+export function locateTasks(
   place: Place,
   task: Task,
+  resolve?: RoleSearch['resolve'],
 ): { paths: readonly string[]; isTemplated: boolean; gap?: Gap } {
   const { files } = place.project;
-  const name = task.operand ?? textOf(nodeAt(task.args, 'file')) ?? '';
+  const name = resolve?.(nameOfFile(task), task.node) ?? nameOfFile(task);
   const part = place.file.includes(`${sep}handlers${sep}`) ? 'handlers' : 'tasks';
   const located = locateForTask(place, part, name, task);
   const existing = located.paths.filter((path) => files.system.kindOf(path) === 'file');

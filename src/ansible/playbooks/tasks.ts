@@ -2,7 +2,7 @@
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { mapsOf, textOf } from './fields.js';
+import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from './model.js';
 import { replaceTemplates } from './name-pattern.js';
@@ -18,6 +18,10 @@ export interface Task {
   readonly operand: string | undefined;
   /** The `vars` of its blocks and of the task itself, outermost first. */
   readonly vars: readonly MapNode[];
+  /** The blocks around it, outermost first. */
+  readonly blocks: readonly MapNode[];
+  /** True in `rescue`, and in a block that has one: the host may go on without this task. */
+  readonly maySkip: boolean;
 }
 
 const actions: ReadonlySet<string> = new Set([
@@ -30,6 +34,7 @@ const actions: ReadonlySet<string> = new Set([
   'include_role',
   'include_tasks',
   'include_vars',
+  'meta',
   'set_fact',
   'template',
 ]);
@@ -38,16 +43,26 @@ const actions: ReadonlySet<string> = new Set([
 export const readTasks = oncePerObject((list: Node): readonly Task[] => {
   const tasks: Task[] = [];
   const entered = new Set<Node>();
-  const enter = (items: Node | undefined, outer: readonly MapNode[]): void => {
+  const enter = (
+    items: Node | undefined,
+    outer: Pick<Task, 'vars' | 'blocks' | 'maySkip'>,
+  ): void => {
     if (items?.kind !== 'list' || entered.has(items)) return;
     entered.add(items);
     for (const node of mapsOf(items)) {
-      const vars = [...outer, ...mapsOf(nodeAt(node, 'vars'))];
-      if (nodeAt(node, 'block') === undefined) tasks.push({ node, vars, ...readAction(node) });
-      else for (const key of ['block', 'rescue', 'always']) enter(nodeAt(node, key), vars);
+      const vars = [...outer.vars, ...mapsOf(nodeAt(node, 'vars'))];
+      if (nodeAt(node, 'block') === undefined) {
+        tasks.push({ ...outer, node, vars, ...readAction(node) });
+        continue;
+      }
+      const [blocks, hasRescue] = [[...outer.blocks, node], nodeAt(node, 'rescue') !== undefined];
+      for (const key of ['block', 'rescue', 'always']) {
+        const maySkip = outer.maySkip || (hasRescue && key !== 'always');
+        enter(nodeAt(node, key), { vars, blocks, maySkip });
+      }
     }
   };
-  enter(list, []);
+  enter(list, { vars: [], blocks: [], maySkip: false });
   return tasks;
 });
 
@@ -57,6 +72,25 @@ export function tasksOfPlay({ node }: Play): readonly Task[] {
     const list = nodeAt(node, key);
     return list === undefined ? [] : readTasks(list);
   });
+}
+
+export function includesTasks({ action }: Task): boolean {
+  return /^(?:include|\w+_tasks)$/.test(action);
+}
+
+/** The file that a task includes, loads or renders, as it is written. */
+export function nameOfFile({ action, operand, args }: Task): string {
+  const key = action === 'template' ? 'src' : 'file';
+  return operand ?? textOf(nodeAt(args, key) ?? nodeAt(args, 'dir')) ?? '';
+}
+
+/** Whether a task, block or import runs only with some `--tags`, or may fail and then set nothing. */
+export function isOptional(node: Node): boolean {
+  const failure = nodeAt(node, 'failed_when');
+  return (
+    stringsIn(itemsOf(nodeAt(node, 'tags'))).some((tags) => /\bnever\b|\{\{/.test(tags)) ||
+    (failure !== undefined && flagOf(failure) !== false)
+  );
 }
 
 /** The values of `loop`, `with_items` and so on, and the task's `vars`. */

@@ -5,14 +5,8 @@ import { findEntry } from '../../formats/yaml/node.js';
 import type { Play, Project } from '../playbooks/model.js';
 import { playVarsReader, type PlayVars } from './play-vars.js';
 import { findSetters, findTaskVars } from '../playbooks/run-time.js';
+import { anyHost } from './play-host.js';
 import { contentsOf } from '../playbooks/scopes.js';
-
-/** Its name stays a template, so that a file which is named after the host has candidates. */
-const anyHost = {
-  name: '{{ inventory_hostname }}',
-  groups: [],
-  lookUp: () => undefined,
-};
 
 /** For fewer names, it is quicker to parse only the files that have one. The answers are the same. */
 const minNames = 10;
@@ -37,15 +31,14 @@ export function playSetterFinder(
   return (name, withDefaults) => {
     const maps = ++searches > minNames ? listAllMaps() : listMaps([name]);
     const spans = plays.flatMap((play, index) => {
-      const setters = [
-        ...findSetters(project, play, name),
-        ...contentsOf(project, play).scopes.flatMap((scope) => findTaskVars(project, scope, name)),
-      ];
       return [
         ...(maps[index] ?? [])
           .filter(({ kind }) => withDefaults || kind !== 'role_defaults')
           .flatMap(({ vars }) => findEntry(vars, name)?.value ?? []),
-        ...setters.flatMap(({ span, gap }) => (gap === undefined ? span : [])),
+        ...findSetters(project, play, name).flatMap(({ span, gap }) =>
+          gap === undefined ? span : [],
+        ),
+        ...contentsOf(project, play).scopes.flatMap((scope) => findTaskVars(project, scope, name)),
       ];
     });
     return [...new Set(spans)];

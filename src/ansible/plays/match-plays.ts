@@ -1,187 +1,207 @@
 /**
- * Decides which plays apply to which hosts. A play may apply if its pattern is a template whose fixed
- * text or `default()` fits, or if it names a group that an earlier task can create.
+ * Decides which plays apply to which hosts. A play only may apply if its pattern cannot be evaluated and
+ * its fixed text fits, or if it names a group that an earlier task may have put the host into.
  */
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { compileGlob } from '../output/glob.js';
 import { matchHosts } from '../output/host-pattern.js';
 import type { ReadInventory } from '../output/read-back.js';
 import { splitPattern } from '../output/split-pattern.js';
 import { itemsOf, stringsIn } from '../playbooks/fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Play, Project } from '../playbooks/model.js';
+import { mayBeFact } from '../playbooks/locate-files.js';
+import type { Play } from '../playbooks/model.js';
 import { isTemplated, replaceTemplates, wildcard } from '../playbooks/name-pattern.js';
-import { canCreate, listCreated, runsBefore, type Created } from '../playbooks/run-time.js';
+import type { NameScope, Resolver } from '../playbooks/resolve-name.js';
+import { canCreate, type Created } from '../playbooks/run-time.js';
+import { findParents } from '../vars-files/precedence.js';
+import type { Join } from './joined-groups.js';
+import { lowest } from './rounds.js';
+import type { Reach } from './run.js';
 
 export interface PlayMatches {
-  appliesTo(play: Play, host: string): 'yes' | 'may' | 'no';
+  appliesTo(play: Play, host: string): Reach;
   /** The task that can have added the host to the group before or during the play. */
   mayJoin(play: Play, host: string, group: string): Created | undefined;
-  /** The groups that the host must have joined at run time if the play applies to it. */
+  /** The groups that the host has joined in earlier plays, or must have joined if the play applies to it. */
   listJoined(play: Play, host: string): readonly string[];
 }
 
-interface Matched {
-  readonly certain: ReadonlySet<string>;
-  /** Includes the certain ones. */
-  readonly possible: ReadonlySet<string>;
+export interface PlayMatcher {
+  /** `joins` are those of the earlier plays. */
+  appliesTo(play: Play, host: string, joins: () => readonly Join[]): Reach;
+  /** The groups that the host must have joined if the play applies to it. */
+  listRequired(play: Play, host: string, joins: () => readonly Join[]): readonly string[];
+  /** The first host that the inventory alone gives the play. */
+  findFirst(play: Play): string | undefined;
+  namesLocalhost(play: Play): boolean;
+  /** Whether a task that adds a host to a group can mean this one. */
+  fits(join: Join, group: string): boolean;
 }
 
-export function matchPlays(project: Project, inventory: ReadInventory): PlayMatches {
-  const results = new Map<Play, Matched>();
-  const { hostsOf, isUndecided, creatorsOf } = indexGroups(project, inventory);
-  const reachOf = oncePerObject((created: Created): ReadonlySet<string> =>
-    created.how === 'group_by'
-      ? match(created.play).possible
-      : listAdded(project, inventory, created),
-  );
-  const matchPart = (play: Play, part: string): Matched => {
-    const glob = part.replaceAll(wildcard, '*');
-    if (isUndecided(glob)) return { certain: new Set(), possible: inventory.hosts };
-    const creators = creatorsOf(withoutSubscript(glob)).filter((created) =>
-      runsBefore(project, created.play, play),
-    );
-    const possible =
-      creators.length === 0
-        ? hostsOf(glob)
-        : new Set(
-            [hostsOf(glob), ...new Set(creators.map(reachOf))].flatMap((hosts) => [...hosts]),
-          );
-    return { certain: glob === part ? hostsOf(glob) : new Set(), possible };
-  };
-  const match = (play: Play): Matched =>
-    memo(results, play, () => {
-      if (play.service) return { certain: play.service.hosts, possible: play.service.hosts };
-      // Two playbooks can import the same plays in opposite order.
-      results.set(play, { certain: new Set(), possible: inventory.hosts });
-      const { parts, isGuess } = readPattern(play);
-      const { certain, possible } = combineParts(parts, (part) => matchPart(play, part));
-      return { certain: isGuess ? new Set() : certain, possible };
+/** `scopeOf` gives what the pattern of a play reads. */
+export function matchPlays(
+  inventory: ReadInventory,
+  resolver: Resolver,
+  scopeOf: (play: Play) => NameScope,
+): PlayMatcher {
+  const selections = new Map<string, Outcome<ReadonlySet<string>>>();
+  const select = (value: string): Outcome<ReadonlySet<string>> =>
+    memo(selections, value, () => {
+      const outcome = matchHosts(inventory, [{ value, span: nowhere }]);
+      return { ...outcome, value: new Set(outcome.value) };
     });
-  const mayJoin: PlayMatches['mayJoin'] = (play, host, group) =>
-    creatorsOf(group).find(
-      (created) =>
-        (created.play === play || runsBefore(project, created.play, play)) &&
-        reachOf(created).has(host),
+  const patternOf = oncePerObject((play: Play) => readPattern(play, resolver, scopeOf));
+  const { fits, leadsTo } = openJoins(inventory);
+  const matchPart = (part: string, host: string, joins: () => readonly Join[]): Reach => {
+    const glob = part.replaceAll(wildcard, '*');
+    const { value: hosts, diagnostics } = select(glob);
+    // A regular expression may be too slow, or have syntax that only Python knows.
+    if (glob.startsWith('~') && diagnostics.some(({ code }) => code === 'ansible/host-pattern'))
+      return 'may';
+    if (glob === 'ungrouped' && hosts.has(host) && joins().length > 0)
+      return joins().some(({ isCertain }) => isCertain) ? 'no' : 'may';
+    if (hosts.has(host)) return glob === part ? 'yes' : 'may';
+    const name = withoutSubscript(glob);
+    const ways =
+      name === 'all' || name === 'localhost' ? [] : joins().filter((join) => leadsTo(join, name));
+    if (ways.length === 0) return 'no';
+    return name === part && ways.some(({ isCertain }) => isCertain) ? 'yes' : 'may';
+  };
+  const appliesTo: PlayMatcher['appliesTo'] = (play, host, joins) => {
+    if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
+    const { added, required, excluded, isGuess } = patternOf(play);
+    const match = (part: string): Reach => matchPart(part, host, joins);
+    const isAdded = negate(lowest(...added.map((part) => negate(match(part)))));
+    if (isAdded === 'no') return 'no';
+    const limits = [...required.map(match), ...excluded.map((part) => negate(match(part)))];
+    return limits.reduce(
+      (reach, limit) => lowest(reach, limit),
+      lowest(isAdded, isGuess ? 'may' : 'yes'),
     );
+  };
   return {
-    mayJoin,
-    appliesTo(play, host) {
-      const { certain, possible } = match(play);
-      if (certain.has(host)) return 'yes';
-      return possible.has(host) ? 'may' : 'no';
-    },
-    listJoined(play, host) {
-      if (match(play).certain.has(host)) return [];
-      const { parts } = readPattern(play);
-      const isJoined = (group: string): boolean =>
-        /^[\w.-]+$/.test(group) &&
-        !hostsOf(group).has(host) &&
-        mayJoin(play, host, group) !== undefined;
-      const plain = parts.filter((part) => !/^[&!]/.test(part));
-      const ways = plain.filter((part) => matchPart(play, part).possible.has(host));
-      const required = parts.filter((part) => part.startsWith('&')).map((part) => part.slice(1));
+    appliesTo,
+    fits,
+    listRequired(play, host, joins) {
+      if (play.service || appliesTo(play, host, joins) !== 'may') return [];
+      const { added, required } = patternOf(play);
+      const ways = added.filter((part) => matchPart(part, host, joins) !== 'no');
       return [...(ways.length === 1 ? ways : []), ...required]
         .map(withoutSubscript)
-        .filter(isJoined);
+        .filter((group) => isPlain(group) && !select(group).value.has(host))
+        .filter((group) => joins().some((join) => fits(join, group)));
     },
+    findFirst(play) {
+      const [first = ''] = play.service ? [] : patternOf(play).added;
+      const hosts = first === '' || first.includes(wildcard) ? [] : select(first).value;
+      for (const host of hosts) if (appliesTo(play, host, () => []) === 'yes') return host;
+      return undefined;
+    },
+    namesLocalhost: (play) =>
+      !play.service &&
+      patternOf(play).added.some((part) => /^(?:localhost|127\.0\.0\.1)$/.test(part)),
   };
+}
+
+function negate(reach: Reach): Reach {
+  return reach === 'may' ? reach : reach === 'yes' ? 'no' : 'yes';
+}
+
+function isPlain(part: string): boolean {
+  return /^[\w.-]+$/.test(part);
 }
 
 function withoutSubscript(part: string): string {
   return part.replace(/\[[-\d:]+\]$/, '');
 }
 
-/** For each part of a pattern: its hosts in the inventory, and the tasks that can add others. */
-function indexGroups(
-  project: Project,
-  inventory: ReadInventory,
-): {
-  hostsOf: (part: string) => ReadonlySet<string>;
-  /** True for a regular expression that is too slow, or has syntax that only Python may know. */
-  isUndecided: (part: string) => boolean;
-  creatorsOf: (part: string) => readonly Created[];
+function openJoins(inventory: ReadInventory): Pick<PlayMatcher, 'fits'> & {
+  /** Whether a join can make a host one of those that a part of a pattern names. */
+  leadsTo: (join: Join, part: string) => boolean;
 } {
-  const hosts = new Map<string, Outcome<ReadonlySet<string>>>();
-  const creators = new Map<string, readonly Created[]>();
-  const select = (value: string): Outcome<ReadonlySet<string>> =>
-    memo(hosts, value, () => {
-      const outcome = matchHosts(inventory, [{ value, span: nowhere }]);
-      return { ...outcome, value: new Set(outcome.value) };
-    });
-  const hostsOf = (part: string): ReadonlySet<string> => select(part).value;
-  const findCreators = (glob: string): readonly Created[] => {
-    const isLacking = !inventory.groups.has(glob) && hostsOf(glob).size === 0;
-    return listCreated(project).filter((created) => fitsGroup(created, glob, isLacking));
+  const parents = once(() => findParents([...inventory.groups.values()]));
+  const follow = (
+    start: readonly string[],
+    next: (name: string) => readonly string[] | undefined,
+  ): Set<string> => {
+    const names = new Set(start);
+    for (const name of names) for (const other of next(name) ?? []) names.add(other);
+    return names;
   };
-  return {
-    hostsOf,
-    isUndecided: (part) =>
-      part.startsWith('~') &&
-      select(part).diagnostics.some(({ code }) => code === 'ansible/host-pattern'),
-    creatorsOf: (glob) =>
-      glob === 'all' || glob === 'localhost' ? [] : memo(creators, glob, findCreators),
+  const ancestors = new Map<string, ReadonlySet<string>>();
+  const listAbove = (names: readonly string[]): ReadonlySet<string> =>
+    memo(ancestors, names.join('\n'), () => follow(names, (name) => parents().get(name)));
+  const fits: PlayMatcher['fits'] = (join, group) => {
+    if (join.group === group || join.parents.includes(group)) return true;
+    if (join.group !== undefined || group === 'all' || group === 'ungrouped') return false;
+    if (!join.isOpen) return canCreate(join, group);
+    // A fact is no name that users choose, and `add_host` mostly creates hosts for groups that lack any.
+    const isEmpty = inventory.membersOf(group).length === 0 && !inventory.hosts.has(group);
+    if (join.isOfFacts) return isEmpty || mayBeFact(group);
+    return (
+      isEmpty || canCreate(join, group) || (join.how === 'group_by' && !inventory.hosts.has(group))
+    );
   };
-}
-
-/** A name about which nothing is known counts only for groups that the inventory lacks. */
-function fitsGroup(created: Created, glob: string, isLacking: boolean): boolean {
-  const { kind, isOpen, patterns } = created;
-  if (kind !== 'group') return false;
-  if (patterns.length === 0) return isOpen && isLacking;
-  return (
-    canCreate(created, glob) ||
-    (glob.includes('*') && patterns.some((pattern) => compileGlob(glob)(pattern.join(''))))
-  );
-}
-
-/** The hosts of the inventory that an `add_host` task can name. */
-function listAdded(
-  project: Project,
-  { hosts }: ReadInventory,
-  { play, span }: Created,
-): ReadonlySet<string> {
-  const names = listCreated(project, [play]).filter(
-    (other) => other.kind === 'host' && other.span === span,
-  );
-  return new Set(
-    [...hosts].filter((host) => names.some((name) => name.isOpen || canCreate(name, host))),
-  );
-}
-
-const readPattern = oncePerObject(({ node }: Play) => {
-  const texts = stringsIn(itemsOf(nodeAt(node, 'hosts')));
-  const parts = texts.flatMap((text) =>
-    splitPattern({ value: replaceTemplates(text, guessPattern), span: nowhere }),
-  );
-  return { parts: parts.map(({ value }) => value), isGuess: texts.some(isTemplated) };
-});
-
-/** The literal `default()` of an expression, or the group in `groups['name']`. */
-function guessPattern(code: string): string {
-  const literals = code.matchAll(/(?:\b(?:default|d) *\(|\bgroups *\[) *(["'])([^"']*)\1/g);
-  const names = Array.from(literals, ([, , name]) => name);
-  return names.length === 0 ? wildcard : names.join(':');
+  const matchesName = (part: string, name: string): boolean => {
+    const groups = new Map([[name, { name, hosts: ['\0'], children: [], vars: undefined }]]);
+    const one = { groups, hosts: new Set<string>(), membersOf: () => ['\0'] };
+    return isPlain(part)
+      ? part === name
+      : matchHosts(one, [{ value: part, span: nowhere }]).value.length > 0;
+  };
+  const descendants = new Map<string, ReadonlySet<string>>();
+  const leadsTo = (join: Join, part: string): boolean => {
+    const known = listAbove([...(join.group === undefined ? [] : [join.group]), ...join.parents]);
+    if (isPlain(part) ? known.has(part) : [...known].some((name) => matchesName(part, name)))
+      return true;
+    if (join.group !== undefined) return false;
+    if (!isPlain(part))
+      return (
+        join.isOpen ||
+        part.startsWith('~') ||
+        join.patterns.some((own) => compileGlob(part)(own.join('')))
+      );
+    const below = memo(descendants, part, () =>
+      follow([part], (name) => inventory.groups.get(name)?.children),
+    );
+    return [...below].some((group) => fits(join, group));
+  };
+  return { fits, leadsTo };
 }
 
 /** Ansible first adds the parts without a sign, and then applies those with `&` and `!`. */
-function combineParts(parts: readonly string[], matchPart: (part: string) => Matched): Matched {
+interface Pattern extends Readonly<Record<'added' | 'required' | 'excluded', readonly string[]>> {
+  readonly isGuess: boolean;
+}
+
+function readPattern(play: Play, resolver: Resolver, scopeOf: (play: Play) => NameScope): Pattern {
+  const texts = itemsOf(nodeAt(play.node, 'hosts')).flatMap((node) => {
+    const [text = ''] = stringsIn([node]);
+    if (!isTemplated(text)) return text;
+    const value = resolver.evaluate(scopeOf(play), node);
+    return value ? stringsIn(itemsOf(value)) : resolver.resolve(scopeOf(play), text, node).text;
+  });
+  const parts = texts
+    .flatMap((text) => splitPattern({ value: replaceTemplates(text, guessPattern), span: nowhere }))
+    .map(({ value }) => value);
+  const signed = (sign: string): readonly string[] =>
+    parts.flatMap((part) => (part.startsWith(sign) ? part.slice(1) : []));
   const plain = parts.filter((part) => !/^[&!]/.test(part));
-  const added = (plain.length === 0 && parts.length > 0 ? ['all'] : plain).map(matchPart);
-  if (parts.length === 1 && plain.length === 1 && added[0] !== undefined) return added[0];
-  let certain = added.flatMap((matched) => [...matched.certain]);
-  let possible = added.flatMap((matched) => [...matched.possible]);
-  for (const part of parts.filter((signed) => /^[&!]/.test(signed))) {
-    const other = matchPart(part.slice(1));
-    const isNegated = part.startsWith('!');
-    certain = certain.filter((host) =>
-      isNegated ? !other.possible.has(host) : other.certain.has(host),
-    );
-    possible = possible.filter((host) =>
-      isNegated ? !other.certain.has(host) : other.possible.has(host),
-    );
-  }
-  return { certain: new Set(certain), possible: new Set(possible) };
+  return {
+    added: plain.length === 0 && parts.length > 0 ? ['all'] : plain,
+    required: signed('&'),
+    excluded: signed('!'),
+    isGuess: texts.some(isTemplated),
+  };
+}
+
+/** An expression that reads nothing but `groups['name']` gives hosts of that group. Any other may give any. */
+function guessPattern(code: string): string {
+  const pattern = /\bgroups *(?:\[ *(["'])([^"']*)\1 *\]|\.(\w+))/g;
+  const names = Array.from(code.matchAll(pattern), ([, , quoted, plain]) => quoted ?? plain);
+  const rest = code.replaceAll(pattern, '').replaceAll(/\| *\w+/g, '');
+  return names.length === 0 || /[A-Za-z_]/.test(rest) ? wildcard : names.join(':');
 }

@@ -14,12 +14,13 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { layersOf } from '../layers/host-layers.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../layers/play-view.js';
-import { warnOfGaps } from '../playbooks/gap-messages.js';
-import type { Project, TaskScope } from '../playbooks/model.js';
-import { warnOfHiddenValues, withoutHiddenValues } from './hidden-values.js';
+import type { Project } from '../playbooks/model.js';
 import { openPlays, openProjectOf, type Plays } from './open-plays.js';
-import { findUncertainty } from './possible-values.js';
-import { contentsOf } from '../playbooks/scopes.js';
+import { warnOfHiddenValues, withoutHiddenValues } from './hidden-values.js';
+import { asAgreeing } from './agreeing-plays.js';
+import { explainHelp, warnOfUncertainty } from './play-warnings.js';
+import type { Step } from './run.js';
+import { startOfPlay } from './steps.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
 
 export interface PlaybookOptions extends PlayOptions {
@@ -29,7 +30,7 @@ export interface PlaybookOptions extends PlayOptions {
 
 /** What the tasks of a play see outside its roles. It has only the hosts that the play can apply to. */
 export interface PlayView extends Outcome<ResolvedInventory> {
-  readonly scope: TaskScope;
+  readonly scope: Step;
   /** The variables that are left out, because Ansible's own hide them. */
   readonly hidden: readonly string[];
 }
@@ -53,7 +54,7 @@ export function openNamedPlays(
 export function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): readonly PlayView[] {
   return plays.project.plays.flatMap((play) => {
     const own = hosts.filter(({ host }) => plays.appliesTo(play, host.name) !== 'no');
-    const [scope] = own.length === 0 ? [] : contentsOf(plays.project, play).scopes;
+    const scope = own.length === 0 ? undefined : startOfPlay(plays.project, play);
     return scope === undefined
       ? []
       : { scope, ...withoutHiddenValues(plays.inventory, plays.view(scope, own)) };
@@ -72,10 +73,13 @@ export async function viewAsNamed(
 ): Promise<Outcome<ResolvedInventory>> {
   if (options.playbooks.length === 0)
     return await viewAsPlayDecrypted(inventory, resolved, options);
-  const plays = openNamedPlays(inventory, resolved, options);
+  const plays = asAgreeing(openNamedPlays(inventory, resolved, options));
   const { views, notes } = await plays.withDecrypted(options.openKeyring, () => {
     const each = viewEachPlay(plays, resolved.hosts);
-    return { views: each, notes: warnOfUncertainty(plays, each, isUsed) };
+    return {
+      views: each,
+      notes: [...warnOfHiddenValues(each, isUsed), ...warnOfUncertainty(plays, each, isUsed)],
+    };
   });
   const hostsInPlays = new Set(
     views.flatMap(({ value }) => value.hosts.map(({ host }) => host.name)),
@@ -124,44 +128,6 @@ export async function viewAsNamed(
     ],
   };
 }
-
-const explainHelp = '`explain HOST VARIABLE --playbook FILE` shows the value of each play';
-
-/** Looks at one host of each play, and at few variables, so that the warning costs little. */
-function warnOfUncertainty(
-  plays: Plays,
-  views: readonly PlayView[],
-  isUsed: (name: string) => boolean,
-): readonly Diagnostic[] {
-  const results = views.flatMap(
-    ({
-      scope,
-      value: {
-        hosts: [host],
-        names,
-      },
-    }) => {
-      const used = names.filter(isUsed);
-      const asked = used.length === 0 || used.length > maxCheckedNames ? [''] : used;
-      return host === undefined
-        ? []
-        : asked.map((name) => ({ name, ...findUncertainty(plays, scope, host, name) }));
-    },
-  );
-  const names = results
-    .filter(({ name, values }) => name !== '' && values.length > 0)
-    .map(({ name }) => name);
-  const message = `${someNames(names)} may be overridden while the plays run`;
-  return [
-    ...warnOfHiddenValues(views, isUsed),
-    ...warnOfGaps([...plays.project.gaps, ...results.flatMap(({ gaps }) => gaps)]),
-    ...(names.length === 0
-      ? []
-      : [diagnostic('ansible/uncertain-value', nowhere, message, { help: explainHelp })]),
-  ];
-}
-
-const maxCheckedNames = 200;
 
 /** Gives each host the variables on which all its views agree. */
 function combineViews(

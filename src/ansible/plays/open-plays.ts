@@ -1,40 +1,35 @@
 /**
- * Joins an inventory with the plays of its project. The variables of plays and roles become more
+ * Joins an inventory with the plays of its project. The variables of plays, roles and tasks become more
  * layers of a host, which `layers/play-view.ts` folds with the others.
+ *
+ * A scope from `contentsOf` has only what is written around its tasks. A `Step` also has the `vars` of the
+ * tasks that lead to it, and what earlier tasks have set for the host. The start of a play (`startOfPlay`)
+ * stands for all its tasks outside roles.
  */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import { nowhere } from '../../base/source/source.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { variableName } from '../../inventory/model/safe-name.js';
-import type { Layer } from '../../inventory/resolve/layer.js';
-import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
-import {
-  viewAsPlay,
-  viewAsPlayDecrypted,
-  type PlayLayers,
-  type PlayRequest,
-} from '../layers/play-view.js';
-import { readBack } from '../output/read-back.js';
-import { rankGroups } from '../vars-files/precedence.js';
-import { itemsOf, stringsIn } from '../playbooks/fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import { matchPlays, type PlayMatches } from './match-plays.js';
+import type { PlayRequest } from '../layers/play-view.js';
+import { readBack, type ReadInventory } from '../output/read-back.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
-import { isTemplated } from '../playbooks/name-pattern.js';
-import { playVarsReader, type PlayVars } from './play-vars.js';
 import { openProject, type ProjectRequest } from '../playbooks/project.js';
+import { createResolver, listAt, mapAt, undecided } from '../playbooks/resolve-name.js';
+import { listCreated, runsBefore } from '../playbooks/run-time.js';
 import { listServices } from '../playbooks/service-plays.js';
-import type { PlayHost } from './vars-file-names.js';
-
-export interface PlayLayer extends Layer, Pick<PlayVars, 'condition' | 'gap'> {}
-
-export interface ScopeLayers extends PlayLayers {
-  /** The layers that are certain, with those that only may apply in their places. */
-  readonly possible: Readonly<Record<keyof PlayLayers, readonly PlayLayer[]>>;
-}
+import { readController } from '../templates/controller.js';
+import { findParents, rankGroups } from '../vars-files/precedence.js';
+import { openFolderViews, type FolderViews } from './folder-views.js';
+import { openRun, type HostRun, type RunContext } from './host-run.js';
+import { matchPlays, type PlayMatches } from './match-plays.js';
+import { layerLister, type LayerLister, type ScopeLayers } from './play-layers.js';
+import { startOfPlay } from './steps.js';
 
 export interface Plays extends PlayMatches {
   readonly project: Project;
@@ -43,10 +38,10 @@ export interface Plays extends PlayMatches {
   nameInAnsible(key: string): string;
   /** The groups of a host in the inventory, without `all`. */
   listGroups(host: string): readonly string[];
+  /** Pass it to `walkSteps` for the steps of a play. Ask again after anything was decrypted. */
+  runOf(host: string): HostRun;
   /** Hosts and scopes with the same layers get the same object. */
   listLayers(scope: TaskScope, host: ResolvedHost): ScopeLayers;
-  /** Of those, the ones that set this variable or cannot be read. Other files are not parsed. */
-  listSettingLayers(name: string, scope: TaskScope, host: ResolvedHost): ScopeLayers;
   /** The hosts as the tasks of a scope see them. `request` replaces parts of what the play says. */
   view(
     scope: TaskScope,
@@ -93,44 +88,30 @@ function createPlays(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
 ): Plays {
-  const matches = once(() => matchPlays(project, readBack(inventory.select(everything).value)));
-  const groupsOf = once(() => rankGroups(inventory.listGroups()));
-  const listGroups = (host: string): readonly string[] => groupsOf()(host).map(({ name }) => name);
-  const { viewFolder, decryptFolders } = folderViewer(inventory, resolved, matches);
-  const openLayers = (names?: readonly string[]): Plays['listLayers'] =>
-    layerLister(project, inventory, names, (play, host) => {
-      const values = once(() =>
-        valuesByAnsibleName(
-          viewFolder(play, [host]).value.hosts[0] ?? host,
-          resolved.inventory.ansible,
-        ),
-      );
-      return {
-        name: host.host.name,
-        groups: listGroups(host.host.name),
-        lookUp: (name) => values().get(name),
-      };
-    });
-  const listers = new Map<string | undefined, Plays['listLayers']>();
-  const listLayers: Plays['listLayers'] = (scope, host) =>
-    memo(listers, undefined, () => openLayers())(scope, host);
-  return {
+  const folders = openFolderViews(inventory, resolved);
+  let runs = openRuns(project, inventory, folders);
+  const runOf: Plays['runOf'] = (host) => runs.runOf(host);
+  const plays: Plays = {
     project,
     inventory,
     nameInAnsible: (key) => variableName(key, resolved.inventory.ansible),
-    listGroups,
-    appliesTo: (play, host) => matches().appliesTo(play, host),
-    mayJoin: (play, host, group) => matches().mayJoin(play, host, group),
-    listJoined: (play, host) => matches().listJoined(play, host),
-    listLayers,
-    listSettingLayers: (name, scope, host) =>
-      memo(listers, name, () => openLayers([name]))(scope, host),
+    listGroups: (host) => runs.listGroups(host),
+    runOf,
+    appliesTo: (play, host) => runOf(host).appliesTo(play),
+    mayJoin: (play, host, group) =>
+      runOf(host)
+        .listJoins(runOf(host).appliesTo(play) === 'no' ? play : startOfPlay(project, play))
+        .find((join) => runs.matcher().fits(join, group)),
+    listJoined: (play, host) => runOf(host).findJoined(play).groups,
+    listLayers: (scope, { host }) => runOf(host.name).listLayers(scope),
     view(scope, hosts, request) {
-      const layers = once(
-        () => new Map(hosts.map((host) => [host.host.name, listLayers(scope, host)])),
+      const joined = new Map(
+        hosts.map(({ host: { name } }) => [name, runOf(name).findJoined(scope)]),
       );
-      return viewFolder(scope.play, hosts, {
-        playLayers: (host) => layers().get(host),
+      return folders.view(scope.play.folder, hosts, {
+        addedGroups: (host) => joined.get(host)?.groups ?? [],
+        addedLinks: [...joined.values()].flatMap(({ links }) => links),
+        playLayers: (host) => runOf(host).listLayers(scope),
         ...request,
       });
     },
@@ -138,97 +119,109 @@ function createPlays(
       for (;;) {
         const result = await compute();
         const attempts = [
-          await decryptFolders(openKeyring),
+          await folders.decrypt(openKeyring),
           await project.files.decrypt(openKeyring),
         ];
         if (!attempts.includes(true)) return result;
-        listers.clear();
+        runs = openRuns(project, inventory, folders);
       }
     },
   };
+  return plays;
 }
 
-interface FolderViewer {
-  readonly viewFolder: (
-    play: Play,
-    hosts: readonly ResolvedHost[],
-    request?: PlayRequest,
-  ) => Outcome<ResolvedInventory>;
-  /** Decrypts the `group_vars` and `host_vars` that were met so far. True if there were new ones to try. */
-  readonly decryptFolders: (openKeyring: () => Keyring) => Promise<boolean>;
-}
-
-function folderViewer(
-  inventory: OpenInventory,
-  resolved: ResolvedInventory,
-  matches: () => PlayMatches,
-): FolderViewer {
-  const withUnread: (readonly [ResolvedInventory, PlayRequest & { playbookDir: string }])[] = [];
+/** The same plays with other layers, such as only those of one variable. */
+export function withLayers(plays: Plays, listLayers: Plays['listLayers']): Plays {
   return {
-    viewFolder(play, hosts, request) {
-      // A host that is already seen through a play must not bring that play's layers.
-      const own = hosts.map((host) => host.files?.listed ?? host);
-      const isAll =
-        own.length === resolved.hosts.length &&
-        own.every((host, index) => host === resolved.hosts[index]);
-      const selected = isAll ? resolved : { ...resolved, hosts: own };
-      const addedGroups =
-        request?.addedGroups ?? ((host: string) => matches().listJoined(play, host));
-      const folders = { playbookDir: play.folder.path, addedGroups };
-      const outcome = viewAsPlay(inventory, selected, { ...folders, ...request });
-      if (outcome.diagnostics.length > inventory.warnings.length)
-        withUnread.push([selected, folders]);
-      return outcome;
-    },
-    async decryptFolders(openKeyring) {
-      const fileCount = inventory.varsFiles.size;
-      for (const [selected, folders] of withUnread.splice(0))
-        await viewAsPlayDecrypted(inventory, selected, { ...folders, openKeyring });
-      return inventory.varsFiles.size > fileCount && openKeyring().isConfigured;
+    ...plays,
+    listLayers,
+    view(scope, hosts, request) {
+      const layers = new Map(
+        hosts.map((host) => [host.host.name, once(() => listLayers(scope, host))]),
+      );
+      return plays.view(scope, hosts, { playLayers: (host) => layers.get(host)?.(), ...request });
     },
   };
 }
 
-function layerLister(
+/** These plays are right only for one variable. They parse only the files that can set it. */
+export function narrowTo(plays: Plays, name: string): Plays {
+  return withLayers(plays, (scope, { host }) => plays.runOf(host.name).listLayers(scope, name));
+}
+
+function openRuns(
   project: Project,
   inventory: OpenInventory,
-  names: readonly string[] | undefined,
-  describeHost: (play: Play, host: ResolvedHost) => PlayHost,
-): Plays['listLayers'] {
-  const readVars = playVarsReader(project, names);
-  const combines = inventory.readSettings(undefined).mergesMaps ? 'merge' : 'replace';
-  const toLayer = oncePerObject(({ kind, role, vars, condition, gap }: PlayVars): PlayLayer => ({
-    kind,
-    name: role,
-    order: undefined,
-    vars,
-    combines,
-    condition,
-    gap,
-    isUnread: gap !== undefined,
-  }));
-  const numbers = new Map<PlayVars, number>();
-  const byKey = new Map<string, ScopeLayers>();
-  const byScope = new Map<TaskScope, ScopeLayers>();
-  const list = (scope: TaskScope, host: ResolvedHost): ScopeLayers => {
-    const { below, above } = readVars(scope, describeHost(scope.play, host));
-    const key = [below, above]
-      .map((side) => side.map((vars) => memo(numbers, vars, () => numbers.size)).join())
-      .join(' ');
-    return memo(byKey, key, () => {
-      const possible = { below: below.map(toLayer), above: above.map(toLayer) };
-      const isCertain = ({ condition }: PlayLayer): boolean => condition === undefined;
-      return {
-        below: possible.below.filter(isCertain),
-        above: possible.above.filter(isCertain),
-        possible,
-      };
-    });
+  folders: FolderViews,
+): RunContext & Pick<Plays, 'runOf'> {
+  const settings = inventory.readSettings(undefined);
+  const resolver = createResolver(once(() => readController(inventory.files.system, settings)));
+  const read = once(() => readBack(inventory.select(everything).value));
+  const groupsOf = once(() => rankGroups(inventory.listGroups()));
+  const [runs, listers] = [
+    new Map<string | undefined, HostRun>(),
+    new Map<string | undefined, LayerLister>(),
+  ];
+  const runOf = (host: string | undefined): HostRun =>
+    memo(runs, host, () => openRun(context, host));
+  const groupsIn = oncePerObject((play: Play) => readGroups(project, read(), play));
+  const context: RunContext = {
+    project,
+    resolver,
+    folders,
+    matcher: once(() =>
+      matchPlays(read(), resolver, (play) =>
+        runOf(undefined).scopeAt(startOfPlay(project, play), 'loading'),
+      ),
+    ),
+    findAdder: oncePerObject((play: Play) => {
+      const first = context.matcher().findFirst(play);
+      const isInOrder = ['serial', 'order'].every((key) => nodeAt(play.node, key) === undefined);
+      if (first !== undefined && isInOrder) return { run: runOf(first), isCertain: true };
+      const isCertain = first !== undefined || context.matcher().namesLocalhost(play);
+      return { run: runOf(undefined), isCertain };
+    }),
+    listerOf: (name) =>
+      memo(listers, name, () =>
+        layerLister(
+          project,
+          settings.mergesMaps ? 'merge' : 'replace',
+          name === undefined ? name : [name],
+        ),
+      ),
+    listGroups: (host) => groupsOf()(host).map(({ name }) => name),
+    listLinks: once(() => inventory.listGroups().map((group) => ({ ...group, hosts: [] }))),
+    readGroups: ({ play, kind }) => groupsIn(play)[kind === 'play' ? 'before' : 'within'](),
   };
-  return (scope, host) =>
-    dependsOnHost(scope.play) ? list(scope, host) : memo(byScope, scope, () => list(scope, host));
+  return { ...context, runOf };
 }
 
-export const dependsOnHost = oncePerObject(({ node }: Play): boolean =>
-  stringsIn(itemsOf(nodeAt(node, 'vars_files'))).some(isTemplated),
-);
+/** The variable `groups` before a play, and while it runs. The groups that tasks may fill are not known. */
+function readGroups(
+  project: Project,
+  read: ReadInventory,
+  play: Play,
+): Record<'before' | 'within', () => Node> {
+  const describe = (withOwn: boolean): Node => {
+    const created = listCreated(project).filter(
+      (task) => (withOwn && task.play === play) || runsBefore(project, task.play, play),
+    );
+    const groups = created.filter(({ kind }) => kind === 'group');
+    if (groups.some(({ isOpen, patterns }) => isOpen || patterns.some(({ length }) => length > 1)))
+      return undecided;
+    const changed = new Set(groups.flatMap(({ patterns }) => patterns.flat()));
+    const parents = findParents([...read.groups.values()]);
+    for (const name of changed) for (const parent of parents.get(name) ?? []) changed.add(parent);
+    if (created.length > 0) changed.add('ungrouped');
+    if (created.length > groups.length) changed.add('all');
+    const names = [...new Set([...read.groups.keys(), ...changed])];
+    return mapAt(
+      nowhere,
+      names.map((name) => [
+        name,
+        changed.has(name) ? undecided : listAt(nowhere, read.membersOf(name)),
+      ]),
+    );
+  };
+  return { before: once(() => describe(false)), within: once(() => describe(true)) };
+}

@@ -5,9 +5,10 @@ import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { playSetterFinder } from './all-setters.js';
 import { describeGaps, gapLead } from '../playbooks/gap-messages.js';
-import { lineOf, type Play, type TaskScope } from '../playbooks/model.js';
+import { lineOf, type Play } from '../playbooks/model.js';
 import type { Plays } from './open-plays.js';
-import { findUncertainty } from './possible-values.js';
+import { findUncertainty, listOwnGaps } from './possible-values.js';
+import type { Step } from './run.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { findSetters, listCreated } from '../playbooks/run-time.js';
 import { contentsOf } from '../playbooks/scopes.js';
@@ -19,7 +20,7 @@ export interface PlayNotes {
   /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
   readonly inAnyPlay: ListPlayNotes;
   /** For the values of one play: what only a run decides. */
-  readonly inPlay: (scope: TaskScope, host: ResolvedHost) => ListPlayNotes;
+  readonly inPlay: (scope: Step, host: ResolvedHost) => ListPlayNotes;
   readonly inHostvars: ListPlayNotes;
 }
 
@@ -31,8 +32,12 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
     ),
   );
   const gaps = once(() => {
-    const { project } = openPlays();
-    return noteGaps(applying().flatMap((play) => contentsOf(project, play).gaps));
+    const plays = openPlays();
+    const listFor = (play: Play, { host }: ResolvedHost): readonly Gap[] =>
+      plays.appliesTo(play, host.name) === 'no' ? [] : listOwnGaps(plays, play, host.name);
+    return noteGaps([
+      ...new Set(applying().flatMap((play) => shown.hosts.flatMap((host) => listFor(play, host)))),
+    ]);
   });
   const inFolders = once(() => listFolderLayers(openPlays(), applying(), shown));
   const findPlaySetters = once(() => playSetterFinder(openPlays().project, applying()));

@@ -1,6 +1,7 @@
 /**
  * The variables that a play adds to those of the inventory, in Ansible's order: role defaults below
- * them; play `vars`, `vars_files`, role variables and parameters above them.
+ * them; above them play `vars`, `vars_files`, role variables, the `vars` of tasks, what tasks have set,
+ * and parameters.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { startOf } from '../../base/source/source.js';
@@ -13,18 +14,21 @@ import {
   dropRepeats,
   listExposed,
   listInside,
+  type InsideSources,
   type RoleSources,
   type VarsSource,
 } from '../playbooks/role-order.js';
 import { mentions } from '../playbooks/word-search.js';
 import { mergesMaps } from '../vars-files/play-settings.js';
-import { resolveVarsFiles, type PlayHost } from './vars-file-names.js';
+import { createResolver, undecided, type NameScope } from '../playbooks/resolve-name.js';
+import { findMagic, isPrompted, type PlayHost } from './play-host.js';
+import type { Reach } from './run.js';
+import type { TaskSources } from './task-vars.js';
+import { resolveVarsFiles } from './vars-file-names.js';
 
 export interface PlayVars extends Omit<VarsSource, 'from'> {
   /** Empty if there is a gap. */
   readonly vars: MapNode;
-  /** Set for a file that cannot be read, and may therefore set any variable. */
-  readonly gap?: Gap | undefined;
 }
 
 /** Each list has its lowest source first. */
@@ -33,8 +37,19 @@ export interface ScopeVars {
   readonly above: readonly PlayVars[];
 }
 
+/** What tasks add for one step. Each list has its lowest source first. */
+export interface StepSources extends TaskSources {
+  /** Those of `include_vars`, `set_fact` and `register`. */
+  readonly lasting: readonly VarsSource[];
+  /** Whether the task that includes a role in public has run. */
+  readonly hasRun: (task: Node) => Reach;
+}
+
 const exposedByPlay = new WeakMap<Play, RoleSources>();
-const insideByScope = new WeakMap<TaskScope, RoleSources>();
+const insideByUse = oncePerObject(
+  (_parents: TaskScope['parents']) => new Map<unknown, InsideSources>(),
+);
+const resolvers = oncePerObject((_files: ProjectFiles) => createResolver());
 
 /**
  * Returns a function that lists the variables of a scope. With `names`, it lists and parses only the
@@ -43,35 +58,100 @@ const insideByScope = new WeakMap<TaskScope, RoleSources>();
 export function playVarsReader(
   project: Project,
   names?: readonly string[],
-): (scope: TaskScope, host: PlayHost) => ScopeVars {
+): (scope: TaskScope, host: PlayHost, step?: StepSources) => ScopeVars {
   const load = sourceLoader(project.files, names);
-  const plays = new Map<Play, { exposed: RoleSources; own: readonly VarsSource[] } & ScopeVars>();
-  return (scope, host) => {
-    const { play } = scope;
-    const { exposed, own, below, above } = memo(plays, play, () => {
-      const sources = memo(exposedByPlay, play, () => listExposed(project, play));
-      return {
-        exposed: sources,
-        own: mergesMaps(project.files.all.config()) ? replacingSources(play) : ownSources(play),
-        below: load(sources.defaults),
-        above: load(sources.vars),
-      };
+  const merges = mergesMaps(project.files.all.config());
+  const plays = new Map<Play, ScopeVars>();
+  // Among themselves, the values of tasks replace each other even where Ansible merges maps.
+  const loadReplacing = (sources: readonly VarsSource[]): readonly PlayVars[] =>
+    merges ? dropReplaced(load(sources)) : load(sources);
+  return (scope, host, step) => {
+    const { play, use, parents } = scope;
+    const exposed = memo(plays, play, () => {
+      const { defaults, vars } = memo(exposedByPlay, play, () => listExposed(project, play));
+      return { below: load(defaults), above: load(vars) };
     });
-    const varsFiles = resolveVarsFiles(project, play, host, (name, earlier) => {
-      const find = (sources: readonly VarsSource[]): Node | 'uncertain' | undefined =>
-        findValue(sourceLoader(project.files, [name])(sources), name);
-      return find([...own, ...earlier]) ?? host.lookUp(name) ?? find(exposed.defaults);
-    });
-    const inside = memo(insideByScope, scope, () => listInside(project, scope));
-    const unread = varsFiles.gaps.map((gap) => unreadVars({ kind: 'vars_files' }, gap));
+    const settle = (all: readonly PlayVars[]): readonly PlayVars[] =>
+      all.flatMap((vars) => {
+        const reach = vars.after && step?.hasRun(vars.after);
+        return reach === 'no' ? [] : reach === 'yes' ? asCertain(vars) : vars;
+      });
+    const inside = memo(insideByUse(parents), use, () => listInside(project, scope));
+    const { vars = [], lasting = [], params = inside.given } = step ?? {};
+    const isFact = ({ kind }: VarsSource): boolean => kind !== 'include_vars';
+    const inRoles = [
+      ...load(dropRepeats(inside.vars)),
+      ...loadReplacing(dropRepeats(vars)),
+      ...load(lasting.filter((source) => !isFact(source))),
+      ...loadReplacing(lasting.filter(isFact)),
+      ...load(dropRepeats(inside.params)),
+      ...loadReplacing(dropRepeats(params)),
+    ];
     return {
-      below: addSources(below, load(dropRepeats(inside.defaults))),
+      below: addSources(settle(exposed.below), load(dropRepeats(inside.defaults))),
       above: addSources(
-        [...load(own), ...load(dropRepeats(varsFiles.sources)), ...unread, ...above],
-        load(dropRepeats(inside.vars)),
+        [
+          ...loadReplacing(ownSources(play)),
+          ...load(listVarsFiles(project, play, host)),
+          ...settle(exposed.above),
+        ],
+        dropEarlier(inRoles),
       ),
     };
   };
+}
+
+const asCertain = oncePerObject((vars: PlayVars): PlayVars => ({ ...vars, condition: undefined }));
+
+function listVarsFiles(project: Project, play: Play, host: PlayHost): readonly VarsSource[] {
+  const { files } = project;
+  const scopeAfter = (earlier: readonly VarsSource[]): NameScope => ({
+    getMagic: (name) => findMagic(project, { play, use: undefined }, host, name),
+    get(name) {
+      const find = (sources: readonly VarsSource[]): Node | undefined =>
+        findValue(sourceLoader(files, [name])(sources), name);
+      const { defaults } = memo(exposedByPlay, play, () => listExposed(project, play));
+      if (isPrompted(play, name)) return undecided;
+      return find([...ownSources(play), ...earlier]) ?? host.lookUp(name) ?? find(defaults);
+    },
+  });
+  const resolve = (): readonly VarsSource[] => {
+    const sources = resolveVarsFiles(project, play, resolvers(files), scopeAfter);
+    return [...dropRepeats(sources.filter(({ gap }) => !gap)), ...sources.filter(({ gap }) => gap)];
+  };
+  return host.varsFiles ? memo(host.varsFiles, play, resolve) : resolve();
+}
+
+/** A map that is applied again later keeps only that place, unless that only may happen. */
+function dropEarlier(all: readonly PlayVars[]): readonly PlayVars[] {
+  const last = new Map(
+    all.flatMap(({ vars, condition }, index) =>
+      condition === undefined ? [[vars, index] as const] : [],
+    ),
+  );
+  return all.filter(({ vars }, index) => (last.get(vars) ?? index) <= index);
+}
+
+const reduced = oncePerObject((_vars: PlayVars) => new Map<string, PlayVars>());
+
+/** Leaves out the maps that a later source replaces. */
+function dropReplaced(all: readonly PlayVars[]): readonly PlayVars[] {
+  const later = new Set<string>();
+  return all
+    .toReversed()
+    .map((own) => {
+      const { vars, condition } = own;
+      const entries = vars.entries.filter(({ key }) => !later.has(key));
+      for (const { key, value } of condition === undefined ? entries : [])
+        if (value.kind === 'map') later.add(key);
+      return entries.length === vars.entries.length
+        ? own
+        : memo(reduced(own), entries.map(({ key }) => key).join('\n'), () => ({
+            ...own,
+            vars: { ...vars, entries },
+          }));
+    })
+    .reverse();
 }
 
 function addSources(lower: readonly PlayVars[], higher: readonly PlayVars[]): readonly PlayVars[] {
@@ -89,25 +169,9 @@ function ownSources({ node, importVars }: Play): readonly VarsSource[] {
   ];
 }
 
-/** The `vars` of an import replace those below them even where Ansible merges maps, so the replaced are left out. */
-const replacingSources = oncePerObject((play: Play): readonly VarsSource[] => {
-  const { importVars } = play;
-  return ownSources(play).map((source) => {
-    const { from } = source;
-    if (typeof from === 'string') return source;
-    const higher = importVars.slice(importVars.indexOf(from) + 1);
-    const entries = from.entries.filter(
-      ({ key }) => !higher.some((vars) => findEntry(vars, key)?.value.kind === 'map'),
-    );
-    return entries.length === from.entries.length
-      ? source
-      : { ...source, from: { ...from, entries } };
-  });
-});
-
-function findValue(sources: readonly PlayVars[], name: string): Node | 'uncertain' | undefined {
+function findValue(sources: readonly PlayVars[], name: string): Node | undefined {
   const top = sources.findLast(({ vars }) => findEntry(vars, name) !== undefined);
-  return top?.condition === undefined ? top && findEntry(top.vars, name)?.value : 'uncertain';
+  return top?.condition === undefined ? top && findEntry(top.vars, name)?.value : undecided;
 }
 
 function sourceLoader(
@@ -115,8 +179,9 @@ function sourceLoader(
   names: readonly string[] | undefined,
 ): (sources: readonly VarsSource[]) => readonly PlayVars[] {
   const test = mentions(names);
-  const loaded = new Map<VarsSource['from'], Map<string, readonly PlayVars[]>>();
+  const loaded = new Map<unknown, Map<string, readonly PlayVars[]>>();
   const load = ({ from, ...source }: VarsSource): readonly PlayVars[] => {
+    if (source.gap !== undefined) return [unreadVars(source, source.gap)];
     const { root, gap } = typeof from === 'string' ? files.parseIf(from, test) : { root: from };
     if (gap !== undefined) return [unreadVars(source, gap)];
     if (root !== undefined && itemsOf(root).some(({ kind }) => kind !== 'map'))
@@ -128,8 +193,8 @@ function sourceLoader(
   return (sources) =>
     sources.flatMap((source) =>
       memo(
-        memo(loaded, source.from, () => new Map<string, readonly PlayVars[]>()),
-        [source.kind, source.role, source.condition].join('\n'),
+        memo(loaded, source.gap ?? source.from, () => new Map<string, readonly PlayVars[]>()),
+        [source.kind, source.role, source.condition ?? '\n'].join('\n'),
         () => load(source),
       ),
     );

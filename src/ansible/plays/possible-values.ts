@@ -1,5 +1,5 @@
 /** What may override the value that the layers of a play give a host: all that only a run decides. */
-import { oncePerObject, memo } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
@@ -7,22 +7,22 @@ import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { findDecidingLayer, foldValue } from '../layers/fold.js';
 import { describeLayer, layersOf } from '../layers/host-layers.js';
-import { openPlayFolders } from '../vars-files/precedence.js';
-import {
-  lineOf,
-  type Play,
-  type PlaybookFolder,
-  type TaskScope,
-  type Project,
-} from '../playbooks/model.js';
-import type { Plays } from './open-plays.js';
+import { lineOf, type Play, type Project } from '../playbooks/model.js';
+import { fitsPattern, isTemplated, toPattern } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
-import { findSetters, listCreated, runsBefore, type Setter } from '../playbooks/run-time.js';
+import { runsBefore } from '../playbooks/run-time.js';
 import { contentsOf } from '../playbooks/scopes.js';
+import { listJoinable } from './host-run.js';
+import { listSetByOthers } from './set-by-others.js';
+import type { Plays } from './open-plays.js';
+import { findPrompts } from './play-host.js';
+import type { PlayLayer } from './play-layers.js';
+import type { Step } from './run.js';
+import { walkForAll, walkSteps, type StepFilter } from './walk-steps.js';
 
 export interface PossibleValue {
   /** A layer that may apply, or the action of a task. */
-  readonly kind: Layer['kind'] | Setter['how'];
+  readonly kind: Layer['kind'];
   readonly span: Span;
   /** Undefined if it is not written down. */
   readonly value: Node | undefined;
@@ -39,10 +39,10 @@ export interface Uncertainty {
   readonly gaps: readonly Gap[];
 }
 
-/** `host` is the host as the scope sees it. */
+/** `host` is the host as the step sees it. */
 export function findUncertainty(
   plays: Plays,
-  scope: TaskScope,
+  step: Step,
   host: ResolvedHost,
   name: string,
 ): Uncertainty {
@@ -51,9 +51,9 @@ export function findUncertainty(
   const result = foldValue(layers, name);
   const isMerged = result?.kind === 'map' && host.files?.mergesMaps === true;
   const winner = isMerged ? undefined : findDecidingLayer(layers, name);
-  const { below, above } = plays.listLayers(scope, host).possible;
+  const { below, above } = plays.listLayers(step, host).possible;
   // The layers in `layers` may be copies with another spelling.
-  const isWinner = (layer: Layer & { condition?: string | undefined }): boolean =>
+  const isWinner = (layer: PlayLayer): boolean =>
     layer.condition === undefined &&
     layer.kind === winner?.kind &&
     isSamePlace(layer.vars, winner.vars);
@@ -61,32 +61,34 @@ export function findUncertainty(
   const beatsDefaults = winner !== undefined && !below.some(isWinner);
   const rivals = [
     ...(beatsDefaults ? [] : below.slice(below.findLastIndex(isWinner) + 1)),
+    ...(isAbove ? [] : listJoinedLayers(plays, step, host, isMerged ? undefined : name)),
     ...above.slice(above.findLastIndex(isWinner) + 1),
   ];
-  const setters =
-    winner?.kind === 'role_params'
-      ? []
-      : listSetters(plays, scope.play, host.host.name, name).filter(
-          ({ how }) => how !== 'add_host' || !isAbove,
-        );
-  const joined = isAbove ? [] : listJoinedLayers(plays, scope, host, isMerged ? undefined : name);
+  const beatsPrompts = isAbove && winner?.kind !== 'play_vars' && winner?.kind !== 'import_vars';
+  const ofTasks = [
+    ...listSetByOthers(plays.project, step.play, name).filter(({ how }) =>
+      how === 'add_host' ? !isAbove : winner?.kind !== 'role_params',
+    ),
+    ...(beatsPrompts ? [] : findPrompts(step.play, name)).map((span) => ({
+      how: 'vars_prompt' as const,
+      span,
+      value: undefined,
+    })),
+  ].map(({ how, span, value }) => ({ kind: how, span, value, origin: how, isTask: true }));
   const values = [
-    ...setters.filter(({ gap }) => gap === undefined).map(fromSetter),
-    ...[...joined, ...rivals]
-      .toReversed()
-      .flatMap((layer) =>
-        layer.condition === undefined ? [] : fromLayer(layer, layer.condition, name),
-      ),
-  ];
-  const gaps = [
-    ...[...rivals, ...setters].flatMap(({ gap }) => gap ?? []),
-    ...listGaps(plays, scope.play, host.host.name),
+    ...ofTasks.reverse(),
+    ...rivals.toReversed().flatMap((layer) => fromLayer(layer, name)),
   ];
   return {
     values: values.filter(
       ({ value }) => value === undefined || result === undefined || !identical(value, result),
     ),
-    gaps: [...new Set(gaps)],
+    gaps: [
+      ...new Set([
+        ...rivals.flatMap(({ gap }) => gap ?? []),
+        ...listGaps(plays, step.play, host.host.name),
+      ]),
+    ],
   };
 }
 
@@ -94,123 +96,83 @@ function isSamePlace(left: Span, right: Span): boolean {
   return left.source === right.source && left.start === right.start;
 }
 
-export function fromSetter({ how, span, value }: Setter): PossibleValue {
-  const origin = how === 'task vars' ? 'vars of a task or block, only there' : how;
-  return { kind: how, span, value, origin, isTask: true };
+const taskOrigins: Partial<Record<Layer['kind'], string>> = {
+  'task vars': 'vars of a task or block, only there',
+  loop_var: 'item of a loop, only there',
+  include_vars: 'include_vars',
+  set_fact: 'set_fact',
+  register: 'register',
+};
+
+function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
+  const { kind, vars, condition } = layer;
+  if (condition === undefined) return [];
+  const { value } =
+    findEntry(vars, name) ??
+    vars.entries.find(
+      ({ key }) => kind === 'set_fact' && isTemplated(key) && fitsPattern(toPattern(key), name),
+    ) ??
+    {};
+  const isUnreadFile = layer.isUnread === true && kind === 'group_vars';
+  if (value === undefined && !isUnreadFile) return [];
+  return {
+    kind,
+    span: value ?? vars,
+    value: value?.kind === 'unknown' ? undefined : value,
+    origin: taskOrigins[kind] ?? `${describeLayer(layer)}, ${condition}`,
+    isTask: kind in taskOrigins,
+  };
 }
 
-function fromLayer(layer: Layer, condition: string, name: string): PossibleValue | [] {
-  const value = findEntry(layer.vars, name)?.value;
-  const origin = `${describeLayer(layer)}, ${condition}`;
-  if (value !== undefined) return { kind: layer.kind, span: value, value, origin, isTask: false };
-  const isUnreadFile = layer.isUnread === true && layer.kind === 'group_vars';
-  return isUnreadFile ? { kind: layer.kind, span: layer.vars, value, origin, isTask: false } : [];
-}
+/** It accepts no step, so only the roles and files with templated includes are entered. */
+const includes: StepFilter = { test: () => false, accepts: () => false };
 
-const selections = oncePerObject((_project: Project) => new Map<string, readonly Play[]>());
-
-/**
- * The play itself and those that can run before it, as far as they pass a test. Few do, so each is
- * tested once for `key`, and not again for every later play.
- */
-function listPlaysUpTo(
-  project: Project,
-  play: Play,
-  key: string,
-  test: (play: Play) => boolean,
-): readonly Play[] {
-  return memo(selections(project), key, () => project.plays.filter(test)).filter(
-    (other) => other === play || runsBefore(project, other, play),
-  );
-}
-
-function listSetters(plays: Plays, play: Play, host: string, name: string): readonly Setter[] {
-  const { project } = plays;
-  const hasSetters = (other: Play): boolean => findSetters(project, other, name).length > 0;
-  const setters = listPlaysUpTo(project, play, `sets ${name}`, hasSetters).flatMap((other) =>
-    findSetters(plays.project, other, name).filter(({ how, isDelegated }) =>
-      how === 'vars_prompt'
-        ? other === play
-        : isDelegated === true || plays.appliesTo(other, host) !== 'no',
-    ),
-  );
-  return [...new Set(setters)].reverse();
-}
+const withGaps = oncePerObject((project: Project) =>
+  project.plays.filter(
+    (play) =>
+      contentsOf(project, play).gaps.length > 0 ||
+      walkForAll(project, play, includes) === undefined,
+  ),
+);
 
 /** The playbooks, roles and task files that cannot be read, and can run for the host up to this play. */
 export function listGaps(plays: Plays, play: Play, host: string): readonly Gap[] {
   const { project } = plays;
-  return [
+  const run = plays.runOf(host);
+  const list = (): readonly Gap[] => [
     ...(project.isNamed ? project.gaps : []),
-    ...listPlaysUpTo(project, play, 'gaps', (other) => contentsOf(project, other).gaps.length > 0)
-      .filter((other) => plays.appliesTo(other, host) !== 'no')
-      .flatMap((other) => contentsOf(project, other).gaps),
+    ...withGaps(project)
+      .filter(
+        (other) =>
+          (other === play || runsBefore(project, other, play)) && run.appliesTo(other) !== 'no',
+      )
+      .flatMap((other) => listOwnGaps(plays, other, host)),
   ];
+  return run.keep(listGaps, play, list, []);
 }
 
-const groupsWithFiles = oncePerObject(({ inventory }: Plays) =>
-  oncePerObject((folder: PlaybookFolder): readonly string[] =>
-    openPlayFolders(inventory.files.system, inventory.readSettings(folder.path))
-      .all.filter(({ kind }) => kind === 'group_vars')
-      .flatMap((varsFolder) => varsFolder.entries.map((entry) => varsFolder.findOwner(entry))),
-  ),
-);
+/** A name that is evaluated for the host has the gap of its result, if any. */
+export function listOwnGaps(plays: Plays, play: Play, host: string): readonly Gap[] {
+  const { gaps, resolved } = walkSteps(plays.runOf(host), play, includes);
+  return [
+    ...contentsOf(plays.project, play).gaps.filter(({ span }) => !resolved.has(span)),
+    ...gaps,
+  ];
+}
 
 /** The layers of the groups that the host may join, as far as they are above the last that sets `name`. */
 function listJoinedLayers(
   plays: Plays,
-  scope: TaskScope,
-  host: ResolvedHost,
+  step: Step,
+  { host }: ResolvedHost,
   name: string | undefined,
-): readonly JoinedLayer[] {
-  const { layers, present } = memo(joinedViews(host), scope, () => viewJoined(plays, scope, host));
-  const top = name === undefined ? undefined : findDecidingLayer(present, name);
-  return layers
-    .slice(top === undefined ? 0 : layers.lastIndexOf(top) + 1)
-    .filter((layer) => 'isJoined' in layer);
-}
-
-interface JoinedLayer extends Layer {
-  readonly isJoined: true;
-  readonly condition: string;
-}
-
-interface JoinedView {
-  /** The layers of the host if it joins every group that it may. */
-  readonly layers: readonly (Layer | JoinedLayer)[];
-  /** Those among them that it has anyway. */
-  readonly present: readonly Layer[];
-}
-
-/** A host that a play sees is a new object once more of its files have been read. */
-const joinedViews = oncePerObject((_host: ResolvedHost) => new Map<TaskScope, JoinedView>());
-
-function viewJoined(plays: Plays, scope: TaskScope, host: ResolvedHost): JoinedView {
-  const { play } = scope;
-  const hostName = host.host.name;
-  const none = { layers: [], present: [] };
-  if (!listCreated(plays.project).some(({ kind }) => kind === 'group')) return none;
-  const joined = plays.listJoined(play, hostName);
-  const own = new Set(['all', ...plays.listGroups(hostName), ...joined]);
-  const candidates = new Set([
-    ...groupsWithFiles(plays)(play.folder),
-    ...plays.inventory.listGroups().map((group) => group.name),
-  ]);
-  const others = [...candidates].filter(
-    (group) => !own.has(group) && plays.mayJoin(play, hostName, group),
-  );
-  const [first] = others;
-  if (first === undefined) return none;
-  const { hosts, inventory } = plays.view(scope, [host], {
-    addedGroups: () => [...joined, ...others],
-  }).value;
-  const names = new Set(layersOf(host, inventory).map((layer) => layer.name));
-  const layers = layersOf(hosts[0] ?? host, inventory).map((layer): Layer | JoinedLayer => {
-    if (!layer.kind.startsWith('group') || names.has(layer.name)) return layer;
-    const task =
-      plays.mayJoin(play, hostName, layer.name ?? '') ?? plays.mayJoin(play, hostName, first);
-    const condition = task ? `if ${task.how} at ${lineOf(task.span)} adds the host` : '';
-    return { ...layer, isJoined: true, condition };
+): readonly PlayLayer[] {
+  const view = plays.runOf(host.name).viewJoinable(step);
+  return (view ? listJoinable(view, name) : []).map((layer) => {
+    const join = view?.joins.get(layer);
+    return {
+      ...layer,
+      condition: join ? `if ${join.how} at ${lineOf(join.span)} adds the host` : '',
+    };
   });
-  return { layers, present: layers.filter((layer) => !('isJoined' in layer)) };
 }

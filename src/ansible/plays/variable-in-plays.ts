@@ -14,7 +14,9 @@ import { isOwnName } from '../layers/own-names.js';
 import { readsIn } from '../playbooks/file-reads.js';
 import type { TaskScope } from '../playbooks/model.js';
 import { withOwnLayer } from './hidden-values.js';
-import type { Plays, ScopeLayers } from './open-plays.js';
+import { narrowTo, type Plays } from './open-plays.js';
+import type { ScopeLayers } from './play-layers.js';
+import type { Step } from './run.js';
 import { findUncertainty, type Uncertainty } from './possible-values.js';
 import { mayRead, readsByName } from '../playbooks/reads.js';
 
@@ -35,7 +37,7 @@ export interface VariableInPlays {
   readonly name: string;
   /** Scopes with the same layers get the same object. */
   readonly see: (scope: TaskScope) => VariableInScope;
-  readonly findUncertainty: (scope: TaskScope) => Uncertainty;
+  readonly findUncertainty: (step: Step) => Uncertainty;
 }
 
 /** `keys` are a variable, or the path of a part of it. Ask again after anything was decrypted. */
@@ -43,10 +45,11 @@ export function askPlays(
   whole: Plays,
   host: ResolvedHost,
   keys: readonly string[],
+  adapt: (plays: Plays) => Plays = (plays) => plays,
 ): VariableInPlays {
   const [key = ''] = keys;
   const name = whole.nameInAnsible(key);
-  const plays = narrow(whole, host, name);
+  const plays = adapt(narrowTo(whole, name));
   type Seen = readonly [VariableInScope, ResolvedHost];
   const compute = (scope: TaskScope, { below, above }: ScopeLayers): Seen => {
     const { value, diagnostics: warnings } = plays.view(scope, [host]);
@@ -61,36 +64,23 @@ export function askPlays(
     };
     return [answer, seen];
   };
-  const keyOfScope = ({ play, use }: TaskScope): string =>
-    [
-      play.folder.path,
-      isOwnName(name) && use !== undefined,
-      ...plays.listJoined(play, host.host.name),
-    ].join('\n');
+  const keyOfPlay = (scope: TaskScope): string =>
+    JSON.stringify([
+      scope.play.folder.path,
+      isOwnName(name) && scope.use !== undefined,
+      plays.runOf(host.host.name).findJoined(scope),
+    ]);
   const byPlay = new Map<string, Map<ScopeLayers, Seen>>();
   const byScope = new Map<TaskScope, Seen>();
   const look = (scope: TaskScope): Seen =>
     memo(byScope, scope, () => {
-      const byLayers = memo(byPlay, keyOfScope(scope), () => new Map<ScopeLayers, Seen>());
+      const byLayers = memo(byPlay, keyOfPlay(scope), () => new Map<ScopeLayers, Seen>());
       return memo(byLayers, plays.listLayers(scope, host), (layers) => compute(scope, layers));
     });
   return {
     name,
     see: (scope) => look(scope)[0],
     findUncertainty: (scope) => findUncertainty(plays, scope, look(scope)[1], key),
-  };
-}
-
-/** These plays are right only for one variable of one host, and never leave this file. */
-function narrow(plays: Plays, own: ResolvedHost, name: string): Plays {
-  return {
-    ...plays,
-    listLayers: (scope, host) => plays.listSettingLayers(name, scope, host),
-    view: (scope, hosts, request) =>
-      plays.view(scope, hosts, {
-        playLayers: once(() => plays.listSettingLayers(name, scope, own)),
-        ...request,
-      }),
   };
 }
 

@@ -10,7 +10,8 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay, viewAsPlayDecrypted } from '../layers/play-view.js';
-import type { TaskScope } from '../playbooks/model.js';
+import { asAgreeing } from './agreeing-plays.js';
+import type { Step } from './run.js';
 import { openNamedPlays, viewEachPlay, type PlaybookOptions } from './named-plays.js';
 import { readController } from '../templates/controller.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../templates/evaluator.js';
@@ -26,7 +27,7 @@ import type { TemplateScope } from '../templates/scopes.js';
 /** A task outside any role, on one host. */
 export interface Task {
   /** Undefined if the task has only the values of the inventory. */
-  readonly play: TaskScope | undefined;
+  readonly play: Step | undefined;
   readonly host: ResolvedHost;
   readonly evaluator: Evaluator;
   readonly scope: TemplateScope;
@@ -47,15 +48,12 @@ export async function withTasks<T>(
 ): Promise<T> {
   const { playbooks, openKeyring, reveals } = options;
   const isNamed = playbooks.length > 0;
-  const plays = once(() => openNamedPlays(inventory, shown, options));
+  const plays = once(() => asAgreeing(openNamedPlays(inventory, shown, options)));
   const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
   const views = isNamed
     ? await plays().withDecrypted(openKeyring, () => viewEachPlay(plays(), withoutFiles))
     : [];
-  const inPlays = new Map<
-    string,
-    { play: TaskScope; view: ResolvedInventory; host: ResolvedHost }[]
-  >();
+  const inPlays = new Map<string, { play: Step; view: ResolvedInventory; host: ResolvedHost }[]>();
   for (const { scope: play, value: view } of views)
     for (const host of view.hosts)
       memo(inPlays, host.host.name, () => []).push({ play, view, host });
@@ -65,11 +63,7 @@ export async function withTasks<T>(
     withVault(openKeyring, (decrypt) => {
       const interpreter = createInterpreter();
       const evaluators = new Map<string | undefined, Evaluator>();
-      const open = (
-        play: TaskScope | undefined,
-        view: ResolvedInventory,
-        host: ResolvedHost,
-      ): Task => {
+      const open = (play: Step | undefined, view: ResolvedInventory, host: ResolvedHost): Task => {
         const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
           const whole = toTemplateInventory(others.describe(folder), notes.inHostvars);
           return createEvaluator(whole, { decrypt, interpreter, reveals });

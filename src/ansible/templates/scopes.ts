@@ -150,7 +150,8 @@ function find(
   name: string,
   isEager: boolean,
 ): Raw | undefined {
-  const magic = findMagic(context, scope, name);
+  const given = scope.variables.getMagic?.(name);
+  const magic = given ? context.convert(given, [name], scope) : findMagic(context, scope, name);
   if (magic !== undefined) return magic;
   const frame = context.current();
   const { get, listNotes } = scope.variables;

@@ -49,6 +49,21 @@ export function rankGroups(
   };
 }
 
+/** The groups with more children. */
+export function addLinks(
+  groups: readonly GroupLinks[],
+  added: readonly GroupLinks[],
+): readonly GroupLinks[] {
+  if (added.length === 0) return groups;
+  const byName = new Map(groups.map((group) => [group.name, group]));
+  for (const link of added) {
+    const own = byName.get(link.name) ?? link;
+    byName.set(link.name, { ...own, children: [...new Set([...own.children, ...link.children])] });
+    for (const name of link.children) memo(byName, name, () => ({ name, hosts: [], children: [] }));
+  }
+  return [...byName.values()];
+}
+
 /** Ranks every group but `all`, whether or not it has hosts. Lowest precedence first. */
 export function rankAllGroups(groups: readonly GroupLinks[]): readonly RankedGroup[] {
   const names = groups.map(({ name }) => name).filter((name) => name !== 'all');

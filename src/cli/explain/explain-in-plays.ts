@@ -12,6 +12,10 @@ import {
   type PlaybookOptions,
 } from '../../ansible/plays/named-plays.js';
 import type { Plays } from '../../ansible/plays/open-plays.js';
+import { asAgreeing } from '../../ansible/plays/agreeing-plays.js';
+import type { Step } from '../../ansible/plays/run.js';
+import { startOfPlay } from '../../ansible/plays/steps.js';
+import { askPlays, type VariableInScope } from '../../ansible/plays/variable-in-plays.js';
 import { findSetFor } from '../../ansible/analysis/definitions.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isNowhere, type Span } from '../../base/source/source.js';
@@ -101,15 +105,12 @@ async function explainVariable(
   { withoutFiles, host, keys, own }: Question,
   options: PlaybookOptions,
 ): Promise<PlayAddition> {
-  const explanation = await plays.withDecrypted(options.openKeyring, () =>
-    explainPlays(plays, host, keys),
-  );
-  const answers = explanation.results.filter(
-    ({ scopes, leaves }) => hasValue(leaves) && scopes.some(({ use }) => use === undefined),
-  );
+  const { explanation, answers } = await plays.withDecrypted(options.openKeyring, () => ({
+    explanation: explainPlays(plays, host, keys),
+    answers: own === undefined ? listAnswers(plays, host, keys) : [],
+  }));
   const [first] = answers;
-  const isDisputed =
-    own === undefined && answers.some(({ leaves }) => !haveSameValue(leaves, first?.leaves ?? []));
+  const isDisputed = answers.some(({ leaves }) => !haveSameValue(leaves, first?.leaves ?? []));
   const answer = own ? toAnswer(own) : await findNamedAnswer(plays, withoutFiles, first, options);
   const view = answer.leaves === undefined ? await answer.view() : undefined;
   const layers = view?.hosts.flatMap((seen) => layersOf(seen, view.inventory)) ?? [];
@@ -130,8 +131,22 @@ async function explainVariable(
   return { ...answer, text: head + playsText(report), data: playsData(report), isDisputed };
 }
 
-function hasValue(leaves: readonly Leaf[]): boolean {
-  return leaves.some(({ outcome }) => outcome !== 'nothing');
+interface PlayAnswer extends VariableInScope {
+  readonly scope: Step;
+}
+
+/** What `get` answers with: the value outside the roles of each play that has one. */
+function listAnswers(
+  plays: Plays,
+  host: ResolvedHost,
+  keys: readonly string[],
+): readonly PlayAnswer[] {
+  const { see } = askPlays(plays, host, keys, asAgreeing);
+  return plays.project.plays
+    .filter((play) => plays.appliesTo(play, host.host.name) !== 'no')
+    .map((play) => startOfPlay(plays.project, play))
+    .map((scope) => ({ ...see(scope), scope }))
+    .filter(({ leaves }) => leaves.some(({ outcome }) => outcome !== 'nothing'));
 }
 
 /** If the host has no value and no play reads one, the values that plays have are all there is to show. */
@@ -153,7 +168,7 @@ function omitListed(
 ): readonly Span[] {
   const shown = [...results, ...others].flatMap(({ first, possible }) => [
     ...first.sources,
-    ...[...possible.keys()].map(({ source }) => source),
+    ...[...possible.values()].map(({ span }) => span.source),
   ]);
   const texts = new Set(
     [...shown, ...layers.map(({ vars }) => vars.source)].map(({ text }) => text),
@@ -165,11 +180,10 @@ function omitListed(
 async function findNamedAnswer(
   plays: Plays,
   withoutFiles: ResolvedInventory,
-  result: PlayResult | undefined,
+  result: PlayAnswer | undefined,
   options: PlaybookOptions,
 ): Promise<Answer> {
-  const scope = result?.scopes.find(({ use }) => use === undefined);
-  if (result === undefined || scope === undefined) {
+  if (result === undefined) {
     const { value, diagnostics } = await viewAsNamed(
       plays.inventory,
       withoutFiles,
@@ -178,9 +192,10 @@ async function findNamedAnswer(
     );
     return toAnswer({ value, diagnostics: diagnostics.filter(({ span }) => !isNowhere(span)) });
   }
+  const { leaves, warnings, scope } = result;
   const viewWhole = (): Promise<Outcome<ResolvedInventory>> =>
-    plays.withDecrypted(options.openKeyring, () => plays.view(scope, withoutFiles.hosts));
-  if (result.scopes[0] !== scope) return toAnswer(await viewWhole());
-  const { leaves, warnings } = result.first;
+    plays.withDecrypted(options.openKeyring, () =>
+      asAgreeing(plays).view(scope, withoutFiles.hosts),
+    );
   return { leaves, warnings, view: async () => (await viewWhole()).value };
 }

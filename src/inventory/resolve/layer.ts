@@ -10,7 +10,18 @@ export type PlayVarsKind =
   | 'vars_files'
   | 'role_vars'
   | 'role_entry_vars'
-  | 'role_params';
+  | 'role_params'
+  | TaskVarsKind;
+
+/** What a task or a prompt sets. `task vars` are those of tasks, blocks and includes. */
+export type TaskVarsKind =
+  | 'task vars'
+  | 'loop_var'
+  | 'vars_prompt'
+  | 'include_vars'
+  | 'set_fact'
+  | 'register'
+  | 'add_host';
 
 /** The source of a value. Of two layers with the same `order`, neither wins. */
 export interface Layer {

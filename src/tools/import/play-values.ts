@@ -6,8 +6,8 @@
 import { isUsed } from '../../ansible/analysis/uses.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay, type PlayRequest } from '../../ansible/layers/play-view.js';
-import { readBack } from '../../ansible/output/read-back.js';
-import { matchPlays, type PlayMatches } from '../../ansible/plays/match-plays.js';
+import type { PlayMatches } from '../../ansible/plays/match-plays.js';
+import { openPlays } from '../../ansible/plays/open-plays.js';
 import type { Project } from '../../ansible/playbooks/model.js';
 import { canCreate, listCreated } from '../../ansible/playbooks/run-time.js';
 import { openPlayFolders, rankGroups } from '../../ansible/vars-files/precedence.js';
@@ -53,7 +53,7 @@ export function openComparison(
   const hosts = old.hosts.map(({ host }) => host.name);
   const imported = viewAsPlay(before, old, { playbookDir: importedFolder }).value;
   const [oldProven, nowProven] = [indexValues(imported), indexValues(now)];
-  const matchesOf = oncePerObject((project: Project) => matchPlays(project, readBack(old)));
+  const matchesOf = oncePerObject((project: Project) => openPlays(project, before, old));
   const groupsOf = rankGroups(before.listGroups());
   const view = (names: readonly string[], request: PlayRequest): Views => {
     const wanted = new Set(names);

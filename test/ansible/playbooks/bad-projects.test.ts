@@ -150,7 +150,7 @@ describe('explain finds', () => {
     [
       'the vars of a task in JSON',
       site('tasks: [{"debug": {"var": "port"}, "vars": {"port": 5}}]'),
-      'may be overridden by  5',
+      'sees 5',
     ],
     [
       'the tasks of a file that includes itself through links',
@@ -160,7 +160,7 @@ describe('explain finds', () => {
         a: { linkTo: '.' },
         b: { linkTo: '.' },
       },
-      'may be overridden by  5  t.yml:3',
+      'wins       5  t.yml:3',
     ],
     [
       'a play with thousands of open brackets in its patterns',

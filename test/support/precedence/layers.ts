@@ -130,7 +130,7 @@ const playLayers = [
   ),
   row(
     'block vars beat role vars',
-    'a/vars or block: block',
+    'block',
     vars('a'),
     tasks('a', '{block: [SHOW], vars: {x: block}}'),
     play('roles: [a]'),
@@ -143,14 +143,14 @@ const playLayers = [
   ),
   row(
     'include_vars beats task vars',
-    'task or f: f',
+    'f',
     file('f'),
     tasks('a'),
     play('tasks: [{include_vars: f.yml}, {import_role: {name: a}, vars: {x: task}}]'),
   ),
   row(
     'set_fact beats a later include_vars',
-    'UNSET or f or fact: fact',
+    'fact',
     file('f'),
     play(`tasks: [${setFact}, {include_vars: f.yml}, SHOW]`),
   ),

@@ -27,7 +27,7 @@ const givenValues = [
   ),
   row(
     'the vars of an entry lose to set_fact',
-    'entry or fact: fact',
+    'fact',
     tasks('a'),
     play(`pre_tasks: [${setFact}], roles: [{role: a, vars: {x: entry}}]`),
   ),
@@ -52,13 +52,13 @@ const givenValues = [
   ),
   row(
     'the vars of a block around include_role lose to set_fact',
-    'block or fact: fact',
+    'fact',
     tasks('a'),
     play(`tasks: [${setFact}, {block: [{include_role: {name: a}}], vars: {x: block}}]`),
   ),
   row(
     'the vars of include_tasks beat set_fact',
-    'UNSET or fact or include: include',
+    'include',
     { 't.yml': '[SHOW]' },
     play(`tasks: [${setFact}, {include_tasks: t.yml, vars: {x: include}}]`),
   ),
@@ -71,7 +71,7 @@ const givenValues = [
   ),
   row(
     'the vars of import_role lose to set_fact',
-    'import or fact: fact',
+    'fact',
     tasks('a'),
     play(`tasks: [${setFact}, {import_role: {name: a}, vars: {x: import}}]`),
   ),
@@ -167,18 +167,18 @@ const lookUps = [
 const laterPlays = [
   row(
     'set_fact lasts into later plays',
-    'play or fact: fact',
+    'fact',
     play(`tasks: [${setFact}]`, 'vars: {x: play}, tasks: [SHOW]'),
   ),
   row(
     'include_vars lasts into later plays',
-    'play or f: f',
+    'f',
     file('f'),
     play('tasks: [{include_vars: f.yml}]', 'vars: {x: play}, tasks: [SHOW]'),
   ),
   row(
     'group_by lasts into later plays',
-    'UNSET or group_vars/late: group_vars/late',
+    'group_vars/late',
     file('group_vars/late'),
     play('tasks: [{group_by: {key: late}}]', 'tasks: [SHOW]'),
   ),

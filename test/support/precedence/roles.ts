@@ -77,7 +77,7 @@ const exposure = [
   ),
   ...forBoth(
     '`public: true` exposes an included role',
-    'UNSET or a/PART: a/PART',
+    'a/PART',
     'a',
     play('tasks: [{include_role: {name: a, public: true}}, SHOW]'),
   ),
@@ -205,7 +205,7 @@ const handedDown = [
   ...['include_tasks', 'import_tasks'].map((action) =>
     row(
       `the vars of ${action} reach the roles in its file`,
-      'a/vars or outer: outer',
+      'outer',
       vars('a'),
       tasks('a'),
       { 't.yml': '[{include_role: {name: a}}]' },

@@ -3,7 +3,7 @@ import { listWinners } from '../../../ansible/layers/fold.js';
 import { findSpellings } from '../../../ansible/layers/spellings.js';
 import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
 import type { PlayVars } from '../../../ansible/plays/play-vars.js';
-import { iterateReads } from '../../../ansible/playbooks/reads.js';
+import { findFirstRead } from '../../../ansible/playbooks/reads.js';
 import { keyOfFiles } from '../../../ansible/playbooks/scope-files.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -84,10 +84,7 @@ function readFinder(project: Project): (scope: TaskScope, name: string) => Span 
   return (scope, name) => {
     const key = scope.use === undefined ? scope : keyOfFiles(scope);
     const byName = memo(reads, key, () => new Map<string, Span | undefined>());
-    return memo(byName, name, () => {
-      const [first] = iterateReads(project, scope, name);
-      return first;
-    });
+    return memo(byName, name, () => findFirstRead(project, scope, name));
   };
 }
 

@@ -1,10 +1,8 @@
 /** The variables that the plays and roles of a project add for any host. */
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { playVarsReader, type PlayVars, type ScopeVars } from '../../../ansible/plays/play-vars.js';
+import { anyHost } from '../../../ansible/plays/play-host.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-
-/** Its name stays a template, so that a file which is named after the host has candidates. */
-const anyHost = { name: '{{ inventory_hostname }}', groups: [], lookUp: () => undefined };
 
 /** Has each source once, in no order. */
 export function listPossibleVars(project: Project): ScopeVars {

@@ -1,11 +1,10 @@
 /** For each scope of each play: its hosts, and the variables that the play puts above theirs. */
 import { foldValue } from '../../../ansible/layers/fold.js';
-import { readBack } from '../../../ansible/output/read-back.js';
-import { matchPlays } from '../../../ansible/plays/match-plays.js';
+import { openPlays } from '../../../ansible/plays/open-plays.js';
 import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
 import { playVarsReader, type PlayVars } from '../../../ansible/plays/play-vars.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import type { PlayHost } from '../../../ansible/plays/vars-file-names.js';
+import type { PlayHost } from '../../../ansible/plays/play-host.js';
 import { rankGroups } from '../../../ansible/vars-files/precedence.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -27,7 +26,7 @@ export function scopeViewer(
   project: Project,
   { inventory, resolved, views }: LintedHosts,
 ): () => Generator<ScopeView> {
-  const matches = matchPlays(project, readBack(resolved));
+  const matches = openPlays(project, inventory, resolved);
   const readVars = playVarsReader(project);
   const rank = rankGroups(inventory.listGroups());
   const describe = oncePerObject(({ name, layers }: HostLayers): PlayHost => ({
@@ -73,7 +72,7 @@ function alikeFinder(ask: (host: PlayHost) => unknown): (host: PlayHost) => Play
         return host.name;
       },
       get groups() {
-        questions.set('groups', ({ groups }) => groups.join('\n'));
+        questions.set('groups', ({ groups }) => groups?.join('\n'));
         return host.groups;
       },
       lookUp(variable) {

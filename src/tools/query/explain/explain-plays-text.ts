@@ -20,6 +20,7 @@ import {
   haveSameValue,
   keyOfWinners,
   maxReads,
+  placeOf,
   type PlayResult,
   type PlaysExplanation,
 } from './explain-plays.js';
@@ -110,9 +111,10 @@ function describeScopes(
     ...scopes.filter(({ play }) => isCertain(play)),
     ...scopes.filter(({ play }) => !isCertain(play)),
   ];
-  const names = sorted.map(
-    ({ play, use }) => `${use ? `the role ${use.role.name} in ` : ''}${describePlay(play)}`,
-  );
+  const describe = ({ play, use }: TaskScope): string =>
+    `${use ? `the role ${use.role.name} in ` : ''}${describePlay(play)}`;
+  // A play that is imported with different `vars` is named once.
+  const names = [...new Set(sorted.map(describe))];
   const isOne = names.length === 1;
   return {
     subject: listSome(names, 2),
@@ -171,7 +173,6 @@ function lostRows(
   { layers }: PlayResult,
   leaves: readonly Leaf[],
 ): readonly string[] {
-  const placeOf = ({ source, start }: Span): string => `${source.path}:${start}`;
   const listed = new Set(
     leaves
       .flatMap(({ winners, losers }) => [...winners, ...losers])

@@ -3,13 +3,12 @@
  * Plays and roles with the same result are listed together.
  */
 import type { Leaf } from '../../../ansible/layers/fold.js';
-import type { TaskScope } from '../../../ansible/playbooks/model.js';
-import type { Plays } from '../../../ansible/plays/open-plays.js';
-import { fromSetter, type PossibleValue } from '../../../ansible/plays/possible-values.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
-import { iterateReads } from '../../../ansible/playbooks/reads.js';
-import { findTaskVars } from '../../../ansible/playbooks/run-time.js';
-import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { findReaders, type Reader } from '../../../ansible/plays/find-readers.js';
+import type { Plays } from '../../../ansible/plays/open-plays.js';
+import type { PossibleValue } from '../../../ansible/plays/possible-values.js';
+import type { Step } from '../../../ansible/plays/run.js';
+import { startOfPlay } from '../../../ansible/plays/steps.js';
 import {
   askPlays,
   type VariableInPlays,
@@ -24,19 +23,20 @@ import { identical } from '../../../inventory/resolve/unify.js';
 
 export interface VariableRead {
   readonly span: Span;
+  readonly step: Step;
   /** The variable that is read there, if it is another whose template reads this one. */
   readonly through: string | undefined;
 }
 
 export interface PlayResult {
   /** A role is listed only if it sees another value than the rest of its play. */
-  readonly scopes: TaskScope[];
+  readonly scopes: Step[];
   /** As the first scope sees the variable. */
   readonly first: VariableInScope;
   readonly leaves: readonly Leaf[];
   /** The layers of plays and roles that set the variable, in any of the scopes. */
   readonly layers: Set<Layer>;
-  readonly possible: Map<Span, PossibleValue>;
+  readonly possible: Map<string, PossibleValue>;
   /** One for each file, and one more than `maxReads` if there are more. */
   readonly reads: Map<string, VariableRead>;
 }
@@ -51,7 +51,6 @@ export interface PlaysExplanation {
 export const maxReads = 8;
 
 interface Run {
-  readonly plays: Plays;
   readonly variable: VariableInPlays;
   readonly results: Map<string, PlayResult>;
   readonly gaps: Set<Gap>;
@@ -66,30 +65,68 @@ export function explainPlays(
   const { project } = plays;
   const variable = askPlays(plays, host, keys);
   const { name, see } = variable;
-  const run: Run = { plays, variable, results: new Map(), gaps: new Set(project.gaps) };
+  const run: Run = { variable, results: new Map(), gaps: new Set(project.gaps) };
   const others = new Map<string, PlayResult>();
+  const isListed = project.isNamed || isReadByAnsible(name);
   for (const play of project.plays) {
-    const scopes =
-      plays.appliesTo(play, host.host.name) === 'no' ? [] : contentsOf(project, play).scopes;
-    const [outside] = scopes;
-    if (outside === undefined) continue;
-    const isListed = project.isNamed || isReadByAnsible(name);
-    if (isListed) addScope(run, outside);
-    const isRead =
-      addReaders(run, scopes, name) ||
-      isListed ||
-      see(outside)
-        .listAliases()
-        .some((alias) => addReaders(run, scopes, alias));
-    if (!isRead) addScope({ ...run, results: others }, outside);
+    if (plays.appliesTo(play, host.host.name) === 'no') continue;
+    const start = startOfPlay(project, play);
+    const list = (read: string): readonly Reader[] =>
+      findReaders(plays.runOf(host.host.name), play, read);
+    let [readers, through]: [readonly Reader[], string | undefined] = [list(name), undefined];
+    for (const alias of readers.length > 0 || isListed ? [] : see(start).listAliases())
+      if (readers.length === 0) [readers, through] = [list(alias), alias];
+    if (readers.length > 0 || isListed) addPlay(run, start, { readers, through, isListed });
+    else addScope({ ...run, results: others }, start);
   }
   return { results: [...run.results.values()], others: [...others.values()], gaps: [...run.gaps] };
 }
 
-/** Equal if the same places decide the value. */
-const keyOf = oncePerObject(({ leaves }: VariableInScope) => keyOfWinners(leaves));
+/** Equal if the same places give the same value. A task in a loop gives several. */
+const keyOf = oncePerObject(({ leaves }: VariableInScope) =>
+  [
+    keyOfWinners(leaves),
+    ...leaves.map(({ value }) => (value && 'value' in value ? String(value.value) : '')),
+  ].join('\n'),
+);
 
-function addScope({ variable, results, gaps }: Run, scope: TaskScope): PlayResult {
+interface PlayReaders {
+  readonly readers: readonly Reader[];
+  readonly through: string | undefined;
+  /** True if what the play sees outside its roles counts even without a reader. */
+  readonly isListed: boolean;
+}
+
+function addPlay(run: Run, start: Step, { readers, through, isListed }: PlayReaders): void {
+  const { see, findUncertainty } = run.variable;
+  const keys = new Set(readers.map(({ step }) => keyOf(see(step))));
+  // The start of a play or role stands for many tasks. It need not guess at what one of them is shown to see.
+  const shown = new Set(
+    readers
+      .flatMap(({ step }) => (step.task ? see(step).leaves.flatMap(({ winners }) => winners) : []))
+      .map(({ span }) => placeOf(span)),
+  );
+  const isOpen = ({ span, value }: PossibleValue): boolean =>
+    !shown.has(placeOf(span)) &&
+    !(value?.kind === 'map' && value.entries.some((own) => shown.has(placeOf(own.value))));
+  const isReadOutside = readers.some(({ step }) => step.use === undefined);
+  if (
+    keys.has(keyOf(see(start))) ||
+    (isListed && (!isReadOutside || findUncertainty(start).values.some(isOpen)))
+  )
+    addScope(run, start, isListed || !isReadOutside ? isOpen : () => false);
+  for (const { step, spans } of readers) {
+    const { reads } = addScope(run, step, step.task ? undefined : isOpen);
+    for (const span of spans)
+      if (reads.size <= maxReads) memo(reads, span.source.path, () => ({ span, step, through }));
+  }
+}
+
+function addScope(
+  { variable, results, gaps }: Run,
+  scope: Step,
+  isKept: (value: PossibleValue) => boolean = () => true,
+): PlayResult {
   const seen = variable.see(scope);
   const { leaves, playLayers } = seen;
   const result = memo(results, keyOf(seen), (): PlayResult => ({
@@ -107,33 +144,14 @@ function addScope({ variable, results, gaps }: Run, scope: TaskScope): PlayResul
   if (!isCovered) result.scopes.push(scope);
   for (const layer of playLayers) result.layers.add(layer);
   const uncertainty = variable.findUncertainty(scope);
-  for (const value of uncertainty.values) result.possible.set(value.span, value);
+  for (const value of uncertainty.values.filter(isKept))
+    result.possible.set(placeOf(value.span), value);
   for (const gap of uncertainty.gaps) gaps.add(gap);
   return result;
 }
 
-/** Adds the scopes of a play that read a name. Once enough reads are listed, no more files are parsed. */
-function addReaders(run: Run, scopes: readonly TaskScope[], name: string): boolean {
-  const { plays, variable, results } = run;
-  const keyIn = (scope: TaskScope): string => keyOf(variable.see(scope));
-  let isRead = false;
-  for (const scope of scopes) {
-    const [outside = scope] = scopes;
-    const isAsPlay = (): boolean => keyIn(scope) === keyIn(outside);
-    const ofPlay = isRead ? results.get(keyIn(outside)) : undefined;
-    if (ofPlay && ofPlay.reads.size > maxReads && ofPlay.scopes.includes(outside) && isAsPlay())
-      continue;
-    const reads = iterateReads(plays.project, scope, name);
-    const first = reads.next();
-    if (first.done === true) continue;
-    isRead = true;
-    if (isAsPlay()) addScope(run, outside);
-    const result = addScope(run, scope);
-    for (const setter of findTaskVars(plays.project, scope, variable.name))
-      result.possible.set(setter.span, fromSetter(setter));
-    addReads(result, [[first.value], reads], name === variable.name ? undefined : name);
-  }
-  return isRead;
+export function placeOf({ source, start }: Span): string {
+  return `${source.path}:${start}`;
 }
 
 /** Every play reads the settings of the connection. */
@@ -141,22 +159,8 @@ function isReadByAnsible(name: string): boolean {
   return name.startsWith('ansible_');
 }
 
-function addReads(
-  { reads }: PlayResult,
-  lists: readonly Iterable<Span>[],
-  through: string | undefined,
-): void {
-  for (const list of lists)
-    for (const span of list) {
-      if (reads.size > maxReads) return;
-      memo(reads, span.source.path, () => ({ span, through }));
-    }
-}
-
 export function keyOfWinners(leaves: readonly Leaf[]): string {
-  const places = leaves.flatMap(({ winners }) =>
-    winners.map(({ span }) => `${span.source.path}:${span.start}`),
-  );
+  const places = leaves.flatMap(({ winners }) => winners.map(({ span }) => placeOf(span)));
   return places.join('\n');
 }
 

@@ -3,7 +3,8 @@ import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
 import { describePlay, lineOf } from '../../../ansible/playbooks/model.js';
 import { warnOfHiddenValues } from '../../../ansible/plays/hidden-values.js';
 import { viewEachPlay, type PlayView } from '../../../ansible/plays/named-plays.js';
-import type { Plays } from '../../../ansible/plays/open-plays.js';
+import { asAgreeing } from '../../../ansible/plays/agreeing-plays.js';
+import { narrowTo, type Plays } from '../../../ansible/plays/open-plays.js';
 import { findUncertainty } from '../../../ansible/plays/possible-values.js';
 import { fail, type Result } from '../../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -19,13 +20,16 @@ export interface PlaysLookUp {
   readonly warnings: readonly Diagnostic[];
 }
 
-export function lookUpInPlays(plays: Plays, listed: ResolvedHost, path: string): PlaysLookUp {
+export function lookUpInPlays(whole: Plays, listed: ResolvedHost, path: string): PlaysLookUp {
+  const name = /^(?:vars\.)?([^.[]*)/.exec(path)?.[1] ?? '';
+  const plays = asAgreeing(
+    name === '' || name === 'vars' ? whole : narrowTo(whole, whole.nameInAnsible(name)),
+  );
   const hostOf = ({ value }: PlayView): ResolvedHost => value.hosts[0] ?? listed;
   const all = viewEachPlay(plays, [listed]);
   const withValue = all.filter(
     (view) => lookUpValue(hostOf(view), view.value.inventory, path, true).ok,
   );
-  const name = /^(?:vars\.)?([^.[]*)/.exec(path)?.[1] ?? '';
   const uncertainties = all.map((view) => findUncertainty(plays, view.scope, hostOf(view), name));
   const origins = new Set(
     uncertainties.flatMap(({ values }) =>

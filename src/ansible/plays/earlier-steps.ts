@@ -1,0 +1,142 @@
+/** The steps of one kind that can have run for a host before a scope: in earlier plays, and in its own. */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { textOf } from '../playbooks/fields.js';
+import type { Play, Project, TaskScope } from '../playbooks/model.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { runsBefore } from '../playbooks/run-time.js';
+import { isBefore, isStep, isTaskStep, type Run, type Step, type TaskStep } from './run.js';
+import { isInclude } from './steps.js';
+import { walkForAll, walkSteps, type StepFilter, type Walk } from './walk-steps.js';
+
+export interface EarlierStep {
+  readonly step: TaskStep;
+  /** False if it may not have run yet, whatever its conditions. */
+  readonly isCertain: boolean;
+}
+
+export interface EarlierSteps {
+  /** In the order of the run. */
+  readonly steps: readonly EarlierStep[];
+  /** The plays of which any task may have run too. Their tasks must not be evaluated for this scope. */
+  readonly unordered: readonly Play[];
+  /** What could not be read, and may have such steps. */
+  readonly gaps: readonly Gap[];
+}
+
+const none: EarlierSteps = { steps: [], unordered: [], gaps: [] };
+
+/**
+ * A scope that is no step has all steps of its play, none of them certain. So has the start of a role for
+ * the steps in it. For a play, only the earlier plays count.
+ */
+export function listEarlier(run: Run, scope: TaskScope | Play, filter: StepFilter): EarlierSteps {
+  const play = 'play' in scope ? scope.play : scope;
+  const { plays, isOrdered } = findEarlierPlays(run.project, play, filter);
+  const hasOwn = 'play' in scope && mayHave(run.project, play, filter);
+  if (plays.length === 0 && !hasOwn) return none;
+  const [steps, unordered, gaps]: [EarlierStep[], Play[], Gap[]] = [[], [], []];
+  const add = (own: Play, walk: Walk, isCertain: (step: Step) => boolean): void => {
+    if (!walk.isComplete) unordered.push(own);
+    pushAll(gaps, walk.gaps);
+    for (const step of walk.steps.filter(isTaskStep))
+      steps.push({
+        step,
+        isCertain: isCertain(step) && !walk.repeats.has(step) && !mayHaveEnded(run, step),
+      });
+  };
+  for (const other of plays) {
+    if (runsBefore(run.project, play, other)) {
+      unordered.push(other);
+      continue;
+    }
+    const applies = run.appliesTo(other);
+    const isCertain = applies === 'yes' && isOrdered && !run.project.conditional.has(other);
+    if (applies !== 'no') add(other, walkSteps(run, other, filter), () => isCertain);
+  }
+  if (!hasOwn) return { steps, unordered, gaps };
+  const until = isStep(scope) ? [...scope.position, scope.task ? 0 : Infinity] : [Infinity];
+  const walk = walkSteps(run, play, filter, isStep(scope) && scope.task ? scope.position : until);
+  const start = isStep(scope) && walk.steps.length > 0 ? findStart(run, scope) : [];
+  const isInOrder = isStep(scope) && !run.project.conditional.has(play);
+  add(play, walk, ({ position }) => isInOrder && isBefore(position, start));
+  if (isStep(scope) && scope.isOutOfOrder) unordered.push(play);
+  return { steps, unordered, gaps };
+}
+
+export function mayHave(project: Project, play: Play, filter: StepFilter): boolean {
+  const walk = walkForAll(project, play, filter);
+  return walk === undefined || walk.steps.length + walk.gaps.length > 0 || !walk.isComplete;
+}
+
+/** Tasks that only load or set variables, or lead to others, do not count as what a play does. */
+function isWork(step: Step): boolean {
+  const action = step.task?.action;
+  return (
+    action !== undefined &&
+    !isInclude(step) &&
+    !/^(?:set_fact|include_vars|group_by|add_host|meta)$/.test(action)
+  );
+}
+
+export const workOutsideRoles: StepFilter = { test: () => true, accepts: isWork, skipsRoles: true };
+const firstWork: StepFilter = { test: () => true, accepts: isWork, isFirstEnough: true };
+
+/** The steps before this position have run for all that the scope stands for. */
+function findStart(run: Run, step: Step): readonly number[] {
+  if (step.kind !== 'play') return step.position;
+  const [outside] = walkSteps(run, step.play, workOutsideRoles).steps.filter(
+    ({ isOutOfOrder, parent }) => !isOutOfOrder || parent?.kind !== 'play',
+  );
+  return (outside ?? walkSteps(run, step.play, firstWork).steps[0])?.position ?? [Infinity];
+}
+
+const endings: StepFilter = {
+  test: (text) => /\bend_(?:host|play|batch|role)\b/.test(text),
+  accepts: ({ task }) =>
+    task?.action === 'meta' &&
+    /^end_|\{\{/.test(task.operand ?? textOf(nodeAt(task.args, 'free_form')) ?? ''),
+};
+
+function mayHaveEnded(run: Run, { play, position }: Step): boolean {
+  return (
+    mayHave(run.project, play, endings) && walkSteps(run, play, endings, position).steps.length > 0
+  );
+}
+
+interface EarlierPlays {
+  readonly plays: readonly Play[];
+  /** True if they run before the play, in this order, in each playbook that has it. */
+  readonly isOrdered: boolean;
+}
+
+/** Each list of plays that run one after the other, for each of its plays. */
+const listRuns = oncePerObject(({ playbooks, isNamed }: Project) => {
+  const runs = playbooks.map(({ plays }) => plays);
+  const byPlay = new Map<Play, (readonly Play[])[]>();
+  for (const plays of isNamed ? [runs.flat()] : runs)
+    for (const play of new Set(plays)) memo(byPlay, play, () => []).push(plays);
+  return byPlay;
+});
+
+const earlierPlays = oncePerObject((_project: Project) =>
+  oncePerObject((_filter: StepFilter) => new Map<Play, EarlierPlays>()),
+);
+
+/** Only those that may have steps for the filter. */
+export function findEarlierPlays(project: Project, play: Play, filter: StepFilter): EarlierPlays {
+  return memo(earlierPlays(project)(filter), play, () => {
+    const lists = (listRuns(project).get(play) ?? []).flatMap((plays) =>
+      [...new Set([plays.indexOf(play), plays.lastIndexOf(play)])].map((index) =>
+        plays.slice(0, index).filter((other) => mayHave(project, other, filter)),
+      ),
+    );
+    const [first = []] = lists;
+    const isOrdered = lists.every(
+      (list) =>
+        list.length === first.length && list.every((other, index) => other === first[index]),
+    );
+    return { plays: isOrdered ? first : [...new Set(lists.flat())], isOrdered };
+  });
+}

@@ -1,0 +1,82 @@
+/** The warnings about the values that plays give many hosts. They are those that `get` has for each. */
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { nowhere } from '../../base/source/source.js';
+import { someNames } from '../../base/text/some-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { mapsOf, textOf } from '../playbooks/fields.js';
+import { warnOfGaps } from '../playbooks/gap-messages.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
+import type { Gap } from '../playbooks/project-files.js';
+import type { Plays } from './open-plays.js';
+import { findUncertainty, listGaps } from './possible-values.js';
+import type { Step } from './run.js';
+import { listNamesSetByOthers } from './set-by-others.js';
+
+export const explainHelp = '`explain HOST VARIABLE --playbook FILE` shows the value of each play';
+
+/** `isUsed` says which variables matter. */
+export function warnOfUncertainty(
+  plays: Plays,
+  views: readonly { readonly scope: Step; readonly value: ResolvedInventory }[],
+  isUsed: (name: string) => boolean,
+): readonly Diagnostic[] {
+  const [names, hosts, gaps] = [
+    new Set<string>(),
+    new Set<string>(),
+    new Set<Gap>(plays.project.gaps),
+  ];
+  for (const { scope, value: view } of views) {
+    const used = view.names.filter(isUsed);
+    for (const host of view.hosts) {
+      for (const gap of listGaps(plays, scope.play, host.host.name)) gaps.add(gap);
+      for (const name of listDoubtful(plays, scope, host, { used, isUsed, gaps })) {
+        const uncertainty = findUncertainty(plays, scope, host, name);
+        for (const gap of uncertainty.gaps) gaps.add(gap);
+        if (name === '' || uncertainty.values.length === 0) continue;
+        names.add(name);
+        hosts.add(host.host.name);
+      }
+    }
+  }
+  const message = `${someNames([...names])} may be overridden while the plays run, on ${someNames([...hosts])}`;
+  return [
+    ...warnOfGaps(gaps),
+    ...(names.size === 0
+      ? []
+      : [diagnostic('ansible/uncertain-value', nowhere, message, { help: explainHelp })]),
+  ];
+}
+
+interface Interest {
+  /** The variables that matter, as far as any host has them. */
+  readonly used: readonly string[];
+  readonly isUsed: (name: string) => boolean;
+  /** The gaps that are known already. */
+  readonly gaps: ReadonlySet<Gap>;
+}
+
+/** The variables that anything uncertain may set. The empty name stands for one that nothing visibly sets. */
+function listDoubtful(
+  plays: Plays,
+  step: Step,
+  host: ResolvedHost,
+  { used, isUsed, gaps }: Interest,
+): ReadonlySet<string> {
+  const { below, above } = plays.listLayers(step, host).possible;
+  const joinable = [...(plays.runOf(host.host.name).viewJoinable(step)?.joins.keys() ?? [])];
+  const own = [...below, ...above];
+  const keys = [
+    ...[...own.filter(({ condition }) => condition !== undefined), ...joinable].flatMap(
+      ({ vars }) => vars.entries.map(({ key }) => key),
+    ),
+    ...mapsOf(nodeAt(step.node, 'vars_prompt')).flatMap(
+      (prompt) => textOf(nodeAt(prompt, 'name')) ?? [],
+    ),
+    ...listNamesSetByOthers(plays.project),
+  ];
+  const hasNewGap = own.some(({ gap }) => gap !== undefined && !gaps.has(gap));
+  const maySetAny =
+    hasNewGap || keys.some(isTemplated) || joinable.some(({ isUnread }) => isUnread);
+  return new Set([...keys.filter(isUsed), ...(maySetAny ? (used.length > 0 ? used : ['']) : [])]);
+}
