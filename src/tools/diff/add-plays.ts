@@ -13,6 +13,7 @@ import { listCandidates, mayMatter, type ChangedFile } from './account/changed-f
 import { findLostDefinitions, listRemovedNames } from './account/lost-definitions.js';
 import { listNotCompared } from './account/not-compared.js';
 import { comparePlayHosts } from './account/play-hosts.js';
+import { addReorderedFiles } from './account/reordered-files.js';
 import { mapBoth, type Both } from './both.js';
 import type { Change, Diff } from './model.js';
 import { findChangedOwners, type OwnerFiles } from './plays/changed-folders.js';
@@ -33,11 +34,21 @@ interface Changed {
 /** `inGit` has the paths that Git shows as changed. */
 export async function addPlays(
   system: System,
-  { start, inGit }: { readonly start: Both<OpenSide>; readonly inGit: readonly string[] },
+  sides: { readonly start: Both<OpenSide>; readonly inGit: readonly string[] },
+  listed: Diff,
+  options: DiffPlayOptions,
+): Promise<Outcome<Diff>> {
+  const ask = createChangeAsker(system, sides.start, options.playbooks, sides.inGit);
+  const outcome = await compareWithPlays(ask, sides.start, listed, options);
+  return { ...outcome, value: await accountForOrder(ask, outcome.value) };
+}
+
+async function compareWithPlays(
+  ask: Asker<Changed>,
+  start: Both<OpenSide>,
   listed: Diff,
   { playbooks, takesAll, openKeyring }: DiffPlayOptions,
 ): Promise<Outcome<Diff>> {
-  const ask = createChangeAsker(system, start, playbooks, inGit);
   const isWhole = takesAll || playbooks.length > 0;
   const first = await ask((changed) => changed);
   const hasServices = [start.old, start.new].some(
@@ -146,4 +157,16 @@ async function findLost(ask: Asker<Changed>, names: readonly string[]): Promise<
   if (current.plays().project.plays.length === 0) return [];
   for (const { tree, root } of [old, current]) await prefetchProject(tree, root, mayHaveText);
   return await ask(({ sides }) => findLostDefinitions(sides, names));
+}
+
+/** This too searches every file of the project. */
+async function accountForOrder(ask: Asker<Changed>, diff: Diff): Promise<Diff> {
+  const { reordered = [], notCompared = [] } = diff;
+  if (reordered.length === 0) return diff;
+  const { tree, root } = await ask(({ sides }) => sides.new);
+  await prefetchProject(tree, root, mayHaveText);
+  return {
+    ...diff,
+    notCompared: await ask(({ sides }) => addReorderedFiles(sides.new, reordered, notCompared)),
+  };
 }

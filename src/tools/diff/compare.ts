@@ -1,6 +1,6 @@
 /**
  * Compares two inventories and returns every change that affects Ansible or the consumers of
- * exports. It ignores comments, layout, key order, the order of a host's tags, and which file or
+ * exports. It ignores comments, layout, an order of keys that no template shows, the order of a host's tags, and which file or
  * layer defines a value. It does no I/O: both sides are already resolved.
  */
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
@@ -9,6 +9,7 @@ import { exposedSides } from './exposed-sides.js';
 import { compareChildOrder, compareGroupVariables } from './group-settings.js';
 import { compareGroups, compareOptions } from './groups.js';
 import { hidePlainText } from './hide-plain-text.js';
+import { splitReorders } from './key-order.js';
 import { matchHosts, movedHosts, type HostMatches } from './match-hosts.js';
 import { findTagRenames, type TagRenames } from './match-tags.js';
 import { compareMemberships, compareMergedGroups } from './memberships.js';
@@ -25,12 +26,7 @@ import { addDerivedValues } from './derived/add-derived.js';
 /** `uses` are the references from other inventories to the exports, if they were looked up. */
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
   const matches = matchHosts(old.resolved, current.resolved);
-  const formats = new Set(
-    [old, current].flatMap(({ resolved, documents }) =>
-      documents.length === 0 ? [] : resolved.ordinaryGroups === undefined,
-    ),
-  );
-  const isConversion = formats.size === 2;
+  const isConversion = haveOtherFormats(old, current);
   const isUnconverted = [old, current].some(
     ({ resolved }) => resolved.ordinaryGroups !== undefined,
   );
@@ -61,7 +57,8 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...compareUnreadFiles(old, current),
     ...variables.changes,
   ];
-  changes = addDerivedValues(changes, { old, new: current, pairs });
+  const split = splitReorders(addDerivedValues(changes, { old, new: current, pairs }));
+  changes = split.changes;
   const hiddenSides: SideKey[] = [];
   const exposed = changes.length === 0 ? [] : exposedSides(old, current, variables.differences);
   for (const key of exposed) {
@@ -72,6 +69,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
     changes: withRecordPlaces(changes, old, current),
+    ...(split.reordered.length > 0 && { reordered: split.reordered }),
     hiddenSides,
     ...(isUnconverted && { isUnconverted }),
     hosts: {
@@ -80,6 +78,15 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
       new: current.resolved.hosts.length,
     },
   };
+}
+
+function haveOtherFormats(old: Side, current: Side): boolean {
+  const formats = new Set(
+    [old, current].flatMap(({ resolved, documents }) =>
+      documents.length === 0 ? [] : resolved.ordinaryGroups === undefined,
+    ),
+  );
+  return formats.size === 2;
 }
 
 /** A play does not notice whether a group lists a host, or only contains it. */

@@ -310,14 +310,16 @@ function variableBlock({ hosts, cause, changes, differ }: HostGroup, hostCount: 
     line('@', [`${hosts.length} of ${counted(hostCount, 'host')}${reason}${example}`]),
     ...(hosts.length === 0 ? [] : [line(' ', [`  ${namesText(hosts)}`])]),
     ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
-      ...valueLines(
-        change,
-        change.name + (change.old?.name === undefined ? '' : ` (was ${change.old.name})`),
-        '',
-      ),
+      ...variableLines(change),
       ...derivedLines([change]),
     ]),
   ];
+}
+
+function variableLines(change: Change): Block {
+  const title = change.name + (change.old?.name === undefined ? '' : ` (was ${change.old.name})`);
+  if (change.reorders === undefined) return valueLines(change, title, '');
+  return valueLines({ ...change, action: 'changed' }, `${title}, order of keys`, '');
 }
 
 function reachText({ where, plays = [] }: Cause): string {

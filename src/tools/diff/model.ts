@@ -65,8 +65,8 @@ export type Subject =
   | 'variable';
 
 /**
- * `joined` and `left`: hosts gained or lost the tag, group, service or play. `moved`: the position of hosts in the order
- * changed.
+ * `joined` and `left`: hosts gained or lost the tag, group, service or play. `moved`: the position of hosts in the order,
+ * or of keys in a map, changed.
  */
 export type Action = 'added' | 'removed' | 'changed' | 'renamed' | 'joined' | 'left' | 'moved';
 
@@ -148,6 +148,8 @@ export interface Change {
   /** The affected hosts, in the order of the newer side; undefined if the change does not affect hosts directly. */
   readonly hosts: readonly string[] | undefined;
   readonly cause: Cause | undefined;
+  /** Set if the keys of a map have `moved`: of the one at the path, or of one inside it. The values are lists of keys. */
+  readonly reorders?: 'keys' | 'inside' | undefined;
   /** For a variable: whether the same layer sets it on both sides. */
   readonly isSameLayer?: boolean;
   /**
@@ -230,6 +232,8 @@ export interface UncomparedFile {
   /** The display name of the folder of its role. */
   readonly role: string | undefined;
   readonly hosts: readonly string[];
+  /** Set if all that is not compared is the order of the keys in these values. */
+  readonly reordered?: readonly string[];
 }
 
 /** All changes, in the order in which they are displayed. */
@@ -237,6 +241,8 @@ export interface Diff {
   readonly changes: readonly Change[];
   /** What a reviewer should know too, but does not count as a difference. */
   readonly notices?: readonly Change[];
+  /** The maps whose keys have moved, without an effect on a template in a variable. */
+  readonly reordered?: readonly Change[];
   readonly notCompared?: readonly UncomparedFile[];
   /** True if the variables of plays and roles were compared. */
   readonly comparesPlays?: boolean;

@@ -14,6 +14,8 @@ export interface Difference {
   readonly keys: readonly string[];
   readonly old: Node | undefined;
   readonly new: Node | undefined;
+  /** Set if only the order of keys differs: of the map at the path, or of one somewhere inside the value. */
+  readonly reorders?: 'keys' | 'inside';
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Finds hosts whose transports are the same on both sides, without computing their variables. */
 import type { Host, Transport } from '../../inventory/model/inventory.js';
-import { identical } from '../../inventory/resolve/unify.js';
+import { isSameInOrder } from './key-order.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { HostPair } from './match-hosts.js';
 
@@ -47,5 +47,7 @@ function sameFields(before: Transport, after: Transport): boolean {
 }
 
 export function sameNode(before: Node | undefined, after: Node | undefined): boolean {
-  return before === undefined || after === undefined ? before === after : identical(before, after);
+  return before === undefined || after === undefined
+    ? before === after
+    : isSameInOrder(before, after);
 }

@@ -17,7 +17,8 @@ import { memoizePairs, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { actionOf, type Cause, type Change, type Side } from './model.js';
-import { differences, type Difference } from './node-differences.js';
+import type { Difference } from './node-differences.js';
+import { compareValues } from './key-order.js';
 import { originFinder, type Origin } from './origins.js';
 import { definitionComparer } from './same-definition.js';
 import { samePath } from './same-path.js';
@@ -72,15 +73,19 @@ export function compareVariables(
       sharedChange.hosts.push(pair.new);
     }
   }
-  return { changes: [...shared.values()].map(changeOf), differences: [...byObject.keys()] };
+  return {
+    changes: [...shared.values()].map(changeOf),
+    differences: [...byObject.keys()].filter(({ reorders }) => reorders === undefined),
+  };
 }
 
 function changeOf({ difference, origin, hosts }: SharedDifference): Change {
-  const { keys, oldKeys, old, new: current } = difference;
+  const { keys, oldKeys, old, new: current, reorders } = difference;
   const [name, before] = [pathText(keys), pathText(oldKeys)];
   return {
     subject: 'variable',
-    action: actionOf(old, current),
+    action: reorders === undefined ? actionOf(old, current) : 'moved',
+    ...(reorders && { reorders }),
     name,
     keys,
     old: old && {
@@ -237,7 +242,7 @@ function withHostValues(
     const valueOf = (values: ReadonlyMap<string, Node>, host: ResolvedHost): Node | undefined =>
       values.get(name) ??
       host.variables().find((variable) => safeName(variable.name) === name)?.value;
-    const ownDifferences = differences(valueOf(before, old), valueOf(after, current), [
+    const ownDifferences = compareValues(valueOf(before, old), valueOf(after, current), [
       name,
     ]).filter((difference) => !isEquivalent(name, difference));
     pushAll(
@@ -293,7 +298,7 @@ const noDifferences: VariableDifferences = [];
 function variableComparer(): CompareOne {
   const cache = new Map<Variable | undefined, Map<Variable | undefined, VariableDifferences>>();
   const compute: CompareOne = (old, current, name) => {
-    const nodeDifferences = differences(old?.value, current?.value, [
+    const nodeDifferences = compareValues(old?.value, current?.value, [
       current?.name ?? old?.name ?? name,
     ]);
     const isFromOneLayer = old?.scope === 'layer' && current?.scope === 'layer';

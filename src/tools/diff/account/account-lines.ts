@@ -23,7 +23,10 @@ export function listFileSections({
   comparesPlays,
 }: Diff): readonly DiffSection[] {
   if (notCompared.length === 0) return [];
-  const hasVariables = notCompared.some(({ kind }) => kind === 'variables' || kind === 'playbook');
+  const hasVariables = notCompared.some(
+    ({ kind, reordered }) =>
+      (kind === 'variables' && reordered === undefined) || kind === 'playbook',
+  );
   const hint = line(' ', ['--all-playbooks compares the variables of plays and roles']);
   const blocks = [...fileBlocks(notCompared), ...(hasVariables && !comparesPlays ? [[hint]] : [])];
   return [{ title: 'Not compared', count: 0, label: counted(notCompared.length, 'file'), blocks }];
@@ -74,10 +77,7 @@ function fileBlocks(files: readonly UncomparedFile[]): readonly Block[] {
   const sorted = [...groups.filter(reachesHosts), ...groups.filter((own) => !reachesHosts(own))];
   return withinBound(sorted, 'file', (group) => {
     const folder = group.length === 1 ? '' : folderOf(group[0]);
-    const names = group.map(
-      ({ file, action }) =>
-        file.slice(folder.length) + (action === 'changed' ? '' : ` (${action})`),
-    );
+    const names = group.map((file) => file.file.slice(folder.length) + remarkOn(file));
     const hosts = [...new Set(group.flatMap((file) => file.hosts))];
     return [
       line(' ', [
@@ -88,6 +88,11 @@ function fileBlocks(files: readonly UncomparedFile[]): readonly Block[] {
       ]),
     ];
   });
+}
+
+function remarkOn({ action, reordered }: UncomparedFile): string {
+  if (reordered !== undefined) return ` (the order of keys in ${listSome(reordered)})`;
+  return action === 'changed' ? '' : ` (${action})`;
 }
 
 function withinBound<Group extends readonly unknown[]>(

@@ -7,7 +7,7 @@ import type { TemplateInventory } from '../../../ansible/templates/template-inve
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Change } from '../model.js';
-import { findChangeAt, type ChangeIndex } from './change-index.js';
+import { findReadChange, type ChangeIndex } from './change-index.js';
 import { createOpenReadComparer, type Start } from './open-reads.js';
 
 interface CauseContext {
@@ -97,7 +97,9 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
     if (name === 'groups')
       return typeof group === 'string' ? memo(byGroup, group, causeOfGroup) : structure[0];
     if (read.kind === 'whole') return causeOfWords(read.template, scope.host);
-    const change = isMagic(scope, String(name)) ? undefined : findChangeAt(index, scope.host, path);
+    const change = isMagic(scope, String(name))
+      ? undefined
+      : findReadChange(index, scope.host, path);
     return change ?? (structure.length === 0 ? undefined : causeOfMagic(scope.host, String(name)));
   };
 }

@@ -1,6 +1,7 @@
 /** The changes of a diff, by the variable and the host that they concern. */
 import type { Path } from '../../../ansible/templates/convert-value.js';
 import { memo } from '../../../base/data/memo.js';
+import { showsOrder } from '../key-order.js';
 import type { Change } from '../model.js';
 
 export interface ChangeIndex {
@@ -42,7 +43,7 @@ export function indexChanges(
   return { variables, structure, memberships };
 }
 
-/** The change of a host's variable at, above or below a path. */
+/** The change of a host's variable at, above or below a path. Keys that have only moved do not count. */
 export function findChangeAt(
   { variables }: ChangeIndex,
   host: string,
@@ -51,7 +52,20 @@ export function findChangeAt(
   return variables
     .get(String(path[0]))
     ?.get(host)
-    ?.find(({ keys }) =>
-      keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key)),
+    ?.find(
+      ({ keys, reorders }) =>
+        reorders === undefined &&
+        keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key)),
     );
+}
+
+/** The change that a template sees if it reads a path: that of a value, or else of the order of keys. */
+export function findReadChange(index: ChangeIndex, host: string, path: Path): Change | undefined {
+  return (
+    findChangeAt(index, host, path) ??
+    index.variables
+      .get(String(path[0]))
+      ?.get(host)
+      ?.find((change) => showsOrder(change, path))
+  );
 }

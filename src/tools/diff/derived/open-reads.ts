@@ -7,7 +7,7 @@ import type { TemplateScope } from '../../../ansible/templates/scopes.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Change } from '../model.js';
-import { findChangeAt, type ChangeIndex } from './change-index.js';
+import { findReadChange, type ChangeIndex } from './change-index.js';
 import { readsOtherHosts } from './reach.js';
 
 /** A value of a host on one side. */
@@ -45,7 +45,7 @@ export function createOpenReadComparer(
     for (const name of listFitting(read)) {
       const node = own.get(name);
       const cause =
-        findChangeAt(index, host, [name]) ?? (node && follow({ ...start, node, path: [name] }));
+        findReadChange(index, host, [name]) ?? (node && follow({ ...start, node, path: [name] }));
       if (cause !== undefined) return cause;
     }
     return undefined;

@@ -4,6 +4,7 @@ import { once } from '../../../base/data/memo.js';
 import { findReaders, followReaders } from '../derived/reach.js';
 import { exposedSides } from '../exposed-sides.js';
 import { hidePlainText } from '../hide-plain-text.js';
+import { splitReorders } from '../key-order.js';
 import type { Change, Diff, Side } from '../model.js';
 import type { Difference } from '../node-differences.js';
 import type { Both } from '../both.js';
@@ -18,6 +19,23 @@ interface Additions {
 }
 
 export function amendDiff(
+  diff: Diff,
+  additions: Additions,
+  sides: Both<Side>,
+  differences: readonly Difference[],
+): Diff {
+  const [seen, inFiles] = [splitReorders(additions.seen), splitReorders(additions.inFiles)];
+  const amended = addChanges(
+    diff,
+    { ...additions, seen: seen.changes, inFiles: inFiles.changes },
+    sides,
+    differences,
+  );
+  const reordered = [...(amended.reordered ?? []), ...seen.reordered, ...inFiles.reordered];
+  return reordered.length === 0 ? amended : { ...amended, reordered };
+}
+
+function addChanges(
   diff: Diff,
   { seen, inFiles, hostsInPlays }: Additions,
   sides: Both<Side>,
@@ -41,10 +59,12 @@ export function amendDiff(
       return hidden;
     }, changes);
   const remaining = diff.changes.flatMap((change) => withoutHosts(change, hostsInPlays));
-  const kept = hide(
-    hostsInPlays.size === 0
-      ? remaining
-      : withoutResultsOfPlays(remaining, { seen, hostsInPlays }, sides.new),
+  const { changes: kept, reordered } = splitReorders(
+    hide(
+      hostsInPlays.size === 0
+        ? remaining
+        : withoutResultsOfPlays(remaining, { seen, hostsInPlays }, sides.new),
+    ),
   );
   const changes = [...kept, ...omitListed(kept, hide(seen))];
   const places = new Set(changes.flatMap(placesOf));
@@ -60,6 +80,7 @@ export function amendDiff(
   return {
     ...diff,
     changes,
+    reordered: [...(diff.reordered ?? []), ...reordered],
     hiddenSides: [...hiddenSides],
     hosts: { ...diff.hosts, touched: touched.size },
   };

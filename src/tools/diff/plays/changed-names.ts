@@ -3,7 +3,7 @@ import type { PlayLayers } from '../../../ansible/layers/play-view.js';
 import { memo } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
-import { identical } from '../../../inventory/resolve/unify.js';
+import { isSameInOrder } from '../key-order.js';
 
 /** The layers that only one list has; all of them if the others are in another order. */
 export function listUnshared(left: readonly Layer[], right: readonly Layer[]): readonly Layer[] {
@@ -46,7 +46,7 @@ export function findChangedNames(old: PlayLayers, current: PlayLayers): readonly
   };
   const [before, after] = [valuesOf(old), valuesOf(current)];
   const isSame = (left: Node | undefined, right: Node | undefined): boolean =>
-    left && right ? left === right || identical(left, right) : left === right;
+    left && right ? left === right || isSameInOrder(left, right) : left === right;
   return [...names].filter((name) => {
     const [left = [], right = []] = [before.get(name), after.get(name)];
     return (

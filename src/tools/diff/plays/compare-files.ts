@@ -9,7 +9,8 @@ import { pathText } from '../../../base/text/path-text.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { displaySide, redactedDisplay } from '../display.js';
 import { actionOf, type Cause, type Change } from '../model.js';
-import { differences, type Difference } from '../node-differences.js';
+import { compareValues } from '../key-order.js';
+import type { Difference } from '../node-differences.js';
 import { haveSameText } from './changed-folders.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
@@ -52,15 +53,16 @@ export function compareFiles(
       ),
   );
   const all = [...new Set([...values.new.keys(), ...values.old.keys()])].flatMap((name) =>
-    differences(values.old.get(name), values.new.get(name), [name]),
+    compareValues(values.old.get(name), values.new.get(name), [name]),
   );
-  const changes = all.map(({ keys, old, new: current }): Change => {
+  const changes = all.map(({ keys, old, new: current, reorders }): Change => {
     const aspect = (node: Node | undefined, other: Node | undefined): Change['old'] =>
       node && { value: displaySide(node, other, keys), span: spanOf(node) };
     const isSameLayer = old !== undefined && current !== undefined;
     return {
       subject: 'variable',
-      action: actionOf(old, current),
+      action: reorders === undefined ? actionOf(old, current) : 'moved',
+      ...(reorders && { reorders }),
       name: pathText(keys),
       keys,
       old: aspect(old, current),
@@ -70,7 +72,7 @@ export function compareFiles(
       isSameLayer,
     };
   });
-  return { changes, differences: all };
+  return { changes, differences: all.filter(({ reorders }) => reorders === undefined) };
 }
 
 function nameUnread(
