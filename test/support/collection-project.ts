@@ -12,6 +12,7 @@ const plays = {
   keyword_included: [`collections: acme.other, tasks: [${include}]`, 'other', 'web'],
   keyword_with_own: ['collections: [acme.other, acme.web], roles: [app]', 'other', 'other'],
   keyword_of_task: [`tasks: [{${include}, collections: [acme.other]}]`, 'other', 'web'],
+  keyword_of_block: [`tasks: [{block: [${include}], collections: [acme.other]}]`, 'other', 'web'],
   keyword_of_entry: ['roles: [{role: app, collections: [acme.other]}]', 'local', 'web'],
   in_role: ['collections: [acme.other], roles: [includes]', 'local', 'web'],
   dependency: ['collections: [acme.other], roles: [depends]', 'local', 'web'],

@@ -64,7 +64,7 @@ export function readRoleTask(
 ): readonly (RoleUse | Gap)[] {
   const { node, args, vars } = task;
   const how = task.action === 'import_role' ? 'import_role' : 'include_role';
-  const keyword = nodeAt(node, 'collections');
+  const keyword = [...task.blocks, node].flatMap((own) => nodeAt(own, 'collections') ?? []).at(-1);
   const collections = keyword === undefined ? outer.collections : stringsIn(itemsOf(keyword));
   const search = { ...outer, collections, isIncluded: how === 'include_role' };
   const given = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
