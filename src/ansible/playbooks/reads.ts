@@ -1,19 +1,36 @@
 /**
  * Finds where the tasks, templates and variables of a scope read a variable. A file is parsed only if
- * its text has the name. A read through `hostvars` does not count, since it ignores the play.
+ * its text has the name, or computes one. A read through `hostvars` does not count, since it ignores the play.
  */
 import { sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { Span } from '../../base/source/source.js';
+import type { Source, Span } from '../../base/source/source.js';
 import { readsIn, readsInTemplate, type Reads } from './file-reads.js';
 import type { Project, TaskScope } from './model.js';
+import { fitsPattern, hasFixedText } from './name-pattern.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
 import { keyOfFiles, listPlayFiles, listTaskFiles } from './scope-files.js';
 
-/** The places that read a variable by its name, and so get the value of their scope. */
+/**
+ * The places that read a variable by its name, and so get the value of their scope. A lookup that has a
+ * part of the name counts too. One that has none would make every play a reader of every variable.
+ */
 export function readsByName(reads: Reads, name: string): readonly Span[] {
-  return reads.find(name).flatMap(({ how, span }) => (how === 'name' ? span : []));
+  return [
+    ...reads.find(name).filter(({ how }) => how === 'name'),
+    ...reads.open.filter(({ pattern }) => hasFixedText(pattern) && fitsPattern(pattern, name)),
+  ].map(({ span }) => span);
+}
+
+const computesOwnName = /["'.]var(?:name)?s["']|\bvars *(?:\[|\.get)/;
+
+export const hasComputedName = oncePerObject(({ text }: Source) => computesOwnName.test(text));
+
+/** Whether `readsByName` may find anything in a text. */
+export function mayReadByName(name: string): TextTest {
+  const hasName = mayRead(name);
+  return (text) => hasName(text) || computesOwnName.test(text);
 }
 
 /** Whether a text has the name as a whole word, other than as a key. */
@@ -36,7 +53,7 @@ export function isTemplateFile(path: string): boolean {
 
 /** A file that is not valid YAML is scanned as a template. */
 export function readsInFile({ files }: Project, path: string, name: string): readonly Span[] {
-  const source = files.readIf(path, mayRead(name));
+  const source = files.readIf(path, mayReadByName(name));
   if (source === undefined) return [];
   const root = isTemplateFile(path) ? undefined : files.parseIf(path).root;
   return readsByName(root === undefined ? readsInTemplate(source) : readsIn(root), name);
@@ -65,7 +82,7 @@ const filesOfScopes = oncePerObject((_project: Project) => new Map<unknown, read
 export function findFirstRead(project: Project, scope: TaskScope, name: string): Span | undefined {
   const { play, use } = scope;
   for (const node of use === undefined ? [play.node, ...play.importVars] : []) {
-    const [span] = node.source.text.includes(name) ? readsByName(readsIn(node), name) : [];
+    const [span] = mayReadByName(name)(node.source.text) ? readsByName(readsIn(node), name) : [];
     if (span !== undefined) return span;
   }
   for (const path of [...listTaskFiles(project, scope), ...listOtherFiles(project, scope)]) {

@@ -7,7 +7,13 @@ import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { readsIn } from '../playbooks/file-reads.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
-import { listReadsInFiles, mayRead, readsByName, readsInFile } from '../playbooks/reads.js';
+import {
+  hasComputedName,
+  listReadsInFiles,
+  mayReadByName,
+  readsByName,
+  readsInFile,
+} from '../playbooks/reads.js';
 import { keyOfFiles } from '../playbooks/scope-files.js';
 import { nameOfFile } from '../playbooks/tasks.js';
 import { findNamed } from './find-named.js';
@@ -49,7 +55,7 @@ function openSearch(project: Project, name: string): Search {
   const inFiles: Search['inFiles'] = (scope) =>
     memo(byFiles, keyOfFiles(scope), () => listReadsInFiles(project, scope, name));
   const isWhole = (scope: TaskScope): boolean => inFiles(scope).length > 0;
-  const test = mayRead(name);
+  const test = mayReadByName(name);
   const accepts = (step: Step): boolean =>
     step.kind !== 'file' &&
     (step.task === undefined ||
@@ -62,7 +68,7 @@ const lists = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers)$/;
 
 /** The reads in a task and its blocks, or in what a play has beside its tasks. */
 function listOwn({ kind, node, task, play }: Step, name: string): readonly Span[] {
-  if (kind === 'role' || !node.source.text.includes(name))
+  if (kind === 'role' || !(node.source.text.includes(name) || hasComputedName(node.source)))
     return kind === 'play'
       ? play.importVars.flatMap((vars) => readsByName(readsIn(vars), name))
       : [];

@@ -18,7 +18,7 @@ import { narrowTo, type Plays } from './open-plays.js';
 import type { ScopeLayers } from './play-layers.js';
 import type { Step } from './run.js';
 import { findUncertainty, type Uncertainty } from './possible-values.js';
-import { mayRead, readsByName } from '../playbooks/reads.js';
+import { mayReadByName, readsByName } from '../playbooks/reads.js';
 
 export interface VariableInScope {
   readonly leaves: readonly Leaf[];
@@ -90,7 +90,7 @@ function listAliases(layers: readonly Layer[], name: string): readonly string[] 
   const names = new Set([name]);
   for (const read of names)
     for (const { vars } of layers)
-      if (names.size <= maxAliases && mayRead(read)(vars.source.text))
+      if (names.size <= maxAliases && mayReadByName(read)(vars.source.text))
         for (const { key, value } of vars.entries)
           if (!holdsSensitive(value) && readsByName(readsIn(value), read).length > 0)
             names.add(key);

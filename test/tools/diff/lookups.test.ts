@@ -77,6 +77,25 @@ describe('a template with a lookup', () => {
       expect(explained.stdout.includes('reader.j2'), explained.stdout).to.equal(isReader);
     });
 
+  it('makes a play a reader if it has a part of the name', async () => {
+    const show = (code: string): string => `{hosts: all, tasks: [debug: {msg: "{{ ${code} }}"}]}`;
+    const files = {
+      '/p/inventory.yaml': inventory("{{ lookup('vars', 'port_' ~ stage) }}", {}),
+      '/p/direct.yml': `- ${show("lookup('vars', 'port_' ~ stage)")}`,
+      '/p/through.yml': `- ${show('reader')}`,
+      '/p/other.yml': `- ${show("lookup('vars', 'other_' ~ stage)")}`,
+    };
+    const { stdout } = await runCommandLine(memorySystem(files, { cwd: '/p' }), [
+      'explain',
+      'web1',
+      'port_live',
+    ]);
+    expect(stdout)
+      .to.match(/read in +direct.yml:1/)
+      .and.match(/read in +through.yml:1 +through reader/);
+    expect(stdout).to.include('1 other play does not visibly read it');
+  });
+
   it('hides a password that it reads', async () => {
     const template = "{{ lookup('vars', 'db_pass' ~ 'word') | upper }}{{ port_live }}";
     const run = open(template, { db_password: 'hunter2' }, { db_password: 'hunter3' });
