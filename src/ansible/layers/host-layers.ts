@@ -111,11 +111,6 @@ export function describeLayer({
     case 'host_defaults':
     case 'host_vars':
     case 'vars_files':
-    case 'vars_prompt':
-    case 'include_vars':
-    case 'set_fact':
-    case 'register':
-    case 'add_host':
       return kind;
     case 'group_vars':
       return `group_vars of ${name ?? ''}`;
@@ -145,6 +140,11 @@ const otherLayers = {
   role_params: 'parameter of role',
   'task vars': 'vars of a task or block',
   loop_var: 'item of a loop',
+  vars_prompt: 'vars_prompt',
+  include_vars: 'include_vars',
+  set_fact: 'set_fact',
+  register: 'register',
+  add_host: 'add_host',
 };
 
 function transportLayer(

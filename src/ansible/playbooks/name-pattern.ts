@@ -34,6 +34,11 @@ export function hasFixedText(pattern: NamePattern): boolean {
   return pattern.some((part) => /[\p{L}\p{N}]/u.test(part));
 }
 
+/** Whether a name as it is written is `name`, or is a template that may give it. */
+export function mayBe(written: string, name: string): boolean {
+  return written === name || (isTemplated(written) && fitsPattern(toPattern(written), name));
+}
+
 export function fitsPattern(pattern: NamePattern, name: string): boolean {
   const [first = '', last = ''] = [pattern[0], pattern.at(-1)];
   if (pattern.length === 1) return name === first;

@@ -24,6 +24,8 @@ export interface NameScope {
   readonly get: (name: string) => Node | undefined;
   /** Ansible's own variables, as far as they are known. */
   readonly getMagic: (name: string) => Node | undefined;
+  /** The hosts of a group. Without it, `groups` is not known. */
+  readonly getGroup?: (name: string) => Node | undefined;
 }
 
 /** The value of a variable that only a run decides. */
@@ -106,11 +108,14 @@ export function createResolver(readController?: () => Controller): Resolver {
 }
 
 /** The evaluator has no inventory here, so it must not answer for Ansible's variables itself. */
-function openScope(evaluator: Evaluator, { get, getMagic }: NameScope): TemplateScope {
-  const isOfInventory =
-    /^(?:hostvars|groups|group_names|inventory_(?:hostname(?:_short)?|dir|file))$/;
+function openScope(
+  evaluator: Evaluator,
+  { get, getMagic, getGroup = () => undecided }: NameScope,
+): TemplateScope {
+  const isOfInventory = /^(?:hostvars|group_names|inventory_(?:hostname(?:_short)?|dir|file))$/;
   return evaluator.openScope('', {
     get: (name) => get(name) ?? (name === 'ansible_host' ? undecided : undefined),
+    getGroup,
     getMagic: (name) => getMagic(name) ?? (isOfInventory.test(name) ? undecided : undefined),
   });
 }
@@ -137,6 +142,14 @@ export function mapAt(span: Span, entries: Iterable<readonly [string, Node]>): M
 
 export function listAt(span: Span, texts: readonly string[]): Node {
   return { ...spanOf(span), kind: 'list', items: texts.map((text) => textAt(span, text)) };
+}
+
+/** Equal for equal values. It has the plain text of secrets, so it must not be shown. */
+export function keyOfValue(node: Node): string {
+  if (node.kind === 'list') return `[${node.items.map(keyOfValue).join()}]`;
+  if (node.kind === 'map')
+    return `{${node.entries.map(({ key, value }) => JSON.stringify(key) + keyOfValue(value)).join()}}`;
+  return 'value' in node ? node.kind + JSON.stringify(String(node.value)) : node.kind;
 }
 
 /** The templates of variables that one name is followed through. */

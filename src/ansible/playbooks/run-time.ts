@@ -244,10 +244,8 @@ function maySet(name: string | undefined): TextTest {
       : computesDefinitions(text);
 }
 
-export function isDelegated({ action, node, blocks }: Task): boolean {
-  return (
-    action === 'add_host' || [...blocks, node].some((own) => flagOf(nodeAt(own, 'delegate_facts')))
-  );
+export function isDelegated({ node, blocks }: Task): boolean {
+  return [...blocks, node].some((own) => flagOf(nodeAt(own, 'delegate_facts')));
 }
 
 function readSetters(task: Task, name: string): readonly Setter[] {

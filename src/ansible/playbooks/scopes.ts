@@ -206,20 +206,14 @@ function startWalk(place: Place, search: RoleSearch): Walk {
   const callsIn = (tasks: readonly Task[], file: string): readonly RoleCall[] =>
     keepLast(
       tasks.flatMap((task) => {
-        const isImport = task.action.startsWith('import_');
+        const isStatic = task.action.startsWith('import_');
         if (task.action.endsWith('_role'))
-          return keep(readRoleTask(files, task, search)).map((use) => ({
-            use,
-            isStatic: isImport,
-          }));
+          return keep(readRoleTask(files, task, search)).map((use) => ({ use, isStatic }));
         if (!includesTasks(task)) return [];
-        const {
-          paths,
-          isTemplated: isGuess,
-          gap,
-        } = locateTasks({ ...place, file }, task, isImport ? search.resolve : undefined);
+        const resolve = isStatic ? search.resolve : undefined;
+        const { paths, isGuess, gap } = locateTasks({ ...place, file }, task, resolve);
         if (gap !== undefined) gaps.add(gap);
-        return paths.flatMap((path) => callsOfFile(path, isImport && !isGuess));
+        return paths.flatMap((path) => callsOfFile(path, isStatic && !isGuess));
       }),
     );
   const callsOfFile = (written: string, isStatic: boolean): readonly RoleCall[] => {
@@ -279,7 +273,7 @@ export function locateTasks(
   place: Place,
   task: Task,
   resolve?: RoleSearch['resolve'],
-): { paths: readonly string[]; isTemplated: boolean; gap?: Gap } {
+): { paths: readonly string[]; isGuess: boolean; gap?: Gap } {
   const { files } = place.project;
   const name = resolve?.(nameOfFile(task), task.node) ?? nameOfFile(task);
   const part = place.file.includes(`${sep}handlers${sep}`) ? 'handlers' : 'tasks';
@@ -288,16 +282,20 @@ export function locateTasks(
   const paths = existing.filter(
     (path) => files.admits(path) && (!located.isTemplated || /\.ya?ml$/.test(basename(path))),
   );
-  if (paths.length > 0) return { ...located, paths };
+  if (paths.length > 0) return { isGuess: located.isTemplated, paths };
   const note = (kind: Gap['kind'], reason: string): Gap =>
     files.note(kind, name, task.node, `the task file \`${name}\` ${reason}`);
   if (located.isTemplated)
-    return { ...located, paths, gap: note('templated', 'has a name that only a run decides') };
+    return {
+      isGuess: located.isTemplated,
+      paths,
+      gap: note('templated', 'has a name that only a run decides'),
+    };
   const gap =
     existing.length > 0
       ? note('outside', 'is outside the project')
       : note('missing-file', 'does not exist');
-  return { ...located, paths, gap };
+  return { isGuess: located.isTemplated, paths, gap };
 }
 
 const dynamicCall = oncePerObject((use: RoleUse): RoleCall => ({ use, isStatic: false }));

@@ -38,7 +38,7 @@ export function asAgreeing(plays: Plays): Plays {
 const weakened = oncePerObject((_layers: ScopeLayers) => new Map<string, ScopeLayers>());
 
 function isLasting({ kind, condition }: PlayLayer): boolean {
-  return (kind === 'set_fact' || kind === 'include_vars') && condition === undefined;
+  return /^(?:set_fact|include_vars|add_host)$/.test(kind) && condition === undefined;
 }
 
 const listLastingNames = oncePerObject(({ above }: ScopeLayers): readonly string[] => [

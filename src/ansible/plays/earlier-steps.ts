@@ -4,11 +4,10 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import { textOf } from '../playbooks/fields.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import type { Gap } from '../playbooks/project-files.js';
-import { pushAll } from '../../base/data/arrays.js';
 import { runsBefore } from '../playbooks/run-time.js';
 import { isBefore, isStep, isTaskStep, type Run, type Step, type TaskStep } from './run.js';
 import { isInclude } from './steps.js';
-import { walkForAll, walkSteps, type StepFilter, type Walk } from './walk-steps.js';
+import { walkForAll, walkSteps, type StepFilter } from './walk-steps.js';
 
 export interface EarlierStep {
   readonly step: TaskStep;
@@ -32,37 +31,45 @@ const none: EarlierSteps = { steps: [], unordered: [], gaps: [] };
  * the steps in it. For a play, only the earlier plays count.
  */
 export function listEarlier(run: Run, scope: TaskScope | Play, filter: StepFilter): EarlierSteps {
+  const { project } = run;
   const play = 'play' in scope ? scope.play : scope;
-  const { plays, isOrdered } = findEarlierPlays(run.project, play, filter);
-  const hasOwn = 'play' in scope && mayHave(run.project, play, filter);
-  if (plays.length === 0 && !hasOwn) return none;
-  const [steps, unordered, gaps]: [EarlierStep[], Play[], Gap[]] = [[], [], []];
-  const add = (own: Play, walk: Walk, isCertain: (step: Step) => boolean): void => {
-    if (!walk.isComplete) unordered.push(own);
-    pushAll(gaps, walk.gaps);
-    for (const step of walk.steps.filter(isTaskStep))
-      steps.push({
-        step,
-        isCertain: isCertain(step) && !walk.repeats.has(step) && !mayHaveEnded(run, step),
-      });
-  };
-  for (const other of plays) {
-    if (runsBefore(run.project, play, other)) {
-      unordered.push(other);
-      continue;
-    }
+  const { plays, isOrdered } = findEarlierPlays(project, play, filter);
+  const parts = plays.map((other): EarlierSteps => {
+    if (runsBefore(project, play, other)) return { ...none, unordered: [other] };
     const applies = run.appliesTo(other);
-    const isCertain = applies === 'yes' && isOrdered && !run.project.conditional.has(other);
-    if (applies !== 'no') add(other, walkSteps(run, other, filter), () => isCertain);
-  }
-  if (!hasOwn) return { steps, unordered, gaps };
-  const until = isStep(scope) ? [...scope.position, scope.task ? 0 : Infinity] : [Infinity];
-  const walk = walkSteps(run, play, filter, isStep(scope) && scope.task ? scope.position : until);
-  const start = isStep(scope) && walk.steps.length > 0 ? findStart(run, scope) : [];
-  const isInOrder = isStep(scope) && !run.project.conditional.has(play);
-  add(play, walk, ({ position }) => isInOrder && isBefore(position, start));
-  if (isStep(scope) && scope.isOutOfOrder) unordered.push(play);
-  return { steps, unordered, gaps };
+    if (applies === 'no') return none;
+    const own = listOwn(run, other, filter);
+    if (applies === 'yes' && isOrdered) return own;
+    return { ...own, steps: own.steps.map(({ step }) => ({ step, isCertain: false })) };
+  });
+  if ('play' in scope && mayHave(project, play, filter)) parts.push(listOwn(run, scope, filter));
+  if (parts.length < 2) return parts[0] ?? none;
+  return {
+    steps: parts.flatMap(({ steps }) => steps),
+    unordered: parts.flatMap(({ unordered }) => unordered),
+    gaps: parts.flatMap(({ gaps }) => gaps),
+  };
+}
+
+/** The steps of a whole play, or those of its play before a scope, given that the play applies to the host. */
+export function listOwn(run: Run, part: TaskScope | Play, filter: StepFilter): EarlierSteps {
+  const play = 'play' in part ? part.play : part;
+  const own = 'play' in part && isStep(part) ? part : undefined;
+  const end = own?.task ? own.position : [...(own?.position ?? []), Infinity];
+  const until = own?.parent === undefined ? undefined : end;
+  const { steps, repeats, gaps, isComplete } = walkSteps(run, play, filter, until);
+  const isWhole = !('play' in part);
+  const start = own && steps.length > 0 ? findStart(run, own) : [];
+  const isCertain = (step: Step): boolean =>
+    (isWhole || isBefore(step.position, start)) &&
+    !run.project.conditional.has(play) &&
+    !repeats.has(step) &&
+    !mayHaveEnded(run, step);
+  return {
+    steps: steps.filter(isTaskStep).map((step) => ({ step, isCertain: isCertain(step) })),
+    unordered: isComplete && own?.isOutOfOrder !== true ? [] : [play],
+    gaps,
+  };
 }
 
 export function mayHave(project: Project, play: Play, filter: StepFilter): boolean {

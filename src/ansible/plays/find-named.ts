@@ -29,10 +29,10 @@ function subfolderOf({ task, node }: Step): string {
 /** `written` is the file of `include_vars`, `include_tasks` or `template`. */
 export function findNamed(run: Run, step: Step, scope: NameScope, written: string): Found {
   const terms = readLookup(run, step, scope, written);
-  if (terms !== undefined) return searchTerms(run, step, scope, terms, written);
+  if (terms !== undefined) return searchTerms(run, step, scope, terms);
   const name = run.resolver.resolve(scope, written, step.node);
-  const found = locateResolved(placeOf(run, step), subfolderOf(step), name, step.task);
-  return { ...found, gap: noteUnlocated(run.project, found, { ...name, written }, step.node) };
+  const located = locateResolved(placeOf(run, step), subfolderOf(step), name, step.task);
+  return { ...located, gap: noteUnlocated(run.project, located, { ...name, written }, step.node) };
 }
 
 /** The files of a loop over `first_found`; undefined for any other loop. */
@@ -40,7 +40,7 @@ export function findFirst(run: Run, step: Step, scope: NameScope, loop: Entry): 
   const terms = /^with_(?:ansible\.builtin\.)?first_found$/.test(loop.key)
     ? itemsOf(follow(scope, loop.value))
     : readLookup(run, step, scope, textOf(loop.value) ?? '');
-  return terms && searchTerms(run, step, scope, terms, 'first_found');
+  return terms && searchTerms(run, step, scope, terms);
 }
 
 const lookupCall =
@@ -57,8 +57,8 @@ function readLookup(
   if (code === undefined) return undefined;
   const written = templateAt(node, /^\s*\w+\s*$/.test(code) ? `{{${code}}}` : `{{ [${code}] }}`);
   const terms = follow(scope, written);
-  const known = terms === written ? resolver.evaluate(scope, written) : terms;
-  return known && itemsOf(known).flatMap(itemsOf);
+  const value = terms === written ? resolver.evaluate(scope, written) : terms;
+  return value && itemsOf(value).flatMap(itemsOf);
 }
 
 /** The list or map that `{{ name }}` stands for, or else the node itself. */
@@ -70,13 +70,7 @@ function follow(scope: NameScope, node: Node): Node {
     : node;
 }
 
-function searchTerms(
-  run: Run,
-  step: Step,
-  scope: NameScope,
-  terms: readonly Node[],
-  written: string,
-): Found {
+function searchTerms(run: Run, step: Step, scope: NameScope, terms: readonly Node[]): Found {
   const listTexts = (node: Node | undefined): readonly string[] =>
     stringsIn(itemsOf(node && follow(scope, node)));
   const names = terms.flatMap((given) => {
@@ -94,14 +88,14 @@ function searchTerms(
   let [isKnown, gap]: [boolean, Found['gap']] = [true, undefined];
   for (const text of names) {
     const name = run.resolver.resolve(scope, text, step.node);
-    const found = subfolders.map((subfolder) => locateResolved(place, subfolder, name));
-    const files = found.flatMap((own) => own.paths).filter((path) => isFile(run, path));
+    const located = subfolders.map((subfolder) => locateResolved(place, subfolder, name));
+    const files = located.flatMap((own) => own.paths).filter((path) => isFile(run, path));
     for (const path of files) paths.add(path);
     isKnown &&= name.reach === 'known' && paths.size <= 1;
-    if (name.reach === 'open' || found.some(({ isOutside }) => isOutside))
+    if (name.reach === 'open' || located.some(({ isOutside }) => isOutside))
       gap ??= noteUnlocated(
         run.project,
-        { ...found[0], paths: [] },
+        { ...located[0], paths: [] },
         { ...name, written: text },
         step.node,
       );
@@ -112,7 +106,7 @@ function searchTerms(
     gap = noteUnlocated(
       run.project,
       { paths: [] },
-      { text: written, written, reach: 'open' },
+      { text: '', written: 'first_found', reach: 'open' },
       step.node,
     );
   return { paths: [...paths], isKnown, gap };
@@ -133,9 +127,9 @@ export function findInFolder(run: Run, step: Step, scope: NameScope, written: st
       : join(role, name.text.split('/')[0] === 'vars' ? '' : 'vars');
   const text =
     name.reach === 'known' && !name.text.startsWith('/') ? join(base, name.text) : name.text;
-  const found = locateResolved(placeOf(run, step), 'vars', { ...name, text });
+  const located = locateResolved(placeOf(run, step), 'vars', { ...name, text });
   const sortKey = (path: string): string => `${dirname(path)}\0${path}`;
-  const paths = found.paths
+  const paths = located.paths
     .filter((path) => files.system.kindOf(path) === 'folder')
     .flatMap((folder) =>
       files.listFiles(folder).toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)),
@@ -144,7 +138,7 @@ export function findInFolder(run: Run, step: Step, scope: NameScope, written: st
   const isFiltered = filters.some((key) => nodeAt(step.task?.args, key) !== undefined);
   return {
     paths: paths.filter((path) => isFiltered || /\.(?:ya?ml|json)$/.test(path)),
-    isKnown: found.isKnown && !isFiltered,
-    gap: noteUnlocated(run.project, found, { ...name, written }, step.node),
+    isKnown: located.isKnown && !isFiltered,
+    gap: noteUnlocated(run.project, located, { ...name, written }, step.node),
   };
 }

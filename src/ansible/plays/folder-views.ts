@@ -57,34 +57,11 @@ export function openFolderViews(
       withUnread.push([selected, { ...folders, playLayers: () => undefined }]);
     return outcome;
   };
-  const inInventory = once(() => inventory.listGroups().map(({ name }) => name));
-  const listEffective = oncePerObject((folder: PlaybookFolder): ReadonlySet<string> => {
-    const owners = openPlayFolders(inventory.files.system, inventory.readSettings(folder.path))
-      .all.filter(({ kind }) => kind === 'group_vars')
-      .flatMap((own) => own.entries.map((entry) => own.findOwner(entry)));
-    return new Set([...owners, ...inInventory()]);
-  });
+  const listEffective = oncePerObject((folder: PlaybookFolder) =>
+    listEffectiveGroups(inventory, folder),
+  );
   const asked = once(() => new Set(resolved.hosts.map(({ host }) => host.name)));
   const views = new Map<string, (host: string) => SeenHost>();
-  const openView = (
-    folder: PlaybookFolder,
-    selected: ResolvedInventory,
-    joined: Joined,
-  ): ((host: string) => SeenHost) => {
-    const { value } = viewAll(folder, selected, {
-      addedGroups: () => joined.groups,
-      addedLinks: joined.links,
-    });
-    const hosts = new Map(value.hosts.map((host) => [host.host.name, host]));
-    const describe = oncePerObject((host: ResolvedHost): SeenHost => ({
-      variables: variablesOfHost(value, host),
-      listLayers: once(() => layersOf(host, value.inventory)),
-    }));
-    return (name) => {
-      const host = hosts.get(name);
-      return host ? describe(host) : unknownHost;
-    };
-  };
   return {
     listEffective,
     view(folder, hosts, request) {
@@ -103,13 +80,12 @@ export function openFolderViews(
       );
       const other = asked().has(host) ? undefined : host;
       const key = JSON.stringify([folder.path, effective, links, other]);
-      const select = (): ResolvedInventory => {
-        const all = other === undefined ? resolved : inventory.select(everything).value;
-        return other === undefined
-          ? all
-          : { ...all, hosts: all.hosts.filter((own) => own.host.name === host) };
-      };
-      return memo(views, key, () => openView(folder, select(), { groups: effective, links }))(host);
+      return memo(views, key, () => {
+        const selected = other === undefined ? resolved : selectHost(inventory, other);
+        return indexHosts(
+          viewAll(folder, selected, { addedGroups: () => effective, addedLinks: links }).value,
+        );
+      })(host);
     },
     async decrypt(openKeyring) {
       const fileCount = inventory.varsFiles.size;
@@ -119,5 +95,32 @@ export function openFolderViews(
       if (hasOpened) views.clear();
       return hasOpened;
     },
+  };
+}
+
+function listEffectiveGroups(
+  inventory: OpenInventory,
+  { path }: PlaybookFolder,
+): ReadonlySet<string> {
+  const owners = openPlayFolders(inventory.files.system, inventory.readSettings(path))
+    .all.filter(({ kind }) => kind === 'group_vars')
+    .flatMap((folder) => folder.entries.map((entry) => folder.findOwner(entry)));
+  return new Set([...owners, ...inventory.listGroups().map(({ name }) => name)]);
+}
+
+function selectHost(inventory: OpenInventory, name: string): ResolvedInventory {
+  const all = inventory.select(everything).value;
+  return { ...all, hosts: all.hosts.filter(({ host }) => host.name === name) };
+}
+
+function indexHosts(view: ResolvedInventory): (host: string) => SeenHost {
+  const hosts = new Map(view.hosts.map((host) => [host.host.name, host]));
+  const describe = oncePerObject((host: ResolvedHost): SeenHost => ({
+    variables: variablesOfHost(view, host),
+    listLayers: once(() => layersOf(host, view.inventory)),
+  }));
+  return (name) => {
+    const host = hosts.get(name);
+    return host ? describe(host) : unknownHost;
   };
 }

@@ -47,12 +47,7 @@ export function matchPlays(
   resolver: Resolver,
   scopeOf: (play: Play) => NameScope,
 ): PlayMatcher {
-  const selections = new Map<string, Outcome<ReadonlySet<string>>>();
-  const select = (value: string): Outcome<ReadonlySet<string>> =>
-    memo(selections, value, () => {
-      const outcome = matchHosts(inventory, [{ value, span: nowhere }]);
-      return { ...outcome, value: new Set(outcome.value) };
-    });
+  const select = hostSelector(inventory);
   const patternOf = oncePerObject((play: Play) => readPattern(play, resolver, scopeOf));
   const { fits, leadsTo } = openJoins(inventory);
   const matchPart = (part: string, host: string, joins: () => readonly Join[]): Reach => {
@@ -106,8 +101,17 @@ export function matchPlays(
   };
 }
 
+function hostSelector(inventory: ReadInventory): (part: string) => Outcome<ReadonlySet<string>> {
+  const selections = new Map<string, Outcome<ReadonlySet<string>>>();
+  return (value) =>
+    memo(selections, value, () => {
+      const outcome = matchHosts(inventory, [{ value, span: nowhere }]);
+      return { ...outcome, value: new Set(outcome.value) };
+    });
+}
+
 function negate(reach: Reach): Reach {
-  return reach === 'may' ? reach : reach === 'yes' ? 'no' : 'yes';
+  return ({ yes: 'no', may: 'may', no: 'yes' } as const)[reach];
 }
 
 function isPlain(part: string): boolean {
@@ -154,8 +158,8 @@ function openJoins(inventory: ReadInventory): Pick<PlayMatcher, 'fits'> & {
   };
   const descendants = new Map<string, ReadonlySet<string>>();
   const leadsTo = (join: Join, part: string): boolean => {
-    const known = listAbove([...(join.group === undefined ? [] : [join.group]), ...join.parents]);
-    if (isPlain(part) ? known.has(part) : [...known].some((name) => matchesName(part, name)))
+    const above = listAbove([...(join.group === undefined ? [] : [join.group]), ...join.parents]);
+    if (isPlain(part) ? above.has(part) : [...above].some((name) => matchesName(part, name)))
       return true;
     if (join.group !== undefined) return false;
     if (!isPlain(part))

@@ -16,7 +16,7 @@ import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../layers/play-view.js';
 import type { Project } from '../playbooks/model.js';
 import { openPlays, openProjectOf, type Plays } from './open-plays.js';
-import { warnOfHiddenValues, withoutHiddenValues } from './hidden-values.js';
+import { withoutHiddenValues } from './hidden-values.js';
 import { asAgreeing } from './agreeing-plays.js';
 import { explainHelp, warnOfUncertainty } from './play-warnings.js';
 import type { Step } from './run.js';
@@ -76,10 +76,7 @@ export async function viewAsNamed(
   const plays = asAgreeing(openNamedPlays(inventory, resolved, options));
   const { views, notes } = await plays.withDecrypted(options.openKeyring, () => {
     const each = viewEachPlay(plays, resolved.hosts);
-    return {
-      views: each,
-      notes: [...warnOfHiddenValues(each, isUsed), ...warnOfUncertainty(plays, each, isUsed)],
-    };
+    return { views: each, notes: warnOfUncertainty(plays, each, isUsed) };
   });
   const hostsInPlays = new Set(
     views.flatMap(({ value }) => value.hosts.map(({ host }) => host.name)),

@@ -8,23 +8,20 @@
  */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
-import { nowhere } from '../../base/source/source.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Node } from '../../formats/yaml/node.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import type { PlayRequest } from '../layers/play-view.js';
-import { readBack, type ReadInventory } from '../output/read-back.js';
+import { readBack } from '../output/read-back.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { openProject, type ProjectRequest } from '../playbooks/project.js';
-import { createResolver, listAt, mapAt, undecided } from '../playbooks/resolve-name.js';
-import { listCreated, runsBefore } from '../playbooks/run-time.js';
+import { createResolver } from '../playbooks/resolve-name.js';
 import { listServices } from '../playbooks/service-plays.js';
 import { readController } from '../templates/controller.js';
-import { findParents, rankGroups } from '../vars-files/precedence.js';
+import { rankGroups } from '../vars-files/precedence.js';
 import { openFolderViews, type FolderViews } from './folder-views.js';
 import { openRun, type HostRun, type RunContext } from './host-run.js';
 import { matchPlays, type PlayMatches } from './match-plays.js';
@@ -164,7 +161,6 @@ function openRuns(
   ];
   const runOf = (host: string | undefined): HostRun =>
     memo(runs, host, () => openRun(context, host));
-  const groupsIn = oncePerObject((play: Play) => readGroups(project, read(), play));
   const context: RunContext = {
     project,
     resolver,
@@ -191,37 +187,7 @@ function openRuns(
       ),
     listGroups: (host) => groupsOf()(host).map(({ name }) => name),
     listLinks: once(() => inventory.listGroups().map((group) => ({ ...group, hosts: [] }))),
-    readGroups: ({ play, kind }) => groupsIn(play)[kind === 'play' ? 'before' : 'within'](),
+    read,
   };
   return { ...context, runOf };
-}
-
-/** The variable `groups` before a play, and while it runs. The groups that tasks may fill are not known. */
-function readGroups(
-  project: Project,
-  read: ReadInventory,
-  play: Play,
-): Record<'before' | 'within', () => Node> {
-  const describe = (withOwn: boolean): Node => {
-    const created = listCreated(project).filter(
-      (task) => (withOwn && task.play === play) || runsBefore(project, task.play, play),
-    );
-    const groups = created.filter(({ kind }) => kind === 'group');
-    if (groups.some(({ isOpen, patterns }) => isOpen || patterns.some(({ length }) => length > 1)))
-      return undecided;
-    const changed = new Set(groups.flatMap(({ patterns }) => patterns.flat()));
-    const parents = findParents([...read.groups.values()]);
-    for (const name of changed) for (const parent of parents.get(name) ?? []) changed.add(parent);
-    if (created.length > 0) changed.add('ungrouped');
-    if (created.length > groups.length) changed.add('all');
-    const names = [...new Set([...read.groups.keys(), ...changed])];
-    return mapAt(
-      nowhere,
-      names.map((name) => [
-        name,
-        changed.has(name) ? undecided : listAt(nowhere, read.membersOf(name)),
-      ]),
-    );
-  };
-  return { before: once(() => describe(false)), within: once(() => describe(true)) };
 }

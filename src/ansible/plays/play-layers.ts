@@ -47,7 +47,8 @@ export function layerLister(
   const byScope = new Map<TaskScope, ScopeLayers>();
   return (scope, host, step) => {
     const isPlain =
-      step === undefined || step.vars.length + step.lasting.length + step.params.length === 0;
+      step === undefined ||
+      [step.added, step.vars, step.lasting, step.params].every(({ length }) => length === 0);
     if (!isPlain || namesFilesByHost(scope.play)) return list(scope, host, step);
     const own = memo(byScope, scope, () =>
       list(scope, host, step && { ...step, hasRun: () => 'may' }),

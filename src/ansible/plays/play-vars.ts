@@ -39,6 +39,8 @@ export interface ScopeVars {
 
 /** What tasks add for one step. Each list has its lowest source first. */
 export interface StepSources extends TaskSources {
+  /** Those of `add_host`, directly above the inventory. */
+  readonly added: readonly VarsSource[];
   /** Those of `include_vars`, `set_fact` and `register`. */
   readonly lasting: readonly VarsSource[];
   /** Whether the task that includes a role in public has run. */
@@ -74,10 +76,11 @@ export function playVarsReader(
     const settle = (all: readonly PlayVars[]): readonly PlayVars[] =>
       all.flatMap((vars) => {
         const reach = vars.after && step?.hasRun(vars.after);
-        return reach === 'no' ? [] : reach === 'yes' ? asCertain(vars) : vars;
+        if (reach === 'no') return [];
+        return reach === 'yes' ? asCertain(vars) : vars;
       });
     const inside = memo(insideByUse(parents), use, () => listInside(project, scope));
-    const { vars = [], lasting = [], params = inside.given } = step ?? {};
+    const { added = [], vars = [], lasting = [], params = inside.given } = step ?? {};
     const isFact = ({ kind }: VarsSource): boolean => kind !== 'include_vars';
     const inRoles = [
       ...load(dropRepeats(inside.vars)),
@@ -91,6 +94,7 @@ export function playVarsReader(
       below: addSources(settle(exposed.below), load(dropRepeats(inside.defaults))),
       above: addSources(
         [
+          ...load(added),
           ...loadReplacing(ownSources(play)),
           ...load(listVarsFiles(project, play, host)),
           ...settle(exposed.above),

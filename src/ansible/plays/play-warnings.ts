@@ -8,6 +8,7 @@ import { mapsOf, textOf } from '../playbooks/fields.js';
 import { warnOfGaps } from '../playbooks/gap-messages.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
+import { warnOfHiddenValues } from './hidden-values.js';
 import type { Plays } from './open-plays.js';
 import { findUncertainty, listGaps } from './possible-values.js';
 import type { Step } from './run.js';
@@ -18,7 +19,11 @@ export const explainHelp = '`explain HOST VARIABLE --playbook FILE` shows the va
 /** `isUsed` says which variables matter. */
 export function warnOfUncertainty(
   plays: Plays,
-  views: readonly { readonly scope: Step; readonly value: ResolvedInventory }[],
+  views: readonly {
+    readonly scope: Step;
+    readonly value: ResolvedInventory;
+    readonly hidden: readonly string[];
+  }[],
   isUsed: (name: string) => boolean,
 ): readonly Diagnostic[] {
   const [names, hosts, gaps] = [
@@ -41,6 +46,7 @@ export function warnOfUncertainty(
   }
   const message = `${someNames([...names])} may be overridden while the plays run, on ${someNames([...hosts])}`;
   return [
+    ...warnOfHiddenValues(views, isUsed),
     ...warnOfGaps(gaps),
     ...(names.size === 0
       ? []
@@ -78,5 +84,6 @@ function listDoubtful(
   const hasNewGap = own.some(({ gap }) => gap !== undefined && !gaps.has(gap));
   const maySetAny =
     hasNewGap || keys.some(isTemplated) || joinable.some(({ isUnread }) => isUnread);
-  return new Set([...keys.filter(isUsed), ...(maySetAny ? (used.length > 0 ? used : ['']) : [])]);
+  const all = used.length > 0 ? used : [''];
+  return new Set([...keys.filter(isUsed), ...(maySetAny ? all : [])]);
 }

@@ -12,7 +12,7 @@ import { fitsPattern, isTemplated, toPattern } from '../playbooks/name-pattern.j
 import type { Gap } from '../playbooks/project-files.js';
 import { runsBefore } from '../playbooks/run-time.js';
 import { contentsOf } from '../playbooks/scopes.js';
-import { listJoinable } from './host-run.js';
+import { listJoinable } from './joinable-layers.js';
 import { listSetByOthers } from './set-by-others.js';
 import type { Plays } from './open-plays.js';
 import { findPrompts } from './play-host.js';
@@ -66,9 +66,7 @@ export function findUncertainty(
   ];
   const beatsPrompts = isAbove && winner?.kind !== 'play_vars' && winner?.kind !== 'import_vars';
   const ofTasks = [
-    ...listSetByOthers(plays.project, step.play, name).filter(({ how }) =>
-      how === 'add_host' ? !isAbove : winner?.kind !== 'role_params',
-    ),
+    ...(winner?.kind === 'role_params' ? [] : listSetByOthers(plays.project, step.play, name)),
     ...(beatsPrompts ? [] : findPrompts(step.play, name)).map((span) => ({
       how: 'vars_prompt' as const,
       span,
@@ -102,6 +100,7 @@ const taskOrigins: Partial<Record<Layer['kind'], string>> = {
   include_vars: 'include_vars',
   set_fact: 'set_fact',
   register: 'register',
+  add_host: 'add_host',
 };
 
 function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {

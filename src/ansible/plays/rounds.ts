@@ -8,7 +8,7 @@ import type { Gap } from '../playbooks/project-files.js';
 import { mapAt, textAt, undecidedAt, type NameScope } from '../playbooks/resolve-name.js';
 import { isOptional, type Task } from '../playbooks/tasks.js';
 import { findFirst } from './find-named.js';
-import type { Reach, Run, Step, Viewpoint } from './run.js';
+import type { Reach, Run, Step, TaskStep, Viewpoint } from './run.js';
 
 /** One run of a task. */
 export interface Round {
@@ -54,10 +54,12 @@ export function listRounds(run: Run, step: Step, viewpoint?: Viewpoint): readonl
       findEntry(vars, name)?.value ?? scope.getMagic(name);
     return { scope: { ...scope, getMagic }, vars, isGuess };
   };
-  const found = findFirst(run, step, scope, loop);
-  if (found !== undefined) {
-    const rounds = found.paths.map((path) => toRound(textAt(loop.value, path), 0, !found.isKnown));
-    const { gap } = found;
+  const located = findFirst(run, step, scope, loop);
+  if (located !== undefined) {
+    const rounds = located.paths.map((path) =>
+      toRound(textAt(loop.value, path), 0, !located.isKnown),
+    );
+    const { gap } = located;
     return gap ? [...rounds, { ...toRound(undecidedAt(loop.value), 0, true), gap }] : rounds;
   }
   const items = listItems(loop, (node) => run.resolver.evaluate(scope, node));
@@ -96,7 +98,22 @@ function toItemOfMap(entry: Entry): Node {
 }
 
 export function lowest(...reaches: readonly Reach[]): Reach {
-  return reaches.includes('no') ? 'no' : reaches.includes('may') ? 'may' : 'yes';
+  if (reaches.includes('no')) return 'no';
+  return reaches.includes('may') ? 'may' : 'yes';
+}
+
+/** A round in which a task runs, or may run, for the host of `run`. */
+export interface Turn extends Round {
+  readonly run: Run;
+  readonly step: TaskStep;
+  readonly isCertain: boolean;
+}
+
+export function listTurns(run: Run, step: TaskStep, viewpoint?: Viewpoint): readonly Turn[] {
+  return listRounds(run, step, viewpoint).flatMap((round) => {
+    const reach = findReach(run, step, round);
+    return reach === 'no' ? [] : { ...round, run, step, isCertain: reach === 'yes' };
+  });
 }
 
 /** Whether a task runs in this round, given that its play applies to the host. */
@@ -146,7 +163,8 @@ export const describeWay = oncePerObject((step: Step): Way => {
     return { nodes, isDoubtful: step.isOutOfOrder || nodes.some(isOptional), include: step };
   }
   const outer = parent ? describeWay(parent) : { nodes: [], isDoubtful: false, include: undefined };
-  const own = task ? [...task.blocks, node] : kind === 'file' || parent?.task ? [] : [node];
+  const isNamedAbove = kind === 'file' || parent?.task !== undefined;
+  const own = [...(task?.blocks ?? []), ...(isNamedAbove ? [] : [node])];
   const isDoubtful =
     step.isOutOfOrder || step.isGuess === true || task?.maySkip === true || own.some(isOptional);
   return { ...outer, nodes: [...outer.nodes, ...own], isDoubtful: outer.isDoubtful || isDoubtful };

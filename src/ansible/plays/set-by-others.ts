@@ -1,16 +1,16 @@
-/** The tasks that can set a variable for one host while they run for another: `add_host`, and `delegate_facts`. */
+/** The tasks that can set a variable for any host while they run for another, through `delegate_facts`. */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Play, Project } from '../playbooks/model.js';
+import { mayBe } from '../playbooks/name-pattern.js';
 import { findSetters, isDelegated, runsBefore, type Setter } from '../playbooks/run-time.js';
 import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
 import { listAssigned } from '../playbooks/tasks.js';
-import { mayBe } from './lasting-vars.js';
 
 /** The names as they are written, so some may be templates. */
 export const listNamesSetByOthers = oncePerObject((project: Project): readonly string[] => {
   const tasks = listDistinctScopes(project)
-    .flatMap((scope) => listTasks(project, scope, (text) => /add_host|delegate_facts/.test(text)))
-    .filter((task) => /^(?:add_host|set_fact)$/.test(task.action) && isDelegated(task));
+    .flatMap((scope) => listTasks(project, scope, (text) => text.includes('delegate_facts')))
+    .filter((task) => task.action === 'set_fact' && isDelegated(task));
   return [...new Set(tasks.flatMap(listAssigned).map(({ key }) => key))];
 });
 

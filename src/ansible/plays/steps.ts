@@ -7,13 +7,12 @@ import { sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode } from '../../formats/yaml/node.js';
-import { nodeToJson } from '../../inventory/model/json.js';
 import { textOf } from '../playbooks/fields.js';
 import { locate, noteUnlocated, type Found } from '../playbooks/locate-files.js';
 import type { Play, Project, RoleUse } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
-import { textAt } from '../playbooks/resolve-name.js';
+import { keyOfValue, textAt } from '../playbooks/resolve-name.js';
 import { findRoleFiles, readRoleTask } from '../playbooks/roles.js';
 import { linksOf, locateTasks } from '../playbooks/scopes.js';
 import { includesTasks, nameOfFile, readTasks, type Task } from '../playbooks/tasks.js';
@@ -109,9 +108,9 @@ interface Choice {
 function choose(run: Run, step: Step, task: Task, round: Round): Choice {
   if (round.gap !== undefined) return { target: { paths: [], isKnown: false }, gap: round.gap };
   if (includesTasks(task)) {
-    const found = findNamed(run, step, round.scope, nameOfFile(task));
-    const paths = found.paths.filter((path) => found.isKnown || /\.ya?ml$/.test(path));
-    return { target: { ...found, paths }, round };
+    const located = findNamed(run, step, round.scope, nameOfFile(task));
+    const paths = located.paths.filter((path) => located.isKnown || /\.ya?ml$/.test(path));
+    return { target: { ...located, paths }, round };
   }
   let gap: Gap | undefined;
   const entries = task.args.entries.map((entry) => {
@@ -133,11 +132,9 @@ function choose(run: Run, step: Step, task: Task, round: Round): Choice {
 }
 
 function describeChoice({ target, round, gap }: Choice): unknown {
-  const toJson = (node: MapNode): string =>
-    nodeToJson(node, { unit: '', redact: false, markTemplates: false }, '');
   return [
-    'paths' in target ? [target.paths, target.isKnown, target.gap?.message] : toJson(target),
-    round?.vars && toJson(round.vars),
+    'paths' in target ? [target.paths, target.isKnown, target.gap?.message] : keyOfValue(target),
+    round?.vars && keyOfValue(round.vars),
     round?.isGuess,
     gap?.message,
   ];

@@ -24,13 +24,13 @@ export function resolveVarsFiles(
     for (const node of itemsOf(entry)) {
       const written = textOf(node) ?? '';
       const name = resolver.resolve(scopeAfter([...sources]), written, node);
-      const found = memo(locations(play), `${name.reach} ${name.text}`, () =>
+      const located = memo(locations(play), `${name.reach} ${name.text}`, () =>
         locateResolved(place, 'vars', name),
       );
-      const { paths, isKnown, isOutside } = found;
+      const { paths, isKnown, isOutside } = located;
       if (!isKnown) condition ??= `depending on \`${written}\``;
       for (const from of paths) sources.push({ kind: 'vars_files', from, condition });
-      last = noteUnlocated(project, found, { ...name, written }, node);
+      last = noteUnlocated(project, located, { ...name, written }, node);
       if (name.reach === 'open') open ??= last;
       if (isKnown && (paths.length > 0 || isOutside === true)) break;
     }

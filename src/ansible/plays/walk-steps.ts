@@ -57,7 +57,7 @@ export function walkSteps(
   until?: readonly number[],
 ): Walk {
   const all = walkForAll(run.project, play, filter);
-  const own = (): Walk => walk(run.project, play, filter, run, until) ?? unfinished;
+  const own = (): Walk => walk(run.project, play, filter, { run, until }) ?? unfinished;
   if (until === undefined) return all ?? run.keep(filter, play, own, unfinished);
   return all
     ? { ...all, steps: all.steps.filter((step) => isBefore(step.position, until)) }
@@ -81,16 +81,12 @@ function walk(
   project: Project,
   play: Play,
   filter: StepFilter,
-  run?: Run,
-  until?: readonly number[],
+  { run, until }: { readonly run?: Run; readonly until?: readonly number[] | undefined } = {},
 ): Walk | undefined {
   const steps: Step[] = [];
   const [repeats, gaps, resolved] = [new Set<Step>(), new Set<Gap>(), new Set<Span>()];
-  const [counts, guessed] = [new Map<unknown, number>(), new Set<string>()];
-  const count = (key: unknown): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
-  const mayHold = holdTest(project, filter);
-  let visits = 0;
-  const state = { isComplete: true, needsHost: false, isDone: false };
+  const [mayHold, limits] = [holdTest(project, filter), openLimits(project)];
+  const state = { needsHost: false, isDone: false };
   const listBelow = (step: Step): Branches | undefined => {
     if (!dependsOnRun(step)) return listWritten(project, step);
     if (!hasTemplatedName(step) && !listWritten(project, step).steps.some(mayHold))
@@ -101,28 +97,10 @@ function walk(
   };
   const visit = (step: Step, isInRepeat: boolean): void => {
     state.isDone ||= until !== undefined && !isBefore(step.position, until);
-    if (state.isDone || state.needsHost || !mayHold(step)) return;
-    const { use, kind, isGuess, path, position } = step;
-    const isEntry = kind === 'role' && use !== undefined && use.args === undefined;
-    // Each file of a role may be a candidate for a name in each of the others.
-    const isGuessedAgain =
-      isGuess === true &&
-      path !== undefined &&
-      listLeading(step)
-        .slice(0, -1)
-        .some((own) => own.isGuess) &&
-      guessed.size === guessed.add(path).size;
-    if (
-      isGuessedAgain ||
-      ++visits > maxVisits ||
-      position.length > maxDepth ||
-      isRecursive(project)(step)
-    ) {
-      state.isComplete = false;
-      return;
-    }
-    if (isEntry && count(use) > maxRepeats) return;
-    const isRepeat = isInRepeat || (isEntry && count(describeEntry(use)) > 1);
+    const entry =
+      state.isDone || state.needsHost || !mayHold(step) ? undefined : limits.enter(step);
+    if (entry === undefined) return;
+    const isRepeat = isInRepeat || entry === 'repeat';
     if (filter.accepts(step)) {
       steps.push(step);
       if (isRepeat) repeats.add(step);
@@ -133,12 +111,45 @@ function walk(
     for (const next of below?.steps ?? []) visit(next, isRepeat);
   };
   visit(startOfPlay(project, play), false);
-  if (visits > maxVisits)
+  const { isComplete, isExhausted } = limits.state;
+  if (isExhausted)
     gaps.add(
       project.files.note('limit', 'tasks', play.node, 'a play has too many tasks to follow'),
     );
-  const { isComplete, needsHost } = state;
-  return needsHost ? undefined : { steps, repeats, gaps: [...gaps], resolved, isComplete };
+  return state.needsHost ? undefined : { steps, repeats, gaps: [...gaps], resolved, isComplete };
+}
+
+interface Limits {
+  /** Undefined if the step is not to be entered. `repeat` is a role that Ansible may skip, as it has run before. */
+  enter(step: Step): 'first' | 'repeat' | undefined;
+  readonly state: { isComplete: boolean; isExhausted: boolean };
+}
+
+/** Keeps the work of one walk linear. */
+function openLimits(project: Project): Limits {
+  const counts = new Map<unknown, number>();
+  const count = (key: unknown): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
+  const state = { isComplete: true, isExhausted: false };
+  let visits = 0;
+  // Each file of a role may be a candidate for a name in each of the others.
+  const isGuessedAgain = (step: Step): boolean =>
+    step.isGuess === true &&
+    listLeading(step).filter((own) => own.isGuess).length > 1 &&
+    count(step.path ?? step.use?.role.path) > 1;
+  return {
+    state,
+    enter(step) {
+      const { use, kind, position } = step;
+      state.isExhausted ||= ++visits > maxVisits || position.length > maxDepth;
+      if (state.isExhausted || isGuessedAgain(step) || isRecursive(project)(step)) {
+        state.isComplete = false;
+        return undefined;
+      }
+      if (kind !== 'role' || use === undefined || use.args !== undefined) return 'first';
+      if (count(use) > maxRepeats) return undefined;
+      return count(describeEntry(use)) > 1 ? 'repeat' : 'first';
+    },
+  };
 }
 
 /** A file that leads to itself is entered once. */
@@ -162,7 +173,7 @@ const describeEntry = oncePerObject(({ role, node }: RoleUse): string => {
   const given = entries
     .filter(({ key }) => key !== 'role' && key !== 'name')
     .map(({ key, value }) => `${key} ${textAt(value).replaceAll(/[\s"']/g, '')}`);
-  return [role.path, ...given.sort()].join('\n');
+  return ['entry', role.path, ...given.sort()].join('\n');
 });
 
 const holdTests = new WeakMap<StepFilter, WeakMap<Project['files'], (step: Step) => boolean>>();

@@ -116,6 +116,16 @@ function record({ current }: Machinery, lookup: Lookup): void {
 
 /** The variables that Ansible adds, which no variable of the user can replace. */
 function findMagic(context: Context, scope: TemplateScope, name: string): Raw | undefined {
+  const { getMagic, getGroup } = scope.variables;
+  const convert = (node: Node | undefined): Raw | undefined =>
+    node && context.convert(node, [name], scope);
+  const given = convert(getMagic?.(name));
+  if (given !== undefined) return given;
+  if (name === 'groups' && getGroup !== undefined)
+    return lazyDict(
+      (group) => convert(getGroup(group)),
+      () => stopAtRunTime('plays may add groups'),
+    );
   if (name === 'groups' || name === 'group_names')
     addNotes(context.current(), scope.variables.listNotes?.(name) ?? []);
   if (name === 'groups') return context.groups;
@@ -150,8 +160,7 @@ function find(
   name: string,
   isEager: boolean,
 ): Raw | undefined {
-  const given = scope.variables.getMagic?.(name);
-  const magic = given ? context.convert(given, [name], scope) : findMagic(context, scope, name);
+  const magic = findMagic(context, scope, name);
   if (magic !== undefined) return magic;
   const frame = context.current();
   const { get, listNotes } = scope.variables;

@@ -10,6 +10,8 @@ export interface HostVariables {
   readonly get: (name: string) => Node | undefined;
   /** Takes the place of Ansible's own variables, for a caller that knows what a run has made of them. */
   readonly getMagic?: ((name: string) => Node | undefined) | undefined;
+  /** Likewise for the entries of `groups`, whose keys are then not known. */
+  readonly getGroup?: ((name: string) => Node | undefined) | undefined;
   /** Sentences about what else may set a variable, such as an encrypted file. */
   readonly listNotes?: ((name: string) => readonly ResultNote[]) | undefined;
   /** True if a variables file of the host was not read, so that any variable may be set. */

@@ -29,8 +29,11 @@ export function createTrial(
       variablesOf: (host) => ({ get: inventory.variablesOf(host).get }),
     }),
   );
-  const mirror = oncePerObject(({ host, isTask, variables: { get, getMagic } }: TemplateScope) =>
-    isTask ? evaluator().openScope(host, { get, getMagic }) : evaluator().scopeInHostvars(host),
+  const mirror = oncePerObject(
+    ({ host, isTask, variables: { get, getMagic, getGroup } }: TemplateScope) =>
+      isTask
+        ? evaluator().openScope(host, { get, getMagic, getGroup })
+        : evaluator().scopeInHostvars(host),
   );
   const fails: Trial['fails'] = (scope, node, path) => {
     const result = evaluator().evaluate(mirror(scope), node, path);

@@ -1,0 +1,88 @@
+/** The `add_host` tasks that name a host of the inventory. Each runs once, with the variables of its play's first host. */
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { itemsOf, stringsIn } from '../playbooks/fields.js';
+import type { Play, TaskScope } from '../playbooks/model.js';
+import { fitsPattern, toPattern } from '../playbooks/name-pattern.js';
+import type { ResolvedName } from '../playbooks/resolve-name.js';
+import { runsBefore } from '../playbooks/run-time.js';
+import { findEarlierPlays, listOwn, mayHave } from './earlier-steps.js';
+import { listTurns, type Turn } from './rounds.js';
+import type { Run } from './run.js';
+import type { StepFilter } from './walk-steps.js';
+
+/** Gives the run of the host for which `add_host` runs in a play, and whether it certainly does. */
+export type FindAdder = (play: Play) => { readonly run: Run; readonly isCertain: boolean };
+
+export interface Additions {
+  /** In the order of the run. Each has the run of the host that adds. */
+  readonly turns: readonly Turn[];
+  /** The plays of which any `add_host` may have run too. Their tasks must not be evaluated for this scope. */
+  readonly unordered: readonly Play[];
+}
+
+const additions: StepFilter = {
+  test: (text) => text.includes('add_host'),
+  accepts: ({ task }) => task?.action === 'add_host',
+};
+
+/** For a play, only the earlier plays count. */
+export function listAdditions(
+  { project }: Run,
+  host: string,
+  scope: TaskScope | Play,
+  findAdder: FindAdder,
+): Additions {
+  const play = 'play' in scope ? scope.play : scope;
+  const { plays, isOrdered } = findEarlierPlays(project, play, additions);
+  const unordered = plays.filter((other) => runsBefore(project, play, other));
+  const earlier = plays.filter((other) => !unordered.includes(other));
+  const own = 'play' in scope && mayHave(project, play, additions) ? [scope] : [];
+  const turns = [...earlier, ...own].flatMap((part) => {
+    const { named, unnamed } = indexTurns(part, findAdder);
+    const isInOrder = 'play' in part || isOrdered;
+    return [
+      ...(named.get(host) ?? []).map((turn) => (isInOrder ? turn : { ...turn, isCertain: false })),
+      ...unnamed.flatMap(({ turn, text }) =>
+        fitsPattern(toPattern(text), host) ? { ...turn, isCertain: false } : [],
+      ),
+    ];
+  });
+  return { turns, unordered };
+}
+
+interface TurnIndex {
+  readonly named: Map<string, Turn[]>;
+  readonly unnamed: { readonly turn: Turn; readonly text: string }[];
+}
+
+/** The turns of a whole play, or those before a scope in its play. */
+function indexTurns(part: TaskScope | Play, findAdder: FindAdder): TurnIndex {
+  const { run, isCertain: isRun } = findAdder('play' in part ? part.play : part);
+  const list = (): TurnIndex => {
+    const index: TurnIndex = { named: new Map(), unnamed: [] };
+    for (const { step, isCertain } of listOwn(run, part, additions).steps)
+      for (const own of listTurns(run, step)) {
+        const turn = { ...own, isCertain: own.isCertain && isCertain && isRun };
+        for (const { text, reach } of resolveArguments(turn, ['name', 'host', 'hostname']))
+          if (reach === 'known') index.named.set(text, [...(index.named.get(text) ?? []), turn]);
+          else index.unnamed.push({ turn, text });
+      }
+    return index;
+  };
+  return run.keep(indexTurns, part, list, { named: new Map(), unnamed: [] });
+}
+
+/** The names in some arguments of a task. Each may be a list. */
+export function resolveArguments(
+  { run, step, scope }: Turn,
+  keys: readonly string[],
+): readonly ResolvedName[] {
+  const resolve = (node: Node): readonly ResolvedName[] => {
+    const value = run.resolver.evaluate(scope, node);
+    return value?.kind === 'list'
+      ? stringsIn(value.items).map((text) => ({ text, reach: 'known' }))
+      : stringsIn([node]).map((text) => run.resolver.resolve(scope, text, node));
+  };
+  return keys.flatMap((key) => itemsOf(nodeAt(step.task.args, key)).flatMap(resolve));
+}

@@ -1,0 +1,74 @@
+/** The layers that a host gets only if it joins groups that it may join. */
+import { findEntry } from '../../formats/yaml/node.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { PlaybookFolder } from '../playbooks/model.js';
+import { addLinks } from '../vars-files/precedence.js';
+import type { FolderViews, Joined } from './folder-views.js';
+import type { Join } from './joined-groups.js';
+
+export interface JoinableView {
+  /** The layers of the host if it joins every group that it may. */
+  readonly layers: readonly Layer[];
+  /** For those that it does not have anyway, the task that may add them. */
+  readonly joins: ReadonlyMap<Layer, Join>;
+}
+
+export function toJoined(joins: readonly Join[], more: readonly string[]): Joined {
+  const links = joins.flatMap(({ group, parents }) =>
+    group === undefined ? [] : parents.map((name) => ({ name, hosts: [], children: [group] })),
+  );
+  const groups = joins.flatMap(({ group, parents }) => group ?? parents);
+  return { groups: [...new Set([...groups, ...more])], links: addLinks([], links) };
+}
+
+/** A host at one place of a run. */
+export interface JoiningHost {
+  readonly name: string;
+  /** Its groups in the inventory. */
+  readonly groups: readonly string[];
+  readonly joined: Joined;
+  /** The joins that are not certain. */
+  readonly possible: readonly Join[];
+}
+
+/** Undefined if no group that the host may join can change a value. */
+export function viewJoinable(
+  folders: FolderViews,
+  folder: PlaybookFolder,
+  { name: host, groups, joined, possible }: JoiningHost,
+  fits: (join: Join, group: string) => boolean,
+): JoinableView | undefined {
+  const own = new Set(['all', ...groups, ...joined.groups]);
+  const findJoin = (group: string): Join | undefined => possible.find((join) => fits(join, group));
+  const others = [...folders.listEffective(folder)].filter(
+    (group) => !own.has(group) && findJoin(group),
+  );
+  const first = others[0] === undefined ? undefined : findJoin(others[0]);
+  if (first === undefined) return undefined;
+  const names = new Set(
+    folders
+      .see(folder, host, joined)
+      .listLayers()
+      .map(({ name }) => name),
+  );
+  const links = [...joined.links, ...toJoined(possible, []).links];
+  const layers = folders
+    .see(folder, host, { groups: [...joined.groups, ...others], links })
+    .listLayers();
+  const added = layers.filter(({ kind, name }) => kind.startsWith('group') && !names.has(name));
+  return {
+    layers,
+    joins: new Map(added.map((layer) => [layer, findJoin(layer.name ?? '') ?? first])),
+  };
+}
+
+/** The joinable layers above the last one that sets a variable anyway. Without a name, all of them. */
+export function listJoinable(
+  { layers, joins }: JoinableView,
+  name: string | undefined,
+): readonly Layer[] {
+  const top = layers.findLastIndex(
+    (layer) => name !== undefined && !joins.has(layer) && findEntry(layer.vars, name) !== undefined,
+  );
+  return layers.slice(top + 1).filter((layer) => joins.has(layer));
+}
