@@ -92,7 +92,7 @@ export function locateResolved(
     ? locateForTask(place, subfolder, text, task)
     : locate(place, subfolder, text);
   const all =
-    reach === 'facts' ? [...located.paths, ...listBeside(place, subfolder, text)] : located.paths;
+    reach === 'fitting' ? [...located.paths, ...listBeside(place, subfolder, text)] : located.paths;
   const paths = [...new Set(all)].filter((path) => place.project.files.admits(path));
   return { paths, isKnown: reach === 'known', isOutside: paths.length < new Set(all).size };
 }
@@ -132,7 +132,7 @@ export function noteUnlocated(
 ): Gap | undefined {
   const note = (kind: Gap['kind'], name: string, reason: string): Gap =>
     files.note(kind, name, span, `\`${name}\` ${reason}`);
-  if (reach === 'open' || (reach === 'facts' && paths.length === 0))
+  if (reach === 'open' || (reach === 'fitting' && paths.length === 0))
     return note('templated', written, 'is a name that only a run decides');
   if (isOutside === true) return note('outside', text, 'is outside the project');
   return paths.length === 0 ? note('missing-file', text, 'does not exist') : undefined;

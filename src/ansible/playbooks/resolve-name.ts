@@ -39,10 +39,10 @@ export interface ResolvedName {
   /** Has templates only where they could not be evaluated. */
   readonly text: string;
   /**
-   * `known`: there are none. `facts`: they only read facts, so the files that fit the text are all that
+   * `known`: there are none. `fitting`: they only read facts or choose between words, so the files that fit the text are all that
    * it can name. `open`: it may also name any other.
    */
-  readonly reach: 'known' | 'facts' | 'open';
+  readonly reach: 'known' | 'fitting' | 'open';
 }
 
 export interface Resolver {
@@ -162,13 +162,13 @@ function resolveParts(
 ): ResolvedName {
   let reach: ResolvedName['reach'] = 'known';
   let followed = 0;
-  const resolvePart = (code: string): string => {
+  const resolvePart = (code: string, text: string): string => {
     const value = /^\w+$/.test(code) ? (scope.getMagic(code) ?? scope.get(code)) : undefined;
     const isFollowed = value?.kind === 'string' && isTemplated(value.value) && !isSensitive(value);
     if (isFollowed && ++followed <= maxFollowed) return resolve(value.value);
     const result = code === '' ? undefined : evaluateText(`{{ ${code} }}`);
     if (result !== undefined) return result;
-    reach = reach !== 'open' && readsOnlyFacts(code) ? 'facts' : 'open';
+    reach = reach !== 'open' && (code === '' ? choosesWords(text) : readsOnlyFacts(code)) ? 'fitting' : 'open';
     return `{{ ${code} }}`;
   };
   const evaluateText = (text: string): string | undefined => {
@@ -176,9 +176,15 @@ function resolveParts(
     return result === undefined || isTemplated(result) ? undefined : result;
   };
   const resolve = (text: string): string =>
-    evaluateText(text) ?? replaceTemplates(text, resolvePart);
+    evaluateText(text) ?? replaceTemplates(text, (code) => resolvePart(code, text));
   const text = isTemplated(name) ? resolve(name) : name;
   return { text, reach };
+}
+
+/** Whether the statements of a text can only give the words between them. */
+function choosesWords(text: string): boolean {
+  const statements = text.slice(text.indexOf('{%'), text.lastIndexOf('%}'));
+  return !/\{\{|\//.test(statements);
 }
 
 /** A fact in a name is a word such as `Debian`, and never leads to another folder. */

@@ -34,13 +34,13 @@ export function listAdditions(
   findAdder: FindAdder,
 ): Additions {
   const play = 'play' in scope ? scope.play : scope;
-  const { plays, isOrdered } = findEarlierPlays(project, play, additions);
+  const { plays, certain } = findEarlierPlays(project, play, additions);
   const unordered = plays.filter((other) => runsBefore(project, play, other));
   const earlier = plays.filter((other) => !unordered.includes(other));
   const own = 'play' in scope && mayHave(project, play, additions) ? [scope] : [];
   const turns = [...earlier, ...own].flatMap((part) => {
     const { named, unnamed } = indexTurns(part, findAdder);
-    const isInOrder = 'play' in part || isOrdered;
+    const isInOrder = 'play' in part || certain.has(part);
     return [
       ...(named.get(host) ?? []).map((turn) => (isInOrder ? turn : { ...turn, isCertain: false })),
       ...unnamed.flatMap(({ turn, text }) =>

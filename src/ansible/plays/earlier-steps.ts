@@ -33,13 +33,13 @@ const none: EarlierSteps = { steps: [], unordered: [], gaps: [] };
 export function listEarlier(run: Run, scope: TaskScope | Play, filter: StepFilter): EarlierSteps {
   const { project } = run;
   const play = 'play' in scope ? scope.play : scope;
-  const { plays, isOrdered } = findEarlierPlays(project, play, filter);
+  const { plays, certain } = findEarlierPlays(project, play, filter);
   const parts = plays.map((other): EarlierSteps => {
     if (runsBefore(project, play, other)) return { ...none, unordered: [other] };
     const applies = run.appliesTo(other);
     if (applies === 'no') return none;
     const own = listOwn(run, other, filter);
-    if (applies === 'yes' && isOrdered) return own;
+    if (applies === 'yes' && certain.has(other)) return own;
     return { ...own, steps: own.steps.map(({ step }) => ({ step, isCertain: false })) };
   });
   if ('play' in scope && mayHave(project, play, filter)) parts.push(listOwn(run, scope, filter));
@@ -62,7 +62,7 @@ export function listOwn(run: Run, part: TaskScope | Play, filter: StepFilter): E
   const start = own && steps.length > 0 ? findStart(run, own) : [];
   const isCertain = (step: Step): boolean =>
     (isWhole || isBefore(step.position, start)) &&
-    !run.project.conditional.has(play) &&
+    !(isWhole && run.project.conditional.has(play)) &&
     !repeats.has(step) &&
     !mayHaveEnded(run, step);
   return {
@@ -114,8 +114,8 @@ function mayHaveEnded(run: Run, { play, position }: Step): boolean {
 
 interface EarlierPlays {
   readonly plays: readonly Play[];
-  /** True if they run before the play, in this order, in each playbook that has it. */
-  readonly isOrdered: boolean;
+  /** Those that run before the play, in this order, in each playbook that has it. */
+  readonly certain: ReadonlySet<Play>;
 }
 
 /** Each list of plays that run one after the other, for each of its plays. */
@@ -139,11 +139,15 @@ export function findEarlierPlays(project: Project, play: Play, filter: StepFilte
         plays.slice(0, index).filter((other) => mayHave(project, other, filter)),
       ),
     );
-    const [first = []] = lists;
-    const isOrdered = lists.every(
-      (list) =>
-        list.length === first.length && list.every((other, index) => other === first[index]),
+    const sets = lists.map((list) => new Set(list));
+    const common = lists.map((list) => list.filter((other) => sets.every((set) => set.has(other))));
+    const [first = []] = common;
+    const isOrdered = common.every(
+      (list) => list.length === first.length && list.every((other, index) => other === first[index]),
     );
-    return { plays: isOrdered ? first : [...new Set(lists.flat())], isOrdered };
+    const certain = new Set(isOrdered ? first : []);
+    // A play that only some playbooks have may come after any of the others.
+    const others = [...new Set(lists.flat())].filter((other) => !certain.has(other));
+    return { plays: [...(isOrdered ? first : []), ...others], certain };
   });
 }

@@ -79,7 +79,7 @@ function searchTerms(run: Run, step: Step, scope: NameScope, terms: readonly Nod
     const [files, folders] = [listTexts(nodeAt(term, 'files')), listTexts(nodeAt(term, 'paths'))];
     return folders.length === 0
       ? files
-      : folders.flatMap((folder) => files.map((file) => `${folder}/${file}`));
+      : folders.flatMap((folder) => files.map((file) => `${folder.replace(/\/$/, '')}/${file}`));
   });
   const place = placeOf(run, step);
   // Which folder the lookup tries first depends on the action, and on the version of Ansible.

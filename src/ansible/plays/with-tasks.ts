@@ -22,6 +22,11 @@ import {
   variablesOfHost,
   type WholeInventory,
 } from '../templates/resolved-variables.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { undecided } from '../playbooks/resolve-name.js';
+import { listCreated } from '../playbooks/run-time.js';
+import type { HostVariables } from '../templates/template-inventory.js';
+import type { Plays } from './open-plays.js';
 import type { TemplateScope } from '../templates/scopes.js';
 
 /** A task outside any role, on one host. */
@@ -36,6 +41,9 @@ export interface Task {
 /** Gives at least one task. A host to which no play applies has the values of the inventory. */
 export type ListTasks = (host: ResolvedHost) => readonly Task[];
 
+/** The task of one step. Only the files that set what its templates read are parsed. */
+export type OpenStep = (step: Step, host: ResolvedHost) => Task;
+
 /**
  * `shown` has the hosts in question, with their variables files. `attempt` is called again whenever
  * something that it needs has been decrypted.
@@ -44,7 +52,7 @@ export async function withTasks<T>(
   inventory: OpenInventory,
   shown: ResolvedInventory,
   options: PlaybookOptions & Pick<EvaluatorOptions, 'reveals'>,
-  attempt: (listTasks: ListTasks) => T,
+  attempt: (listTasks: ListTasks, openStep: OpenStep) => T,
 ): Promise<T> {
   const { playbooks, openKeyring, reveals } = options;
   const isNamed = playbooks.length > 0;
@@ -63,24 +71,47 @@ export async function withTasks<T>(
     withVault(openKeyring, (decrypt) => {
       const interpreter = createInterpreter();
       const evaluators = new Map<string | undefined, Evaluator>();
-      const open = (play: Step | undefined, view: ResolvedInventory, host: ResolvedHost): Task => {
+      const open = (play: Step | undefined, host: ResolvedHost, variables: HostVariables): Task => {
         const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
           const whole = toTemplateInventory(others.describe(folder), notes.inHostvars);
           return createEvaluator(whole, { decrypt, interpreter, reveals });
         });
-        const listNotes = play === undefined ? notes.inAnyPlay : notes.inPlay(play, host);
-        const scope = evaluator.openScope(host.host.name, variablesOfHost(view, host, listNotes));
-        return { play, host, evaluator, scope };
+        const own = play ? withGroups(variables, plays(), play, host) : variables;
+        return { play, host, evaluator, scope: evaluator.openScope(host.host.name, own) };
       };
       return attempt(
         (own) =>
-          inPlays.get(own.host.name)?.map(({ play, view, host }) => open(play, view, host)) ?? [
-            open(undefined, shown, own),
+          inPlays
+            .get(own.host.name)
+            ?.map(({ play, view, host }) => open(play, host, variablesOfHost(view, host, notes.inPlay(play, host)))) ?? [
+            open(undefined, own, variablesOfHost(shown, own, notes.inAnyPlay)),
           ],
+        (step, host) => open(step, host, variablesAt(plays(), step, host)),
       );
     });
   const result = await run();
   return (await others.complete()) ? await run() : result;
+}
+
+/** Once tasks have certainly changed the groups of a host, `group_names` has them. */
+function withGroups(variables: HostVariables, plays: Plays, step: Step, { host }: ResolvedHost): HostVariables {
+  const run = plays.runOf(host.name);
+  const getMagic = (name: string): Node | undefined =>
+    name === 'group_names' && run.findJoined(step).groups.length > 0 ? run.scopeAt(step).getMagic(name) : undefined;
+  return { ...variables, getMagic };
+}
+
+function variablesAt(plays: Plays, step: Step, { host }: ResolvedHost): HostVariables {
+  const run = plays.runOf(host.name);
+  const values = new Map<string, Node | undefined>();
+  const isOpen = (name: string): boolean =>
+    name === 'groups' || name === 'group_names'
+      ? listCreated(plays.project).length > 0
+      : run.scopeAt(step).get(name) === undecided;
+  return {
+    get: (name) => memo(values, name, () => run.findValue(step, name)),
+    listNotes: (name) => (isOpen(name) ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : []),
+  };
 }
 
 interface OtherHosts {

@@ -103,7 +103,11 @@ function readPath(
 ): Read {
   const path: (string | number)[] = [name];
   const isOfAnsible = isMagic(scope, name);
-  const magic = isOfAnsible ? findMagicValue(inventory, scope.host, name) : undefined;
+  const given = scope.variables.getMagic?.(name);
+  const items = given?.kind === 'list' ? given.items : undefined;
+  const magic =
+    items?.flatMap((item) => (item.kind === 'string' ? item.value : [])) ??
+    (isOfAnsible ? findMagicValue(inventory, scope.host, name) : undefined);
   let node = isOfAnsible ? undefined : scope.variables.get(name);
   if (node === undefined) {
     const value = magic ?? describeUnset(scope, name);

@@ -265,14 +265,15 @@ function findAskedKeys(
       );
 }
 
-/** What the plays see follows the error. */
+/** A value that plays see is the answer, and comes before the error. */
 function withoutValue(
   error: string,
   { host, json }: ExplainRequest,
-  { text, data }: PlayAddition,
+  { text, data, hasValue }: PlayAddition,
 ): CommandResult {
   const stdout = json && text !== '' ? explanationToJson({ host, leaves: [], ...data }) : '';
-  return { exitCode: 1, stdout, stderr: json ? error : error + text };
+  const parts = hasValue === true ? [text, error] : [error, text];
+  return { exitCode: 1, stdout, stderr: json ? error : parts.join('') };
 }
 
 /** Throws a `Misuse` if the HOST operand is actually a variable path. */

@@ -16,6 +16,8 @@ import { asAgreeing } from '../../ansible/plays/agreeing-plays.js';
 import type { Step } from '../../ansible/plays/run.js';
 import { startOfPlay } from '../../ansible/plays/steps.js';
 import { askPlays, type VariableInScope } from '../../ansible/plays/variable-in-plays.js';
+import { containsTemplate } from '../../ansible/templates/convert-value.js';
+import { evaluateReads, type Subject } from '../inventory/evaluate-templates.js';
 import { findSetFor } from '../../ansible/analysis/definitions.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isNowhere, type Span } from '../../base/source/source.js';
@@ -51,6 +53,8 @@ export interface PlayAddition {
   readonly data: object;
   /** True if the named plays disagree, so that `text` is the whole answer. */
   readonly isDisputed?: boolean;
+  /** True if `text` shows a value that a play sees. */
+  readonly hasValue?: boolean;
 }
 
 type Answer = Pick<PlayAddition, 'leaves' | 'view' | 'warnings'>;
@@ -116,8 +120,11 @@ async function explainVariable(
   const layers = view?.hosts.flatMap((seen) => layersOf(seen, view.inventory)) ?? [];
   const shown = isDisputed ? [] : (answer.leaves ?? explainLeaves(layers, keys));
   const name = plays.nameInAnsible(keys[0] ?? '');
+  const listed = shown.length > 0 ? explanation : withUnreadValues(explanation);
+  const subject = async (): Promise<Subject> => ({ inventory: plays.inventory, shown: view ?? (await answer.view()), play: options });
   const report: PlaysReport = {
-    ...(shown.length > 0 ? explanation : withUnreadValues(explanation)),
+    ...listed,
+    results: listed.results.some(hasReadTemplate) ? await evaluateReads(await subject(), { keys, results: listed.results }) : listed.results,
     host: host.host.name,
     keys,
     shown,
@@ -128,7 +135,11 @@ async function explainVariable(
     isCertain: (play) => plays.appliesTo(play, host.host.name) === 'yes',
   };
   const head = isDisputed ? `${escapeControls(pathText(keys))} differs between the plays\n` : '';
-  return { ...answer, text: head + playsText(report), data: playsData(report), isDisputed };
+  return { ...answer, text: head + playsText(report), data: playsData(report), isDisputed, hasValue: report.results.some(({ leaves }) => leaves.length > 0) };
+}
+
+function hasReadTemplate({ leaves, reads }: PlayResult): boolean {
+  return reads.length > 0 && leaves.some(({ value }) => value !== undefined && containsTemplate(value));
 }
 
 interface PlayAnswer extends VariableInScope {

@@ -16,6 +16,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { explainResults } from '../../tools/query/explain/explain-templates.js';
 import type { LeafAddition } from '../../tools/query/explain/explain-text.js';
+import { withReadResults, type ReadQuestion } from '../../tools/query/explain/read-results.js';
 import { describeLeaves } from '../../tools/query/explain/result-text.js';
 import { evaluateHosts, type HostsEvaluation } from '../../tools/query/hosts/evaluate-hosts.js';
 import { lookUpValue, type NoValue } from '../../tools/query/show/look-up-value.js';
@@ -42,6 +43,18 @@ export async function describeTemplates(
     explainResults(shown.hosts.flatMap(listTasks), leaves, withReads),
   );
   return describeLeaves(results);
+}
+
+/** The results of the plays of `explain`, with what their templates give for each reader. */
+export async function evaluateReads(
+  { inventory, shown, play }: Subject,
+  question: Omit<ReadQuestion, 'host'>,
+): Promise<ReadQuestion['results']> {
+  const [host] = shown.hosts;
+  if (host === undefined) return question.results;
+  return await withTasks(inventory, shown, play, (listTasks, openStep) =>
+    withReadResults({ ...question, host }, listTasks, openStep),
+  );
 }
 
 export interface EvaluatedAnswer {

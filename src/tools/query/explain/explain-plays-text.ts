@@ -19,10 +19,12 @@ import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import {
   haveSameValue,
   keyOfWinners,
+  listDistinctReads,
   maxReads,
   placeOf,
   type PlayResult,
   type PlaysExplanation,
+  type VariableRead,
 } from './explain-plays.js';
 import {
   explainData,
@@ -189,11 +191,22 @@ function lostRows(
   return [...new Set(rows)];
 }
 
-function readRows({ reads }: PlayResult): readonly string[] {
-  const rows = [...reads.values()].map(({ span, through }) =>
-    row('read in', lineOf(span), ...(through ? [`through ${through}`] : [])),
+function readRows(own: PlayResult): readonly string[] {
+  // Readers with a result of their own are the news.
+  const reads = listDistinctReads(own).toSorted((a, b) => Number(isNew(b)) - Number(isNew(a)));
+  const rows = reads.map((read) =>
+    row(
+      'read in',
+      lineOf(read.span),
+      ...(read.through ? [`through ${read.through}`] : []),
+      ...(isNew(read) ? [`evaluated there: ${shorten(read.result?.text ?? '', 120)}`] : []),
+    ),
   );
   return rows.length > maxReads ? [...rows.slice(0, maxReads), row('read in', 'more files')] : rows;
+}
+
+function isNew({ result }: VariableRead): boolean {
+  return result?.isShown === false;
 }
 
 function countLines({ results, others, shown }: PlaysReport): readonly string[] {
@@ -228,15 +241,15 @@ export function playsData(report: PlaysReport): object {
     ...(value && { value: rawJson(nodeText(partAt(value, keys))) }),
     why: origin,
   });
-  const plays = results.map(({ scopes, leaves, possible, reads }) => ({
-    seen_by: scopes.map(scopeData),
-    ...explainData(host, leaves, true, {}),
+  const plays = results.map((result) => ({
+    seen_by: result.scopes.map(scopeData),
+    ...explainData(host, result.leaves, true, {}),
     host: undefined,
-    possible_values: [...possible.values()].map(possibleData),
-    reads: [...reads.values()]
+    possible_values: [...result.possible.values()].map(possibleData),
+    reads: listDistinctReads(result)
       .slice(0, maxReads)
-      .map(({ span, through }) => ({ place: locationData(span), through })),
-    more_reads: reads.size > maxReads,
+      .map(({ span, through, result: own }) => ({ place: locationData(span), through, evaluation: own?.data })),
+    more_reads: listDistinctReads(result).length > maxReads,
   }));
   const otherCount = others.reduce((sum, { scopes }) => sum + scopes.length, 0);
   return {

@@ -14,6 +14,7 @@ import {
   type VariableInPlays,
   type VariableInScope,
 } from '../../../ansible/plays/variable-in-plays.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import type { Span } from '../../../base/source/source.js';
@@ -26,6 +27,15 @@ export interface VariableRead {
   readonly step: Step;
   /** The variable that is read there, if it is another whose template reads this one. */
   readonly through: string | undefined;
+  /** Set if the value has templates: their result for this reader. */
+  readonly result?: ReadResult;
+}
+
+export interface ReadResult {
+  readonly text: string;
+  readonly data: object;
+  /** True if the explanation above the plays has the same result. */
+  readonly isShown: boolean;
 }
 
 export interface PlayResult {
@@ -37,8 +47,8 @@ export interface PlayResult {
   /** The layers of plays and roles that set the variable, in any of the scopes. */
   readonly layers: Set<Layer>;
   readonly possible: Map<string, PossibleValue>;
-  /** One for each file, and one more than `maxReads` if there are more. */
-  readonly reads: Map<string, VariableRead>;
+  /** The first in each file of each step. */
+  readonly reads: VariableRead[];
 }
 
 export interface PlaysExplanation {
@@ -117,8 +127,7 @@ function addPlay(run: Run, start: Step, { readers, through, isListed }: PlayRead
     addScope(run, start, isListed || !isReadOutside ? isOpen : () => false);
   for (const { step, spans } of readers) {
     const { reads } = addScope(run, step, step.task ? undefined : isOpen);
-    for (const span of spans)
-      if (reads.size <= maxReads) memo(reads, span.source.path, () => ({ span, step, through }));
+    for (const [span] of groupedBy(spans, ({ source }) => source).values()) reads.push({ span, step, through });
   }
 }
 
@@ -135,7 +144,7 @@ function addScope(
     leaves,
     layers: new Set(),
     possible: new Map(),
-    reads: new Map(),
+    reads: [],
   }));
   const isCovered = result.scopes.some(
     ({ play, use }) =>
@@ -157,6 +166,12 @@ export function placeOf({ source, start }: Span): string {
 /** Every play reads the settings of the connection. */
 function isReadByAnsible(name: string): boolean {
   return name.startsWith('ansible_');
+}
+
+/** One for each file and result. */
+export function listDistinctReads({ reads }: PlayResult): readonly VariableRead[] {
+  const alike = groupedBy(reads, ({ span, result }) => `${span.source.path}\n${result?.text ?? ''}`);
+  return [...alike.values()].map(([first]) => first);
 }
 
 export function keyOfWinners(leaves: readonly Leaf[]): string {

@@ -78,7 +78,7 @@ function lacksPlayVariable(reads: readonly ExplainedRead[], notes: readonly Resu
   });
 }
 
-function resultText({ value }: ExplainedResult): string {
+export function resultText({ value }: ExplainedResult): string {
   return value === undefined ? '(omitted)' : nodeText(withoutUnsafeMarks(value), true);
 }
 
@@ -123,7 +123,7 @@ function magicJson(value: string | readonly string[]): string {
     : `[${value.map((item) => JSON.stringify(item)).join(', ')}]`;
 }
 
-function resultData({ value, obstacles, notes, reads }: ExplainedResult): object {
+export function resultData({ value, obstacles, notes, reads }: ExplainedResult): object {
   const isWhole = value !== undefined && value.kind !== 'unknown';
   return {
     status: statusOf(value, obstacles.length > 0),
