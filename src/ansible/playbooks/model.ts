@@ -13,8 +13,6 @@ export interface Project {
   readonly playbooks: readonly Playbook[];
   /** The plays of all playbooks, each once, and those that stand for services. */
   readonly plays: readonly Play[];
-  /** The plays that are imported with a condition. */
-  readonly conditional: ReadonlySet<Play>;
   /** Equal folders give the same object. */
   readonly openFolder: (path: string) => PlaybookFolder;
   /** The playbooks that could not be read. */
@@ -27,6 +25,8 @@ export interface Playbook {
   readonly path: string;
   /** In the order in which they run, with those of imported playbooks. */
   readonly plays: readonly Play[];
+  /** Those that it imports with a condition. */
+  readonly conditional: ReadonlySet<Play>;
 }
 
 /** The folder of a playbook, with the settings that decide where its roles are. */

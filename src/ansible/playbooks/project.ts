@@ -10,7 +10,7 @@ import { findSourceFolders } from '../vars-files/play-settings.js';
 import { findPlaybookFiles, findRoot } from './find-playbooks.js';
 import { installedContentTest } from './installed-content.js';
 import { openPlaybookFolder } from './locations.js';
-import type { Play, PlaybookFolder, Project, RunCollections, ServicePlay } from './model.js';
+import type { PlaybookFolder, Project, RunCollections, ServicePlay } from './model.js';
 import { playReader } from './read-playbooks.js';
 import { openProjectFiles } from './project-files.js';
 import type { Files } from '../files/files.js';
@@ -86,14 +86,13 @@ function readProject(all: Files, request: ProjectRequest): Project {
           otherFiles: new Set(request.inventoryFiles),
         });
   const inRun = runFolderOpener();
-  const conditional = new Set<Play>();
-  const readPlays = playReader(files, conditional, (path, run) => {
+  const readPlays = playReader(files, (path, run) => {
     const folder = inRun(openFolder(dirname(path)), run);
     users.add(folder);
     return folder;
   });
   const playbooks = paths
-    .map((path) => ({ path, plays: readPlays(path) }))
+    .map((path) => ({ path, ...readPlays(path) }))
     .filter(({ plays }) => plays.length > 0);
   const plays = [...new Set(playbooks.flatMap((playbook) => playbook.plays))];
   return {
@@ -102,7 +101,6 @@ function readProject(all: Files, request: ProjectRequest): Project {
     inventoryFolders,
     playbooks,
     plays,
-    conditional,
     openFolder,
     gaps: files.gaps(),
     isNamed: named.length > 0,

@@ -8,7 +8,7 @@ import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { findCollectionAround, findCollectionPlaybook } from './collections.js';
 import { mapsOf, textOf } from './fields.js';
 import { resolveOnLoading } from './loading-names.js';
-import type { Play, PlaybookFolder, RunCollections } from './model.js';
+import type { Play, Playbook, PlaybookFolder, RunCollections } from './model.js';
 import { isTemplated } from './name-pattern.js';
 import { noteWrongKind, type ProjectFiles } from './project-files.js';
 import { isOptional } from './tasks.js';
@@ -18,35 +18,34 @@ export const maxDepth = 64;
 const maxImports = 2000;
 
 /** The plays of a playbook, and Ansible's default collection after it has read them. */
-interface ReadPlays {
-  readonly plays: readonly Play[];
+interface ReadPlays extends Omit<Playbook, 'path'> {
   readonly last: string | undefined;
 }
 
 type FolderOpener = (path: string, run?: RunCollections) => PlaybookFolder;
 
-/** Returns a function that lists the plays of a playbook. It adds those of an import with a condition to `conditional`. */
+/** Returns a function that lists the plays of a playbook. */
 export function playReader(
   files: ProjectFiles,
-  conditional: Set<Play>,
   folderOf: FolderOpener,
-): (path: string) => readonly Play[] {
+): (path: string) => Omit<Playbook, 'path'> {
   const { system } = files;
-  const read = importReader(files, conditional, folderOf);
+  const read = importReader(files, folderOf);
   return (path) => {
     const folder = folderOf(path);
     const hasCollections =
       system.kindOf(join(folder.path, 'collections', 'ansible_collections')) === 'folder';
     const own = findCollectionAround(system, folder, path);
     const run = { atLoad: own, atEnd: own, start: hasCollections ? folder.path : undefined };
-    const { plays, last } = read(path, [], run);
-    return last === own ? plays : read(path, [], { ...run, atEnd: last }).plays;
+    const first = read(path, [], run);
+    const { plays, conditional } =
+      first.last === own ? first : read(path, [], { ...run, atEnd: first.last });
+    return { plays, conditional };
   };
 }
 
 function importReader(
   files: ProjectFiles,
-  conditional: Set<Play>,
   folderOf: FolderOpener,
 ): (path: string, importVars: readonly MapNode[], run: RunCollections) => ReadPlays {
   const { system } = files;
@@ -62,6 +61,7 @@ function importReader(
       if (root !== undefined && root.kind !== 'list' && root.kind !== 'null')
         noteWrongKind(files, root, 'a list of plays');
       let last = run.atLoad;
+      const conditional = new Set<Play>();
       const plays = (root?.kind === 'list' ? mapsOf(root) : []).flatMap((node): readonly Play[] => {
         const folder = folderOf(path, { ...run, atLoad: last });
         const target = node.entries.find(
@@ -76,12 +76,12 @@ function importReader(
         const atLoad = findCollectionAround(system, folder, next) ?? last;
         const imported = read(next, vars, { ...run, atLoad });
         last = imported.last;
-        if (nodeAt(node, 'when') !== undefined || isOptional(node))
-          for (const play of imported.plays) conditional.add(play);
+        for (const play of hasCondition(node) ? imported.plays : imported.conditional)
+          conditional.add(play);
         return imported.plays;
       });
       open.delete(system.realPath(path));
-      return { plays: keepFirstAndLast(plays), last };
+      return { plays: keepFirstAndLast(plays), conditional, last };
     });
   };
   const follow = (
@@ -100,6 +100,10 @@ function importReader(
     return undefined;
   };
   return read;
+}
+
+function hasCondition(node: Node): boolean {
+  return nodeAt(node, 'when') !== undefined || isOptional(node);
 }
 
 /** A play that runs several times keeps its first and its last position. */

@@ -6,7 +6,7 @@
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere, spanOf, type Span } from '../../base/source/source.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { conditionAt } from '../../inventory/expr/expressions.js';
 import { scanJinja } from '../../inventory/expr/scan-jinja.js';
 import { containsTemplate } from '../templates/convert-value.js';
@@ -24,6 +24,8 @@ export interface NameScope {
   readonly get: (name: string) => Node | undefined;
   /** Ansible's own variables, as far as they are known. */
   readonly getMagic: (name: string) => Node | undefined;
+  /** If `group_names` is not known, but is one of a few lists. */
+  readonly listGroupNames?: () => readonly Node[];
   /** The hosts of a group. Without it, `groups` is not known. */
   readonly getGroup?: (name: string) => Node | undefined;
 }
@@ -69,7 +71,7 @@ export function createResolver(readController?: () => Controller): Resolver {
   // An evaluator cannot be entered twice, and reading a variable may evaluate an earlier task.
   const levels = new Map<number, (scope: NameScope) => readonly [Evaluator, TemplateScope]>();
   const openLevel = (): ((scope: NameScope) => readonly [Evaluator, TemplateScope]) => {
-    const evaluator = createEvaluator(inventory, { parsed });
+    const evaluator = createEvaluator(inventory, { parsed, isForNames: true });
     return oncePerObject((scope: NameScope) => [evaluator, openScope(evaluator, scope)] as const);
   };
   let depth = 0;
@@ -90,21 +92,38 @@ export function createResolver(readController?: () => Controller): Resolver {
     const isCertain = result?.notes.every(({ kind }) => kind === 'assumption') === true;
     return isCertain && result.kind === 'value' ? result.value : undefined;
   };
+  const decide: Resolver['decide'] = (scope, span) => {
+    if (span.kind === 'bool') return span.value;
+    if (span.kind !== 'string' || isTemplated(span.value) || isSensitive(span)) return undefined;
+    const condition = conditionAt({ value: span.value, span });
+    if (!condition.ok) return undefined;
+    const result = run(scope, (own, at) => own.evaluateExpression(at, condition.value, span));
+    // A condition on a variable that nothing sets is there for `-e`.
+    const isCertain = result?.kind === 'value' && result.notes.length === 0;
+    return isCertain && result.value.kind === 'bool' ? result.value.value : undefined;
+  };
   return {
     evaluate,
-    decide(scope, span) {
-      if (span.kind === 'bool') return span.value;
-      if (span.kind !== 'string' || isTemplated(span.value) || isSensitive(span)) return undefined;
-      const condition = conditionAt({ value: span.value, span });
-      if (!condition.ok) return undefined;
-      const result = run(scope, (own, at) => own.evaluateExpression(at, condition.value, span));
-      // A condition on a variable that nothing sets is there for `-e`.
-      const isCertain = result?.kind === 'value' && result.notes.length === 0;
-      return isCertain && result.value.kind === 'bool' ? result.value.value : undefined;
+    decide(scope, condition) {
+      const lists = textOf(condition)?.includes('group_names')
+        ? scope.listGroupNames?.()
+        : undefined;
+      const scopes = lists?.length
+        ? lists.map((groups) => withMagic(scope, mapAt(groups, [['group_names', groups]])))
+        : [scope];
+      const [first, ...others] = scopes.map((own) => decide(own, condition));
+      return others.every((other) => other === first) ? first : undefined;
     },
     resolve: (scope, name, span) =>
       resolveParts(name, scope, (text) => textOf(evaluate(scope, templateAt(span, text)))),
   };
+}
+
+/** The scope with variables that beat all others, such as the item of a loop. */
+export function withMagic(scope: NameScope, vars: MapNode | undefined): NameScope {
+  return vars
+    ? { ...scope, getMagic: (name) => findEntry(vars, name)?.value ?? scope.getMagic(name) }
+    : scope;
 }
 
 /** The evaluator has no inventory here, so it must not answer for Ansible's variables itself. */
@@ -168,7 +187,10 @@ function resolveParts(
     if (isFollowed && ++followed <= maxFollowed) return resolve(value.value);
     const result = code === '' ? undefined : evaluateText(`{{ ${code} }}`);
     if (result !== undefined) return result;
-    reach = reach !== 'open' && (code === '' ? choosesWords(text) : readsOnlyFacts(code)) ? 'fitting' : 'open';
+    reach =
+      reach !== 'open' && (code === '' ? choosesWords(text) : readsOnlyFacts(code))
+        ? 'fitting'
+        : 'open';
     return `{{ ${code} }}`;
   };
   const evaluateText = (text: string): string | undefined => {

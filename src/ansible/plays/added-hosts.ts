@@ -35,7 +35,9 @@ export function listAdditions(
 ): Additions {
   const play = 'play' in scope ? scope.play : scope;
   const { plays, certain } = findEarlierPlays(project, play, additions);
-  const unordered = plays.filter((other) => runsBefore(project, play, other));
+  const unordered = plays.filter(
+    (other) => !certain.has(other) && runsBefore(project, play, other),
+  );
   const earlier = plays.filter((other) => !unordered.includes(other));
   const own = 'play' in scope && mayHave(project, play, additions) ? [scope] : [];
   const turns = [...earlier, ...own].flatMap((part) => {

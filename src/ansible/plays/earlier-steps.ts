@@ -2,8 +2,9 @@
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { textOf } from '../playbooks/fields.js';
-import type { Play, Project, TaskScope } from '../playbooks/model.js';
+import type { Play, Playbook, Project, TaskScope } from '../playbooks/model.js';
 import type { Gap } from '../playbooks/project-files.js';
+import { keepLast } from '../playbooks/scopes.js';
 import { runsBefore } from '../playbooks/run-time.js';
 import { isBefore, isStep, isTaskStep, type Run, type Step, type TaskStep } from './run.js';
 import { isInclude } from './steps.js';
@@ -35,10 +36,11 @@ export function listEarlier(run: Run, scope: TaskScope | Play, filter: StepFilte
   const play = 'play' in scope ? scope.play : scope;
   const { plays, certain } = findEarlierPlays(project, play, filter);
   const parts = plays.map((other): EarlierSteps => {
-    if (runsBefore(project, play, other)) return { ...none, unordered: [other] };
+    if (!certain.has(other) && runsBefore(project, play, other))
+      return { ...none, unordered: [other] };
     const applies = run.appliesTo(other);
     if (applies === 'no') return none;
-    const own = listOwn(run, other, filter);
+    const own = run.keep(other, filter, () => listOwn(run, other, filter), none);
     if (applies === 'yes' && certain.has(other)) return own;
     return { ...own, steps: own.steps.map(({ step }) => ({ step, isCertain: false })) };
   });
@@ -61,10 +63,7 @@ export function listOwn(run: Run, part: TaskScope | Play, filter: StepFilter): E
   const isWhole = !('play' in part);
   const start = own && steps.length > 0 ? findStart(run, own) : [];
   const isCertain = (step: Step): boolean =>
-    (isWhole || isBefore(step.position, start)) &&
-    !(isWhole && run.project.conditional.has(play)) &&
-    !repeats.has(step) &&
-    !mayHaveEnded(run, step);
+    (isWhole || isBefore(step.position, start)) && !repeats.has(step) && !mayHaveEnded(run, step);
   return {
     steps: steps.filter(isTaskStep).map((step) => ({ step, isCertain: isCertain(step) })),
     unordered: isComplete && own?.isOutOfOrder !== true ? [] : [play],
@@ -118,12 +117,15 @@ interface EarlierPlays {
   readonly certain: ReadonlySet<Play>;
 }
 
-/** Each list of plays that run one after the other, for each of its plays. */
+/** For each play, the runs that have it. Named playbooks run one after the other. */
 const listRuns = oncePerObject(({ playbooks, isNamed }: Project) => {
-  const runs = playbooks.map(({ plays }) => plays);
-  const byPlay = new Map<Play, (readonly Play[])[]>();
-  for (const plays of isNamed ? [runs.flat()] : runs)
-    for (const play of new Set(plays)) memo(byPlay, play, () => []).push(plays);
+  const conditional = new Set(playbooks.flatMap((playbook) => [...playbook.conditional]));
+  const runs = isNamed
+    ? [{ plays: playbooks.flatMap(({ plays }) => plays), conditional }]
+    : playbooks;
+  const byPlay = new Map<Play, Omit<Playbook, 'path'>[]>();
+  for (const run of runs)
+    for (const play of new Set(run.plays)) memo(byPlay, play, () => []).push(run);
   return byPlay;
 });
 
@@ -134,16 +136,23 @@ const earlierPlays = oncePerObject((_project: Project) =>
 /** Only those that may have steps for the filter. */
 export function findEarlierPlays(project: Project, play: Play, filter: StepFilter): EarlierPlays {
   return memo(earlierPlays(project)(filter), play, () => {
-    const lists = (listRuns(project).get(play) ?? []).flatMap((plays) =>
+    const runs = listRuns(project).get(play) ?? [];
+    const lists = runs.flatMap(({ plays }) =>
       [...new Set([plays.indexOf(play), plays.lastIndexOf(play)])].map((index) =>
         plays.slice(0, index).filter((other) => mayHave(project, other, filter)),
       ),
     );
     const sets = lists.map((list) => new Set(list));
-    const common = lists.map((list) => list.filter((other) => sets.every((set) => set.has(other))));
+    const isCommon = oncePerObject(
+      (other: Play) =>
+        sets.every((set) => set.has(other)) &&
+        !runs.some(({ conditional }) => conditional.has(other)),
+    );
+    const common = lists.map((list) => keepLast(list.filter(isCommon)));
     const [first = []] = common;
     const isOrdered = common.every(
-      (list) => list.length === first.length && list.every((other, index) => other === first[index]),
+      (list) =>
+        list.length === first.length && list.every((other, index) => other === first[index]),
     );
     const certain = new Set(isOrdered ? first : []);
     // A play that only some playbooks have may come after any of the others.

@@ -3,19 +3,27 @@
  * evaluates only what a question needs, and each name reads only what was set before it.
  */
 import { memo, once } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { nowhere } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { findDecidingLayer } from '../layers/fold.js';
 import type { ReadInventory } from '../output/read-back.js';
 import type { VarsSource } from '../playbooks/role-order.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
-import { undecided, type NameScope, type Resolver } from '../playbooks/resolve-name.js';
+import { listAt, undecided, type NameScope, type Resolver } from '../playbooks/resolve-name.js';
 import { findSetters, runsBefore } from '../playbooks/run-time.js';
 import { addLinks, rankGroups, type GroupLinks } from '../vars-files/precedence.js';
 import { listAdditions, type FindAdder } from './added-hosts.js';
 import { findCertain } from './certain-value.js';
 import { listOwn, type EarlierStep } from './earlier-steps.js';
 import type { FolderViews, Joined } from './folder-views.js';
-import { listJoinable, toJoined, viewJoinable, type JoinableView } from './joinable-layers.js';
+import {
+  listJoinable,
+  listJoinings,
+  toJoined,
+  viewJoinable,
+  type JoinableView,
+} from './joinable-layers.js';
 import { listJoins, type Join } from './joined-groups.js';
 import { listLasting, sourceOfSetter } from './lasting-vars.js';
 import { listSetByOthers } from './set-by-others.js';
@@ -116,6 +124,7 @@ const blindScope: NameScope = { get: () => undecided, getMagic: () => undefined 
 
 interface DescribedHost extends PlayHost {
   readonly viewJoinable?: () => JoinableView | undefined;
+  readonly listGroupNames?: () => readonly Node[];
 }
 
 function describeHost(context: RunContext, run: HostRun, scope: TaskScope): DescribedHost {
@@ -149,6 +158,11 @@ function describeHost(context: RunContext, run: HostRun, scope: TaskScope): Desc
       },
       varsFiles: new Map(),
       viewJoinable: view,
+      listGroupNames: once(() =>
+        listJoinings(joined(), possible).map((own) =>
+          listAt(nowhere, listGroupNames(context, host, own).toSorted(byCodePoint)),
+        ),
+      ),
     };
   };
   // Steps between which the host joins no group share it.
@@ -231,7 +245,7 @@ function openScope(context: RunContext, run: HostRun, step: Step, viewpoint: Vie
   const { project } = context;
   const { play } = step;
   const withoutHost = viewpoint === 'loading' ? noHost : anyHost;
-  const described = once(() =>
+  const described = once((): DescribedHost =>
     viewpoint === 'host' ? describeHost(context, run, step) : withoutHost,
   );
   const listLayers = (name: string): ScopeLayers =>
@@ -258,6 +272,7 @@ function openScope(context: RunContext, run: HostRun, step: Step, viewpoint: Vie
   return {
     get: (name) => memo(values, name, find),
     getMagic: (name) => findMagic(project, step, described(), name),
+    listGroupNames: () => described().listGroupNames?.() ?? [],
     getGroup: (name) => readGroup(project, context.read(), step, name),
   };
 }

@@ -72,3 +72,18 @@ export function listJoinable(
   );
   return layers.slice(top + 1).filter((layer) => joins.has(layer));
 }
+
+const maxOpenGroups = 4;
+
+/** Each way in which some possible joins can turn out. Empty if there are none or too many, or a name is not known. */
+export function listJoinings(joined: Joined, possible: readonly Join[]): readonly Joined[] {
+  const open = new Map(possible.map((join) => [join.group, join]));
+  for (const group of joined.groups) open.delete(group);
+  if (open.size === 0 || open.size > maxOpenGroups || open.has(undefined)) return [];
+  let choices: (readonly Join[])[] = [[]];
+  for (const join of open.values()) choices = choices.flatMap((own) => [own, [...own, join]]);
+  return choices.map((joins) => {
+    const { groups, links } = toJoined(joins, joined.groups);
+    return { groups, links: [...joined.links, ...links] };
+  });
+}

@@ -32,6 +32,11 @@ export function listJoins(
   added: Additions,
 ): readonly Join[] {
   const { steps, unordered } = listEarlier(run, scope, groupings);
+  // A task that runs again, as in a playbook that is imported twice, is taken to name the same groups.
+  const evaluated = new Set<unknown>([
+    ...steps.map(({ step }) => step.node),
+    'node' in scope && scope.node,
+  ]);
   return [
     ...steps.flatMap(({ step, isCertain }) => {
       const joins = run.keep(
@@ -44,7 +49,7 @@ export function listJoins(
     }),
     ...added.turns.flatMap(readAddHost),
     ...listCreated(run.project, unordered)
-      .filter(({ how }) => how === 'group_by')
+      .filter(({ how, span }) => how === 'group_by' && !evaluated.has(span))
       .map(asGuess),
     ...guessAdded(run.project, host, added.unordered),
   ];
@@ -53,7 +58,9 @@ export function listJoins(
 const asPossible = oncePerObject((join: Join): Join => ({ ...join, isCertain: false }));
 
 function asGuess(created: Created): Join {
-  return { ...created, parents: [], isCertain: false };
+  const [[group, ...rest] = []] = created.patterns;
+  const isNamed = group !== undefined && rest.length === 0 && !created.isOpen;
+  return { ...created, ...(isNamed && { group }), parents: [], isCertain: false };
 }
 
 function guessAdded(project: Project, host: string, plays: readonly Play[]): readonly Join[] {

@@ -17,7 +17,7 @@ import { listEarlier } from './earlier-steps.js';
 import { findReach, hasFlag, listRounds, type Turn } from './rounds.js';
 import { isStep, isTaskStep, type Run, type Step, type TaskStep } from './run.js';
 import { ifItRuns, readAssigned, readLoaded } from './task-results.js';
-import { walkSteps, type StepFilter } from './walk-steps.js';
+import { leadsOn, walkSteps, type StepFilter } from './walk-steps.js';
 
 /** Lowest first. With a name, tasks that cannot set it are left out. */
 export function listLasting(run: Run, scope: TaskScope, name?: string): readonly VarsSource[] {
@@ -81,15 +81,22 @@ const loads: StepFilter = {
   accepts: ({ task }) => task?.action === 'include_vars',
 };
 
-const filters = oncePerObject(
-  (_files: Project['files']) => new Map<string | undefined, StepFilter>(),
-);
+const filters = oncePerObject((_project: Project) => new Map<string | undefined, StepFilter>());
 
-function settersOf({ files }: Project, name: string | undefined): StepFilter {
-  return memo(filters(files), name, () => ({
+const setsFacts = (text: string): boolean => text.includes('set_fact') || text.includes('register');
+
+/** The tasks that set any variable, or the files that have them if these lead nowhere else. */
+const anySetters = oncePerObject((project: Project): StepFilter => ({
+  test: setsFacts,
+  accepts: ({ task, path }) =>
+    task ? listNames(task).length > 0 : path !== undefined && !leadsOn(project, path),
+}));
+
+function settersOf(project: Project, name: string | undefined): StepFilter {
+  return memo(filters(project), name, () => ({
+    within: anySetters(project),
     test: (text) =>
-      /set_fact|register/.test(text) &&
-      (name === undefined || hasWord(text, name) || computesDefinitions(text)),
+      setsFacts(text) && (name === undefined || hasWord(text, name) || computesDefinitions(text)),
     accepts: ({ task }) =>
       task !== undefined && listNames(task).some((key) => name === undefined || mayBe(key, name)),
   }));

@@ -2,10 +2,16 @@
 import { oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, mapsOf, textOf } from '../playbooks/fields.js';
 import type { Gap } from '../playbooks/project-files.js';
-import { mapAt, textAt, undecidedAt, type NameScope } from '../playbooks/resolve-name.js';
+import {
+  mapAt,
+  textAt,
+  undecidedAt,
+  withMagic,
+  type NameScope,
+} from '../playbooks/resolve-name.js';
 import { isOptional, type Task } from '../playbooks/tasks.js';
 import { findFirst } from './find-named.js';
 import type { Reach, Run, Step, TaskStep, Viewpoint } from './run.js';
@@ -50,9 +56,7 @@ export function listRounds(run: Run, step: Step, viewpoint?: Viewpoint): readonl
     const number: Node =
       at === undefined ? undecidedAt(loop) : { source, start, end, kind: 'int', value: at };
     const vars = mapAt(loop.value, [[item, value], ...(index ? [[index, number] as const] : [])]);
-    const getMagic = (name: string): Node | undefined =>
-      findEntry(vars, name)?.value ?? scope.getMagic(name);
-    return { scope: { ...scope, getMagic }, vars, isGuess };
+    return { scope: withMagic(scope, vars), vars, isGuess };
   };
   const located = findFirst(run, step, scope, loop);
   if (located !== undefined) {
@@ -135,10 +139,7 @@ function reachIncluded(run: Run, included: Step): Reach {
   const { parent, round, isGuess = false } = included;
   const find = (): Reach => {
     if (parent === undefined) return 'yes';
-    const outer = run.scopeAt(parent);
-    const getMagic = (name: string): Node | undefined =>
-      (round && findEntry(round, name)?.value) ?? outer.getMagic(name);
-    return findReach(run, parent, { scope: { ...outer, getMagic }, isGuess });
+    return findReach(run, parent, { scope: withMagic(run.scopeAt(parent), round), isGuess });
   };
   return run.keep<Reach>(reachIncluded, included, find, 'may');
 }

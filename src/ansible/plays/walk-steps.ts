@@ -1,10 +1,12 @@
 /** Lists the steps of a play that a question is about. It enters only the roles and files that can have any. */
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import { textAt, type Span } from '../../base/source/source.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { textAt, type Source, type Span } from '../../base/source/source.js';
 import type { Play, Project, RoleUse, TaskScope } from '../playbooks/model.js';
 import type { Gap, TextTest } from '../playbooks/project-files.js';
 import { listTaskFiles } from '../playbooks/scope-files.js';
 import { includesSomething, linksOf, type Links } from '../playbooks/scopes.js';
+import { maxDepth } from '../playbooks/read-playbooks.js';
 import { isBefore, listLeading, type Run, type Step } from './run.js';
 import {
   dependsOnRun,
@@ -22,6 +24,11 @@ export interface StepFilter {
   readonly accepts: (step: Step) => boolean;
   /** Whether any task of a role, or of the play outside its roles, may be one, whatever its text. */
   readonly isWhole?: (scope: TaskScope) => boolean;
+  /**
+   * A filter that accepts all tasks of this one, or the files that have them. Many filters then share its
+   * walk. A file that it accepts is not entered.
+   */
+  readonly within?: StepFilter;
   readonly skipsRoles?: boolean;
   readonly isFirstEnough?: boolean;
 }
@@ -43,7 +50,11 @@ const shared = oncePerObject((_filter: StepFilter) => new WeakMap<Play, Walk | u
 
 /** The steps if they are the same for all hosts, and otherwise undefined. */
 export function walkForAll(project: Project, play: Play, filter: StepFilter): Walk | undefined {
-  return memo(shared(filter), play, () => walk(project, play, filter));
+  return memo(shared(filter), play, () => {
+    if (filter.within === undefined) return openWalk(project, play, filter)(undefined);
+    const wider = walkForAll(project, play, filter.within);
+    return wider && narrow(project, wider, filter);
+  });
 }
 
 /**
@@ -56,12 +67,35 @@ export function walkSteps(
   filter: StepFilter,
   until?: readonly number[],
 ): Walk {
-  const all = walkForAll(run.project, play, filter);
-  const own = (): Walk => walk(run.project, play, filter, { run, until }) ?? unfinished;
-  if (until === undefined) return all ?? run.keep(filter, play, own, unfinished);
-  return all
-    ? { ...all, steps: all.steps.filter((step) => isBefore(step.position, until)) }
-    : own();
+  const { project } = run;
+  const all = walkForAll(project, play, filter);
+  if (all !== undefined)
+    return until
+      ? { ...all, steps: all.steps.filter((step) => isBefore(step.position, until)) }
+      : all;
+  if (filter.within !== undefined)
+    return narrow(project, walkSteps(run, play, filter.within, until), filter);
+  const advance = run.keep(filter, play, () => openWalk(project, play, filter, run), undefined);
+  return advance?.(until) ?? unfinished;
+}
+
+const narrowed = oncePerObject((_filter: StepFilter) => new WeakMap<Step, Branches>());
+
+function narrow(project: Project, wider: Walk, filter: StepFilter): Walk {
+  const [steps, repeats, gaps] = [[] as Step[], new Set<Step>(), [...wider.gaps]];
+  const enter = (step: Step): Branches => {
+    if (step.kind !== 'file') return { steps: filter.accepts(step) ? [step] : [], gaps: [] };
+    if (!project.files.readIf(step.path ?? '', filter.test)) return { steps: [], gaps: [] };
+    const below = listWritten(project, step);
+    return { ...below, steps: below.steps.filter(filter.accepts) };
+  };
+  for (const outer of wider.steps) {
+    const own = memo(narrowed(filter), outer, enter);
+    pushAll(steps, own.steps);
+    pushAll(gaps, own.gaps);
+    for (const step of wider.repeats.has(outer) ? own.steps : []) repeats.add(step);
+  }
+  return { ...wider, steps, repeats, gaps };
 }
 
 const unfinished: Walk = {
@@ -73,76 +107,102 @@ const unfinished: Walk = {
 };
 
 const maxVisits = 200_000;
-const maxDepth = 200;
 /** Roles that depend on each other in many ways are entered this often. */
 const maxRepeats = 8;
 
-function walk(
+/**
+ * Returns a function that goes on up to a position, and gives what lies before it. Without a run, it gives
+ * nothing if the host matters.
+ */
+function openWalk(
   project: Project,
   play: Play,
   filter: StepFilter,
-  { run, until }: { readonly run?: Run; readonly until?: readonly number[] | undefined } = {},
-): Walk | undefined {
-  const steps: Step[] = [];
-  const [repeats, gaps, resolved] = [new Set<Step>(), new Set<Gap>(), new Set<Span>()];
-  const [mayHold, limits] = [holdTest(project, filter), openLimits(project)];
-  const state = { needsHost: false, isDone: false };
-  const listBelow = (step: Step): Branches | undefined => {
-    if (!dependsOnRun(step)) return listWritten(project, step);
-    if (!hasTemplatedName(step) && !listWritten(project, step).steps.some(mayHold))
-      return undefined;
-    resolved.add(step.node);
-    state.needsHost ||= run === undefined;
-    return run && listResolved(run, step);
+  run?: Run,
+): (until: readonly number[] | undefined) => Walk | undefined {
+  const [repeats, resolved] = [new Set<Step>(), new Set<Span>()];
+  const [steps, gaps, skipped]: [Step[], (readonly [Step, Gap])[], Step[]] = [[], [], []];
+  const [mayHold, limits] = [holdTest(project, filter), openLimits(project, skipped)];
+  let waiting: (readonly [step: Step, isInRepeat: boolean])[] = [
+    [startOfPlay(project, play), false],
+  ];
+  const needsRun = (step: Step): boolean =>
+    dependsOnRun(step) &&
+    (hasTemplatedName(step) || listWritten(project, step).steps.some(mayHold));
+  const visit = (step: Step, isRepeat: boolean): boolean => {
+    const isAccepted = filter.accepts(step);
+    if (isAccepted) steps.push(step);
+    if (isAccepted && isRepeat) repeats.add(step);
+    if (isAccepted && filter.isFirstEnough === true) waiting = [];
+    if (isAccepted && (step.kind === 'file' || filter.isFirstEnough === true)) return true;
+    const below = needsRun(step) ? run && listResolved(run, step) : listWritten(project, step);
+    if (hasTemplatedName(step)) resolved.add(step.node);
+    for (const gap of below?.gaps ?? []) gaps.push([step, gap]);
+    for (const next of below?.steps.toReversed() ?? [])
+      if (mayHold(next)) waiting.push([next, isRepeat]);
+    return below !== undefined;
   };
-  const visit = (step: Step, isInRepeat: boolean): void => {
-    state.isDone ||= until !== undefined && !isBefore(step.position, until);
-    const entry =
-      state.isDone || state.needsHost || !mayHold(step) ? undefined : limits.enter(step);
-    if (entry === undefined) return;
-    const isRepeat = isInRepeat || entry === 'repeat';
-    if (filter.accepts(step)) {
-      steps.push(step);
-      if (isRepeat) repeats.add(step);
-      state.isDone ||= filter.isFirstEnough === true;
+  const collect = (isWanted: (step: Step) => boolean): Walk => ({
+    steps: steps.filter(isWanted),
+    repeats,
+    gaps: [
+      ...new Set([
+        ...gaps.flatMap(([step, gap]) => (isWanted(step) ? gap : [])),
+        ...limits.listGaps(play),
+      ]),
+    ],
+    resolved,
+    isComplete: !skipped.some(isWanted),
+  });
+  const collectAll = once(() => collect(() => true));
+  let depth = 0;
+  return (until) => {
+    const isWanted = ({ position }: Step): boolean =>
+      until === undefined || isBefore(position, until);
+    // While a name is evaluated, the walk stands at its task.
+    if (depth > 0) return until && collect(isWanted);
+    depth++;
+    for (let next = waiting.at(-1); next && isWanted(next[0]); next = waiting.at(-1)) {
+      waiting.pop();
+      const entry = limits.enter(next[0]);
+      if (entry !== undefined && !visit(next[0], next[1] || entry === 'repeat')) return undefined;
     }
-    const below = state.isDone ? undefined : listBelow(step);
-    for (const gap of below?.gaps ?? []) gaps.add(gap);
-    for (const next of below?.steps ?? []) visit(next, isRepeat);
+    depth--;
+    return until === undefined ? collectAll() : collect(isWanted);
   };
-  visit(startOfPlay(project, play), false);
-  const { isComplete, isExhausted } = limits.state;
-  if (isExhausted)
-    gaps.add(
-      project.files.note('limit', 'tasks', play.node, 'a play has too many tasks to follow'),
-    );
-  return state.needsHost ? undefined : { steps, repeats, gaps: [...gaps], resolved, isComplete };
 }
 
 interface Limits {
   /** Undefined if the step is not to be entered. `repeat` is a role that Ansible may skip, as it has run before. */
   enter(step: Step): 'first' | 'repeat' | undefined;
-  readonly state: { isComplete: boolean; isExhausted: boolean };
+  listGaps(play: Play): readonly Gap[];
 }
 
-/** Keeps the work of one walk linear. */
-function openLimits(project: Project): Limits {
+/** Keeps the work of one walk linear. It adds the steps that it cannot follow to `skipped`. */
+function openLimits(project: Project, skipped: Step[]): Limits {
   const counts = new Map<unknown, number>();
   const count = (key: unknown): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
-  const state = { isComplete: true, isExhausted: false };
-  let visits = 0;
+  let [visits, isExhausted] = [0, false];
   // Each file of a role may be a candidate for a name in each of the others.
   const isGuessedAgain = (step: Step): boolean =>
     step.isGuess === true &&
     listLeading(step).filter((own) => own.isGuess).length > 1 &&
     count(step.path ?? step.use?.role.path) > 1;
   return {
-    state,
+    listGaps: ({ node }) =>
+      isExhausted
+        ? [project.files.note('limit', 'tasks', node, 'a play has too many tasks to follow')]
+        : [],
     enter(step) {
       const { use, kind, position } = step;
-      state.isExhausted ||= ++visits > maxVisits || position.length > maxDepth;
-      if (state.isExhausted || isGuessedAgain(step) || isRecursive(project)(step)) {
-        state.isComplete = false;
+      isExhausted ||= ++visits > maxVisits;
+      if (
+        isExhausted ||
+        position.length > 2 * maxDepth ||
+        isGuessedAgain(step) ||
+        isRecursive(project)(step)
+      ) {
+        skipped.push(step);
         return undefined;
       }
       if (kind !== 'role' || use === undefined || use.args !== undefined) return 'first';
@@ -187,7 +247,7 @@ function holdTest(project: Project, filter: StepFilter): (step: Step) => boolean
     const passes = (path: string): boolean =>
       memo(answers, path, () => {
         const source = project.files.readIf(path, () => true);
-        return source === undefined || test(source.text) || namesByTemplate(source.text);
+        return source === undefined || test(source.text) || namesByTemplate(source);
       });
     const byLinks = new Map<Links, boolean>();
     const roleHolds = ({ play, use }: TaskScope): boolean =>
@@ -201,17 +261,30 @@ function holdTest(project: Project, filter: StepFilter): (step: Step) => boolean
         return skipsRoles !== true || step.task?.action.endsWith('_role') !== true;
       if (step.kind === 'role') return skipsRoles !== true && roleHolds(step);
       if (step.path === undefined || passes(step.path) || isWhole?.(step) === true) return true;
-      return project.files.readIf(step.path, includesSomething) !== undefined;
+      return leadsOn(project, step.path);
     };
   });
 }
 
-/** May be true for a text without such a task. */
-const namesByTemplate = (text: string): boolean =>
-  includesSomething(text) &&
-  /(?:(?:include|import)(?:_tasks|_role)?["']? *:|\bfile["']? *[:=]|_from["']? *[:=])[^\n]*\{[{%]|(?:_tasks|_role)["']? *:[^\n]*(?:\n[^\n]*){0,4}?\b(?:name|role)["']? *:[^\n]*\{[{%]|(?:_tasks|file) *: *[>|]|\baction *:/.test(
-    text,
+const leading = oncePerObject((_files: Project['files']) => new Map<string, boolean>());
+
+/** Whether a task file may include a role or another file. */
+export function leadsOn({ files }: Project, path: string): boolean {
+  return memo(
+    leading(files),
+    path,
+    () => files.readIf(path, (text) => !includesSomething(text)) === undefined,
   );
+}
+
+/** May be true for a text without such a task. */
+const namesByTemplate = oncePerObject(
+  ({ text }: Source): boolean =>
+    includesSomething(text) &&
+    /(?:(?:include|import)(?:_tasks|_role)?["']? *:|\bfile["']? *[:=]|_from["']? *[:=])[^\n]*\{[{%]|(?:_tasks|_role)["']? *:[^\n]*(?:\n[^\n]*){0,4}?\b(?:name|role)["']? *:[^\n]*\{[{%]|(?:_tasks|file) *: *[>|]|\baction *:/.test(
+      text,
+    ),
+);
 
 const reached = new WeakMap<Links, readonly TaskScope[]>();
 

@@ -83,9 +83,9 @@ export async function withTasks<T>(
         (own) =>
           inPlays
             .get(own.host.name)
-            ?.map(({ play, view, host }) => open(play, host, variablesOfHost(view, host, notes.inPlay(play, host)))) ?? [
-            open(undefined, own, variablesOfHost(shown, own, notes.inAnyPlay)),
-          ],
+            ?.map(({ play, view, host }) =>
+              open(play, host, variablesOfHost(view, host, notes.inPlay(play, host))),
+            ) ?? [open(undefined, own, variablesOfHost(shown, own, notes.inAnyPlay))],
         (step, host) => open(step, host, variablesAt(plays(), step, host)),
       );
     });
@@ -94,10 +94,17 @@ export async function withTasks<T>(
 }
 
 /** Once tasks have certainly changed the groups of a host, `group_names` has them. */
-function withGroups(variables: HostVariables, plays: Plays, step: Step, { host }: ResolvedHost): HostVariables {
+function withGroups(
+  variables: HostVariables,
+  plays: Plays,
+  step: Step,
+  { host }: ResolvedHost,
+): HostVariables {
   const run = plays.runOf(host.name);
   const getMagic = (name: string): Node | undefined =>
-    name === 'group_names' && run.findJoined(step).groups.length > 0 ? run.scopeAt(step).getMagic(name) : undefined;
+    name === 'group_names' && run.findJoined(step).groups.length > 0
+      ? run.scopeAt(step).getMagic(name)
+      : undefined;
   return { ...variables, getMagic };
 }
 
@@ -110,7 +117,8 @@ function variablesAt(plays: Plays, step: Step, { host }: ResolvedHost): HostVari
       : run.scopeAt(step).get(name) === undecided;
   return {
     get: (name) => memo(values, name, () => run.findValue(step, name)),
-    listNotes: (name) => (isOpen(name) ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : []),
+    listNotes: (name) =>
+      isOpen(name) ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : [],
   };
 }
 

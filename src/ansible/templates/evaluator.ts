@@ -72,6 +72,8 @@ export interface EvaluatorOptions extends SecretOptions {
   readonly interpreter?: Interpreter | undefined;
   /** Pass the same to evaluators that read the same templates. */
   readonly parsed?: ParsedTemplates | undefined;
+  /** True if only results matter, and not whether an old core fails on a part of a variable that is not read. */
+  readonly isForNames?: boolean;
 }
 
 interface State {
@@ -95,7 +97,8 @@ export function createEvaluator(
 ): Evaluator {
   const parsed = options.parsed ?? { trees: new Map(), paths: new Map() };
   const trial = createTrial(inventory, (own) => openEvaluator(own, { parsed }, undefined));
-  return openEvaluator(inventory, { ...options, parsed }, trial);
+  const own = options.isForNames === true ? { ...trial, failsAsWhole: () => false } : trial;
+  return openEvaluator(inventory, { ...options, parsed }, own);
 }
 
 function openEvaluator(

@@ -121,10 +121,16 @@ async function explainVariable(
   const shown = isDisputed ? [] : (answer.leaves ?? explainLeaves(layers, keys));
   const name = plays.nameInAnsible(keys[0] ?? '');
   const listed = shown.length > 0 ? explanation : withUnreadValues(explanation);
-  const subject = async (): Promise<Subject> => ({ inventory: plays.inventory, shown: view ?? (await answer.view()), play: options });
+  const subject = async (): Promise<Subject> => ({
+    inventory: plays.inventory,
+    shown: view ?? (await answer.view()),
+    play: options,
+  });
   const report: PlaysReport = {
     ...listed,
-    results: listed.results.some(hasReadTemplate) ? await evaluateReads(await subject(), { keys, results: listed.results }) : listed.results,
+    results: listed.results.some(hasReadTemplate)
+      ? await evaluateReads(await subject(), { keys, results: listed.results })
+      : listed.results,
     host: host.host.name,
     keys,
     shown,
@@ -135,11 +141,19 @@ async function explainVariable(
     isCertain: (play) => plays.appliesTo(play, host.host.name) === 'yes',
   };
   const head = isDisputed ? `${escapeControls(pathText(keys))} differs between the plays\n` : '';
-  return { ...answer, text: head + playsText(report), data: playsData(report), isDisputed, hasValue: report.results.some(({ leaves }) => leaves.length > 0) };
+  return {
+    ...answer,
+    text: head + playsText(report),
+    data: playsData(report),
+    isDisputed,
+    hasValue: report.results.some(({ leaves }) => leaves.length > 0),
+  };
 }
 
 function hasReadTemplate({ leaves, reads }: PlayResult): boolean {
-  return reads.length > 0 && leaves.some(({ value }) => value !== undefined && containsTemplate(value));
+  return (
+    reads.length > 0 && leaves.some(({ value }) => value !== undefined && containsTemplate(value))
+  );
 }
 
 interface PlayAnswer extends VariableInScope {

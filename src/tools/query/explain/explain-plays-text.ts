@@ -18,6 +18,7 @@ import { escapeControls } from '../../../base/text/terminal.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import {
   haveSameValue,
+  isReadByAnsible,
   keyOfWinners,
   listDistinctReads,
   maxReads,
@@ -47,7 +48,29 @@ export interface PlaysReport extends PlaysExplanation {
 
 const maxListed = 3;
 
-export function playsText(report: PlaysReport): string {
+/** Once a play reads the variable, those that do not are only counted. Without a value above, certain answers lead. */
+function focus(report: PlaysReport): PlaysReport {
+  const { results, others, shown, keys } = report;
+  const readers = new Set(results.flatMap(({ reads }) => reads.map(({ step }) => step.play)));
+  const isAll = readers.size === 0 || isReadByAnsible(keys[0] ?? '');
+  const select = (isRead: boolean): readonly PlayResult[] =>
+    results
+      .map((result) => ({
+        ...result,
+        scopes: result.scopes.filter(({ play }) => (isAll || readers.has(play)) === isRead),
+      }))
+      .filter(({ scopes }) => scopes.length > 0);
+  const isOpen = ({ possible, leaves }: PlayResult): number =>
+    Number(shown.length === 0 && (possible.size > 0 || leaves.length === 0));
+  return {
+    ...report,
+    results: select(true).toSorted((a, b) => isOpen(a) - isOpen(b)),
+    others: [...others, ...select(false)],
+  };
+}
+
+export function playsText(whole: PlaysReport): string {
+  const report = focus(whole);
   const { results, elsewhere, gaps, host } = report;
   const isShown = (result: PlayResult): boolean =>
     keyOfWinners(result.leaves) === keyOfWinners(report.shown);
@@ -248,7 +271,11 @@ export function playsData(report: PlaysReport): object {
     possible_values: [...result.possible.values()].map(possibleData),
     reads: listDistinctReads(result)
       .slice(0, maxReads)
-      .map(({ span, through, result: own }) => ({ place: locationData(span), through, evaluation: own?.data })),
+      .map(({ span, through, result: own }) => ({
+        place: locationData(span),
+        through,
+        evaluation: own?.data,
+      })),
     more_reads: listDistinctReads(result).length > maxReads,
   }));
   const otherCount = others.reduce((sum, { scopes }) => sum + scopes.length, 0);

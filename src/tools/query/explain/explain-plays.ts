@@ -127,7 +127,8 @@ function addPlay(run: Run, start: Step, { readers, through, isListed }: PlayRead
     addScope(run, start, isListed || !isReadOutside ? isOpen : () => false);
   for (const { step, spans } of readers) {
     const { reads } = addScope(run, step, step.task ? undefined : isOpen);
-    for (const [span] of groupedBy(spans, ({ source }) => source).values()) reads.push({ span, step, through });
+    for (const [span] of groupedBy(spans, ({ source }) => source).values())
+      reads.push({ span, step, through });
   }
 }
 
@@ -164,13 +165,16 @@ export function placeOf({ source, start }: Span): string {
 }
 
 /** Every play reads the settings of the connection. */
-function isReadByAnsible(name: string): boolean {
+export function isReadByAnsible(name: string): boolean {
   return name.startsWith('ansible_');
 }
 
 /** One for each file and result. */
 export function listDistinctReads({ reads }: PlayResult): readonly VariableRead[] {
-  const alike = groupedBy(reads, ({ span, result }) => `${span.source.path}\n${result?.text ?? ''}`);
+  const alike = groupedBy(
+    reads,
+    ({ span, result }) => `${span.source.path}\n${result?.text ?? ''}`,
+  );
   return [...alike.values()].map(([first]) => first);
 }
 

@@ -26,11 +26,18 @@ export function withReadResults(
 ): readonly PlayResult[] {
   const evaluate = ({ evaluator, scope }: Task): Omit<ReadResult, 'isShown'> | undefined => {
     const [name = '', ...below] = keys;
-    const node = below.reduce(childAt, scope.variables.get(name) ?? scope.variables.get(safeName(name)));
+    const node = below.reduce(
+      childAt,
+      scope.variables.get(name) ?? scope.variables.get(safeName(name)),
+    );
     if (node === undefined || isSensitive(node) || !containsTemplate(node)) return undefined;
     const result = { ...evaluateValue(evaluator, scope, { node, path: keys }), reads: undefined };
-    const isOpen = result.notes.some(({ kind }) => kind === 'setter') && result.obstacles.length === 0;
-    return { text: resultText(result) + (isOpen ? ', unless a task sets what it reads' : ''), data: resultData(result) };
+    const isOpen =
+      result.notes.some(({ kind }) => kind === 'setter') && result.obstacles.length === 0;
+    return {
+      text: resultText(result) + (isOpen ? ', unless a task sets what it reads' : ''),
+      data: resultData(result),
+    };
   };
   const shown = new Set(listTasks(host).map((task) => evaluate(task)?.text));
   const resultAt = oncePerObject((step: VariableRead['step']): ReadResult | undefined => {
