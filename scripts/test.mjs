@@ -29,12 +29,13 @@ const modes = ['--quick', '--all', '--release'];
 const tiers = ['release', 'host', 'system', 'slow', 'ansible', 'program'];
 /** How many random cases the laws try against real Ansible. Run alone, a file tries fewer. */
 const lawCases = {
-  all: { ORDINARY_PROJECTS: 30, PLUGIN_CASES: 60, IMPORT_RUNS: 6 },
+  all: { ORDINARY_PROJECTS: 30, PLUGIN_CASES: 60, IMPORT_RUNS: 6, LAW_PROJECTS: 8 },
   release: {
     ORDINARY_PROJECTS: 200,
     PLUGIN_CASES: 300,
     IMPORT_RUNS: 30,
     PLAY_PROJECTS: 120,
+    LAW_PROJECTS: 200,
     DOCTOR_PROJECTS: 60,
   },
 };

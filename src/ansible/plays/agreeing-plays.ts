@@ -1,6 +1,6 @@
 /**
- * For the commands that give one value for a whole playbook. If a task sets a variable of which an earlier
- * play has seen another value, that value stays the answer, and the task only may override it.
+ * For the commands that give one value for a whole playbook. If a task sets a variable for which another
+ * play sees another value, the value without the task stays the answer, and the task only may override it.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -23,7 +23,7 @@ export function asAgreeing(plays: Plays): Plays {
   };
   return withLayers(plays, (scope, host) => {
     const layers = plays.listLayers(scope, host);
-    const names = listLastingNames(layers).filter((name) => isDisputed(host.host.name, name));
+    const names = listNamesOfTasks(layers).filter((name) => isDisputed(host.host.name, name));
     if (names.length === 0) return layers;
     return memo(weakened(layers), names.join('\n'), () => {
       const { below, above } = layers.possible;
@@ -37,18 +37,20 @@ export function asAgreeing(plays: Plays): Plays {
 
 const weakened = oncePerObject((_layers: ScopeLayers) => new Map<string, ScopeLayers>());
 
-function isLasting({ kind, condition }: PlayLayer): boolean {
-  return /^(?:set_fact|include_vars|add_host)$/.test(kind) && condition === undefined;
+function isOfTask({ kind, condition }: PlayLayer): boolean {
+  return (
+    /^(?:set_fact|include_vars|add_host|task vars|loop_var)$/.test(kind) && condition === undefined
+  );
 }
 
-const listLastingNames = oncePerObject(({ above }: ScopeLayers): readonly string[] => [
-  ...new Set(above.filter(isLasting).flatMap(({ vars }) => vars.entries.map(({ key }) => key))),
+const listNamesOfTasks = oncePerObject(({ above }: ScopeLayers): readonly string[] => [
+  ...new Set(above.filter(isOfTask).flatMap(({ vars }) => vars.entries.map(({ key }) => key))),
 ]);
 
 /** Splits a layer into its certain variables, and those of `names`. */
 function weaken(layer: PlayLayer, names: ReadonlySet<string>): readonly PlayLayer[] {
   const { vars } = layer;
-  if (!isLasting(layer) || !vars.entries.some(({ key }) => names.has(key))) return [layer];
+  if (!isOfTask(layer) || !vars.entries.some(({ key }) => names.has(key))) return [layer];
   const part = (isNamed: boolean): PlayLayer['vars'] => ({
     ...vars,
     entries: vars.entries.filter(({ key }) => names.has(key) === isNamed),

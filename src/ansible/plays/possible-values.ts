@@ -77,16 +77,15 @@ export function findUncertainty(
     ...ofTasks.reverse(),
     ...rivals.toReversed().flatMap((layer) => fromLayer(layer, name)),
   ];
+  const ofPlays = listGaps(plays, step.play, host.host.name);
+  const ofRivals = rivals.flatMap(({ gap }) =>
+    gap === undefined || ofPlays.includes(gap) ? [] : gap,
+  );
   return {
     values: values.filter(
       ({ value }) => value === undefined || result === undefined || !identical(value, result),
     ),
-    gaps: [
-      ...new Set([
-        ...rivals.flatMap(({ gap }) => gap ?? []),
-        ...listGaps(plays, step.play, host.host.name),
-      ]),
-    ],
+    gaps: [...new Set([...ofRivals, ...ofPlays])],
   };
 }
 

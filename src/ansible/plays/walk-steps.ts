@@ -106,7 +106,9 @@ const unfinished: Walk = {
   isComplete: false,
 };
 
-const maxVisits = 200_000;
+const maxVisits = 50_000;
+/** A file that is included more often counts as run in any order. */
+const maxEntries = 100;
 /** Roles that depend on each other in many ways are entered this often. */
 const maxRepeats = 8;
 
@@ -183,6 +185,8 @@ function openLimits(project: Project, skipped: Step[]): Limits {
   const counts = new Map<unknown, number>();
   const count = (key: unknown): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
   let [visits, isExhausted] = [0, false];
+  const isTooOften = ({ path }: Step): boolean =>
+    path !== undefined && count(`file ${path}`) > maxEntries;
   // Each file of a role may be a candidate for a name in each of the others.
   const isGuessedAgain = (step: Step): boolean =>
     step.isGuess === true &&
@@ -191,7 +195,7 @@ function openLimits(project: Project, skipped: Step[]): Limits {
   return {
     listGaps: ({ node }) =>
       isExhausted
-        ? [project.files.note('limit', 'tasks', node, 'a play has too many tasks to follow')]
+        ? [project.files.note('limit', 'steps', node, 'a play has too many tasks to follow')]
         : [],
     enter(step) {
       const { use, kind, position } = step;
@@ -199,6 +203,7 @@ function openLimits(project: Project, skipped: Step[]): Limits {
       if (
         isExhausted ||
         position.length > 2 * maxDepth ||
+        isTooOften(step) ||
         isGuessedAgain(step) ||
         isRecursive(project)(step)
       ) {

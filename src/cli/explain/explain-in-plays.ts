@@ -134,6 +134,7 @@ async function explainVariable(
     host: host.host.name,
     keys,
     shown,
+    isDisputed,
     elsewhere:
       shown.length > 0 || isDisputed
         ? []

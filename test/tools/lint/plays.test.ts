@@ -111,11 +111,7 @@ const overridden: readonly LintRow[] = [
     [lost('hint')],
   ],
   ['a play that does not read it', site('vars: {app_port: 8000}'), []],
-  [
-    'a play that only may apply',
-    { 'site.yml': play(overriding, "{{ target | default('web') }}") },
-    [],
-  ],
+  ['a play that only may apply', { 'site.yml': play(overriding, '{{ target }}') }, []],
   ['an equal value', site("vars: {app_port: '8443'}, roles: [app]"), []],
   [
     'a value for all hosts',

@@ -43,6 +43,8 @@ export interface PlaysReport extends PlaysExplanation {
   readonly shown: readonly Leaf[];
   /** Where files set the variable that neither the inventory nor a play reads for the host. */
   readonly elsewhere: readonly Span[];
+  /** True if named plays disagree, so that each matters. */
+  readonly isDisputed: boolean;
   readonly isCertain: (play: Play) => boolean;
 }
 
@@ -52,7 +54,7 @@ const maxListed = 3;
 function focus(report: PlaysReport): PlaysReport {
   const { results, others, shown, keys } = report;
   const readers = new Set(results.flatMap(({ reads }) => reads.map(({ step }) => step.play)));
-  const isAll = readers.size === 0 || isReadByAnsible(keys[0] ?? '');
+  const isAll = readers.size === 0 || report.isDisputed || isReadByAnsible(keys[0] ?? '');
   const select = (isRead: boolean): readonly PlayResult[] =>
     results
       .map((result) => ({
