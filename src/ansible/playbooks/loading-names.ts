@@ -3,13 +3,13 @@ import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
-import { itemsOf, mapsOf, textOf } from './fields.js';
+import { itemsOf, mapsOf, stringsIn } from './fields.js';
 import { locate } from './locate-files.js';
 import type { Play, PlaybookFolder, Project } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
 import { createResolver, textAt, undecided } from './resolve-name.js';
 
-/** `listVars` gives the highest first. Returns the name as it is written unless all of it is known. */
+/** `listVars` gives the highest first, and undefined for a place that may set any. Returns the name as it is written unless all of it is known. */
 export function resolveOnLoading(
   name: string,
   span: Span,
@@ -41,11 +41,17 @@ export function resolveOnLoading(
 export function resolveInPlay(project: Project, play: Play, name: string, span: Span): string {
   const { node, folder, importVars } = play;
   return resolveOnLoading(name, span, folder, () => {
-    const inFiles = itemsOf(nodeAt(node, 'vars_files')).map((item) => {
-      const place = { project, folder, file: node.source.path };
-      const { paths, isTemplated: isGuess } = locate(place, 'vars', textOf(item) ?? '{{}}');
-      return isGuess ? undefined : mapsOf(project.files.parseIf(paths[0] ?? '').root)[0];
-    });
+    const place = { project, folder, file: node.source.path };
+    const inFiles = itemsOf(nodeAt(node, 'vars_files')).flatMap((entry) =>
+      stringsIn([entry]).flatMap((text) => {
+        const { paths, isTemplated: isGuess } = locate(place, 'vars', text);
+        return paths.flatMap((path): readonly (MapNode | undefined)[] => {
+          const { root, gap } = project.files.parseIf(path);
+          if (gap !== undefined) return [undefined];
+          return isGuess || entry.kind === 'list' ? mapsOf(root).map(asUndecided) : mapsOf(root);
+        });
+      }),
+    );
     return [
       ...inFiles.reverse(),
       ...importVars.toReversed(),
@@ -53,4 +59,8 @@ export function resolveInPlay(project: Project, play: Play, name: string, span: 
       undefined,
     ];
   });
+}
+
+function asUndecided(vars: MapNode): MapNode {
+  return { ...vars, entries: vars.entries.map((entry) => ({ ...entry, value: undecided })) };
 }

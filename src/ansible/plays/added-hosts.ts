@@ -14,6 +14,28 @@ import type { StepFilter } from './walk-steps.js';
 /** Gives the run of the host for which `add_host` runs in a play, and whether it certainly does. */
 export type FindAdder = (play: Play) => { readonly run: Run; readonly isCertain: boolean };
 
+/** In a play on a group that tasks fill, this many hosts are tried. */
+const maxTried = 50;
+
+/** `runOf` gives the run of a host, or without a name that of any host. */
+export function findAdder(
+  play: Play,
+  matcher: { findFirst(play: Play): string | undefined; namesLocalhost(play: Play): boolean },
+  hosts: ReadonlySet<string>,
+  runOf: (host: string | undefined) => Run,
+): ReturnType<FindAdder> {
+  const first = matcher.findFirst(play);
+  const isInOrder = ['serial', 'order'].every((key) => nodeAt(play.node, key) === undefined);
+  if (first !== undefined && isInOrder)
+    return { run: runOf(first), isCertain: runOf(first).appliesTo(play) === 'yes' };
+  if (matcher.namesLocalhost(play)) return { run: runOf(undefined), isCertain: true };
+  const tried = first === undefined ? [...hosts].slice(0, maxTried) : [first];
+  const reaches = tried.map((host) => runOf(host).appliesTo(play));
+  const [only, ...others] = tried.filter((_, index) => reaches[index] !== 'no');
+  const isAlone = first === undefined && others.length === 0 && hosts.size <= maxTried;
+  return { run: runOf(isAlone ? only : undefined), isCertain: reaches.includes('yes') };
+}
+
 export interface Additions {
   /** In the order of the run. Each has the run of the host that adds. */
   readonly turns: readonly Turn[];
@@ -31,7 +53,7 @@ export function listAdditions(
   { project }: Run,
   host: string,
   scope: TaskScope | Play,
-  findAdder: FindAdder,
+  adderOf: FindAdder,
 ): Additions {
   const play = 'play' in scope ? scope.play : scope;
   const { plays, certain } = findEarlierPlays(project, play, additions);
@@ -41,7 +63,7 @@ export function listAdditions(
   const earlier = plays.filter((other) => !unordered.includes(other));
   const own = 'play' in scope && mayHave(project, play, additions) ? [scope] : [];
   const turns = [...earlier, ...own].flatMap((part) => {
-    const { named, unnamed } = indexTurns(part, findAdder);
+    const { named, unnamed } = indexTurns(part, adderOf);
     const isInOrder = 'play' in part || certain.has(part);
     return [
       ...(named.get(host) ?? []).map((turn) => (isInOrder ? turn : { ...turn, isCertain: false })),
@@ -59,8 +81,8 @@ interface TurnIndex {
 }
 
 /** The turns of a whole play, or those before a scope in its play. */
-function indexTurns(part: TaskScope | Play, findAdder: FindAdder): TurnIndex {
-  const { run, isCertain: isRun } = findAdder('play' in part ? part.play : part);
+function indexTurns(part: TaskScope | Play, adderOf: FindAdder): TurnIndex {
+  const { run, isCertain: isRun } = adderOf('play' in part ? part.play : part);
   const list = (): TurnIndex => {
     const index: TurnIndex = { named: new Map(), unnamed: [] };
     for (const { step, isCertain } of listOwn(run, part, additions).steps)

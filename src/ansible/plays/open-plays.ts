@@ -9,7 +9,6 @@
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { everything } from '../../inventory/resolve/select.js';
@@ -22,6 +21,7 @@ import { createResolver } from '../playbooks/resolve-name.js';
 import { listServices } from '../playbooks/service-plays.js';
 import { readController } from '../templates/controller.js';
 import { rankGroups } from '../vars-files/precedence.js';
+import { findAdder } from './added-hosts.js';
 import { openFolderViews, type FolderViews } from './folder-views.js';
 import { openRun, type HostRun, type RunContext } from './host-run.js';
 import { matchPlays, type PlayMatches } from './match-plays.js';
@@ -170,13 +170,9 @@ function openRuns(
         runOf(undefined).scopeAt(startOfPlay(project, play), 'loading'),
       ),
     ),
-    findAdder: oncePerObject((play: Play) => {
-      const first = context.matcher().findFirst(play);
-      const isInOrder = ['serial', 'order'].every((key) => nodeAt(play.node, key) === undefined);
-      if (first !== undefined && isInOrder) return { run: runOf(first), isCertain: true };
-      const isCertain = first !== undefined || context.matcher().namesLocalhost(play);
-      return { run: runOf(undefined), isCertain };
-    }),
+    findAdder: oncePerObject((play: Play) =>
+      findAdder(play, context.matcher(), read().hosts, runOf),
+    ),
     listerOf: (name) =>
       memo(listers, name, () =>
         layerLister(

@@ -42,6 +42,17 @@ export function startOfPlay(project: Project, play: Play): Step {
   }));
 }
 
+/** After the last task of the play, and its handlers. */
+export function endOfPlay(project: Project, play: Play): Step {
+  return endOf(startOfPlay(project, play));
+}
+
+const endOf = oncePerObject((start: Step): Step => ({
+  ...below(start, Infinity),
+  kind: 'file',
+  node: start.node,
+}));
+
 /** Whether a step is a task that leads to a role or to other tasks. */
 export function isInclude({ task }: Step): boolean {
   return task !== undefined && (includesTasks(task) || task.action.endsWith('_role'));

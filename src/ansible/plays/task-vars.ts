@@ -8,6 +8,7 @@ import { parameters, type VarsSource } from '../playbooks/role-order.js';
 import { workOutsideRoles } from './earlier-steps.js';
 import { isIncluded, listLoopVariables } from './rounds.js';
 import type { Run, Step } from './run.js';
+import { isInclude } from './steps.js';
 import { walkSteps } from './walk-steps.js';
 
 /** Each list has its lowest source first. */
@@ -53,7 +54,7 @@ export const listInherited = oncePerObject((step: Step): TaskSources => {
   const isKnown = round?.entries.every(
     ({ value }) => value.kind !== 'unknown' && !containsTemplate(value),
   );
-  const items = task ? listLoopVariables(task) : [];
+  const items = task && !isInclude(step) ? listLoopVariables(task) : [];
   const vars: VarsSource[] = [
     ...giver.vars.map((from): VarsSource => ({ kind, role, from })),
     ...applied.map((from): VarsSource => ({ kind: 'task vars', from })),

@@ -4,6 +4,8 @@ import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { textAt, type Source, type Span } from '../../base/source/source.js';
 import type { Play, Project, RoleUse, TaskScope } from '../playbooks/model.js';
 import type { Gap, TextTest } from '../playbooks/project-files.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { listPart } from '../playbooks/roles.js';
 import { listTaskFiles } from '../playbooks/scope-files.js';
 import { includesSomething, linksOf, type Links } from '../playbooks/scopes.js';
 import { maxDepth } from '../playbooks/read-playbooks.js';
@@ -167,7 +169,15 @@ function openWalk(
     for (let next = waiting.at(-1); next && isWanted(next[0]); next = waiting.at(-1)) {
       waiting.pop();
       const entry = limits.enter(next[0]);
-      if (entry !== undefined && !visit(next[0], next[1] || entry === 'repeat')) return undefined;
+      if (entry === 'skipped')
+        for (const own of listWritten(project, next[0]).steps.toReversed())
+          if (own.kind === 'role' && mayHold(own)) waiting.push([own, false]);
+      if (
+        entry !== undefined &&
+        entry !== 'skipped' &&
+        !visit(next[0], next[1] || entry === 'repeat')
+      )
+        return undefined;
     }
     depth--;
     return until === undefined ? collectAll() : collect(isWanted);
@@ -175,14 +185,14 @@ function openWalk(
 }
 
 interface Limits {
-  /** Undefined if the step is not to be entered. `repeat` is a role that Ansible may skip, as it has run before. */
-  enter(step: Step): 'first' | 'repeat' | undefined;
+  /** Undefined if the step is not to be entered. `repeat` is a role that Ansible may skip, as it has run before, and `skipped` one that it does skip. */
+  enter(step: Step): 'first' | 'repeat' | 'skipped' | undefined;
   listGaps(play: Play): readonly Gap[];
 }
 
 /** Keeps the work of one walk linear. It adds the steps that it cannot follow to `skipped`. */
 function openLimits(project: Project, skipped: Step[]): Limits {
-  const counts = new Map<unknown, number>();
+  const [counts, firsts] = [new Map<unknown, number>(), new Map<string, Step>()];
   const count = (key: unknown): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
   let [visits, isExhausted] = [0, false];
   const isTooOften = ({ path }: Step): boolean =>
@@ -212,7 +222,11 @@ function openLimits(project: Project, skipped: Step[]): Limits {
       }
       if (kind !== 'role' || use === undefined || use.args !== undefined) return 'first';
       if (count(use) > maxRepeats) return undefined;
-      return count(describeEntry(use)) > 1 ? 'repeat' : 'first';
+      const key = describeEntry(use);
+      if (count(key) === 1) firsts.set(key, step);
+      const first = firsts.get(key) ?? step;
+      if (first === step) return 'first';
+      return runsOnce(project, first, step) ? 'skipped' : 'repeat';
     },
   };
 }
@@ -231,6 +245,21 @@ const isRecursive = oncePerObject(({ files: { system } }: Project) =>
     return others.slice(start + 1).some((other) => other.use?.role.path === use?.role.path);
   }),
 );
+
+/** Whether a role certainly runs at its first entry, and so not at the next. Includes have rules of their own. */
+function runsOnce(project: Project, first: Step, next: Step): boolean {
+  const { files } = project;
+  const isPlain = ({ kind, node }: Step): boolean =>
+    kind === 'play' ||
+    (kind === 'role' && (nodeAt(node, 'when') ?? nodeAt(node, 'tags')) === undefined);
+  const paths = first.use === undefined ? [] : listPart(files, first.use.role, 'tasks', 'meta');
+  return (
+    [first, next].flatMap(listLeading).every(isPlain) &&
+    paths.every((path) =>
+      files.readIf(path, (text) => !/allow_duplicates|when|tags|include/.test(text)),
+    )
+  );
+}
 
 /** Ansible runs a role once in a play, unless its entries differ. */
 const describeEntry = oncePerObject(({ role, node }: RoleUse): string => {

@@ -95,8 +95,19 @@ function isSingle(seen: readonly Seen[]): boolean {
 /** The tasks outside roles, without the plays that never have the variable, if another has it. */
 function listOutside(seen: readonly Seen[]): readonly Seen[] {
   const outside = seen.filter(({ role }) => role === undefined);
-  const plays = new Set(outside.filter(({ value }) => value !== undefined).map(({ play }) => play));
-  return plays.size === 0 ? outside : outside.filter(({ play }) => plays.has(play));
+  const withValue = outside.filter(({ value }) => value !== undefined);
+  const plays = new Set(withValue.map(({ play }) => play));
+  // A play that is imported twice has one name, and one of its runs may lack the variable at every task.
+  const lacksInOneRun = ({ play }: Seen): boolean => {
+    const own = outside.filter((other) => other.play === play);
+    return own.every(({ place }) =>
+      own.some((other) => other.place === place && other.value !== undefined),
+    );
+  };
+  if (plays.size === 0) return outside;
+  return outside.filter(
+    (own) => plays.has(own.play) && (own.value !== undefined || !lacksInOneRun(own)),
+  );
 }
 
 /** Removes what is particular to a project from a message. */

@@ -127,7 +127,16 @@ function otherLines(report: PlaysReport, result: PlayResult): readonly string[] 
     ...(isSingle ? lines.slice(1) : lines.map((line) => `  ${line}`)),
     ...lostRows(report, result, leaves),
     ...readRows(result),
+    ...(isReadElsewhere(report, result) ? [row('read in', 'no task while it has this value')] : []),
   ];
+}
+
+/** Whether the plays of a result read the variable, but only where it has another value. */
+function isReadElsewhere({ results }: PlaysReport, { reads, scopes }: PlayResult): boolean {
+  const readers = new Set(
+    results.flatMap((other) => other.reads.flatMap(({ step }) => (step.use ? [] : step.play))),
+  );
+  return reads.length === 0 && scopes.every(({ play }) => readers.has(play));
 }
 
 function describeScopes(

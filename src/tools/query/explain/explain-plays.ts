@@ -8,7 +8,9 @@ import { findReaders, type Reader } from '../../../ansible/plays/find-readers.js
 import type { Plays } from '../../../ansible/plays/open-plays.js';
 import type { PossibleValue } from '../../../ansible/plays/possible-values.js';
 import type { Step } from '../../../ansible/plays/run.js';
-import { startOfPlay } from '../../../ansible/plays/steps.js';
+import { workOutsideRoles } from '../../../ansible/plays/earlier-steps.js';
+import { endOfPlay, startOfPlay } from '../../../ansible/plays/steps.js';
+import { walkSteps } from '../../../ansible/plays/walk-steps.js';
 import {
   askPlays,
   type VariableInPlays,
@@ -86,7 +88,12 @@ export function explainPlays(
     let [readers, through]: [readonly Reader[], string | undefined] = [list(name), undefined];
     for (const alias of readers.length > 0 || isListed ? [] : see(start).listAliases())
       if (readers.length === 0) [readers, through] = [list(alias), alias];
-    if (readers.length > 0 || isListed) addPlay(run, start, { readers, through, isListed });
+    const listOutside = (): readonly Step[] => [
+      ...walkSteps(plays.runOf(host.host.name), play, workOutsideRoles).steps,
+      endOfPlay(project, play),
+    ];
+    if (readers.length > 0 || isListed)
+      addPlay(run, start, { readers, through, isListed, listOutside });
     else addScope({ ...run, results: others }, start);
   }
   return { results: [...run.results.values()], others: [...others.values()], gaps: [...run.gaps] };
@@ -105,9 +112,15 @@ interface PlayReaders {
   readonly through: string | undefined;
   /** True if what the play sees outside its roles counts even without a reader. */
   readonly isListed: boolean;
+  /** Its tasks outside roles, and its end. */
+  readonly listOutside: () => readonly Step[];
 }
 
-function addPlay(run: Run, start: Step, { readers, through, isListed }: PlayReaders): void {
+function addPlay(
+  run: Run,
+  start: Step,
+  { readers, through, isListed, listOutside }: PlayReaders,
+): void {
   const { see, findUncertainty } = run.variable;
   const keys = new Set(readers.map(({ step }) => keyOf(see(step))));
   // The start of a play or role stands for many tasks. It need not guess at what one of them is shown to see.
@@ -120,11 +133,13 @@ function addPlay(run: Run, start: Step, { readers, through, isListed }: PlayRead
     !shown.has(placeOf(span)) &&
     !(value?.kind === 'map' && value.entries.some((own) => shown.has(placeOf(own.value))));
   const isReadOutside = readers.some(({ step }) => step.use === undefined);
-  if (
-    keys.has(keyOf(see(start))) ||
-    (isListed && (!isReadOutside || findUncertainty(start).values.some(isOpen)))
-  )
-    addScope(run, start, isListed || !isReadOutside ? isOpen : () => false);
+  if (keys.has(keyOf(see(start))) || (isListed && !isReadOutside))
+    addScope(run, start, isReadOutside ? () => false : isOpen);
+  // What `get` warns of is shown where it holds, although no task visibly reads it there.
+  if (isListed && isReadOutside && findUncertainty(start).values.length > 0)
+    for (const step of listOutside())
+      if (!keys.has(keyOf(see(step))) || findUncertainty(step).values.some(isOpen))
+        addScope(run, step);
   for (const { step, spans } of readers) {
     const { reads } = addScope(run, step, step.task ? undefined : isOpen);
     for (const [span] of groupedBy(spans, ({ source }) => source).values())
