@@ -6,22 +6,31 @@ import type { Task } from './with-tasks.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import type { Obstacle } from '../templates/template-inventory.js';
+import type { ResultNote } from '../templates/notes.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 
 interface Result {
   readonly value: Node | undefined;
   readonly obstacles: readonly Obstacle[];
+  readonly notes?: readonly ResultNote[];
 }
 
-/** The first of each kind of result that counts. If there are several, the plays disagree. */
+/** One of each result that counts: the first with the most doubts. If there are several, the plays disagree. */
 export function listDistinct<T extends Result>(results: readonly T[]): readonly T[] {
   const usable = results.filter(
     ({ obstacles }) => !obstacles.some(({ kind }) => kind === 'undefined'),
   );
   const distinct: T[] = [];
-  for (const result of usable.length > 0 ? usable : results.slice(0, 1))
-    if (!distinct.some((other) => isSame(other, result))) distinct.push(result);
+  for (const result of usable.length > 0 ? usable : results.slice(0, 1)) {
+    const index = distinct.findIndex((other) => isSame(other, result));
+    if (index < 0) distinct.push(result);
+    else if (countDoubts(result) > countDoubts(distinct[index])) distinct[index] = result;
+  }
   return distinct;
+}
+
+function countDoubts(result: Result | undefined): number {
+  return result?.notes?.filter(({ kind }) => kind !== 'assumption').length ?? 0;
 }
 
 function isSame({ value: left }: Result, { value: right }: Result): boolean {

@@ -7,7 +7,7 @@ import type { Gap } from '../playbooks/project-files.js';
 import { keepLast } from '../playbooks/scopes.js';
 import { runsBefore } from '../playbooks/run-time.js';
 import { isBefore, isStep, isTaskStep, type Run, type Step, type TaskStep } from './run.js';
-import { isInclude } from './steps.js';
+import { endOfPlay, isInclude } from './steps.js';
 import { walkForAll, walkSteps, type StepFilter } from './walk-steps.js';
 
 export interface EarlierStep {
@@ -88,6 +88,23 @@ function isWork(step: Step): boolean {
 
 export const workOutsideRoles: StepFilter = { test: () => true, accepts: isWork, skipsRoles: true };
 const firstWork: StepFilter = { test: () => true, accepts: isWork, isFirstEnough: true };
+
+const anyWork: StepFilter = { test: () => true, accepts: isWork };
+
+export function hasWorkOutside(run: Run, play: Play): boolean {
+  return walkSteps(run, play, workOutsideRoles).steps.length > 0;
+}
+
+/** The steps that the start of a play stands for: its tasks outside roles, and its end. */
+export function listOutside(run: Run, play: Play): readonly Step[] {
+  return [...walkSteps(run, play, workOutsideRoles).steps, endOfPlay(run.project, play)];
+}
+
+/** The tasks of a role, and of what it includes. This parses all tasks of the play up to them. */
+export function listInRole(run: Run, role: Step): readonly Step[] {
+  const { steps } = walkSteps(run, role.play, anyWork, [...role.position, Infinity]);
+  return steps.filter(({ position }) => isBefore(role.position, position));
+}
 
 /** The steps before this position have run for all that the scope stands for. */
 function findStart(run: Run, step: Step): readonly number[] {

@@ -52,6 +52,8 @@ export interface RunContext {
   /** Those groups and the parents of each, as links. */
   readonly listLinks: () => readonly GroupLinks[];
   readonly read: () => ReadInventory;
+  /** Without a name, the run of any host. */
+  readonly runOf: (host: string | undefined) => HostRun;
 }
 
 export interface HostRun extends Run {
@@ -248,15 +250,16 @@ function openScope(context: RunContext, run: HostRun, step: Step, viewpoint: Vie
   const described = once((): DescribedHost =>
     viewpoint === 'host' ? describeHost(context, run, step) : withoutHost,
   );
-  const listLayers = (name: string): ScopeLayers =>
-    viewpoint === 'host'
-      ? run.listLayers(step, name)
-      : context.listerOf(name)(step, withoutHost, {
-          ...listInherited(step),
-          added: [],
-          lasting: [],
-          hasRun: () => 'may',
-        });
+  const listLayers = (name: string): ScopeLayers => {
+    if (viewpoint === 'host') return run.listLayers(step, name);
+    const sources = { ...listInherited(step), added: [], lasting: [], hasRun: (): Reach => 'may' };
+    const { below, above } = context.listerOf(name)(step, withoutHost, sources).possible;
+    // While it loads a play, Ansible skips the `vars_files` whose names need a host.
+    return toScopeLayers(
+      below,
+      above.filter(({ gap }) => viewpoint !== 'loading' || gap?.kind !== 'templated'),
+    );
+  };
   const mayBeSet = (name: string): boolean =>
     viewpoint === 'any host' &&
     project.plays.some(
@@ -273,7 +276,7 @@ function openScope(context: RunContext, run: HostRun, step: Step, viewpoint: Vie
     get: (name) => memo(values, name, find),
     getMagic: (name) => findMagic(project, step, described(), name),
     listGroupNames: () => described().listGroupNames?.() ?? [],
-    getGroup: (name) => readGroup(project, context.read(), step, name),
+    getGroup: (name) => readGroup(context.runOf(undefined), context.read(), step, name),
   };
 }
 

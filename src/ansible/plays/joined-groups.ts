@@ -7,8 +7,8 @@ import { describeCreated, listCreated, type Created } from '../playbooks/run-tim
 import { resolveArguments, type Additions } from './added-hosts.js';
 import { listEarlier } from './earlier-steps.js';
 import { hasFlag, listTurns, type Turn } from './rounds.js';
-import type { Run } from './run.js';
-import type { StepFilter } from './walk-steps.js';
+import { isTaskStep, type Run, type TaskStep } from './run.js';
+import { walkSteps, type StepFilter } from './walk-steps.js';
 
 /** A group that a task adds the host to. */
 export interface Join extends Created {
@@ -39,12 +39,7 @@ export function listJoins(
   ]);
   return [
     ...steps.flatMap(({ step, isCertain }) => {
-      const joins = run.keep(
-        readGroupBy,
-        step,
-        () => listTurns(run, step).flatMap(readGroupBy),
-        [],
-      );
+      const joins = readStep(run, step);
       return isCertain ? joins : joins.map(asPossible);
     }),
     ...added.turns.flatMap(readAddHost),
@@ -53,6 +48,22 @@ export function listJoins(
       .map(asGuess),
     ...guessAdded(run.project, host, added.unordered),
   ];
+}
+
+/** The groups that one `group_by` names for the host of the run; undefined if the run has no such task before `until`. */
+export function listJoinsOf(
+  run: Run,
+  { play, span }: Created,
+  until?: readonly number[],
+): readonly Join[] | undefined {
+  const steps = walkSteps(run, play, groupings, until)
+    .steps.filter(isTaskStep)
+    .filter(({ node }) => node === span);
+  return steps.length === 0 ? undefined : steps.flatMap((step) => readStep(run, step));
+}
+
+function readStep(run: Run, step: TaskStep): readonly Join[] {
+  return run.keep(readGroupBy, step, () => listTurns(run, step).flatMap(readGroupBy), []);
 }
 
 const asPossible = oncePerObject((join: Join): Join => ({ ...join, isCertain: false }));

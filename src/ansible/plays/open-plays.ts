@@ -146,11 +146,7 @@ export function narrowTo(plays: Plays, name: string): Plays {
   return withLayers(plays, (scope, { host }) => plays.runOf(host.name).listLayers(scope, name));
 }
 
-function openRuns(
-  project: Project,
-  inventory: OpenInventory,
-  folders: FolderViews,
-): RunContext & Pick<Plays, 'runOf'> {
+function openRuns(project: Project, inventory: OpenInventory, folders: FolderViews): RunContext {
   const settings = inventory.readSettings(undefined);
   const resolver = createResolver(once(() => readController(inventory.files.system, settings)));
   const read = once(() => readBack(inventory.select(everything).value));
@@ -165,6 +161,7 @@ function openRuns(
     project,
     resolver,
     folders,
+    runOf,
     matcher: once(() =>
       matchPlays(read(), resolver, (play) =>
         runOf(undefined).scopeAt(startOfPlay(project, play), 'loading'),
@@ -185,5 +182,5 @@ function openRuns(
     listLinks: once(() => inventory.listGroups().map((group) => ({ ...group, hosts: [] }))),
     read,
   };
-  return { ...context, runOf };
+  return context;
 }

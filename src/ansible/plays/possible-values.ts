@@ -12,6 +12,7 @@ import { fitsPattern, isTemplated, toPattern } from '../playbooks/name-pattern.j
 import type { Gap } from '../playbooks/project-files.js';
 import { runsBefore } from '../playbooks/run-time.js';
 import { contentsOf } from '../playbooks/scopes.js';
+import { hasWorkOutside, listOutside } from './earlier-steps.js';
 import { listJoinable } from './joinable-layers.js';
 import { listSetByOthers } from './set-by-others.js';
 import type { Plays } from './open-plays.js';
@@ -81,10 +82,20 @@ export function findUncertainty(
   const ofRivals = rivals.flatMap(({ gap }) =>
     gap === undefined || ofPlays.includes(gap) ? [] : gap,
   );
+  const isOther = (value: Node | undefined): boolean =>
+    value === undefined || result === undefined || !identical(value, result);
+  const others = values.filter(({ value }) => isOther(value));
+  const run = plays.runOf(host.host.name);
+  // What a task sets may be replaced again, or outranked, before any other sees it.
+  const isSeen = (): boolean =>
+    listOutside(run, step.play).some((own) => {
+      const value = run.scopeAt(own).get(plays.nameInAnsible(name));
+      return value !== result && isOther(value);
+    });
+  const isSettled =
+    step.kind === 'play' && others.length > 0 && hasWorkOutside(run, step.play) && !isSeen();
   return {
-    values: values.filter(
-      ({ value }) => value === undefined || result === undefined || !identical(value, result),
-    ),
+    values: isSettled ? [] : others,
     gaps: [...new Set([...ofRivals, ...ofPlays])],
   };
 }

@@ -3,26 +3,31 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ReadInventory } from '../output/read-back.js';
-import type { Project } from '../playbooks/model.js';
 import { listAt, undecided } from '../playbooks/resolve-name.js';
 import { canCreate, listCreated, runsBefore, type Created } from '../playbooks/run-time.js';
 import { hasFixedOrder } from '../templates/magic-variables.js';
-import type { Step } from './run.js';
+import { listJoinsOf } from './joined-groups.js';
+import type { Run, Step } from './run.js';
 
 const members = oncePerObject((_read: ReadInventory) => new Map<string, Node>());
 
 /** Undefined if there is no such group. The start of a play reads the groups that decide its hosts. */
 export function readGroup(
-  project: Project,
+  anyHost: Run,
   read: ReadInventory,
   step: Step,
   group: string,
 ): Node | undefined {
-  const { play, kind, node } = step;
+  const [{ play, kind, node }, { project }] = [step, anyHost];
   const created = listCreated(project).filter(
     (task) =>
       (kind !== 'play' && task.play === play && task.span !== node) ||
       runsBefore(project, task.play, play),
+  );
+  const named = created.flatMap((task) =>
+    task.isOpen
+      ? (listJoinsOf(anyHost, task, task.play === play ? step.position : undefined) ?? task)
+      : task,
   );
   const below = new Set([group]);
   for (const name of created.length === 0 ? [] : below)
@@ -34,7 +39,7 @@ export function readGroup(
       (task.kind === 'group' && (task.isOpen || [...below].some((name) => canCreate(task, name))))
     );
   };
-  if (created.some(changes) || !hasFixedOrder(read, group)) return undecided;
+  if (named.some(changes) || !hasFixedOrder(read, group)) return undecided;
   return read.groups.has(group)
     ? memo(members(read), group, () => listAt(nowhere, read.membersOf(group)))
     : undefined;

@@ -140,6 +140,8 @@ function judgeStatements({ answer, seen, isDecided, verdict }: Trial): void {
     }
     // A warning for all hosts may be about another host.
     if (!isDecided || !isSingle(outside) || statement === allHosts) continue;
+    // An input can change without changing the result. The doubt about it is judged under its own name.
+    if (evaluated.includes(statement) && /^\S+ a play may set `[vm]\d`/.test(warning)) continue;
     verdict.count('law 3: decided in get and hosts');
     if (warning === '') verdict.count('law 3: decided in get and hosts, and stated as certain');
     else if (statement === get || get.warning === '')

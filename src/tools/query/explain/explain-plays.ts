@@ -8,9 +8,9 @@ import { findReaders, type Reader } from '../../../ansible/plays/find-readers.js
 import type { Plays } from '../../../ansible/plays/open-plays.js';
 import type { PossibleValue } from '../../../ansible/plays/possible-values.js';
 import type { Step } from '../../../ansible/plays/run.js';
-import { workOutsideRoles } from '../../../ansible/plays/earlier-steps.js';
-import { endOfPlay, startOfPlay } from '../../../ansible/plays/steps.js';
-import { walkSteps } from '../../../ansible/plays/walk-steps.js';
+import { hasWorkOutside, listInRole, listOutside } from '../../../ansible/plays/earlier-steps.js';
+import { startOfPlay } from '../../../ansible/plays/steps.js';
+import type { HostRun } from '../../../ansible/plays/host-run.js';
 import {
   askPlays,
   type VariableInPlays,
@@ -19,6 +19,7 @@ import {
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { isWithin } from '../../../base/source/relative-path.js';
 import type { Span } from '../../../base/source/source.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
@@ -88,12 +89,8 @@ export function explainPlays(
     let [readers, through]: [readonly Reader[], string | undefined] = [list(name), undefined];
     for (const alias of readers.length > 0 || isListed ? [] : see(start).listAliases())
       if (readers.length === 0) [readers, through] = [list(alias), alias];
-    const listOutside = (): readonly Step[] => [
-      ...walkSteps(plays.runOf(host.host.name), play, workOutsideRoles).steps,
-      endOfPlay(project, play),
-    ];
     if (readers.length > 0 || isListed)
-      addPlay(run, start, { readers, through, isListed, listOutside });
+      addPlay(run, start, { readers, through, isListed, hostRun: plays.runOf(host.host.name) });
     else addScope({ ...run, results: others }, start);
   }
   return { results: [...run.results.values()], others: [...others.values()], gaps: [...run.gaps] };
@@ -112,35 +109,49 @@ interface PlayReaders {
   readonly through: string | undefined;
   /** True if what the play sees outside its roles counts even without a reader. */
   readonly isListed: boolean;
-  /** Its tasks outside roles, and its end. */
-  readonly listOutside: () => readonly Step[];
+  readonly hostRun: HostRun;
 }
 
 function addPlay(
   run: Run,
   start: Step,
-  { readers, through, isListed, listOutside }: PlayReaders,
+  { readers, through, isListed, hostRun }: PlayReaders,
 ): void {
   const { see, findUncertainty } = run.variable;
-  const keys = new Set(readers.map(({ step }) => keyOf(see(step))));
-  // The start of a play or role stands for many tasks. It need not guess at what one of them is shown to see.
+  // The start of a play or role stands for many tasks. If they may differ, each shows what it sees.
+  const expand = (step: Step): readonly Step[] => {
+    const values = step.task ? [] : findUncertainty(step).values;
+    const home = step.use?.role.path;
+    if (home === undefined)
+      return values.length > 0 && hasWorkOutside(hostRun, step.play)
+        ? listOutside(hostRun, step.play)
+        : [step];
+    const steps = values.some(({ span }) => isWithin(home, span.source.path))
+      ? listInRole(hostRun, step)
+      : [];
+    return steps.length > 0 ? steps : [step];
+  };
+  const all = readers.flatMap(({ step, spans }) =>
+    expand(step).map((own) => ({ step: own, spans })),
+  );
+  const keys = new Set(all.map(({ step }) => keyOf(see(step))));
   const shown = new Set(
-    readers
-      .flatMap(({ step }) => (step.task ? see(step).leaves.flatMap(({ winners }) => winners) : []))
+    all
+      .flatMap(({ step }) => see(step).leaves.flatMap(({ winners }) => winners))
       .map(({ span }) => placeOf(span)),
   );
   const isOpen = ({ span, value }: PossibleValue): boolean =>
-    !shown.has(placeOf(span)) &&
-    !(value?.kind === 'map' && value.entries.some((own) => shown.has(placeOf(own.value))));
-  const isReadOutside = readers.some(({ step }) => step.use === undefined);
-  if (keys.has(keyOf(see(start))) || (isListed && !isReadOutside))
-    addScope(run, start, isReadOutside ? () => false : isOpen);
-  // What `get` warns of is shown where it holds, although no task visibly reads it there.
-  if (isListed && isReadOutside && findUncertainty(start).values.length > 0)
-    for (const step of listOutside())
-      if (!keys.has(keyOf(see(step))) || findUncertainty(step).values.some(isOpen))
-        addScope(run, step);
-  for (const { step, spans } of readers) {
+    ![span, ...(value?.kind === 'map' ? value.entries.map((entry) => entry.value) : [])].some(
+      (own) => shown.has(placeOf(own)),
+    );
+  if (keys.has(keyOf(see(start)))) addScope(run, start, () => false);
+  // What `get` answers and warns of is shown where it holds, although no task visibly reads it there.
+  const isReadOutside = all.some(({ step }) => step.use === undefined);
+  for (const step of isListed && (!isReadOutside || findUncertainty(start).values.length > 0)
+    ? expand(start)
+    : [])
+    addScope(run, step, step.task ? undefined : isOpen);
+  for (const { step, spans } of all) {
     const { reads } = addScope(run, step, step.task ? undefined : isOpen);
     for (const [span] of groupedBy(spans, ({ source }) => source).values())
       reads.push({ span, step, through });
