@@ -77,7 +77,7 @@ export function mayHave(project: Project, play: Play, filter: StepFilter): boole
 }
 
 /** Tasks that only load or set variables, or lead to others, do not count as what a play does. */
-function isWork(step: Step): boolean {
+export function isWork(step: Step): boolean {
   const action = step.task?.action;
   return (
     action !== undefined &&

@@ -127,7 +127,7 @@ export function sourceOfSetter(setter: Setter, name: string): VarsSource {
   }));
 }
 
-function readStep(run: Run, step: Step, name: string | undefined): readonly VarsSource[] {
+export function readStep(run: Run, step: Step, name: string | undefined): readonly VarsSource[] {
   if (!isTaskStep(step)) return [];
   const { task } = step;
   const isLoad = task.action === 'include_vars';

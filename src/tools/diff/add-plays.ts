@@ -65,13 +65,15 @@ async function compareWithPlays(
     await tree?.prefetch((path) => paths.has(path));
   }
   const { diff, warnings, removed } = await ask(async ({ sides, owners, candidates }) => {
+    const files = candidates.filter((file) => mayMatter(sides, file));
     const compare = (): Promise<ReturnType<typeof comparePlays>> =>
-      sides.new.plays().withDecrypted(openKeyring, () => comparePlays(sides, owners, isWhole));
+      sides.new
+        .plays()
+        .withDecrypted(openKeyring, () => comparePlays(sides, { owners, files }, isWhole));
     const inPlays = comparesValues
       ? await sides.old.plays().withDecrypted(openKeyring, compare)
       : undefined;
     const amended = inPlays?.amend(listed) ?? listed;
-    const files = candidates.filter((file) => mayMatter(sides, file));
     const notCompared =
       files.length === 0 ? [] : listNotCompared(sides, files, inPlays?.coverage());
     const mayMove =

@@ -140,7 +140,7 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
     { ...site('tasks: [{include_vars: more.yml}]'), 'plays/vars/more.yml': 'size: 1\n' },
     { 'plays/vars/more.yml': 'size: 2\n' },
     named,
-    'include_vars at plays/site.yml:1, in the play at plays/site.yml:1\n    web[1:2]\n~ size  1 → 2',
+    'because of include_vars, in the play at plays/site.yml:1\n    web[1:2]\n~ size  1 → 2',
   ],
   [
     'the default of a role that a service names',

@@ -1,7 +1,8 @@
 /** Finds the variables in which two lists of layers can differ. An unchanged file is one object in both. */
 import type { PlayLayers } from '../../../ansible/layers/play-view.js';
 import { memo } from '../../../base/data/memo.js';
-import type { Node } from '../../../formats/yaml/node.js';
+import { mapBoth, type Both } from '../both.js';
+import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import { isSameInOrder } from '../key-order.js';
 
@@ -21,6 +22,20 @@ export function listNames(layers: readonly Layer[]): Set<string> {
   for (const vars of new Set(layers.map((layer) => layer.vars)))
     for (const { key } of vars.entries) names.add(key);
   return names;
+}
+
+/** Like `findChangedNames`, for maps that are applied in this order. */
+export function findChangedInMaps(maps: Both<readonly MapNode[]>): readonly string[] {
+  const { old, new: current } = mapBoth(maps, (list) => ({
+    below: list.map((vars): Layer => ({
+      kind: 'task vars',
+      name: undefined,
+      order: undefined,
+      vars,
+    })),
+    above: [],
+  }));
+  return findChangedNames(old, current);
 }
 
 /** The variables whose values, in the order of their layers, are not the same. */

@@ -23,6 +23,8 @@ export interface ReachedFiles {
   readonly paths: Both<readonly string[]>;
   readonly hosts: readonly string[];
   readonly cause: Cause;
+  /** True if the layers of tasks show for every host whether it loads them. */
+  readonly isDecided?: boolean;
 }
 
 export interface FileChanges {

@@ -11,7 +11,16 @@ import { findTagRenames } from '../match-tags.js';
 import type { Change, Diff } from '../model.js';
 import type { OwnerFiles } from './changed-folders.js';
 import { compareFiles, readMaps, type ReachedFiles } from './compare-files.js';
-import { compareViews, describeScopes, type SeenChange } from './compare-views.js';
+import {
+  compareFolders,
+  compareViews,
+  describeScopes,
+  listChangedNames,
+  listInFolders,
+  type Comparison,
+  type SeenChange,
+  type ViewChanges,
+} from './compare-views.js';
 import { pairScopes } from './pair-scopes.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
@@ -23,7 +32,10 @@ import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host
 import { findReach, findLoaded, listUncompared, listInVarsFolders } from './find-reach.js';
 import type { PlayLayers } from '../../../ansible/layers/play-view.js';
 import type { Coverage } from '../account/not-compared.js';
-import type { Entry } from './play-cases.js';
+import type { ChangedFile } from '../account/changed-files.js';
+import { listEntries, type Entry } from './play-cases.js';
+import { listStepEntries } from './step-entries.js';
+import { findTaskNames } from './task-names.js';
 import { amendDiff } from './amend-diff.js';
 import { createAllowance } from '../derived/allowance.js';
 import { joinDerived } from '../derived/collect.js';
@@ -35,10 +47,16 @@ export interface PlayChanges {
   readonly coverage: () => Coverage;
 }
 
+interface ChangedFiles {
+  readonly owners: readonly OwnerFiles[];
+  /** Those outside the variables folders. */
+  readonly files: readonly ChangedFile[];
+}
+
 /** `isWhole` is true to compare all layers of the plays. */
 export function comparePlays(
   sides: Both<PlaySide>,
-  owners: readonly OwnerFiles[],
+  { owners, files }: ChangedFiles,
   isWhole: boolean,
 ): PlayChanges {
   const { old, new: current } = mapBoth(sides, ({ side }) => side.resolved);
@@ -54,25 +72,26 @@ export function comparePlays(
     [sides.old, sides.new].some(({ root }) => changedFolders.has(relativePath(root, folder.path)));
   const outsideRoles = (pair: Both<TaskScope | undefined>): boolean =>
     (pair.old?.use ?? pair.new?.use) === undefined;
-  const whole = compareViews(
+  const scopes = pairScopes(sides, (play) => isWhole || play.service !== undefined);
+  const whole = compareLayers(
     comparison,
-    pairScopes(sides, (play) => isWhole || play.service !== undefined),
-    true,
+    listEntries(sides, scopes, pairs, true),
+    isWhole ? files : undefined,
   );
-  const inFolders = compareViews(
+  const beside = isWhole ? [] : pairScopes(sides, (play) => !play.service && isBesideChange(play));
+  const inFolders = compareFolders(
     comparison,
-    isWhole
-      ? []
-      : pairScopes(sides, (play) => !play.service && isBesideChange(play)).filter(outsideRoles),
-    false,
+    listEntries(sides, beside.filter(outsideRoles), pairs, false),
   );
   const addedHosts = new Set(added.map(({ host }) => host.name));
   const reached = [
-    ...owners.flatMap((files) => findReach(files, sides.new, addedHosts) ?? []),
-    ...(isWhole ? findLoaded(sides, listUncompared) : []),
+    ...owners.flatMap((own) => findReach(own, sides.new, addedHosts, isWhole) ?? []),
+    ...(isWhole ? findLoaded(sides, listUncompared, addedHosts) : []),
     ...(!isWhole && owners.length > 0 ? findLoaded(sides, listInVarsFolders) : []),
   ];
-  const inFiles = reached.map((files) => compareFiles(sides, files));
+  const inFiles = reached
+    .filter(({ isDecided }) => isDecided !== true)
+    .map((own) => compareFiles(sides, own));
   const withVars = mapBoth(sides, ({ side }, key) => ({
     ...side,
     otherVars: [
@@ -93,6 +112,36 @@ export function comparePlays(
     amend: (diff) => amendDiff(diff, changes, withVars, differences),
     warnings: warnOfGaps(listWarnedGaps(sides.new, isWhole, whole.hosts)),
     coverage: () => describeCoverage(sides, whole.entries, reached),
+  };
+}
+
+interface LayerChanges extends ViewChanges {
+  /** The hosts that a play applies to. */
+  readonly hosts: ReadonlySet<string>;
+  readonly entries: readonly Entry[];
+}
+
+/** With the changed `files`, the variables that tasks set are compared task by task. */
+function compareLayers(
+  comparison: Comparison,
+  ofScopes: readonly Entry[],
+  files: readonly ChangedFile[] | undefined,
+): LayerChanges {
+  const changed = new Set([...listInFolders(comparison, ofScopes), ...listChangedNames(ofScopes)]);
+  const ofTasks = files ? findTaskNames(comparison, ofScopes, changed, files) : new Set<string>();
+  const ofSteps = ofTasks.size === 0 ? [] : listStepEntries(comparison.sides, ofScopes, ofTasks);
+  const inScopes = compareViews(
+    comparison,
+    ofScopes,
+    new Set([...changed].filter((name) => !ofTasks.has(name))),
+  );
+  const inSteps = compareViews(comparison, ofSteps, ofTasks);
+  return {
+    changes: [...inScopes.changes, ...inSteps.changes],
+    differences: [...inScopes.differences, ...inSteps.differences],
+    layers: mapBoth(inScopes.layers, (own, key) => [...own, ...inSteps.layers[key]]),
+    hosts: new Set(ofScopes.map(({ hosts }) => hosts.new.host.name)),
+    entries: [...ofScopes, ...ofSteps],
   };
 }
 

@@ -18,7 +18,7 @@ import { compareUnreadFiles } from '../unread-files.js';
 import { compareVariables } from '../variables.js';
 import { findChangedNames } from './changed-names.js';
 import { createTemplateFollower, type TemplateFollower } from './follow-templates.js';
-import { collectCases, listEntries, viewCase, type Case, type Entry } from './play-cases.js';
+import { collectCases, viewCase, type Case, type Entry } from './play-cases.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
 
@@ -41,9 +41,6 @@ export interface ViewChanges {
   readonly differences: readonly Difference[];
   /** The layers of plays that were compared, restricted to the variables that can differ. */
   readonly layers: Both<readonly MapNode[]>;
-  /** The hosts that a play applies to. */
-  readonly hosts: ReadonlySet<string>;
-  readonly entries: readonly Entry[];
 }
 
 const withoutPlayVars = {
@@ -51,43 +48,45 @@ const withoutPlayVars = {
   text: "evaluated with the inventory's values; add --playbook for those of a play",
 } as const;
 
-/** Without `withLayers`, only the variables folders beside the playbooks count. */
+/** Only the variables folders beside the playbooks count. */
+export function compareFolders(comparison: Comparison, entries: readonly Entry[]): ViewChanges {
+  const { sides, allowance } = comparison;
+  const results = collectCases(entries, () => undefined).map((each) =>
+    compareCase(comparison, each, createTemplateFollower(sides, allowance, [withoutPlayVars])),
+  );
+  return {
+    changes: results.flatMap((result) => withScopes(result.each, result.changes)),
+    differences: listDifferences(results),
+    layers: { old: [], new: [] },
+  };
+}
+
+/** The variables that differ without the layers of the plays. */
+export function listInFolders(
+  comparison: Comparison,
+  entries: readonly Entry[],
+): readonly string[] {
+  return collectCases(entries, () => undefined).flatMap((each) =>
+    compareCase(comparison, each).changes.flatMap(({ keys }) => keys[0] ?? []),
+  );
+}
+
+/** Compares the variables in `names`, and the files that cannot be read. */
 export function compareViews(
   comparison: Comparison,
-  scopes: readonly Both<TaskScope | undefined>[],
-  withLayers: boolean,
+  entries: readonly Entry[],
+  names: ReadonlySet<string>,
 ): ViewChanges {
-  const { sides, pairs, allowance } = comparison;
-  const entries = listEntries(sides, scopes, pairs, withLayers);
-  const hosts = new Set(entries.map((entry) => entry.hosts.new.host.name));
-  const inFolders = collectCases(entries, () => undefined).map((each) =>
-    compareCase(
-      comparison,
-      each,
-      withLayers ? undefined : createTemplateFollower(sides, allowance, [withoutPlayVars]),
-    ),
-  );
-  if (!withLayers) {
-    const changes = inFolders.flatMap((result) => withScopes(result.each, result.changes));
-    return {
-      changes,
-      differences: listDifferences(inFolders),
-      hosts,
-      entries,
-      layers: { old: [], new: [] },
-    };
-  }
-  const names = new Set(
-    inFolders.flatMap(({ changes }) => changes.flatMap(({ keys }) => keys[0] ?? [])),
-  );
-  for (const name of listChangedNames(entries)) names.add(name);
+  const { sides } = comparison;
   const restrictors = mapBoth(comparison.sides, (side) => layerRestrictor(side, names));
   const restrict = (layers: PlayLayers, key: SideKey): PlayLayers | undefined =>
     names.size === 0 ? undefined : restrictors[key](layers);
-  const results =
-    names.size === 0
-      ? inFolders
-      : collectCases(entries, restrict).map((each) => compareCase(comparison, each));
+  const isCompared = ({ keys: [name] }: Pick<Change, 'keys'>): boolean =>
+    name === undefined || names.has(name);
+  const results = collectCases(entries, restrict).map((each) => {
+    const result = compareCase(comparison, each);
+    return { ...result, changes: result.changes.filter(isCompared) };
+  });
   const layers = mapBoth(sides, (_side, key) => [
     ...new Set(
       results
@@ -100,17 +99,20 @@ export function compareViews(
   const seen = collectCases(entries, restrict, 'joined').flatMap((each) =>
     withScopes(each, changesOf(each)),
   );
-  const derived = seen.length === 0 ? [] : followTemplates(comparison, entries, changesOf);
-  return {
-    changes: [...seen, ...derived],
-    differences: listDifferences(results),
-    hosts,
-    layers,
-    entries,
-  };
+  const changed = results.flatMap(({ each, changes }) => {
+    const touched = new Set(changes.flatMap(({ hosts = [] }) => hosts));
+    return [...each.hosts].flatMap(([pair, own]) => (touched.has(pair.new.host.name) ? own : []));
+  });
+  const inOrder = new Set(changed);
+  const derived = followTemplates(
+    comparison,
+    entries.filter((entry) => inOrder.has(entry)),
+    changesOf,
+  );
+  return { changes: [...seen, ...derived], differences: listDifferences(results), layers };
 }
 
-function listChangedNames(entries: readonly Entry[]): readonly string[] {
+export function listChangedNames(entries: readonly Entry[]): readonly string[] {
   const changedNames = oncePerObject((old: PlayLayers) =>
     oncePerObject((current: PlayLayers) => findChangedNames(old, current)),
   );
@@ -157,7 +159,7 @@ function followTemplates(
   const follow = createTemplateFollower(sides, allowance, []);
   return collectCases(
     entries.filter(({ scope }) => scope.use === undefined),
-    (layers, key) => concealers[key](layers),
+    (layers, key, { listAllLayers }) => concealers[key](listAllLayers?.(key) ?? layers),
   ).flatMap((each) => {
     const written = changesOf(each).filter(({ subject }) => subject === 'variable');
     const changes = written.length === 0 ? [] : follow(each, viewCase(sides, each), written);

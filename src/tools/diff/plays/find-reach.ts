@@ -15,6 +15,8 @@ import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
+import { startOfPlay } from '../../../ansible/plays/steps.js';
+import { endOfPlay, listEffects } from './task-effects.js';
 import type { ReachedFiles } from './compare-files.js';
 
 /** Undefined if the layers of the hosts on both sides show all that the files can do. */
@@ -22,6 +24,7 @@ export function findReach(
   files: OwnerFiles,
   side: PlaySide,
   added: ReadonlySet<string>,
+  followsTasks: boolean,
 ): ReachedFiles | undefined {
   const { kind, owner, parent, paths } = files;
   const plays = side.plays();
@@ -53,7 +56,17 @@ export function findReach(
   if (addedHosts.length > 0)
     return reach(addedHosts, `for ${addedHosts.length === 1 ? 'an added host' : 'added hosts'}`);
   const created =
-    readers.length === 0 ? undefined : findCreator(side, files, readers, new Set(members));
+    readers.length === 0
+      ? undefined
+      : findCreator(
+          side,
+          files,
+          readers,
+          new Set([
+            ...members,
+            ...(followsTasks && kind === 'group_vars' ? listCertain(side, readers) : []),
+          ]),
+        );
   if (created !== undefined) return reach(created.hosts, created.where);
   const isLocal =
     !read.hosts.has('localhost') && owner === (kind === 'group_vars' ? 'all' : 'localhost');
@@ -65,6 +78,21 @@ export function findReach(
   return unread && !isOwn
     ? reach(members, `beside ${unread.name}, which cannot be read`)
     : undefined;
+}
+
+/** The hosts whose groups are known in all these plays, so that their layers show every change. */
+function listCertain(side: PlaySide, readers: readonly Play[]): readonly string[] {
+  const plays = side.plays();
+  if (listCreated(plays.project).length === 0) return [];
+  return [...readInventory(side).hosts].filter((host) =>
+    readers.every((play) => {
+      const run = plays.runOf(host);
+      if (run.appliesTo(play) === 'no') return true;
+      return run
+        .listJoins(endOfPlay(startOfPlay(plays.project, play)))
+        .every(({ isCertain }) => isCertain);
+    }),
+  );
 }
 
 /** A host that joins a group also joins its parents. */
@@ -183,10 +211,14 @@ export function listUncompared(side: PlaySide): readonly Loaded[] {
   ];
 }
 
-/** The files of `list` that differ between the sides, and that a play on this inventory loads. */
+/**
+ * The files of `list` that differ between the sides, and that a play on this inventory loads. With the
+ * `added` hosts, tasks are followed for the others, and those remain for which a run decides it.
+ */
 export function findLoaded(
   sides: Both<PlaySide>,
   list: (side: PlaySide) => readonly Loaded[],
+  added?: ReadonlySet<string>,
 ): readonly ReachedFiles[] {
   const loaded = mapBoth(sides, (side) => groupedBy(list(side), ({ path }) => side.identify(path)));
   return [...new Map([...loaded.old, ...loaded.new])].flatMap(([id, uses]) => {
@@ -205,9 +237,19 @@ export function findLoaded(
     const users = [...new Set(uses.flatMap(({ plays }) => plays))];
     const applying = users.filter((play) => hostsOf(play).length > 0 || targetsLocalhost(play));
     if (applying.length === 0 && users.length > 0) return [];
+    const isFollowed =
+      added !== undefined && uses.every((use) => use.cause.kind === 'include_vars');
+    const isOpen = (play: Play, host: string): boolean =>
+      !isFollowed ||
+      added.has(host) ||
+      listEffects(sides[key].plays().runOf(host), play).doubtful?.has(path) !== false;
+    const hosts = new Set(
+      applying.flatMap((play) => hostsOf(play).filter((host) => isOpen(play, host))),
+    );
     return {
       paths,
-      hosts: [...new Set(applying.flatMap(hostsOf))],
+      hosts: [...hosts],
+      isDecided: isFollowed && hosts.size === 0 && !applying.some(targetsLocalhost),
       cause: {
         ...cause,
         order: undefined,

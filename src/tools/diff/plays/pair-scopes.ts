@@ -10,7 +10,7 @@ import type { PlaySide } from './play-side.js';
 type Pair<T> = Both<T | undefined>;
 
 /** Pairs by each key in turn, and equal keys in their order. What remains has no counterpart. */
-function pairBy<T>(
+export function pairBy<T>(
   items: Both<readonly T[]>,
   keys: readonly ((item: T, side: 'old' | 'new') => string)[],
 ): readonly Pair<T>[] {

@@ -2,6 +2,8 @@
 import { resolve } from 'node:path';
 import { viewAsPlay, type PlayLayers } from '../../../ansible/layers/play-view.js';
 import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
+import type { Step } from '../../../ansible/plays/run.js';
+import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
 import { listParentFolders } from '../../../ansible/vars-files/play-settings.js';
 import { openVarsFolders } from '../../../ansible/vars-files/vars-folder.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -20,6 +22,8 @@ interface Context {
   readonly joined: readonly string[];
   /** Those among them that can change a value. */
   readonly effective: readonly string[];
+  /** The parents that tasks have given to those groups. */
+  readonly links: readonly GroupLinks[];
   readonly layers: PlayLayers | undefined;
 }
 
@@ -28,6 +32,8 @@ export interface Entry {
   readonly contexts: Both<Context>;
   readonly hosts: HostPair;
   readonly scope: TaskScope;
+  /** Set if the contexts have the layers of some variables only. */
+  readonly listAllLayers?: (key: SideKey) => PlayLayers;
 }
 
 export interface Case {
@@ -54,6 +60,23 @@ export function listEntries(
   });
 }
 
+/** For two steps of a play that applies to the host on both sides. */
+export function createEntry(
+  sides: Both<PlaySide>,
+  steps: Both<Step>,
+  hosts: HostPair,
+  listLayers: (key: SideKey) => PlayLayers | undefined,
+): Entry {
+  const contexts = mapBoth(steps, (step, key): Context => ({
+    play: step.play,
+    playbookDir: step.play.folder.path,
+    ...listJoined(sides[key], step, hosts[key]),
+    layers: listLayers(key),
+  }));
+  const scope = steps.old.use && !steps.new.use ? { ...steps.new, use: steps.old.use } : steps.new;
+  return { contexts, hosts, scope };
+}
+
 /** A side on which the play does not apply to the host has only the variables folders. */
 function findContexts(
   sides: Both<PlaySide>,
@@ -75,40 +98,55 @@ function findContexts(
       playbookDir:
         scopes[key]?.play.folder.path ??
         resolve(side.root, relativePath(sides[other].root, scopes[other]?.play.folder.path ?? '')),
-      ...(isUsed ? joinedLister(side)(scope.play)(hosts[key]) : { joined: [], effective: [] }),
+      ...(isUsed
+        ? listJoined(side, scope.play, hosts[key])
+        : { joined: [], effective: [], links: [] }),
       layers: isUsed ? side.plays().listLayers(scope, hosts[key]) : undefined,
     };
   });
 }
 
-/** A group that the inventory lacks matters only if it has a variables file, or ends `ungrouped`. */
-const joinedLister = oncePerObject(({ inventory, plays }: PlaySide) => {
-  const inInventory = new Set(inventory.listGroups().map(({ name }) => name));
-  const foldersOf = oncePerObject(({ path }: Play['folder']) => {
+/** A group that the inventory lacks matters only if it has a variables file or a parent, or ends `ungrouped`. */
+function listJoined(
+  side: PlaySide,
+  scope: Play | Step,
+  { host: { name } }: HostPair['new'],
+): Pick<Context, 'joined' | 'effective' | 'links'> {
+  const plays = side.plays();
+  const run = plays.runOf(name);
+  const list = (): ReturnType<typeof listJoined> => {
+    const { groups: joined, links } = run.findJoined(scope);
+    const { folder } = 'play' in scope ? scope.play : scope;
+    const effective = joined.filter(
+      (group) =>
+        listInventoryGroups(side).has(group) ||
+        plays.listGroups(name).includes('ungrouped') ||
+        links.some(({ children }) => children.includes(group)) ||
+        foldersOf(side)(folder).some((own) => own.findEntry(group) !== undefined),
+    );
+    return { joined, effective, links };
+  };
+  return run.keep(listJoined, scope, list, { joined: [], effective: [], links: [] });
+}
+
+const listInventoryGroups = oncePerObject(
+  ({ inventory }: PlaySide) => new Set(inventory.listGroups().map(({ name }) => name)),
+);
+
+const foldersOf = oncePerObject(({ inventory }: PlaySide) =>
+  oncePerObject(({ path }: Play['folder']) => {
     const settings = inventory.readSettings(path);
     return openVarsFolders(
       inventory.files.system,
       listParentFolders(settings),
       settings.extensions,
     );
-  });
-  return oncePerObject((play: Play) =>
-    oncePerObject(({ host: { name } }: HostPair['new']) => {
-      const joined = plays().listJoined(play, name);
-      const effective = joined.filter(
-        (group) =>
-          inInventory.has(group) ||
-          plays().listGroups(name).includes('ungrouped') ||
-          foldersOf(play.folder).some((folder) => folder.findEntry(group) !== undefined),
-      );
-      return { joined, effective };
-    }),
-  );
-});
+  }),
+);
 
 export function collectCases(
   entries: readonly Entry[],
-  restrict: (layers: PlayLayers, key: SideKey) => PlayLayers | undefined,
+  restrict: (layers: PlayLayers, key: SideKey, entry: Entry) => PlayLayers | undefined,
   groups: 'joined' | 'effective' = 'effective',
 ): readonly Case[] {
   const cases = new Map<string, Case>();
@@ -116,11 +154,12 @@ export function collectCases(
   for (const entry of entries) {
     const contexts = mapBoth(entry.contexts, (context, key) => ({
       ...context,
-      layers: context.layers && restrict(context.layers, key),
+      layers: context.layers && restrict(context.layers, key, entry),
     }));
     const key = [contexts.old, contexts.new].flatMap((context) => [
       context.playbookDir,
       context[groups].join(),
+      JSON.stringify(context.links),
       memo(numbers, context.layers, () => numbers.size),
     ]);
     const { hosts } = memo(cases, key.join('\n'), (): Case => ({ contexts, hosts: new Map() }));
@@ -137,13 +176,14 @@ export interface CaseViews extends Both<Side> {
 export function viewCase(sides: Both<PlaySide>, { contexts, hosts }: Case): CaseViews {
   const listed = [...hosts.keys()];
   const views = mapBoth(sides, ({ side, inventory }, key) => {
-    const { playbookDir, effective, layers } = contexts[key];
+    const { playbookDir, effective, links, layers } = contexts[key];
     const selected = { ...side.resolved, hosts: listed.map((pair) => pair[key]) };
     return {
       ...side,
       resolved: viewAsPlay(inventory, selected, {
         playbookDir,
         addedGroups: () => effective,
+        addedLinks: links,
         playLayers: () => layers,
       }).value,
     };

@@ -1,0 +1,80 @@
+/** What the tasks of a play decide for one host: the files that they load, and the roles and files that they enter. */
+import { mapsOf } from '../../../ansible/playbooks/fields.js';
+import type { Play, Project } from '../../../ansible/playbooks/model.js';
+import { listInside, type VarsSource } from '../../../ansible/playbooks/role-order.js';
+import { listAssigned } from '../../../ansible/playbooks/tasks.js';
+import type { HostRun } from '../../../ansible/plays/host-run.js';
+import { listLasting, readStep } from '../../../ansible/plays/lasting-vars.js';
+import type { Step } from '../../../ansible/plays/run.js';
+import { hasTemplatedName, listResolved, startOfPlay } from '../../../ansible/plays/steps.js';
+import { walkSteps, type StepFilter } from '../../../ansible/plays/walk-steps.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { MapNode } from '../../../formats/yaml/node.js';
+
+export interface TaskEffects {
+  /** The variables that are certainly loaded, and those of the roles whose names are templates, in order. */
+  readonly maps: readonly MapNode[];
+  /** The `set_fact` tasks that it comes to, without their results. */
+  readonly facts: readonly MapNode[];
+  /** The real paths of the files that only may be loaded, or cannot be read. Undefined if that may be any. */
+  readonly doubtful: ReadonlySet<string> | undefined;
+}
+
+/** A step after all tasks of a play. */
+export const endOfPlay = oncePerObject((start: Step): Step => ({
+  ...start,
+  kind: 'file',
+  parent: start,
+  position: [Number.MAX_SAFE_INTEGER],
+}));
+
+const decisions: StepFilter = {
+  test: (text) => /include_vars|set_fact/.test(text),
+  accepts: (step) =>
+    /^(?:include_vars|set_fact)$/.test(step.task?.action ?? '') || hasTemplatedName(step),
+};
+
+const assigned = oncePerObject(({ task, node }: Step): readonly MapNode[] =>
+  task?.action === 'set_fact' && node.kind === 'map'
+    ? [{ ...node, entries: listAssigned(task) }]
+    : [],
+);
+
+/** No task sets this name, so only the loaded files are listed for it. */
+const noName = '-';
+
+export function listEffects(run: HostRun, play: Play): TaskEffects {
+  const { project } = run;
+  const list = (): TaskEffects => {
+    const { steps, isComplete } = walkSteps(run, play, decisions);
+    const loads = steps
+      .filter(({ task }) => task?.action === 'include_vars')
+      .flatMap((step) => readStep(run, step, noName));
+    const lasting =
+      loads.length === 0 ? [] : listLasting(run, endOfPlay(startOfPlay(project, play)), noName);
+    const certain = new Set(lasting.filter(({ condition }) => condition === undefined));
+    const isRead = ({ from }: VarsSource): boolean =>
+      typeof from !== 'string' || project.files.parseIf(from).gap === undefined;
+    const open = loads.filter((source) => !certain.has(source) || !isRead(source));
+    const paths = open.flatMap(({ from }) => (typeof from === 'string' ? from : []));
+    const ofRoles = steps
+      .filter((step) => step.task?.action.endsWith('_role') === true)
+      .flatMap((step) => listResolved(run, step).steps)
+      .flatMap((step) => Object.values(listInside(project, step)).flat() as readonly VarsSource[]);
+    return {
+      maps: [...loads.filter((source) => certain.has(source)), ...ofRoles].flatMap((source) =>
+        readMaps(project, source),
+      ),
+      facts: steps.flatMap(assigned),
+      doubtful:
+        isComplete && paths.length === open.length
+          ? new Set(paths.map((path) => project.files.system.realPath(path)))
+          : undefined,
+    };
+  };
+  return run.keep(listEffects, play, list, { maps: [], facts: [], doubtful: undefined });
+}
+
+export function readMaps({ files }: Project, { from }: VarsSource): readonly MapNode[] {
+  return typeof from === 'string' ? mapsOf(files.parseIf(from).root) : [from];
+}

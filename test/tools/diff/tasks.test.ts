@@ -1,0 +1,159 @@
+/** `diff --playbook` compares what tasks see, for exactly the hosts that see it. */
+import { expect } from 'chai';
+import { runCommandLine } from '../../support/command-line.js';
+import { testRepository, type Files } from '../../support/repository.js';
+
+interface Report {
+  readonly changes: readonly {
+    readonly name: string;
+    readonly old?: { readonly value: string | number };
+    readonly new?: { readonly value: string | number };
+    readonly host_set: number;
+  }[];
+  readonly host_sets: readonly (readonly string[])[];
+}
+
+const project: Readonly<Record<string, string>> = {
+  'inventory.yaml': 'hosts: [{name: a}, {name: b}]\n',
+  'group_vars/all.yml': 'port: 1\nlogin: hunter2\n',
+  'group_vars/g_small.yml': 'port: 5\n',
+  'host_vars/a.yml': 'size: small\n',
+  'host_vars/b.yml': 'size: large\n',
+  'vars/common.yml': 'port: 7\n',
+  'vars/small.yml': 'port: 10\n',
+  'vars/large.yml': 'other: 20\n',
+  'tasks/work.yml': '- ping:\n',
+  'roles/r_small/defaults/main.yml': 'level: 1\n',
+  'roles/r_small/vars/small.yml': 'level: 3\n',
+  'roles/r_small/tasks/main.yml': '- ping:\n',
+  'roles/r_large/tasks/main.yml': '- ping:\n',
+};
+
+const bySize = '{include_vars: "{{ size }}.yml"}';
+const grouping = '{group_by: {key: "g_{{ size }}"}}';
+
+type Edit = readonly [file: string, from: string, to: string];
+
+async function compare(
+  tasks: string,
+  [file, from, to]: Edit,
+  flags: readonly string[],
+): Promise<string> {
+  const files: Record<string, string> = {
+    ...project,
+    'site.yml': `- {hosts: all, tasks: [${tasks}]}\n`,
+  };
+  const { write, system } = testRepository(files);
+  write({ [file]: files[file]?.replace(from, to) } satisfies Files);
+  return (await runCommandLine(system(), ['diff', '--playbook', 'site.yml', ...flags])).stdout;
+}
+
+describe('diff, task by task', () => {
+  const rows: readonly (readonly [title: string, tasks: string, Edit, changes: string])[] = [
+    ['the vars of a task', '{ping: , vars: {port: 2}}', ['site.yml', '2', '3'], 'port 2 3 a,b'],
+    [
+      'the vars of a block',
+      '{block: [ping: ], vars: {port: 2}}',
+      ['site.yml', 'port', 'x'],
+      'port 2 1 a,b; x - 2 a,b',
+    ],
+    [
+      'the vars of an include',
+      '{include_tasks: tasks/work.yml, vars: {port: 2}}',
+      ['site.yml', '2', '3'],
+      'port 2 3 a,b',
+    ],
+    [
+      'a fact',
+      '{set_fact: {port: 2}, when: size == "small"}, ping: ',
+      ['site.yml', '2', '3'],
+      'port 2 3 a',
+    ],
+    [
+      'a fact that hides the change',
+      '{set_fact: {port: 2}}, ping: ',
+      ['group_vars/all.yml', '1', '3'],
+      '',
+    ],
+    [
+      'a task before that fact',
+      'ping: , {set_fact: {port: 2}}',
+      ['group_vars/all.yml', '1', '3'],
+      'port 1 3 a,b',
+    ],
+    [
+      'a fact that reads it first',
+      '{set_fact: {x: "{{ port }}", port: 2}}, ping: ',
+      ['group_vars/all.yml', '1', '3'],
+      'port 1 3 a,b',
+    ],
+    ['a loaded file', `${bySize}, ping: `, ['vars/small.yml', '10', '11'], 'port 10 11 a'],
+    [
+      'a file that a later one overrides',
+      `{include_vars: common.yml}, ${bySize}, ping: `,
+      ['vars/common.yml', '7', '8'],
+      'port 7 8 b',
+    ],
+    [
+      'a file that a fact picks',
+      '{include_vars: "{{ ansible_os }}.yml"}, ping: ',
+      ['vars/small.yml', '10', '11'],
+      'port 10 11 a,b',
+    ],
+    [
+      'a switched file',
+      '{include_vars: small.yml}, ping: ',
+      ['site.yml', 'small', 'common'],
+      'port 10 7 a,b',
+    ],
+    [
+      'a variable in the name of a file',
+      `${bySize}, ping: `,
+      ['host_vars/b.yml', 'large', 'small'],
+      'other 20 - b; port 1 10 b; size large small b',
+    ],
+    [
+      'a role with a templated name',
+      '{include_role: {name: "r_{{ size }}"}}',
+      ['roles/r_small/defaults/main.yml', '1', '2'],
+      'level 1 2 a',
+    ],
+    [
+      'a templated vars_from',
+      '{include_role: {name: r_small, vars_from: "{{ size }}"}}',
+      ['roles/r_small/vars/small.yml', '3', '4'],
+      'level 3 4 a',
+    ],
+    [
+      'a group that the play fills',
+      `${grouping}, ping: `,
+      ['group_vars/g_small.yml', '5', '6'],
+      'port 5 6 a',
+    ],
+    [
+      'a group that hides the change',
+      `${grouping}, ping: `,
+      ['group_vars/all.yml', '1', '3'],
+      'port 1 3 b',
+    ],
+  ];
+  for (const [title, tasks, edit, expected] of rows)
+    it(`compares ${title}`, async () => {
+      const { changes, host_sets: sets } = JSON.parse(
+        await compare(tasks, edit, ['--json']),
+      ) as Report;
+      const lines = changes.map(({ name, old, new: current, host_set: set }) =>
+        [name, old?.value ?? '-', current?.value ?? '-', sets[set]?.join()].join(' '),
+      );
+      expect(lines.sort().join('; ')).to.equal(expected);
+    });
+
+  it('prints a fact as it is written, because its result may hold a credential', async () => {
+    const text = await compare(
+      '{set_fact: {url: "{{ login }}@a"}}, ping: ',
+      ['site.yml', '@a', '@b'],
+      [],
+    );
+    expect(text).to.include('"{{ login }}@a" → "{{ login }}@b"').and.not.include('hunter2');
+  });
+});
