@@ -9,6 +9,7 @@ import { listRoleFolders } from '../playbooks/locations.js';
 import type { Play, PlaybookFolder, Project } from '../playbooks/model.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
+import { guessMissingRoles } from './guess-roles.js';
 import { contentsOf } from '../playbooks/scopes.js';
 
 /** A play, the hosts that have the variables of a group or host, or all hosts. */
@@ -103,6 +104,8 @@ const listPlaces = oncePerObject((project: Project) => {
       for (const path of taskFiles) add(path, 'tasks', [play]);
       if (use !== undefined) memo(playsOfRoles, use.role.path, () => new Set()).add(play);
     }
+    for (const path of guessMissingRoles(project, play, gaps))
+      memo(playsOfRoles, path, () => new Set()).add(play);
     for (const parent of gaps.length === 0 ? [] : listRoleFolders(files.system, play.folder)) {
       if (gaps.some(hidesRoles))
         memo(openRoles, files.system.realPath(parent), () => []).push(play);

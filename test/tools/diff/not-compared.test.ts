@@ -149,6 +149,17 @@ describe('the files that diff does not compare', () => {
       expect(describeFiles(stdout)).to.equal(`${file}: web1`);
     });
 
+  it('have the roles that only settings outside the project lead to', async () => {
+    const { write, system } = testRepository({
+      'inventory.yaml': inventory,
+      'plays/groups/web.yml': '- {hosts: web, roles: [web/app]}\n',
+      'roles/web/app/meta/main.yml': 'dependencies:\n  - base\n',
+    });
+    write({ 'roles/base/files/a': '', 'roles/unused/files/a': '' });
+    const { stdout } = await runCommandLine(system(), ['diff', '--json']);
+    expect(describeFiles(stdout)).to.equal('roles/base/files/a: web1');
+  });
+
   it('omit a file whose mode has changed, and have both names of a renamed one', async () => {
     const { root, commit, system } = testRepository(project);
     chmodSync(join(root, 'templates/motd.j2'), 0o755);

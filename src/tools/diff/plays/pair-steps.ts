@@ -4,7 +4,6 @@ import type { Project, RoleUse } from '../../../ansible/playbooks/model.js';
 import { listInside, type VarsSource } from '../../../ansible/playbooks/role-order.js';
 import { listAssigned } from '../../../ansible/playbooks/tasks.js';
 import { isWork } from '../../../ansible/plays/earlier-steps.js';
-import { mayBe } from '../../../ansible/plays/lasting-vars.js';
 import type { Step } from '../../../ansible/plays/run.js';
 import { listInherited } from '../../../ansible/plays/task-vars.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -103,10 +102,7 @@ function listStates(
     allSetters++;
     const setsOthers =
       task.action === 'set_fact' &&
-      !listAssigned(task).some(
-        ({ key }) =>
-          names.has(key) || (key.includes('{') && [...names].some((name) => mayBe(key, name))),
-      );
+      !listAssigned(task).some(({ key }) => names.has(key) || key.includes('{'));
     if (!setsOthers) setters++;
   }
   return states;
