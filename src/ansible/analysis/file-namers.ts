@@ -31,6 +31,8 @@ export interface Namer extends Pick<FileName, 'range'> {
   readonly file: string;
   /** True if the name can lead to a file that is copied or rendered, whose layout matters too. */
   readonly readsText: boolean;
+  /** True for a mere word that fits only a folder above the file, or fits through a template. */
+  readonly isVague: boolean;
 }
 
 type OriginFinder = (file: string) => Origins;
@@ -99,9 +101,10 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
             testsOf(name).some((fits) => fits(place)),
         ),
       )
-      .map(({ file, range, folders }) => ({
+      .map(({ file, range, folders, path: name }) => ({
         file,
         range,
+        isVague: folders === undefined && basename(name) !== basename(path),
         readsText: folders?.includes('templates') === true && !folders.includes('vars'),
       }));
   };

@@ -65,9 +65,11 @@ export function openFileUses(
     if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
     const users = new Set(direct?.users);
     const chain = new Set([path]);
+    // A vague word mostly names the role that has the file.
+    const counts = ({ isVague }: Namer): boolean => !isVague || direct === undefined;
     let readsText = false;
     for (const named of chain)
-      for (const namer of listNamers(named)) {
+      for (const namer of listNamers(named).filter(counts)) {
         const use = findDirect(namer.file);
         if (use === undefined) chain.add(namer.file);
         for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);

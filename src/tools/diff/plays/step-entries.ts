@@ -16,9 +16,13 @@ import { createEntry, type Entry } from './play-cases.js';
 import type { PlaySide } from './play-side.js';
 import { findPlays } from './task-names.js';
 
-const everyStep: StepFilter = { test: () => true, accepts: () => true, isWhole: () => true };
+const everyStep: StepFilter = {
+  test: () => true,
+  accepts: ({ kind }) => kind !== 'file',
+  isWhole: () => true,
+};
 
-/** Of the `entries` of scopes, those stay whose play applies to the host on one side only. */
+/** Of the `entries` of scopes, those stay whose play applies to the host on one side only, or cannot be followed to its end. */
 export function listStepEntries(
   sides: Both<PlaySide>,
   entries: readonly Entry[],
@@ -33,18 +37,21 @@ export function listStepEntries(
     const { hosts } = entry;
     const plays = findPlays(entry);
     if (plays === undefined) return entry;
-    if (done(plays.new).size === done(plays.new).add(hosts).size) return [];
     const runs = mapBoth(sides, (side, key) => side.plays().runOf(hosts[key].host.name));
-    const walks = mapBoth(runs, (run, key) => walkSteps(run, plays[key], everyStep).steps);
+    const whole = mapBoth(runs, (run, key) => walkSteps(run, plays[key], everyStep));
+    const rest = whole.old.isComplete && whole.new.isComplete ? [] : [entry];
+    if (done(plays.new).size === done(plays.new).add(hosts).size) return rest;
+    const walks = mapBoth(whole, ({ steps }) => steps);
     const mayRead = (step: Step, words: readonly string[]): boolean =>
       words.some((word) => names.has(word)) ||
       (step.task?.action === 'set_fact' &&
         words.some((word) => isTemplate(runs.new.findValue(step, word))));
     const pairs = memo(paired(walks.old), walks.new, () => pairSteps(sides, walks, names, mayRead));
-    return pairs.map((steps) => ({
+    const own = pairs.map((steps): Entry => ({
       ...createEntry(sides, steps, hosts, (key) => listers[key](runs[key], steps[key])),
       listAllLayers: (key) => runs[key].listLayers(steps[key]),
     }));
+    return [...own, ...rest];
   });
 }
 
