@@ -2,10 +2,12 @@
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { itemsOf, stringsIn } from '../playbooks/fields.js';
-import type { Play, TaskScope } from '../playbooks/model.js';
+import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { fitsPattern, toPattern } from '../playbooks/name-pattern.js';
 import type { ResolvedName } from '../playbooks/resolve-name.js';
 import { runsBefore } from '../playbooks/run-time.js';
+import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
+import { listAssigned } from '../playbooks/tasks.js';
 import { findEarlierPlays, listOwn, mayHave } from './earlier-steps.js';
 import { listTurns, type Turn } from './rounds.js';
 import type { Run } from './run.js';
@@ -73,6 +75,14 @@ export function listAdditions(
     ];
   });
   return { turns, unordered };
+}
+
+/** The variables that the `add_host` tasks of a play set, as they are written. */
+export function listAddedNames(project: Project, play: Play): readonly string[] {
+  const tasks = listDistinctScopes(project, [play])
+    .flatMap((scope) => listTasks(project, scope, additions.test))
+    .filter(({ action }) => action === 'add_host');
+  return [...new Set(tasks.flatMap(listAssigned).map(({ key }) => key))];
 }
 
 interface TurnIndex {

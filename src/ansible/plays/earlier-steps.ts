@@ -6,7 +6,17 @@ import type { Play, Playbook, Project, TaskScope } from '../playbooks/model.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { keepLast } from '../playbooks/scopes.js';
 import { runsBefore } from '../playbooks/run-time.js';
-import { isBefore, isStep, isTaskStep, type Run, type Step, type TaskStep } from './run.js';
+import type { Task } from '../playbooks/tasks.js';
+import { listTurns } from './rounds.js';
+import {
+  isBefore,
+  isStep,
+  isTaskStep,
+  listLeading,
+  type Run,
+  type Step,
+  type TaskStep,
+} from './run.js';
 import { endOfPlay, isInclude } from './steps.js';
 import { walkForAll, walkSteps, type StepFilter } from './walk-steps.js';
 
@@ -64,11 +74,19 @@ export function listOwn(run: Run, part: TaskScope | Play, filter: StepFilter): E
   const start = own && steps.length > 0 ? findStart(run, own) : [];
   const isCertain = (step: Step): boolean =>
     (isWhole || isBefore(step.position, start)) && !repeats.has(step) && !mayHaveEnded(run, step);
+  const tasks = steps.filter(isTaskStep);
+  const inOrder = [...tasks.filter((step) => !isInHandler(step)), ...tasks.filter(isInHandler)];
   return {
-    steps: steps.filter(isTaskStep).map((step) => ({ step, isCertain: isCertain(step) })),
+    steps: inOrder.map((step) => ({ step, isCertain: isCertain(step) })),
     unordered: isComplete && own?.isOutOfOrder !== true ? [] : [play],
     gaps,
   };
+}
+
+/** The walk meets the handlers of a role with its tasks, but they run after those of the play. */
+function isInHandler(step: Step): boolean {
+  const first = step.isOutOfOrder ? listLeading(step).find((own) => own.isOutOfOrder) : undefined;
+  return first !== undefined && first.parent?.task === undefined;
 }
 
 export function mayHave(project: Project, play: Play, filter: StepFilter): boolean {
@@ -117,14 +135,21 @@ function findStart(run: Run, step: Step): readonly number[] {
 
 const endings: StepFilter = {
   test: (text) => /\bend_(?:host|play|batch|role)\b/.test(text),
-  accepts: ({ task }) =>
-    task?.action === 'meta' &&
-    /^end_|\{\{/.test(task.operand ?? textOf(nodeAt(task.args, 'free_form')) ?? ''),
+  accepts: ({ task }) => task?.action === 'meta' && /^end_|\{\{/.test(wordOf(task)),
 };
 
+function wordOf({ operand, args }: Task): string {
+  return operand ?? textOf(nodeAt(args, 'free_form')) ?? '';
+}
+
 function mayHaveEnded(run: Run, { play, position }: Step): boolean {
+  // Another host can end the play for this one.
+  const mayEnd = (step: TaskStep): boolean =>
+    wordOf(step.task) !== 'end_host' ||
+    run.keep(mayHaveEnded, step, () => listTurns(run, step).length > 0, true);
   return (
-    mayHave(run.project, play, endings) && walkSteps(run, play, endings, position).steps.length > 0
+    mayHave(run.project, play, endings) &&
+    walkSteps(run, play, endings, position).steps.filter(isTaskStep).some(mayEnd)
   );
 }
 

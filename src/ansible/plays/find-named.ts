@@ -91,7 +91,8 @@ function searchTerms(run: Run, step: Step, scope: NameScope, terms: readonly Nod
     const located = subfolders.map((subfolder) => locateResolved(place, subfolder, name));
     const files = located.flatMap((own) => own.paths).filter((path) => isFile(run, path));
     for (const path of files) paths.add(path);
-    isKnown &&= name.reach === 'known' && paths.size <= 1;
+    isKnown &&= files.length === 0 ? name.reach !== 'open' : name.reach === 'known';
+    isKnown &&= paths.size <= 1;
     if (name.reach === 'open' || located.some(({ isOutside }) => isOutside))
       gap ??= noteUnlocated(
         run.project,

@@ -13,7 +13,7 @@ import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { listAt, undecided, type NameScope, type Resolver } from '../playbooks/resolve-name.js';
 import { findSetters, runsBefore } from '../playbooks/run-time.js';
 import { addLinks, rankGroups, type GroupLinks } from '../vars-files/precedence.js';
-import { listAdditions, type FindAdder } from './added-hosts.js';
+import { listAddedNames, listAdditions, type FindAdder } from './added-hosts.js';
 import { findCertain } from './certain-value.js';
 import { listOwn, type EarlierStep } from './earlier-steps.js';
 import type { FolderViews, Joined } from './folder-views.js';
@@ -225,11 +225,11 @@ function listAdded(
   if (host === undefined) return [];
   const { turns, unordered } = listAdditions(run, host, step, context.findAdder);
   const guessed = unordered.flatMap((play) =>
-    name === undefined
-      ? []
-      : findSetters(project, play, name)
-          .filter(({ how }) => how === 'add_host')
-          .map((setter) => sourceOfSetter(setter, name)),
+    (name === undefined ? listAddedNames(project, play) : [name]).flatMap((own) =>
+      findSetters(project, play, own)
+        .filter(({ how }) => how === 'add_host')
+        .map((setter) => sourceOfSetter(setter, own)),
+    ),
   );
   const sources = [...turns.flatMap((turn) => readAssigned(turn, name)), ...guessed];
   if (sources.length === 0) return sources;

@@ -117,6 +117,7 @@ function toJoin(
     ...describe(name),
     ...(isKnown && { group: nameOf(name) }),
     parents: parents.map(nameOf).filter((parent) => parent !== 'all'),
-    isCertain: isCertain && isKnown,
+    // The newest versions keep the spaces in a name.
+    isCertain: isCertain && isKnown && !name.text.includes(' '),
   };
 }

@@ -158,7 +158,8 @@ function listSettingTurns(run: Run, step: TaskStep): readonly Turn[] {
 
 function readsOwn(task: Task): boolean {
   const text = task.node.source.text.slice(task.node.start, task.node.end);
-  return listAssigned(task).some(({ key }) => text.split(key).length > 2);
+  const words = text.split(/\W+/);
+  return listAssigned(task).some(({ key }) => words.indexOf(key) !== words.lastIndexOf(key));
 }
 
 /** Even a task that is skipped has a result. */

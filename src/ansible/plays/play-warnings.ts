@@ -85,5 +85,8 @@ function listDoubtful(
   const maySetAny =
     hasNewGap || keys.some(isTemplated) || joinable.some(({ isUnread }) => isUnread);
   const all = used.length > 0 ? used : [''];
-  return new Set([...keys.filter(isUsed), ...(maySetAny ? all : [])]);
+  return new Set([
+    ...keys.filter((key) => !isTemplated(key) && isUsed(key)),
+    ...(maySetAny ? all : []),
+  ]);
 }

@@ -79,7 +79,7 @@ export function findUncertainty(
     ...rivals.toReversed().flatMap((layer) => fromLayer(layer, name)),
   ];
   const ofPlays = listGaps(plays, step.play, host.host.name);
-  const ofRivals = rivals.flatMap(({ gap }) =>
+  const ofRivals = [...rivals, ...listInputs(winner, above)].flatMap(({ gap }) =>
     gap === undefined || ofPlays.includes(gap) ? [] : gap,
   );
   const isOther = (value: Node | undefined): boolean =>
@@ -98,6 +98,11 @@ export function findUncertainty(
     values: isSettled ? [] : others,
     gaps: [...new Set([...ofRivals, ...ofPlays])],
   };
+}
+
+/** The layers that may have decided what the winning task has set. */
+function listInputs(winner: Layer | undefined, above: readonly PlayLayer[]): readonly PlayLayer[] {
+  return winner?.kind === 'set_fact' || winner?.kind === 'include_vars' ? above : [];
 }
 
 function isSamePlace(left: Span, right: Span): boolean {

@@ -84,7 +84,8 @@ function listItems(
   }
   if (kind !== 'list' && kind !== 'items') return undefined;
   const whole = value.kind === 'list' ? undefined : evaluate(value);
-  if (value.kind !== 'list' && whole?.kind !== 'list') return undefined;
+  const isOneItem = kind === 'items' && whole?.kind === 'string';
+  if (value.kind !== 'list' && whole?.kind !== 'list' && !isOneItem) return undefined;
   const items = whole ? itemsOf(whole) : itemsOf(value).map((item) => evaluate(item) ?? item);
   if (kind === 'list') return items;
   const mayBeList = (item: Node): boolean =>

@@ -7,8 +7,9 @@ import { sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode } from '../../formats/yaml/node.js';
-import { textOf } from '../playbooks/fields.js';
+import { flagOf, textOf } from '../playbooks/fields.js';
 import { locate, noteUnlocated, type Found } from '../playbooks/locate-files.js';
+import { privateRoleVars } from '../playbooks/locations.js';
 import type { Play, Project, RoleUse } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
@@ -68,6 +69,12 @@ export function hasTemplatedName({ task }: Step): boolean {
     task.action.endsWith('_role') &&
     roleArguments.some((key) => isTemplated(textOf(nodeAt(task.args, key)) ?? ''))
   );
+}
+
+/** Whether a step includes a role in public. Whichever role any host names then reaches all hosts. */
+export function exposesRole({ task, play }: Step): boolean {
+  const isDefault = play.folder.config.get(privateRoleVars)?.value === false;
+  return task?.action === 'include_role' && (flagOf(nodeAt(task.args, 'public')) ?? isDefault);
 }
 
 export function dependsOnRun(step: Step): boolean {

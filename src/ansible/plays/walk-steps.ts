@@ -12,6 +12,7 @@ import { maxDepth } from '../playbooks/read-playbooks.js';
 import { isBefore, listLeading, type Run, type Step } from './run.js';
 import {
   dependsOnRun,
+  exposesRole,
   hasTemplatedName,
   listResolved,
   listWritten,
@@ -42,7 +43,7 @@ export interface Walk {
   readonly repeats: ReadonlySet<Step>;
   /** What could not be read on the way. */
   readonly gaps: readonly Gap[];
-  /** The includes whose templates were evaluated. */
+  /** The includes whose templates were evaluated, and that have no effect beyond their steps. */
   readonly resolved: ReadonlySet<Span>;
   /** False if a file or role includes itself, or if there are too many steps. Tasks may then run more often. */
   readonly isComplete: boolean;
@@ -140,7 +141,7 @@ function openWalk(
     if (isAccepted && filter.isFirstEnough === true) waiting = [];
     if (isAccepted && (step.kind === 'file' || filter.isFirstEnough === true)) return true;
     const below = needsRun(step) ? run && listResolved(run, step) : listWritten(project, step);
-    if (hasTemplatedName(step)) resolved.add(step.node);
+    if (hasTemplatedName(step) && !exposesRole(step)) resolved.add(step.node);
     for (const gap of below?.gaps ?? []) gaps.push([step, gap]);
     for (const next of below?.steps.toReversed() ?? [])
       if (mayHold(next)) waiting.push([next, isRepeat]);
