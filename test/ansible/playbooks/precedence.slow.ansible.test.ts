@@ -2,20 +2,18 @@
 import { expect } from 'chai';
 import { groupedBy } from '../../../src/base/data/grouped-by.js';
 import { ansibleVersions, isAtLeast, temporaryFolder } from '../../support/ansible.js';
-import { ordinaryRows, layerRows } from '../../support/precedence/layers.js';
-import { playRows } from '../../support/precedence/plays.js';
-import { roleRows } from '../../support/precedence/roles.js';
+import { typedRows } from '../../support/precedence/all-rows.js';
+import { ordinaryRows } from '../../support/precedence/layers.js';
 import { writeFiles } from '../../support/repository.js';
 import { runPlays } from '../../support/seen-values.js';
 
-const batches = groupedBy(
-  [...layerRows, ...roleRows, ...playRows, ...ordinaryRows],
-  ({ env, inventory, playbook }) => [...Object.entries(env).flat(), inventory, playbook].join(' '),
+const batches = groupedBy([...typedRows, ...ordinaryRows], ({ env, inventory, playbook }) =>
+  [...Object.entries(env).flat(), inventory, playbook].join(' '),
 );
 
 for (const ansible of await ansibleVersions())
   describe(`the table of precedence on ${ansible.label}`, function () {
-    this.timeout(600_000);
+    this.timeout(1_200_000);
 
     for (const [title, rows] of batches)
       it(`holds with ${title}`, async () => {

@@ -20,25 +20,48 @@ function selectBlocks(blocks: readonly Block[], role: string | undefined): reado
   return own.length > 0 || role === undefined ? own : selectBlocks(blocks, undefined);
 }
 
+interface Explained {
+  readonly plays?: readonly Block[];
+  readonly unread?: readonly unknown[];
+}
+
 /** The working directory of `system` has the files of the row. */
 export async function checkAnswers(system: System, row: PrecedenceRow): Promise<void> {
   const { says, sees, role, inventory, playbook } = row;
   const run = (...words: string[]) =>
-    runCommandLine(system, [...words, 'h', 'x', '--json', '-i', inventory, '--playbook', playbook]);
-  const explained = await run('explain');
-  const { plays = [] } = JSON.parse(explained.stdout || '{}') as { plays?: Block[] };
+    runCommandLine(system, [...words, '-i', inventory, '--playbook', playbook]);
+  const explained = await run('explain', 'h', 'x', '--json');
+  const { plays = [], unread = [] } = JSON.parse(explained.stdout || '{}') as Explained;
   const values = selectBlocks(plays, role).flatMap(
     ({ leaves: [leaf], possible_values: possible }) => [
       leaf?.value ?? 'UNSET',
-      ...possible.map(({ value }) => value),
+      ...possible.map(({ value }) => value ?? '?'),
     ],
   );
-  expect([...new Set(values)].join(' or '), explained.stderr).to.equal(says);
-  const isTemplate = says.includes('{{');
-  if (!isTemplate) expect(values).to.include.members([...sees]);
-  // `get` answers for the tasks outside roles, and fails if plays disagree.
+  const all = [...new Set(values), ...(unread.length > 0 ? ['UNREAD'] : [])];
+  expect(all.join(' or '), explained.stderr).to.equal(says);
+  if (!/\{\{|\?|UNREAD/.test(says)) expect(values).to.include.members([...sees]);
+  // `get` and `hosts` answer for the tasks outside roles, and fail if plays disagree.
   if (role !== undefined || plays.length > 1) return;
-  const { stdout, stderr } = await run('get', '--evaluate');
-  expect(JSON.parse(stdout || '"UNSET"'), stderr).to.equal(isTemplate ? sees[1] : values[0]);
-  if (stdout !== '') expect(stderr.includes('uncertain-value'), stderr).to.equal(values.length > 1);
+  const expected = [
+    values[0]?.includes('{{') ? sees[1] : values[0],
+    values.length > 1,
+    unread.length > 0,
+  ];
+  const got = await run('get', 'h', 'x', '--evaluate', '--json');
+  const value: unknown = JSON.parse(got.stdout || '"UNSET"');
+  expect([value, ...findWarnings(got.stderr)], got.stderr).to.deep.equal(expected);
+  const listed = await run('hosts', 'h', '--columns', 'vars.x', '--format', 'csv', '--evaluate');
+  const [, cell = ''] = listed.stdout.split(/\r?\n/);
+  expect(
+    [cell.replace(/^(?:"")?$/, 'UNSET'), ...findWarnings(listed.stderr)],
+    listed.stderr,
+  ).to.deep.equal(expected);
+}
+
+function findWarnings(stderr: string): readonly boolean[] {
+  return [
+    /may be (?:set|overridden).*uncertain-value/.test(stderr),
+    stderr.includes('unread-play-file'),
+  ];
 }

@@ -131,13 +131,13 @@ const lookUps = [
   ),
   row(
     'an entry of vars_files with an undefined name is skipped',
-    'f',
+    'f or UNREAD: f',
     file('f'),
     play('vars_files: [f.yml, "os/{{ nope }}.yml"], tasks: [SHOW]'),
   ),
   row(
     'a file that fits an undefined name may apply',
-    'f or os/bsd: f',
+    'f or os/bsd or UNREAD: f',
     file('f'),
     file('os/bsd'),
     play('vars_files: [f.yml, "os/{{ nope }}.yml"], tasks: [SHOW]'),

@@ -1,0 +1,26 @@
+/** The rows for a typed inventory. */
+import { conditionRows } from './conditions.js';
+import { groupRows } from './groups.js';
+import { includeRows } from './includes.js';
+import { layerRows } from './layers.js';
+import { loadRows } from './loads.js';
+import { loopRows } from './loops.js';
+import { nameRows } from './names.js';
+import { orderRows } from './order.js';
+import { patternRows } from './patterns.js';
+import { playRows } from './plays.js';
+import { roleRows } from './roles.js';
+
+export const typedRows = [
+  ...layerRows,
+  ...roleRows,
+  ...playRows,
+  ...conditionRows,
+  ...orderRows,
+  ...includeRows,
+  ...loopRows,
+  ...loadRows,
+  ...nameRows,
+  ...groupRows,
+  ...patternRows,
+];

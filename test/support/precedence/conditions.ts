@@ -1,0 +1,245 @@
+/** Whether a task runs for the host, and so whether what it sets is certain. */
+import {
+  after,
+  afterPlays,
+  file,
+  inFile,
+  inRole,
+  isOn,
+  mayFail,
+  mayHold,
+  needs,
+  play,
+  playsIn,
+  row,
+  set,
+  setFact,
+  twoHosts,
+  vars,
+  withFacts,
+  type Part,
+  type PrecedenceRow,
+} from './row.js';
+
+/** Each place that can have a keyword for the task that sets `x`. */
+const places: Readonly<Record<string, (keys: string) => Part>> = {
+  'a task': (keys) => after(set('fact', keys)),
+  'a block': (keys) => after(`{block: [{block: [${setFact}]}], ${keys}}`),
+  import_tasks: (keys) => ({ ...inFile, ...after(`{import_tasks: t.yml, ${keys}}`) }),
+  include_tasks: (keys) => ({ ...inFile, ...after(`{include_tasks: t.yml, ${keys}}`) }),
+  apply: (keys) => ({ ...inFile, ...after(`{include_tasks: {file: t.yml, apply: {${keys}}}}`) }),
+  import_role: (keys) => ({ ...inRole, ...after(`{import_role: {name: a}, ${keys}}`) }),
+  include_role: (keys) => ({ ...inRole, ...after(`{include_role: {name: a}, ${keys}}`) }),
+  'an entry of roles': (keys) => ({
+    ...inRole,
+    ...play(`roles: [{role: a, ${keys}}], tasks: [SHOW]`),
+  }),
+  'a dependency': (keys) => ({
+    ...inRole,
+    ...needs('b', `{role: a, ${keys}}`),
+    ...play('roles: [b], tasks: [SHOW]'),
+  }),
+};
+
+const keywords = [
+  ['when: active', 'fact'],
+  ['when: not active', 'UNSET'],
+  [mayHold, 'UNSET or fact: fact'],
+  ['tags: [never]', 'UNSET or fact: UNSET'],
+  ['tags: [some]', 'fact'],
+] as const;
+
+const inherited = Object.entries(places).flatMap(([place, write]) =>
+  keywords.map(([keys, answer]) => row(`\`${keys}\` on ${place}`, answer, isOn, write(keys))),
+);
+
+/** No condition of `import_playbook` is evaluated. */
+const imported = keywords.map(([keys, answer]) =>
+  row(
+    `\`${keys}\` on import_playbook`,
+    keys.endsWith('active') ? `UNSET or fact: ${answer}` : answer,
+    isOn,
+    playsIn('inner.yml', `tasks: [${setFact}]`),
+    afterPlays(`import_playbook: inner.yml, ${keys}`),
+  ),
+);
+
+const onTask = (keys: string, answer: string): PrecedenceRow =>
+  row(`a task with \`${keys}\``, answer, isOn, after(set('fact', keys)));
+
+const conditions = [
+  onTask('when: true', 'fact'),
+  onTask('when: false', 'UNSET'),
+  onTask('when: [active, word == "text"]', 'fact'),
+  onTask('when: [flag is undefined, not active]', 'UNSET'),
+  onTask('when: [flag is defined, active]', 'UNSET or fact: UNSET'),
+  onTask('when: "flag | default(false)"', 'UNSET or fact: UNSET'),
+  onTask('when: "{{ active }}"', 'UNSET or fact: fact'),
+  onTask(`when: "'g' in group_names"`, 'fact'),
+  onTask(`when: "'h' not in groups.g"`, 'UNSET'),
+  onTask('when: inventory_hostname != "h"', 'UNSET'),
+  onTask('when: ansible_host is defined', 'UNSET or fact: fact'),
+  onTask('when: hostvars.h.active', 'UNSET or fact: fact'),
+  onTask('when: active, vars: {active: false}', 'UNSET'),
+  onTask('tags: "some,never"', 'UNSET or fact: UNSET'),
+  onTask('tags: [nevertheless]', 'fact'),
+  onTask(`tags: ["{{ 'some' }}"]`, 'UNSET or fact: fact'),
+  onTask('failed_when: false', 'fact'),
+  onTask('failed_when: true, ignore_errors: true', 'UNSET or fact: UNSET'),
+  row(
+    'a condition on a fact',
+    'UNSET or fact: fact',
+    withFacts(set('fact', 'when: ansible_system == "Linux"')),
+  ),
+  row(
+    'a condition reads an earlier set_fact',
+    'UNSET',
+    isOn,
+    after(`{set_fact: {active: false}}, ${set('fact', 'when: active')}`),
+  ),
+  row(
+    'a condition does not read a later set_fact',
+    'fact',
+    isOn,
+    after(`${set('fact', 'when: active')}, {set_fact: {active: false}}`),
+  ),
+  row(
+    'a condition on what a task only may set',
+    'UNSET or fact: fact',
+    isOn,
+    after(`{set_fact: {active: false}, ${mayFail}}, ${set('fact', 'when: active')}`),
+  ),
+  row(
+    'a condition on the result of a task',
+    'UNSET or fact: UNSET',
+    isOn,
+    after(`{set_fact: {z: 1}, register: word}, ${set('fact', 'when: word == "text"')}`),
+  ),
+  row(
+    'each imported task evaluates the condition again',
+    'UNSET',
+    isOn,
+    { 't.yml': `[{set_fact: {active: false}}, ${setFact}]` },
+    after('{import_tasks: t.yml, when: active}'),
+  ),
+  row(
+    'an include evaluates its condition once',
+    'fact',
+    isOn,
+    { 't.yml': `[{set_fact: {active: false}}, ${setFact}]` },
+    after('{include_tasks: t.yml, when: active}'),
+  ),
+  row(
+    'the last task that certainly runs wins',
+    'b or c: b',
+    after(`${set('a', mayHold)}, ${set('b')}, ${set('c', mayFail)}`),
+  ),
+  row(
+    'a possible value that equals the result is no doubt',
+    'a',
+    after(`${set('a')}, ${set('a', mayFail)}`),
+  ),
+  row(
+    'a task that is skipped still registers',
+    'UNSET or ?: UNSET',
+    play('tasks: [SHOW, {debug: {}, register: x, when: false}]'),
+  ),
+];
+
+const include = (keys: string): string => `{include_role: {name: a, public: true}, ${keys}}`;
+
+const exposure = [
+  row(
+    '`public: false` keeps an included role private',
+    'UNSET',
+    vars('a'),
+    after('{include_role: {name: a, public: false}}'),
+  ),
+  row(
+    'a public include only may expose its role',
+    'UNSET or a/vars: a/vars',
+    vars('a'),
+    after(include(mayHold)),
+  ),
+  row(
+    'a public include for one host exposes its role to all',
+    'UNSET or a/vars: a/vars',
+    twoHosts,
+    vars('a'),
+    after(include('when: y == "first"')),
+  ),
+];
+
+const otherHosts = [
+  row(
+    'run_once sets a fixed value for all hosts',
+    'fact',
+    twoHosts,
+    after(set('fact', 'run_once: true')),
+  ),
+  row(
+    'run_once sets the value of the first host',
+    'UNSET or {{ y }}: first',
+    twoHosts,
+    after(set('{{ y }}', 'run_once: true')),
+  ),
+  row(
+    'run_once of a block counts for its tasks',
+    'UNSET or {{ y }}: first',
+    twoHosts,
+    after(`{block: [${set('{{ y }}')}], run_once: true}`),
+  ),
+  row(
+    'run_once has the condition of the first host',
+    'UNSET or fact: fact',
+    twoHosts,
+    after(set('fact', 'run_once: true, when: y == "first"')),
+  ),
+  row(
+    'run_once loads the file of the first host',
+    'UNSET or UNREAD: first',
+    twoHosts,
+    file('first'),
+    file('h'),
+    after('{include_vars: "{{ y }}.yml", run_once: true}'),
+  ),
+  row(
+    'run_once reads the vars of the play',
+    'play',
+    twoHosts,
+    after(set('{{ z }}', 'run_once: true'), 'vars: {z: play}'),
+  ),
+  row(
+    'run_once reads what was set for the first host',
+    'UNSET or {{ z }}: first',
+    twoHosts,
+    after(`{set_fact: {z: "{{ y }}"}}, ${set('{{ z }}', 'run_once: true')}`, 'vars: {z: play}'),
+  ),
+  row('`run_once: false` changes nothing', 'h', twoHosts, after(set('{{ y }}', 'run_once: false'))),
+  row(
+    'delegate_to alone sets the variable of the host',
+    'fact',
+    twoHosts,
+    after(set('fact', 'delegate_to: first')),
+  ),
+  row(
+    'delegate_facts may set it for another host',
+    'UNSET or fact: UNSET',
+    twoHosts,
+    after(set('fact', 'delegate_to: first, delegate_facts: true')),
+  ),
+  row(
+    'delegate_facts may set it from another play',
+    'UNSET or fact: fact',
+    twoHosts,
+    afterPlays(`hosts: first, tasks: [${set('fact', 'delegate_to: h, delegate_facts: true')}]`),
+  ),
+  row(
+    'a play for other hosts sets nothing',
+    'UNSET',
+    twoHosts,
+    afterPlays(`hosts: first, tasks: [${setFact}]`),
+  ),
+];
+
+export const conditionRows = [...inherited, ...imported, ...conditions, ...exposure, ...otherHosts];

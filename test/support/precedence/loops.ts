@@ -1,0 +1,184 @@
+/** The rounds of loops, and what `set_fact` computes. */
+import {
+  after,
+  files,
+  mayFail,
+  play,
+  row,
+  set,
+  setFact,
+  typed,
+  withFacts,
+  type PrecedenceRow,
+} from './row.js';
+
+const copies = `[${set('{{ y }}')}]`;
+const data = typed(
+  '',
+  'vars: {y: host, list: [a, b], nested: [[a, b]], empty: [], map: {a: one, b: two}}',
+);
+const inLoop = (value: string, keys: string, answer: string): PrecedenceRow =>
+  row(`\`${value}\` with \`${keys}\``, answer, data, after(set(value, keys)));
+
+const loops = [
+  inLoop('{{ item }}', 'loop: [a, b]', 'b'),
+  inLoop('{{ item }}', 'loop: "{{ list }}"', 'b'),
+  inLoop('{{ item }}', 'loop: [a, "{{ y }}"]', 'host'),
+  inLoop('{{ item }}', 'loop: [a, b], when: item == "a"', 'a'),
+  inLoop('fact', 'loop: "{{ empty }}"', 'UNSET'),
+  inLoop('{{ item }}', 'with_items: [c, [a, b]]', 'b'),
+  inLoop('{{ item }}', 'with_items: "{{ nested }}"', 'b'),
+  inLoop('{{ item }}', 'with_items: ["{{ list }}"]', 'b'),
+  inLoop('{{ item }}', 'with_items: "{{ y }}"', 'host'),
+  inLoop('fact', 'with_items: ["{{ hostvars.h.empty }}"]', 'UNSET or fact: UNSET'),
+  inLoop('fact', 'with_items: ["{{ hostvars.h.y }}.yml"]', 'fact'),
+  inLoop('fact', 'loop: ["{{ hostvars.h.empty }}"]', 'fact'),
+  inLoop('{{ item[0] }}', 'with_list: [[cd, b]]', 'cd'),
+  inLoop('{{ item[0] }}', 'loop: [[cd, b]]', 'cd'),
+  inLoop('{{ item.key }}-{{ item.value }}', 'with_dict: "{{ map }}"', 'b-two'),
+  inLoop('{{ item.key }}', 'with_ansible.builtin.dict: {c: 1}', 'c'),
+  inLoop('fact', 'with_dict: "{{ hostvars.h.map }}"', 'UNSET or fact: fact'),
+  inLoop('{{ item[0] }}', 'with_nested: [[a, b], [c]]', 'UNSET or {{ item[0] }}: b'),
+  inLoop('fact', 'with_fileglob: ["*.absent"]', 'UNSET or fact: UNSET'),
+  inLoop('fact', 'loop: "{{ hostvars.h.empty }}"', 'UNSET or fact: UNSET'),
+  inLoop('{{ y }}', 'loop: [a], loop_control: {loop_var: y}', 'a'),
+  inLoop('{{ item }}-{{ at }}', 'loop: [a, b], loop_control: {index_var: at}', 'b-1'),
+  inLoop('{{ y }}', 'loop_control: {loop_var: y}', 'host'),
+  row(
+    'set_fact in a loop reads its earlier rounds',
+    'a or {{ x }}{{ item }}: abc',
+    after(`${set('a')}, ${set('{{ x }}{{ item }}', 'loop: [b, c]')}`),
+  ),
+  row(
+    'a condition in a loop reads the earlier rounds',
+    'a or {{ item }}: b',
+    after(`${set('a')}, ${set('{{ item }}', 'loop: [b, c], when: x == "a"')}`),
+  ),
+  row(
+    'a condition may hold only in a later round',
+    'a or {{ item }}: c',
+    after(`${set('a')}, ${set('{{ item }}', 'loop: [b, c], when: item == "b" or x == "b"')}`),
+  ),
+  row(
+    'set_fact reads the value that it replaces',
+    'ab or a: ab',
+    after(`${set('a')}, ${set('{{ x }}b')}`),
+  ),
+  row(
+    'the item of an include beats set_fact',
+    'a',
+    { 't.yml': '[SHOW]' },
+    play(`tasks: [${setFact}, {include_tasks: t.yml, loop: [a], loop_control: {loop_var: x}}]`),
+  ),
+  row(
+    'the item of a task counts only there',
+    'UNSET or ?: UNSET',
+    after('{debug: {}, loop: [a], loop_control: {loop_var: x}}'),
+  ),
+  row(
+    'an item that only a run decides',
+    'UNSET or ?: a',
+    data,
+    { 't.yml': '[SHOW]' },
+    play(
+      'tasks: [{include_tasks: t.yml, loop: "{{ hostvars.h.list[:1] }}", loop_control: {loop_var: x}}]',
+    ),
+  ),
+  ...['include_tasks: t.yml', 'include_role: {name: a}'].flatMap((action) =>
+    (
+      [
+        ['loop: [a, b]', 'b'],
+        ['loop: [a, b], when: y == "a"', 'a'],
+        ['loop: []', 'UNSET'],
+        ['loop: [a, "{{ hostvars.h.y }}"]', 'a or {{ y }}: host'],
+        ['loop: "{{ hostvars.h.list }}"', 'UNSET or {{ y }}: b'],
+      ] as const
+    ).map(([keys, answer]) =>
+      row(
+        `\`${action}\` with \`${keys}\``,
+        answer,
+        data,
+        { 't.yml': copies, 'roles/a/tasks/main.yml': copies },
+        after(`{${action}, ${keys}, loop_control: {loop_var: y}}`),
+      ),
+    ),
+  ),
+  row(
+    'include_vars in a loop loads each file',
+    'a',
+    files('a b'),
+    after('{include_vars: "{{ item }}.yml", loop: [b, a]}'),
+  ),
+];
+
+const computed = [
+  row(
+    'set_fact evaluates its value at once',
+    'host',
+    data,
+    after(`${set('{{ y }}')}, {set_fact: {y: late}}`),
+  ),
+  row('set_fact as key=value', 'host and', data, after(`{set_fact: "z=1 x='{{ y }} and'"}`)),
+  row(
+    'set_fact with its full name',
+    'fact',
+    after('{ansible.builtin.set_fact: {x: fact, cacheable: false}}'),
+  ),
+  row('set_fact through `action`', 'fact', after('{action: set_fact x=fact}')),
+  row('set_fact through `module`', 'fact', after('{local_action: {module: set_fact, x: fact}}')),
+  row('set_fact through `args`', 'fact', after('{set_fact: {z: 1}, args: {x: fact}}')),
+  row(
+    'set_fact with the value of a fact',
+    'UNSET or {{ ansible_system }}: Linux',
+    withFacts(set('{{ ansible_system }}')),
+  ),
+  row('set_fact with a default', 'fallback', after(set("{{ flag | default('fallback') }}"))),
+  row('set_fact with a longer word', 'not yes', after(set('not yes'))),
+  row(
+    'set_fact with a computed name',
+    'fact',
+    after('{set_fact: {"{{ key }}": fact}}', 'vars: {key: x}'),
+  ),
+  row(
+    'set_fact that computes another name',
+    'UNSET',
+    after('{set_fact: {"{{ key }}": fact}}', 'vars: {key: z}'),
+  ),
+  row(
+    'set_fact with the names of a loop',
+    'one',
+    after('{set_fact: {"{{ item.key }}": "{{ item.value }}"}, with_dict: {x: one, z: two}}'),
+  ),
+  row(
+    'set_fact with a name that only a run decides',
+    'a or ?: a',
+    typed('', 'vars: {y: host}'),
+    after(`${set('a')}, {set_fact: {"{{ hostvars.h.y }}": fact}}`),
+  ),
+  row(
+    'set_fact with a name that cannot be this one',
+    'UNSET',
+    data,
+    after('{set_fact: {"z_{{ hostvars.h.y }}": fact}}'),
+  ),
+  row(
+    'set_fact reads a default that nothing overrides',
+    'default',
+    { 'roles/a/defaults/main.yml': 'y: default' },
+    after(set('{{ y }}'), 'roles: [a]'),
+  ),
+  row(
+    'set_fact reads the inventory above a default',
+    'host',
+    data,
+    { 'roles/a/defaults/main.yml': 'y: default' },
+    after(set('{{ y }}'), 'roles: [a]'),
+  ),
+  row(
+    'set_fact reads what beats a possible value',
+    'late',
+    after(`{set_fact: {y: early}, ${mayFail}}, {set_fact: {y: late}}, ${set('{{ y }}')}`),
+  ),
+];
+
+export const loopRows = [...loops, ...computed];
