@@ -12,6 +12,7 @@ import type { VarsSource } from '../playbooks/role-order.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { listAt, undecided, type NameScope, type Resolver } from '../playbooks/resolve-name.js';
 import { findSetters, runsBefore } from '../playbooks/run-time.js';
+import { contentsOf } from '../playbooks/scopes.js';
 import { addLinks, rankGroups, type GroupLinks } from '../vars-files/precedence.js';
 import { listAddedNames, listAdditions, type FindAdder } from './added-hosts.js';
 import { findCertain } from './certain-value.js';
@@ -74,18 +75,27 @@ export interface HostRun extends Run {
 export function openRun(context: RunContext, host: string | undefined): HostRun {
   const { project, resolver, matcher, folders } = context;
   const keep = createKeeper();
+  const reaches = new Map<Play, Reach>();
   const run: HostRun = {
     project,
     resolver,
     keep,
     host,
-    appliesTo: (play) =>
-      host === undefined ? 'may' : matcher().appliesTo(play, host, () => run.listJoins(play)),
+    appliesTo(play) {
+      const kept = reaches.get(play);
+      if (kept !== undefined || host === undefined) return kept ?? 'may';
+      let joins: readonly Join[] | undefined;
+      const reach = matcher().appliesTo(play, host, () => (joins = run.listJoins(play)));
+      if (joins !== pendingJoins) reaches.set(play, reach);
+      return reach;
+    },
     listJoins(scope) {
       if (host === undefined) return [];
       const list = (): readonly Join[] =>
         listJoins(run, host, scope, listAdditions(run, host, scope, context.findAdder));
-      return keep(listJoins, scope, list, []);
+      // The scopes of a play that are no steps have the same tasks before them.
+      const key = 'play' in scope && !isStep(scope) ? contentsOf(project, scope.play) : scope;
+      return keep(listJoins, key, list, pendingJoins);
     },
     findJoined(scope) {
       const play = 'play' in scope ? scope.play : scope;
@@ -121,6 +131,8 @@ function createKeeper(): Run['keep'] {
   };
 }
 
+/** What a play has while its own joins are being computed. */
+const pendingJoins: readonly Join[] = [];
 const nothingJoined: Joined = { groups: [], links: [] };
 const blindScope: NameScope = { get: () => undecided, getMagic: () => undefined };
 
