@@ -30,7 +30,12 @@ import { listLasting, sourceOfSetter } from './lasting-vars.js';
 import { listSetByOthers } from './set-by-others.js';
 import type { PlayMatcher } from './match-plays.js';
 import { anyHost, findMagic, isPrompted, type PlayHost } from './play-host.js';
-import { toScopeLayers, type LayerLister, type ScopeLayers } from './play-layers.js';
+import {
+  namesFilesByHost,
+  toScopeLayers,
+  type LayerLister,
+  type ScopeLayers,
+} from './play-layers.js';
 import type { StepSources } from './play-vars.js';
 import { readGroup } from './readable-groups.js';
 import { listTurns } from './rounds.js';
@@ -107,7 +112,9 @@ export function openRun(context: RunContext, host: string | undefined): HostRun 
     viewJoinable: (scope) => describeHost(context, run, scope).viewJoinable?.(),
     listLayers(scope, name) {
       const sources = isStep(scope) ? listSources(context, run, scope, name) : undefined;
-      return context.listerOf(name)(scope, describeHost(context, run, scope), sources);
+      const needsHost = isStep(scope) || namesFilesByHost(scope.play);
+      const described = needsHost ? describeHost(context, run, scope) : anyHost;
+      return context.listerOf(name)(scope, described, sources);
     },
     findValue(scope, name) {
       const { below, above } = run.listLayers(scope, name);

@@ -73,6 +73,6 @@ function hasCondition({ below, above, possible }: ScopeLayers): boolean {
   return below.length + above.length < possible.below.length + possible.above.length;
 }
 
-const namesFilesByHost = oncePerObject(({ node }: Play): boolean =>
+export const namesFilesByHost = oncePerObject(({ node }: Play): boolean =>
   stringsIn(itemsOf(nodeAt(node, 'vars_files'))).some(isTemplated),
 );

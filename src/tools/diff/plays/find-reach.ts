@@ -88,8 +88,9 @@ function listCertain(side: PlaySide, readers: readonly Play[]): readonly string[
     readers.every((play) => {
       const run = plays.runOf(host);
       if (run.appliesTo(play) === 'no') return true;
+      const creates = listCreated(plays.project, [play]).length > 0;
       return run
-        .listJoins(endOfPlay(startOfPlay(plays.project, play)))
+        .listJoins(creates ? endOfPlay(startOfPlay(plays.project, play)) : play)
         .every(({ isCertain }) => isCertain);
     }),
   );

@@ -4,7 +4,7 @@
  */
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
 import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
-import { findSetters, findTaskVars } from '../../../ansible/playbooks/run-time.js';
+import { findSetters, findTaskVars, listCreated } from '../../../ansible/playbooks/run-time.js';
 import { listDistinctScopes } from '../../../ansible/playbooks/scope-files.js';
 import { readTasks, listAssigned, tasksOfPlay } from '../../../ansible/playbooks/tasks.js';
 import { startOfPlay } from '../../../ansible/plays/steps.js';
@@ -90,19 +90,19 @@ function listChangedEffects(sides: Both<PlaySide>, entry: Entry): readonly strin
   const effects = mapBoth(plays, (play, key) =>
     listEffects(sides[key].plays().runOf(entry.hosts[key].host.name), play),
   );
-  return (['maps', 'facts'] as const).flatMap((part) =>
-    findChangedInMaps(mapBoth(effects, (own) => own[part])),
-  );
+  return findChangedInMaps(mapBoth(effects, ({ maps }) => maps));
 }
 
 /** The end of a play in which the host joins a group. */
 function afterJoining(sides: Both<PlaySide>, entry: Entry): Entry | [] {
   const plays = findPlays(entry);
-  const ends =
-    plays &&
-    mapBoth(plays, (play, key) => endOfPlay(startOfPlay(sides[key].plays().project, play)));
-  const last = ends && createEntry(sides, ends, entry.hosts, () => undefined);
+  const projects = mapBoth(sides, (side) => side.plays().project);
+  const creates = (key: 'old' | 'new'): boolean =>
+    plays !== undefined && listCreated(projects[key], [plays[key]]).length > 0;
+  if (plays === undefined || !(creates('old') || creates('new'))) return [];
+  const ends = mapBoth(plays, (play, key) => endOfPlay(startOfPlay(projects[key], play)));
+  const last = createEntry(sides, ends, entry.hosts, () => undefined);
   const joins = (key: 'old' | 'new'): boolean =>
-    last?.contexts[key].effective.join() !== entry.contexts[key].effective.join();
-  return last && (joins('old') || joins('new')) ? last : [];
+    last.contexts[key].effective.join() !== entry.contexts[key].effective.join();
+  return joins('old') || joins('new') ? last : [];
 }
