@@ -45,18 +45,23 @@ export interface Additions {
   readonly unordered: readonly Play[];
 }
 
-const additions: StepFilter = {
+export const additions: StepFilter = {
   test: (text) => text.includes('add_host'),
+  isRare: true,
   accepts: ({ task }) => task?.action === 'add_host',
 };
 
 /** For a play, only the earlier plays count. */
 export function listAdditions(
-  { project }: Run,
+  run: Run,
   host: string,
   scope: TaskScope | Play,
-  adderOf: FindAdder,
+  {
+    runOf,
+    findAdder: adderOf,
+  }: { readonly runOf: (host: undefined) => Run; readonly findAdder: FindAdder },
 ): Additions {
+  const { project } = run;
   const play = 'play' in scope ? scope.play : scope;
   const { plays, certain } = findEarlierPlays(project, play, additions);
   const unordered = plays.filter(
@@ -64,7 +69,18 @@ export function listAdditions(
   );
   const earlier = plays.filter((other) => !unordered.includes(other));
   const own = 'play' in scope && mayHave(project, play, additions) ? [scope] : [];
-  const turns = [...earlier, ...own].flatMap((part) => {
+  // Following the first host of each play is costly, and few plays can reach such a task.
+  const mayAdd = (part: TaskScope | Play): boolean =>
+    listOwn(runOf(undefined), part, additions).steps.length > 0 ||
+    (('play' in part || run.appliesTo(part) !== 'no') &&
+      listOwn(run, part, additions).steps.length > 0);
+  const adding = run.keep(
+    listAdditions,
+    play,
+    () => earlier.filter((other) => run.keep(additions.test, other, () => mayAdd(other), true)),
+    earlier,
+  );
+  const turns = [...adding, ...own.filter(mayAdd)].flatMap((part) => {
     const { named, unnamed } = indexTurns(part, adderOf);
     const isInOrder = 'play' in part || certain.has(part);
     return [

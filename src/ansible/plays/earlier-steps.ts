@@ -3,7 +3,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { textOf } from '../playbooks/fields.js';
 import type { Play, Playbook, Project, TaskScope } from '../playbooks/model.js';
-import type { Gap } from '../playbooks/project-files.js';
+import { distinctGaps, type Gap } from '../playbooks/project-files.js';
 import { keepLast } from '../playbooks/scopes.js';
 import { runsBefore } from '../playbooks/run-time.js';
 import type { Task } from '../playbooks/tasks.js';
@@ -42,24 +42,40 @@ const none: EarlierSteps = { steps: [], unordered: [], gaps: [] };
  * the steps in it. For a play, only the earlier plays count.
  */
 export function listEarlier(run: Run, scope: TaskScope | Play, filter: StepFilter): EarlierSteps {
-  const { project } = run;
   const play = 'play' in scope ? scope.play : scope;
-  const { plays, certain } = findEarlierPlays(project, play, filter);
-  const parts = plays.map((other): EarlierSteps => {
-    if (!certain.has(other) && runsBefore(project, play, other))
-      return { ...none, unordered: [other] };
-    const applies = run.appliesTo(other);
-    if (applies === 'no') return none;
-    const own = run.keep(other, filter, () => listOwn(run, other, filter), none);
-    if (applies === 'yes' && certain.has(other)) return own;
-    return { ...own, steps: own.steps.map(({ step }) => ({ step, isCertain: false })) };
-  });
-  if ('play' in scope && mayHave(project, play, filter)) parts.push(listOwn(run, scope, filter));
+  const isFirst = findEarlierPlays(run.project, play, filter).plays.length === 0;
+  const before = isFirst
+    ? none
+    : run.keep(earlierPlays(run.project)(filter), play, () => listBefore(run, play, filter), none);
+  return 'play' in scope && mayHave(run.project, play, filter)
+    ? joinParts([before, listOwn(run, scope, filter)])
+    : before;
+}
+
+function listBefore(run: Run, play: Play, filter: StepFilter): EarlierSteps {
+  const { plays, certain } = findEarlierPlays(run.project, play, filter);
+  return joinParts(
+    plays.map((other): EarlierSteps => {
+      if (!certain.has(other) && runsBefore(run.project, play, other))
+        return { ...none, unordered: [other] };
+      const applies = run.appliesTo(other);
+      if (applies === 'no') return none;
+      const own = run.keep(other, filter, () => listOwn(run, other, filter), none);
+      if (applies === 'yes' && certain.has(other)) return own;
+      return { ...own, steps: own.steps.map(({ step }) => ({ step, isCertain: false })) };
+    }),
+  );
+}
+
+function joinParts(all: readonly EarlierSteps[]): EarlierSteps {
+  const parts = all.filter(
+    ({ steps, unordered, gaps }) => steps.length + unordered.length + gaps.length > 0,
+  );
   if (parts.length < 2) return parts[0] ?? none;
   return {
     steps: parts.flatMap(({ steps }) => steps),
     unordered: parts.flatMap(({ unordered }) => unordered),
-    gaps: parts.flatMap(({ gaps }) => gaps),
+    gaps: distinctGaps(parts.flatMap(({ gaps }) => gaps)),
   };
 }
 
@@ -135,6 +151,7 @@ function findStart(run: Run, step: Step): readonly number[] {
 
 const endings: StepFilter = {
   test: (text) => /\bend_(?:host|play|batch|role)\b/.test(text),
+  isRare: true,
   accepts: ({ task }) => task?.action === 'meta' && /^end_|\{\{/.test(wordOf(task)),
 };
 

@@ -3,6 +3,7 @@
  * gap beside them unless they are all that it can name.
  */
 import { dirname, join, sep } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, stringsIn, textOf } from '../playbooks/fields.js';
@@ -26,12 +27,16 @@ function subfolderOf({ task, node }: Step): string {
   return node.source.path.includes(`${sep}handlers${sep}`) ? 'handlers' : 'tasks';
 }
 
+const locations = oncePerObject((_step: Step) => new Map<string, Found>());
+
 /** `written` is the file of `include_vars`, `include_tasks` or `template`. */
 export function findNamed(run: Run, step: Step, scope: NameScope, written: string): Found {
   const terms = readLookup(run, step, scope, written);
   if (terms !== undefined) return searchTerms(run, step, scope, terms);
   const name = run.resolver.resolve(scope, written, step.node);
-  const located = locateResolved(placeOf(run, step), subfolderOf(step), name, step.task);
+  const located = memo(locations(step), `${name.reach} ${name.text}`, () =>
+    locateResolved(placeOf(run, step), subfolderOf(step), name, step.task),
+  );
   return { ...located, gap: noteUnlocated(run.project, located, { ...name, written }, step.node) };
 }
 

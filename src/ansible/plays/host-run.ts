@@ -2,7 +2,7 @@
  * Follows the plays for one host: which apply to it, which groups it joins, and what each step sees. It
  * evaluates only what a question needs, and each name reads only what was set before it.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { nowhere } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
@@ -14,9 +14,9 @@ import { listAt, undecided, type NameScope, type Resolver } from '../playbooks/r
 import { findSetters, runsBefore } from '../playbooks/run-time.js';
 import { contentsOf } from '../playbooks/scopes.js';
 import { addLinks, rankGroups, type GroupLinks } from '../vars-files/precedence.js';
-import { listAddedNames, listAdditions, type FindAdder } from './added-hosts.js';
+import { additions, listAddedNames, listAdditions, type FindAdder } from './added-hosts.js';
 import { findCertain } from './certain-value.js';
-import { listOwn, type EarlierStep } from './earlier-steps.js';
+import { findEarlierPlays, listOwn, mayHave, type EarlierStep } from './earlier-steps.js';
 import type { FolderViews, Joined } from './folder-views.js';
 import {
   listJoinable,
@@ -25,7 +25,7 @@ import {
   viewJoinable,
   type JoinableView,
 } from './joinable-layers.js';
-import { listJoins, type Join } from './joined-groups.js';
+import { groupings, listJoins, type Join } from './joined-groups.js';
 import { listLasting, sourceOfSetter } from './lasting-vars.js';
 import { listSetByOthers } from './set-by-others.js';
 import type { PlayMatcher } from './match-plays.js';
@@ -95,15 +95,16 @@ export function openRun(context: RunContext, host: string | undefined): HostRun 
       return reach;
     },
     listJoins(scope) {
-      if (host === undefined) return [];
+      if (host === undefined || !mayHaveJoined(project, scope)) return noJoins;
       const list = (): readonly Join[] =>
-        listJoins(run, host, scope, listAdditions(run, host, scope, context.findAdder));
+        listJoins(run, host, scope, listAdditions(run, host, scope, context));
       // The scopes of a play that are no steps have the same tasks before them.
       const key = 'play' in scope && !isStep(scope) ? contentsOf(project, scope.play) : scope;
       return keep(listJoins, key, list, pendingJoins);
     },
     findJoined(scope) {
       const play = 'play' in scope ? scope.play : scope;
+      if (run.listJoins(scope).length === 0) return nothingJoined;
       const certain = run.listJoins(scope).filter(({ isCertain }) => isCertain);
       const required =
         host === undefined ? [] : matcher().listRequired(play, host, () => run.listJoins(play));
@@ -140,6 +141,18 @@ function createKeeper(): Run['keep'] {
 
 /** What a play has while its own joins are being computed. */
 const pendingJoins: readonly Join[] = [];
+const noJoins: readonly Join[] = [];
+
+/** False if no host can have joined a group yet. */
+function mayHaveJoined(project: Project, scope: TaskScope | Play): boolean {
+  const play = 'play' in scope ? scope.play : scope;
+  return [groupings, additions].some(
+    (filter) =>
+      findEarlierPlays(project, play, filter).plays.length > 0 ||
+      ('play' in scope && mayHave(project, play, filter)),
+  );
+}
+
 const nothingJoined: Joined = { groups: [], links: [] };
 const blindScope: NameScope = { get: () => undecided, getMagic: () => undefined };
 
@@ -187,9 +200,12 @@ function describeHost(context: RunContext, run: HostRun, scope: TaskScope): Desc
     };
   };
   // Steps between which the host joins no group share it.
-  const key = joins.map(({ isCertain }) => Number(isCertain)).join('');
-  return run.keep(play, key, create, anyHost);
+  return run.keep(play, keyOfJoins(joins), create, anyHost);
 }
+
+const keyOfJoins = oncePerObject((joins: readonly Join[]) =>
+  joins.map(({ isCertain }) => Number(isCertain)).join(''),
+);
 
 function listGroupNames(
   { listGroups, listLinks }: RunContext,
@@ -242,7 +258,7 @@ function listAdded(
 ): readonly VarsSource[] {
   const { host, project } = run;
   if (host === undefined) return [];
-  const { turns, unordered } = listAdditions(run, host, step, context.findAdder);
+  const { turns, unordered } = listAdditions(run, host, step, context);
   const guessed = unordered.flatMap((play) =>
     (name === undefined ? listAddedNames(project, play) : [name]).flatMap((own) =>
       findSetters(project, play, own)

@@ -19,8 +19,9 @@ export interface Join extends Created {
   readonly isCertain: boolean;
 }
 
-const groupings: StepFilter = {
+export const groupings: StepFilter = {
   test: (text) => text.includes('group_by'),
+  isRare: true,
   accepts: ({ task }) => task?.action === 'group_by',
 };
 

@@ -9,6 +9,8 @@ import { computesDefinitions } from '../playbooks/file-definitions.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { mayBe } from '../playbooks/name-pattern.js';
 import { mapAt, undecidedAt } from '../playbooks/resolve-name.js';
+import { distinctGaps } from '../playbooks/project-files.js';
+import { keepLast } from '../playbooks/scopes.js';
 import type { VarsSource } from '../playbooks/role-order.js';
 import { findSetters, type Setter } from '../playbooks/run-time.js';
 import { listAssigned, type Task } from '../playbooks/tasks.js';
@@ -17,25 +19,29 @@ import { listEarlier } from './earlier-steps.js';
 import { findReach, hasFlag, listRounds, type Turn } from './rounds.js';
 import { isStep, isTaskStep, type Run, type Step, type TaskStep } from './run.js';
 import { ifItRuns, readAssigned, readLoaded } from './task-results.js';
-import { leadsOn, walkSteps, type StepFilter } from './walk-steps.js';
+import { leadsOn } from './step-filter.js';
+import { walkSteps, type StepFilter } from './walk-steps.js';
 
 /** Lowest first. With a name, tasks that cannot set it are left out. */
 export function listLasting(run: Run, scope: TaskScope, name?: string): readonly VarsSource[] {
   const list = (filter: StepFilter, how: RegExp): readonly VarsSource[] => {
     const { steps, unordered, gaps } = listEarlier(run, scope, filter);
     const sources = [
-      ...steps.flatMap(({ step, isCertain }) => {
-        const own = readStep(run, step, name);
-        return isCertain ? own : own.map(asPossible);
-      }),
-      ...[...new Set(gaps)].map((gap): VarsSource => ({
+      ...keepLast(
+        steps.flatMap(({ step, isCertain }) => {
+          const own = readStep(run, step, name);
+          return isCertain ? own : own.map(asPossible);
+        }),
+      ),
+      ...distinctGaps(gaps).map((gap): VarsSource => ({
         kind: 'set_fact',
         from: scope.play.node,
         condition: ifItRuns,
         gap,
       })),
     ];
-    if (name === undefined) return [...sources, ...listUnordered(run, scope, unordered, filter)];
+    if (name === undefined)
+      return dropEarlierResults([...sources, ...listUnordered(run, scope, unordered, filter)]);
     const others = [...new Set([...unordered, scope.play])].flatMap((play) =>
       findSetters(run.project, play, name).filter(
         (setter) => how.test(setter.how) && (unordered.includes(play) || isInHandler(play, setter)),
@@ -47,6 +53,16 @@ export function listLasting(run: Run, scope: TaskScope, name?: string): readonly
     ...list(loads, /^include_vars$/),
     ...list(settersOf(run.project, name), /^(?:set_fact|register)$/),
   ];
+}
+
+/** Thousands of tasks may register a few names. The last of each says all that a list of all variables needs. */
+function dropEarlierResults(sources: readonly VarsSource[]): readonly VarsSource[] {
+  const keyOf = (source: VarsSource): unknown =>
+    source.kind === 'register' && typeof source.from === 'object'
+      ? source.from.entries[0]?.key
+      : source;
+  const last = new Map(sources.map((source) => [keyOf(source), source]));
+  return sources.filter((source) => last.get(keyOf(source)) === source);
 }
 
 /** No name is being evaluated while all variables are listed, so any task may be. */
@@ -110,10 +126,9 @@ function listNames(task: Task): readonly string[] {
   ];
 }
 
-const asPossible = oncePerObject((source: VarsSource): VarsSource => ({
-  ...source,
-  condition: source.condition ?? ifItRuns,
-}));
+const asPossible = oncePerObject((source: VarsSource): VarsSource =>
+  source.condition === undefined ? { ...source, condition: ifItRuns } : source,
+);
 
 const ofSetters = oncePerObject((_setter: Setter) => new Map<string, VarsSource>());
 

@@ -157,8 +157,16 @@ function openJoins(inventory: ReadInventory): Pick<PlayMatcher, 'fits'> & {
       : matchHosts(one, [{ value: part, span: nowhere }]).value.length > 0;
   };
   const descendants = new Map<string, ReadonlySet<string>>();
-  const leadsTo = (join: Join, part: string): boolean => {
-    const above = listAbove([...(join.group === undefined ? [] : [join.group]), ...join.parents]);
+  const answers = oncePerObject((_join: Join) => new Map<string, boolean>());
+  const aboveJoin = oncePerObject(({ group, parents: own }: Join) =>
+    listAbove([...(group === undefined ? [] : [group]), ...own]),
+  );
+  const leadsTo = (join: Join, part: string): boolean =>
+    join.group !== undefined && /^[^~*?[]*$/.test(part)
+      ? aboveJoin(join).has(part)
+      : memo(answers(join), part, () => mayLeadTo(join, part));
+  const mayLeadTo = (join: Join, part: string): boolean => {
+    const above = aboveJoin(join);
     if (isPlain(part) ? above.has(part) : [...above].some((name) => matchesName(part, name)))
       return true;
     if (join.group !== undefined) return false;

@@ -65,17 +65,8 @@ export function findUncertainty(
     ...(isAbove ? [] : listJoinedLayers(plays, step, host, isMerged ? undefined : name)),
     ...above.slice(above.findLastIndex(isWinner) + 1),
   ];
-  const beatsPrompts = isAbove && winner?.kind !== 'play_vars' && winner?.kind !== 'import_vars';
-  const ofTasks = [
-    ...(winner?.kind === 'role_params' ? [] : listSetByOthers(plays.project, step.play, name)),
-    ...(beatsPrompts ? [] : findPrompts(step.play, name)).map((span) => ({
-      how: 'vars_prompt' as const,
-      span,
-      value: undefined,
-    })),
-  ].map(({ how, span, value }) => ({ kind: how, span, value, origin: how, isTask: true }));
   const values = [
-    ...ofTasks.reverse(),
+    ...listWithoutLayers(plays.project, step.play, name, isAbove ? winner : undefined),
     ...rivals.toReversed().flatMap((layer) => fromLayer(layer, name)),
   ];
   const ofPlays = listGaps(plays, step.play, host.host.name);
@@ -103,6 +94,27 @@ export function findUncertainty(
 /** The layers that may have decided what the winning task has set. */
 function listInputs(winner: Layer | undefined, above: readonly PlayLayer[]): readonly PlayLayer[] {
   return winner?.kind === 'set_fact' || winner?.kind === 'include_vars' ? above : [];
+}
+
+/** What prompts and the tasks of other hosts may set. `winner` is undefined unless it is above the inventory. */
+function listWithoutLayers(
+  project: Project,
+  play: Play,
+  name: string,
+  winner: Layer | undefined,
+): readonly PossibleValue[] {
+  const losesToPrompts =
+    winner === undefined || /^(?:add_host|play_vars|import_vars)$/.test(winner.kind);
+  return [
+    ...(winner?.kind === 'role_params' ? [] : listSetByOthers(project, play, name)),
+    ...(losesToPrompts ? findPrompts(play, name) : []).map((span) => ({
+      how: 'vars_prompt' as const,
+      span,
+      value: undefined,
+    })),
+  ]
+    .map(({ how, span, value }) => ({ kind: how, span, value, origin: how, isTask: true }))
+    .reverse();
 }
 
 function isSamePlace(left: Span, right: Span): boolean {

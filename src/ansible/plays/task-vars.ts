@@ -1,4 +1,5 @@
 /** The variables that a step gets from the tasks and blocks around it, and from the includes that lead to it. */
+import type { MapNode } from '../../formats/yaml/node.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { containsTemplate } from '../templates/convert-value.js';
@@ -51,9 +52,6 @@ export const listInherited = oncePerObject((step: Step): TaskSources => {
   const kind = role === undefined ? 'task vars' : 'role_entry_vars';
   const applied = task ? [] : mapsOf(nodeAt(giver.args, 'apply', 'vars'));
   const given = isIncluded(step) ? mapsOf(nodeAt(giver.node, 'vars')) : [];
-  const isKnown = round?.entries.every(
-    ({ value }) => value.kind !== 'unknown' && !containsTemplate(value),
-  );
   const items = task && !isInclude(step) ? listLoopVariables(task) : [];
   const vars: VarsSource[] = [
     ...giver.vars.map((from): VarsSource => ({ kind, role, from })),
@@ -65,9 +63,7 @@ export const listInherited = oncePerObject((step: Step): TaskSources => {
       role,
       from,
     })),
-    ...(round
-      ? [{ kind: 'loop_var', from: round, condition: isKnown ? undefined : '' } as const]
-      : []),
+    ...(round ? [sourceOfRound(round)] : []),
     ...(role !== undefined && parent?.use ? parameters(parent.use) : []),
     ...items.map((name): VarsSource => ({
       kind: 'loop_var',
@@ -79,3 +75,10 @@ export const listInherited = oncePerObject((step: Step): TaskSources => {
     ? inherited
     : { vars: [...inherited.vars, ...vars], params: [...inherited.params, ...params] };
 });
+
+function sourceOfRound(from: MapNode): VarsSource {
+  const isKnown = from.entries.every(
+    ({ value }) => value.kind !== 'unknown' && !containsTemplate(value),
+  );
+  return { kind: 'loop_var', from, condition: isKnown ? undefined : 'only there' };
+}

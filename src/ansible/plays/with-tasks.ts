@@ -51,11 +51,15 @@ export type OpenStep = (step: Step, host: ResolvedHost) => Task;
 export async function withTasks<T>(
   inventory: OpenInventory,
   shown: ResolvedInventory,
-  options: PlaybookOptions & Pick<EvaluatorOptions, 'reveals'>,
+  options: PlaybookOptions &
+    Pick<EvaluatorOptions, 'reveals'> & {
+      /** True if `attempt` needs only steps, and the values of the inventory. */
+      readonly skipsPlays?: boolean;
+    },
   attempt: (listTasks: ListTasks, openStep: OpenStep) => T,
 ): Promise<T> {
   const { playbooks, openKeyring, reveals } = options;
-  const isNamed = playbooks.length > 0;
+  const isNamed = playbooks.length > 0 && options.skipsPlays !== true;
   const plays = once(() => asAgreeing(openNamedPlays(inventory, shown, options)));
   const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
   const views = isNamed

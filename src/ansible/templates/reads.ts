@@ -103,10 +103,8 @@ function readPath(
 ): Read {
   const path: (string | number)[] = [name];
   const isOfAnsible = isMagic(scope, name);
-  const given = scope.variables.getMagic?.(name);
-  const items = given?.kind === 'list' ? given.items : undefined;
   const magic =
-    items?.flatMap((item) => (item.kind === 'string' ? item.value : [])) ??
+    listGiven(scope, name) ??
     (isOfAnsible ? findMagicValue(inventory, scope.host, name) : undefined);
   let node = isOfAnsible ? undefined : scope.variables.get(name);
   if (node === undefined) {
@@ -123,6 +121,14 @@ function readPath(
     if (node === undefined) return { kind: 'missing', scope, path, obstacle: undefined };
   }
   return { kind: 'variable', scope, path, node };
+}
+
+/** The names in `group_names`, if a run has changed them. */
+function listGiven({ variables }: TemplateScope, name: string): readonly string[] | undefined {
+  const given = variables.getMagic?.(name);
+  return given?.kind === 'list'
+    ? given.items.flatMap((item) => (item.kind === 'string' ? item.value : []))
+    : undefined;
 }
 
 function childOf(node: Node, key: string): Node | undefined {

@@ -129,7 +129,11 @@ async function explainVariable(
   const report: PlaysReport = {
     ...listed,
     results: listed.results.some(hasReadTemplate)
-      ? await evaluateReads(await subject(), { keys, results: listed.results })
+      ? await evaluateReads(await subject(), {
+          keys,
+          results: listed.results,
+          head: isDisputed ? undefined : first?.scope,
+        })
       : listed.results,
     host: host.host.name,
     keys,

@@ -52,7 +52,7 @@ export async function evaluateReads(
 ): Promise<ReadQuestion['results']> {
   const [host] = shown.hosts;
   if (host === undefined) return question.results;
-  return await withTasks(inventory, shown, play, (listTasks, openStep) =>
+  return await withTasks(inventory, shown, { ...play, skipsPlays: true }, (listTasks, openStep) =>
     withReadResults({ ...question, host }, listTasks, openStep),
   );
 }

@@ -93,7 +93,7 @@ function isSingle(seen: readonly Seen[]): boolean {
 }
 
 /** The tasks outside roles, without the plays that never have the variable, if another has it. */
-function listOutside(seen: readonly Seen[]): readonly Seen[] {
+function listOutside(seen: readonly Seen[], byRun = true): readonly Seen[] {
   const outside = seen.filter(({ role }) => role === undefined);
   const withValue = outside.filter(({ value }) => value !== undefined);
   const plays = new Set(withValue.map(({ play }) => play));
@@ -106,7 +106,7 @@ function listOutside(seen: readonly Seen[]): readonly Seen[] {
   };
   if (plays.size === 0) return outside;
   return outside.filter(
-    (own) => plays.has(own.play) && (own.value !== undefined || !lacksInOneRun(own)),
+    (own) => plays.has(own.play) && (own.value !== undefined || !byRun || !lacksInOneRun(own)),
   );
 }
 
@@ -139,7 +139,7 @@ function judgeStatements({ answer, seen, isDecided, verdict }: Trial): void {
       );
     }
     // A warning for all hosts may be about another host.
-    if (!isDecided || !isSingle(outside) || statement === allHosts) continue;
+    if (!isDecided || !isSingle(listOutside(seen, false)) || statement === allHosts) continue;
     // An input can change without changing the result. The doubt about it is judged under its own name.
     if (evaluated.includes(statement) && /^\S+ a play may set `[vm]\d`/.test(warning)) continue;
     verdict.count('law 3: decided in get and hosts');

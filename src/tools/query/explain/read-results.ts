@@ -17,10 +17,12 @@ export interface ReadQuestion {
   readonly host: ResolvedHost;
   readonly keys: readonly string[];
   readonly results: readonly PlayResult[];
+  /** The step that gives the explanation above the plays, unless the inventory does. */
+  readonly head: VariableRead['step'] | undefined;
 }
 
 export function withReadResults(
-  { host, keys, results }: ReadQuestion,
+  { host, keys, results, head }: ReadQuestion,
   listTasks: ListTasks,
   openStep: OpenStep,
 ): readonly PlayResult[] {
@@ -39,7 +41,9 @@ export function withReadResults(
       data: resultData(result),
     };
   };
-  const shown = new Set(listTasks(host).map((task) => evaluate(task)?.text));
+  const shown = new Set(
+    (head ? [openStep(head, host)] : listTasks(host)).map((task) => evaluate(task)?.text),
+  );
   const resultAt = oncePerObject((step: VariableRead['step']): ReadResult | undefined => {
     const result = evaluate(openStep(step, host));
     return result && { ...result, isShown: shown.size === 1 && shown.has(result.text) };
