@@ -16,8 +16,8 @@ import type { StepFilter } from './walk-steps.js';
 /** Gives the run of the host for which `add_host` runs in a play, and whether it certainly does. */
 export type FindAdder = (play: Play) => { readonly run: Run; readonly isCertain: boolean };
 
-/** In a play on a group that tasks fill, this many hosts are tried. */
-const maxTried = 50;
+/** In a play on a group that tasks fill, this many hosts are tried. Only in a small inventory are all compared. */
+const [maxTried, maxCompared] = [50, 8];
 
 /** `runOf` gives the run of a host, or without a name that of any host. */
 export function findAdder(
@@ -32,10 +32,16 @@ export function findAdder(
     return { run: runOf(first), isCertain: runOf(first).appliesTo(play) === 'yes' };
   if (matcher.namesLocalhost(play)) return { run: runOf(undefined), isCertain: true };
   const tried = first === undefined ? [...hosts].slice(0, maxTried) : [first];
-  const reaches = tried.map((host) => runOf(host).appliesTo(play));
-  const [only, ...others] = tried.filter((_, index) => reaches[index] !== 'no');
-  const isAlone = first === undefined && others.length === 0 && hosts.size <= maxTried;
-  return { run: runOf(isAlone ? only : undefined), isCertain: reaches.includes('yes') };
+  const runs = tried.map(runOf);
+  const certain = runs.find((run) => run.appliesTo(play) === 'yes');
+  const isAlone =
+    first === undefined &&
+    hosts.size <= maxCompared &&
+    runs.every((run) => run === certain || run.appliesTo(play) === 'no');
+  return {
+    run: (isAlone ? certain : undefined) ?? runOf(undefined),
+    isCertain: certain !== undefined,
+  };
 }
 
 export interface Additions {

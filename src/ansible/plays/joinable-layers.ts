@@ -39,7 +39,14 @@ export function viewJoinable(
   fits: (join: Join, group: string) => boolean,
 ): JoinableView | undefined {
   const own = new Set(['all', ...groups, ...joined.groups]);
-  const findJoin = (group: string): Join | undefined => possible.find((join) => fits(join, group));
+  const named = new Map(
+    possible
+      .toReversed()
+      .flatMap((join) => [join.group, ...join.parents].map((group) => [group, join] as const)),
+  );
+  const unnamed = possible.filter(({ group }) => group === undefined);
+  const findJoin = (group: string): Join | undefined =>
+    named.get(group) ?? unnamed.find((join) => fits(join, group));
   const others = [...folders.listEffective(folder)].filter(
     (group) => !own.has(group) && findJoin(group),
   );
