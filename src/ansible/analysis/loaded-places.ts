@@ -7,6 +7,7 @@ import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import { listRoleFolders } from '../playbooks/locations.js';
 import type { Play, PlaybookFolder, Project } from '../playbooks/model.js';
+import { fitsPattern, toPattern } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import { guessMissingRoles } from './guess-roles.js';
@@ -33,7 +34,9 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
     ...(places.get(place) ?? []),
     ...(openRoles.get(dirname(dirname(place))) ?? []).flatMap((play): Place | [] => {
       const kind = findKindOfPart(basename(place));
-      return kind ? { users: new Set([play]), kind, role: dirname(place) } : [];
+      return kind && mayUseRole(project, play, basename(dirname(place)))
+        ? { users: new Set([play]), kind, role: dirname(place) }
+        : [];
     }),
   ]);
   // A link or submodule stands for all that is in it.
@@ -144,6 +147,15 @@ function addSurroundings(project: Project, add: Add): void {
       if (/(?:vars|inventory)(?:_plugins)?$/.test(path)) add(path, 'content', ['all']);
     if (folder.config.file) add(folder.config.file.path, 'settings', ['all']);
   }
+}
+
+function mayUseRole(project: Project, play: Play, role: string): boolean {
+  return contentsOf(project, play)
+    .gaps.filter(hidesRoles)
+    .some(
+      ({ kind, name }) =>
+        kind !== 'templated' || fitsPattern(toPattern(name.replace(/^.*\/(?![^{]*\})/, '')), role),
+    );
 }
 
 function hidesRoles({ kind, isRole }: Gap): boolean {

@@ -15,6 +15,9 @@ import { isSpecific, listNames, listReaders, mayNameFolder } from './file-namers
 const ofAnsible =
   /(?:^|\/)(?:tasks|handlers|meta|defaults|vars|templates|files|library|module_utils|(?:\w+_)?plugins|(?:group|host)_vars)\/|\.(?:cfg|py|ps1)$|(?:requirements[^/]*|galaxy)\.ya?ml$/;
 
+/** Each file costs a search of the project. For more of them, the index of `file-users.ts` is quicker. */
+export const maxQuickFiles = 10;
+
 /** `sources` are the files of the inventory. Links and submodules always count. */
 export function mayBeReached(
   all: Files,
@@ -28,6 +31,7 @@ export function mayBeReached(
     const isPlain = system.kindOf(file) === 'file' && system.realPath(file) === file;
     const isOwn = ofAnsible.test(relativePath(root, file)) || sources.includes(file);
     if (!isPlain || !isWithin(root, file) || isOwn || isPlaybook(all, file)) return true;
+    if (chain.size > maxQuickFiles) return true;
     for (const namer of listPossibleNamers(all, root, sources, file)) chain.add(namer);
   }
   return false;

@@ -64,7 +64,7 @@ function listInYaml(code: string): readonly FileName[] {
       if (sign !== undefined) {
         key = word.slice(word.lastIndexOf('.') + 1);
         folders = findFolders(key, operand) ?? block?.folders;
-        if (folders && opensBlock(key, line.slice(index + word.length)))
+        if (folders && opensBlock(key, line.slice(index + word.length, index + maxLine)))
           block ??= { column: index, folders };
       } else if (word === item) continue;
       else if (folders !== undefined) names.push({ path: toPath(word), folders });
@@ -94,6 +94,9 @@ const wordOrKey = new RegExp(
   'gu',
 );
 
+/** Keeps the work on a long line linear. */
+const maxLine = 500;
+
 function findFolders(key: string, ofOperand: FileName['folders']): FileName['folders'] {
   return key === 'file' || key === 'dir' ? ofOperand : foldersByKey.get(key);
 }
@@ -119,7 +122,11 @@ function mayBeLocal(key: string, word: string, line: string): boolean {
   if (/^(?:dest|creates|removes|hosts|tags|when|notify|listen|register|role)$/.test(key))
     return false;
   if (key === 'path') return !word.startsWith(wildcard);
-  return !/^(?:name|\w*msg|description)$/.test(key) || /: *\S+\s*(?:$|[,}])|=/.test(line);
+  return (
+    line.length > maxLine ||
+    !/^(?:name|\w*msg|description)$/.test(key) ||
+    /: *\S+\s*(?:$|[,}])|=/.test(line)
+  );
 }
 
 function isFolderKey(key: string): boolean {

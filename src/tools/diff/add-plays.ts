@@ -9,7 +9,7 @@ import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
-import { listCandidates, mayMatter, type ChangedFile } from './account/changed-files.js';
+import { listCandidates, listDiffering, type ChangedFile } from './account/changed-files.js';
 import { findLostDefinitions, listRemovedNames } from './account/lost-definitions.js';
 import { listNotCompared } from './account/not-compared.js';
 import { comparePlayHosts } from './account/play-hosts.js';
@@ -65,7 +65,7 @@ async function compareWithPlays(
     await tree?.prefetch((path) => paths.has(path));
   }
   const { diff, warnings, removed } = await ask(async ({ sides, owners, candidates }) => {
-    const files = candidates.filter((file) => mayMatter(sides, file));
+    const files = listDiffering(sides, candidates);
     const compare = (): Promise<ReturnType<typeof comparePlays>> =>
       sides.new
         .plays()

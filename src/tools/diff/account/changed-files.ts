@@ -1,6 +1,6 @@
 /** Lists the files that differ between the sides, apart from those that the inventory's comparison covers. */
 import { dirname, join } from 'node:path';
-import { mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
+import { maxQuickFiles, mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { openProjectFiles } from '../../../ansible/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
@@ -88,22 +88,27 @@ function listTypedFiles({ loaded, files, path }: OpenInventory): readonly string
   );
 }
 
-/** Whether a file differs, and may be reached on a side that has it. */
-export function mayMatter(sides: Both<PlaySide>, file: ChangedFile): boolean {
-  return (
-    differs(sides, file) &&
-    (['new', 'old'] as const).some((key) => {
-      const { inventory, root, unreadSources } = sides[key];
-      const sources = [...inventory.sourceFiles.map(({ path }) => path), ...unreadSources];
-      const exists = inventory.files.system.kindOf(file[key]) !== undefined;
-      // Whatever names an edited file only on the old side has changed too.
-      const counts =
-        key === 'new' ||
-        /\.ya?ml$/.test(file.old) ||
-        !sides.new.inventory.files.system.kindOf(file.new);
-      return exists && counts && mayBeReached(inventory.files, root, sources, file[key]);
-    })
-  );
+export function listDiffering(
+  sides: Both<PlaySide>,
+  candidates: readonly ChangedFile[],
+): readonly ChangedFile[] {
+  const files = candidates.filter((file) => differs(sides, file));
+  return files.length > maxQuickFiles ? files : files.filter((file) => mayMatter(sides, file));
+}
+
+/** Whether a file may be reached on a side that has it. */
+function mayMatter(sides: Both<PlaySide>, file: ChangedFile): boolean {
+  return (['new', 'old'] as const).some((key) => {
+    const { inventory, root, unreadSources } = sides[key];
+    const sources = [...inventory.sourceFiles.map(({ path }) => path), ...unreadSources];
+    const exists = inventory.files.system.kindOf(file[key]) !== undefined;
+    // Whatever names an edited file only on the old side has changed too.
+    const counts =
+      key === 'new' ||
+      /\.ya?ml$/.test(file.old) ||
+      !sides.new.inventory.files.system.kindOf(file.new);
+    return exists && counts && mayBeReached(inventory.files, root, sources, file[key]);
+  });
 }
 
 /** False if only the mode has changed. A folder is a submodule or a link, which Git has compared. */

@@ -19,7 +19,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
     ...removed.map(({ host }) => ({ old: host.name, new: undefined })),
   ];
   const listsLocalhost = hosts.some((host) => (host.new ?? host.old) === 'localhost');
-  return pairPlays(sides, (play) => play.service === undefined).flatMap((plays) => {
+  const changes = pairPlays(sides, (play) => play.service === undefined).flatMap((plays) => {
     const states = hosts.map((host) => ({
       name: host.new ?? host.old ?? '',
       isOnBothSides: host.old !== undefined && host.new !== undefined,
@@ -47,6 +47,10 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
       }),
     );
   });
+  // A play that is imported with different `vars` is there several times.
+  const keyOf = ({ name, action, isUncertain, hosts: own }: Change): string =>
+    JSON.stringify([name, action, isUncertain, own]);
+  return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
 }
 
 function describe(plays: Both<Play | undefined>): Omit<Change, 'action' | 'hosts'> {

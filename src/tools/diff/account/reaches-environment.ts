@@ -1,6 +1,6 @@
 /** Decides without reading its hosts whether a changed file can reach an environment or its plays. */
 import { openFileUses } from '../../../ansible/analysis/file-users.js';
-import { mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
+import { maxQuickFiles, mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
 import { isNeverInventory } from '../../../ansible/files/file-kind.js';
 import { once } from '../../../base/data/memo.js';
 import { findRoot } from '../../../ansible/playbooks/find-playbooks.js';
@@ -46,7 +46,7 @@ export async function reachesEnvironment(
       );
       const reaches = (path: string): boolean =>
         files.system.kindOf(path) !== undefined &&
-        mayBeReached(files, root, ownFiles, path) &&
+        (paths.length > maxQuickFiles || mayBeReached(files, root, ownFiles, path)) &&
         uses()(files.system.realPath(path)) !== undefined;
       return {
         isReached: paths.some(reaches),

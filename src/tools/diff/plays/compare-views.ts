@@ -100,8 +100,14 @@ export function compareViews(
     withScopes(each, changesOf(each)),
   );
   const changed = results.flatMap(({ each, changes }) => {
+    // Templates are followed in a role only to find out whether the order of a map matters.
+    const reorders = changes.some((change) => change.reorders !== undefined);
     const touched = new Set(changes.flatMap(({ hosts = [] }) => hosts));
-    return [...each.hosts].flatMap(([pair, own]) => (touched.has(pair.new.host.name) ? own : []));
+    return [...each.hosts].flatMap(([pair, own]) =>
+      touched.has(pair.new.host.name)
+        ? own.filter(({ scope }) => reorders || scope.use === undefined)
+        : [],
+    );
   });
   const inOrder = new Set(changed);
   const derived = followTemplates(
@@ -157,9 +163,8 @@ function followTemplates(
 ): readonly SeenChange[] {
   const concealers = mapBoth(sides, (side) => layerRestrictor(side, undefined));
   const follow = createTemplateFollower(sides, allowance, []);
-  return collectCases(
-    entries.filter(({ scope }) => scope.use === undefined),
-    (layers, key, { listAllLayers }) => concealers[key](listAllLayers?.(key) ?? layers),
+  return collectCases(entries, (layers, key, { listAllLayers }) =>
+    concealers[key](listAllLayers?.(key) ?? layers),
   ).flatMap((each) => {
     const written = changesOf(each).filter(({ subject }) => subject === 'variable');
     const changes = written.length === 0 ? [] : follow(each, viewCase(sides, each), written);
