@@ -84,7 +84,7 @@ async function judgeBatch(
         .filter(({ core, playbook }) => core === old.core && playbook === old.playbook)
         .map((run) => [old, run] as const),
     );
-    const comparison = await attempt(verdict, () => askAboutEdit(system, project));
+    const comparison = await attempt(verdict, () => askAboutEdit(system));
     if (comparison) judgeEdit({ edit, runs: pairs, readers }, comparison, verdict);
     verdicts.keep(project.seed, files, newFiles);
   }

@@ -153,12 +153,9 @@ export interface Comparison {
   readonly error: string | undefined;
 }
 
-export async function askAboutEdit(system: System, project: Project): Promise<Comparison> {
-  const hasFlag = (await runCommandLine(system, ['diff', '--help'])).stdout.includes('--all-playb');
-  const flags = hasFlag
-    ? ['--all-playbooks']
-    : project.playbooks.flatMap((path) => ['--playbook', path]);
-  const { exitCode, stdout, stderr } = await runCommandLine(system, ['diff', '--json', ...flags]);
+export async function askAboutEdit(system: System): Promise<Comparison> {
+  const command = ['diff', '--json', '--all-playbooks'];
+  const { exitCode, stdout, stderr } = await runCommandLine(system, command);
   if (exitCode > 1) return { changes: [], notCompared: '', error: stderr };
   const { not_compared: notCompared = [], host_sets: sets, ...rest } = JSON.parse(stdout) as Data;
   const list = (item: unknown, outer?: string): Comparison['changes'] => {
