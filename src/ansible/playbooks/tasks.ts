@@ -101,8 +101,7 @@ export function inputsOf({ node, vars }: Task): readonly Node[] {
 
 /** The arguments of `set_fact` or `add_host` that become variables. */
 export function listAssigned({ action, args }: Task): readonly Entry[] {
-  const own =
-    action === 'set_fact' ? /^cacheable$/ : /^(?:cacheable|name|host|hostname|groups?|groupname)$/;
+  const own = action === 'set_fact' ? /^cacheable$/ : /^(?:name|hostname|groups|groupname)$/;
   return args.entries.filter(({ key }) => !own.test(key));
 }
 

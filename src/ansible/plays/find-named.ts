@@ -32,7 +32,7 @@ const locations = oncePerObject((_step: Step) => new Map<string, Found>());
 /** `written` is the file of `include_vars`, `include_tasks` or `template`. */
 export function findNamed(run: Run, step: Step, scope: NameScope, written: string): Found {
   const terms = readLookup(run, step, scope, written);
-  if (terms !== undefined) return searchTerms(run, step, scope, terms);
+  if (terms !== undefined) return searchAsLookup(run, step, scope, terms);
   const name = run.resolver.resolve(scope, written, step.node);
   const located = memo(locations(step), `${name.reach} ${name.text}`, () =>
     locateResolved(placeOf(run, step), subfolderOf(step), name, step.task),
@@ -42,10 +42,29 @@ export function findNamed(run: Run, step: Step, scope: NameScope, written: strin
 
 /** The files of a loop over `first_found`; undefined for any other loop. */
 export function findFirst(run: Run, step: Step, scope: NameScope, loop: Entry): Found | undefined {
-  const terms = /^with_(?:ansible\.builtin\.)?first_found$/.test(loop.key)
-    ? itemsOf(follow(scope, loop.value))
-    : readLookup(run, step, scope, textOf(loop.value) ?? '');
-  return terms && searchTerms(run, step, scope, terms);
+  if (/^with_(?:ansible\.builtin\.)?first_found$/.test(loop.key)) {
+    const terms = itemsOf(follow(scope, loop.value));
+    return searchTerms(run, step, scope, { terms, subfolder: subfolderOfSearch(step) });
+  }
+  const terms = readLookup(run, step, scope, textOf(loop.value) ?? '');
+  return terms && searchAsLookup(run, step, scope, terms);
+}
+
+function subfolderOfSearch(step: Step): string {
+  return /^(?:include_vars|template)$/.test(step.task?.action ?? '') ? subfolderOf(step) : 'files';
+}
+
+/** In a template, older versions search `files` whatever the action is. */
+function searchAsLookup(run: Run, step: Step, scope: NameScope, terms: readonly Node[]): Found {
+  const results = [...new Set([subfolderOfSearch(step), 'files'])].map((subfolder) =>
+    searchTerms(run, step, scope, { terms, subfolder }),
+  );
+  const paths = [...new Set(results.flatMap((result) => result.paths))];
+  return {
+    paths,
+    isKnown: paths.length <= 1 && results.every(({ isKnown }) => isKnown),
+    gap: results.find(({ gap }) => gap)?.gap,
+  };
 }
 
 const lookupCall =
@@ -75,7 +94,12 @@ function follow(scope: NameScope, node: Node): Node {
     : node;
 }
 
-function searchTerms(run: Run, step: Step, scope: NameScope, terms: readonly Node[]): Found {
+function searchTerms(
+  run: Run,
+  step: Step,
+  scope: NameScope,
+  { terms, subfolder }: { terms: readonly Node[]; subfolder: string },
+): Found {
   const listTexts = (node: Node | undefined): readonly string[] =>
     stringsIn(itemsOf(node && follow(scope, node)));
   const names = terms.flatMap((given) => {
@@ -87,21 +111,19 @@ function searchTerms(run: Run, step: Step, scope: NameScope, terms: readonly Nod
       : folders.flatMap((folder) => files.map((file) => `${folder.replace(/\/$/, '')}/${file}`));
   });
   const place = placeOf(run, step);
-  // Which folder the lookup tries first depends on the action, and on the version of Ansible.
-  const subfolders = step.task?.action === 'include_vars' ? ['vars', 'files'] : ['files'];
   const paths = new Set<string>();
   let [isKnown, gap]: [boolean, Found['gap']] = [true, undefined];
   for (const text of names) {
     const name = run.resolver.resolve(scope, text, step.node);
-    const located = subfolders.map((subfolder) => locateResolved(place, subfolder, name));
-    const files = located.flatMap((own) => own.paths).filter((path) => isFile(run, path));
+    const located = locateResolved(place, subfolder, name);
+    const files = located.paths.filter((path) => isFile(run, path));
     for (const path of files) paths.add(path);
     isKnown &&= files.length === 0 ? name.reach !== 'open' : name.reach === 'known';
     isKnown &&= paths.size <= 1;
-    if (name.reach === 'open' || located.some(({ isOutside }) => isOutside))
+    if (name.reach === 'open' || located.isOutside === true)
       gap ??= noteUnlocated(
         run.project,
-        { ...located[0], paths: [] },
+        { ...located, paths: [] },
         { ...name, written: text },
         step.node,
       );

@@ -186,7 +186,9 @@ function describeHost(context: RunContext, run: HostRun, scope: TaskScope): Desc
         const isRivalled =
           listSetByOthers(project, play, name).length > 0 ||
           (joinable !== undefined &&
-            listJoinable(joinable, name).some(({ vars }) => findEntry(vars, name)));
+            listJoinable(joinable, name).some(
+              ({ vars, isUnread }) => isUnread === true || findEntry(vars, name),
+            ));
         if (isRivalled) return undecided;
         return seen().get(name) ?? (seen().hasUnreadFiles === true ? undecided : undefined);
       },

@@ -152,7 +152,7 @@ export function readStep(run: Run, step: Step, name: string | undefined): readon
     );
   const sources =
     isLoad || task.action === 'set_fact'
-      ? run.keep(step, isLoad ? '' : (name ?? ''), read, [])
+      ? run.keep(step, `sets ${isLoad ? '' : (name ?? '')}`, read, [])
       : [];
   return [...sources, ...readRegister(task)];
 }

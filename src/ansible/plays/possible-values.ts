@@ -11,7 +11,7 @@ import { lineOf, type Play, type Project } from '../playbooks/model.js';
 import { fitsPattern, isTemplated, toPattern } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { runsBefore } from '../playbooks/run-time.js';
-import { contentsOf } from '../playbooks/scopes.js';
+import { contentsOf, linksOf } from '../playbooks/scopes.js';
 import { hasWorkOutside, listOutside } from './earlier-steps.js';
 import { listJoinable } from './joinable-layers.js';
 import { listSetByOthers } from './set-by-others.js';
@@ -150,14 +150,18 @@ function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
   };
 }
 
-/** It accepts no step, so only the roles and files with templated includes are entered. */
-const includes: StepFilter = { test: () => false, accepts: () => false };
+/** It accepts no step, so only the roles and files with templated includes or gaps are entered. */
+const includesOf = oncePerObject((project: Project): StepFilter => ({
+  test: () => false,
+  accepts: () => false,
+  isWhole: ({ play, use }) => use !== undefined && linksOf(project, play, use).gaps.length > 0,
+}));
 
 const withGaps = oncePerObject((project: Project) =>
   project.plays.filter(
     (play) =>
       contentsOf(project, play).gaps.length > 0 ||
-      walkForAll(project, play, includes) === undefined,
+      walkForAll(project, play, includesOf(project)) === undefined,
   ),
 );
 
@@ -179,7 +183,7 @@ export function listGaps(plays: Plays, play: Play, host: string): readonly Gap[]
 
 /** A name that is evaluated for the host has the gap of its result, if any. */
 export function listOwnGaps(plays: Plays, play: Play, host: string): readonly Gap[] {
-  const { gaps, resolved } = walkSteps(plays.runOf(host), play, includes);
+  const { gaps, resolved } = walkSteps(plays.runOf(host), play, includesOf(plays.project));
   return [
     ...contentsOf(plays.project, play).gaps.filter(({ span }) => !resolved.has(span)),
     ...gaps,

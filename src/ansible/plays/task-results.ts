@@ -3,7 +3,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { mapsOf, textOf } from '../playbooks/fields.js';
-import type { Found } from '../playbooks/locate-files.js';
+import { noteUnlocated, type Found } from '../playbooks/locate-files.js';
 import { mayBe } from '../playbooks/name-pattern.js';
 import { keyOfValue, mapAt, undecidedAt } from '../playbooks/resolve-name.js';
 import type { VarsSource } from '../playbooks/role-order.js';
@@ -39,10 +39,18 @@ export function readLoaded(turn: Turn): readonly VarsSource[] {
       ...(gap ? [{ kind, from: node, condition: ifItRuns, gap } as const] : []),
     ];
   const holder = run.resolver.resolve(scope, written, node);
+  if (holder.reach !== 'known') {
+    const open = noteUnlocated(
+      run.project,
+      { paths: [] },
+      { ...holder, written, reach: 'open' },
+      node,
+    );
+    return [{ kind, from: node, condition: ifItRuns, gap: open }];
+  }
   const parsed =
     isCertain && gap === undefined ? paths.map((path) => run.project.files.parseIf(path)) : [];
-  const isRead =
-    parsed.length > 0 && holder.reach === 'known' && parsed.every((file) => file.gap === undefined);
+  const isRead = parsed.length > 0 && parsed.every((file) => file.gap === undefined);
   const from = keepMap(node, [holder.text, isRead, ...paths].join('\n'), () => {
     const value = isRead
       ? joinMaps(
