@@ -1,5 +1,6 @@
 /** The rows for a typed inventory. */
 import { conditionRows } from './conditions.js';
+import { firstFoundRows } from './first-found.js';
 import { groupRows } from './groups.js';
 import { includeRows } from './includes.js';
 import { layerRows } from './layers.js';
@@ -20,6 +21,7 @@ export const typedRows = [
   ...includeRows,
   ...loopRows,
   ...loadRows,
+  ...firstFoundRows,
   ...nameRows,
   ...groupRows,
   ...patternRows,

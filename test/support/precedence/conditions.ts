@@ -2,6 +2,7 @@
 import {
   after,
   afterPlays,
+  defaults,
   file,
   inFile,
   inRole,
@@ -9,11 +10,13 @@ import {
   mayFail,
   mayHold,
   needs,
+  onHost,
   play,
   playsIn,
   row,
   set,
   setFact,
+  tasks,
   twoHosts,
   vars,
   withFacts,
@@ -144,6 +147,8 @@ const conditions = [
     'UNSET or ?: UNSET',
     play('tasks: [SHOW, {debug: {}, register: x, when: false}]'),
   ),
+  onTask('when: [flag is defined, "active ==="]', 'UNSET or fact: UNSET'),
+  onTask('when: [flag is defined, 1]', 'UNSET or fact: UNSET'),
 ];
 
 const include = (keys: string): string => `{include_role: {name: a, public: true}, ${keys}}`;
@@ -167,6 +172,66 @@ const exposure = [
     twoHosts,
     vars('a'),
     after(include('when: y == "first"')),
+  ),
+  row(
+    'a default that may be exposed beats an earlier one',
+    'b/defaults or a/defaults: a/defaults',
+    defaults('a'),
+    defaults('b'),
+    after(include(mayHold), 'roles: [b]'),
+  ),
+  row(
+    'a default that may be exposed loses to a later one',
+    'b/defaults',
+    defaults('a'),
+    defaults('b'),
+    after(`${include(mayHold)}, {include_role: {name: b, public: true}}`),
+  ),
+  row(
+    'a default that may be exposed loses to the inventory',
+    'host',
+    onHost,
+    defaults('a'),
+    after(include(mayHold)),
+  ),
+  row(
+    'each public include has its own condition',
+    'b/vars or a/vars: b/vars',
+    vars('a'),
+    vars('b'),
+    after(`{include_role: {name: b, public: true}}, ${include(mayFail)}`),
+  ),
+  row(
+    'one round of a public include is enough',
+    'a/vars',
+    vars('a'),
+    { 't.yml': `[${include('when: item')}]` },
+    after('{include_tasks: t.yml, loop: [true, false]}'),
+  ),
+  row(
+    'a public include in a file that only may be included',
+    'UNSET or a/vars: UNSET',
+    vars('a'),
+    { 't.yml': `[${include('')}]` },
+    after(`{include_tasks: t.yml, ${mayFail}}`),
+  ),
+  row(
+    'a task before a public include does not see its role',
+    'play',
+    { 'roles/a/vars/main.yml': 'y: role' },
+    after(`${set('{{ y }}')}, ${include('')}`, 'vars: {y: play}'),
+  ),
+  row(
+    'a public include after the reader only may count',
+    'UNSET or a/vars: UNSET',
+    vars('a'),
+    play(`tasks: [SHOW, ${include('')}]`),
+  ),
+  row(
+    'import_role in post_tasks is exposed',
+    'a/vars',
+    vars('a'),
+    play('tasks: [SHOW], post_tasks: [{import_role: {name: a}}]'),
   ),
 ];
 
@@ -239,6 +304,42 @@ const otherHosts = [
     'UNSET',
     twoHosts,
     afterPlays(`hosts: first, tasks: [${setFact}]`),
+  ),
+  row(
+    'run_once reads what an earlier play has set',
+    'UNSET or {{ z }}: first',
+    twoHosts,
+    play(
+      'tasks: [{set_fact: {z: "{{ y }}"}}]',
+      `vars: {z: play}, tasks: [${set('{{ z }}', 'run_once: true')}, SHOW]`,
+    ),
+  ),
+  row(
+    'run_once does not read what a later play sets',
+    'play',
+    twoHosts,
+    play(
+      `vars: {z: play}, tasks: [${set('{{ z }}', 'run_once: true')}]`,
+      'tasks: [{set_fact: {z: late}}, SHOW]',
+    ),
+  ),
+  row(
+    'delegate_facts may change what a task reads',
+    'UNSET or {{ y }}: given',
+    twoHosts,
+    afterPlays(
+      'hosts: first, tasks: [{set_fact: {y: given}, delegate_to: h, delegate_facts: true}]',
+      `hosts: h, tasks: [${set('{{ y }}')}]`,
+    ),
+  ),
+  row(
+    'delegate_facts loses to a parameter',
+    'parameter',
+    twoHosts,
+    tasks('a'),
+    play(
+      `pre_tasks: [${set('fact', 'delegate_to: h, delegate_facts: true')}], roles: [{role: a, x: parameter}]`,
+    ),
   ),
 ];
 

@@ -128,6 +128,36 @@ const grouped = [
         '[{import_playbook: inner.yml}, {hosts: all, gather_facts: false, tasks: [{group_by: {key: a}}]}, {import_playbook: inner.yml}]',
     },
   ),
+  row(
+    'a group that group_by fills is not known in `groups`',
+    'UNSET or fact: fact',
+    twoHosts,
+    play(
+      'tasks: [{group_by: {key: "in_{{ y }}"}}]',
+      `tasks: [${set('fact', `when: "groups.in_h == ['h']"`)}, SHOW]`,
+    ),
+  ),
+  {
+    ...joins(
+      'group_by applies force_valid_group_names',
+      'a_b',
+      'a-b a_b',
+      '{group_by: {key: a-b}}',
+    ),
+    env: { ANSIBLE_TRANSFORM_INVALID_GROUP_CHARS: 'silently' },
+  },
+  row(
+    'a group that may be joined has a file with errors',
+    'all or ?: all',
+    inGroups('all'),
+    { 'group_vars/late.yml': 'x: [' },
+    after(`{group_by: {key: late}, ${mayFail}}`),
+  ),
+  row(
+    'group_names is known if the host may only join a group that it has',
+    'g',
+    after(`{group_by: {key: g}, ${mayHold}}, ${set('{{ group_names[0] }}')}`),
+  ),
 ];
 
 const adds = (
@@ -235,6 +265,70 @@ const added = [
     twoHosts,
     inGroups('a'),
     aroundReader('{name: new, groups: a}'),
+  ),
+  adds(
+    'add_host with `order` runs for any host',
+    'UNSET or {{ y }}: h',
+    'hosts: all, order: reverse_inventory, tasks: [{add_host: {name: h, x: "{{ y }}"}}]',
+  ),
+  adds(
+    'add_host with `serial` has a fixed value',
+    'added',
+    'hosts: all, serial: 1, tasks: [{add_host: {name: h, x: added}}]',
+  ),
+  ...(
+    [
+      ['when: y == "first"', 'late', '{{ y }}', 'first'],
+      ['when: true', 'late', '{{ y[:0] }}any', 'UNSET or {{ y[:0] }}any: any'],
+      ['when: true', 'late', 'added', 'added'],
+      [mayFail, 'late', 'added', 'UNSET or added: UNSET'],
+      [mayHold, '"all:!late"', 'added', 'UNSET or added: UNSET'],
+    ] as const
+  ).map(([keys, hosts, value, answer]) =>
+    row(
+      `add_host gives ${value} on ${hosts} after group_by with \`${keys}\``,
+      answer,
+      twoHosts,
+      afterPlays(
+        `hosts: all, tasks: [{group_by: {key: late}, ${keys}}]`,
+        `hosts: ${hosts}, tasks: [{add_host: {name: h, x: "${value}"}}]`,
+      ),
+    ),
+  ),
+  adds(
+    'add_host in a playbook that only may be imported',
+    'UNSET or added: UNSET',
+    `import_playbook: inner.yml, ${mayFail}`,
+    playsIn('inner.yml', 'tasks: [{add_host: {name: h, x: added}}]'),
+  ),
+  adds(
+    'add_host skips the hosts that its play excludes',
+    'h',
+    'hosts: "all:!other", tasks: [{add_host: {name: h, x: "{{ y }}"}}]',
+  ),
+  adds(
+    'add_host on 127.0.0.1',
+    'added',
+    'hosts: [absent, 127.0.0.1], tasks: [{add_host: {name: h, x: added}}]',
+  ),
+  adds(
+    'add_host on a host that only resembles localhost',
+    'UNSET or added: UNSET',
+    'hosts: [localhost2, mylocalhost], tasks: [{add_host: {name: h, x: added}}]',
+  ),
+  row(
+    'the other arguments of add_host are variables',
+    'ab-',
+    after(
+      `{add_host: {hostname: h, my_name: a, name_too: b}}, ${set("{{ my_name }}{{ name_too }}{{ hostname | default('-') }}")}`,
+    ),
+  ),
+  row(
+    '`host` and `group` of add_host are variables too',
+    'hlate',
+    after(
+      `{add_host: {host: h, group: late}}, ${set("{{ host | default('-') }}{{ group | default('-') }}")}`,
+    ),
   ),
 ];
 

@@ -173,6 +173,12 @@ const merged = [
     'late',
     after(`{set_fact: {y: early}, ${mayFail}}, {set_fact: {y: late}}, ${set('{{ y }}')}`),
   ),
+  row(
+    'a map that only may be set leaves the earlier one uncertain',
+    `UNSET or ${keys}: a+host`,
+    maps,
+    after(`{set_fact: {m: {a: 1}}}, {set_fact: {m: {b: 1}}, ${mayFail}}, ${set(keys)}`),
+  ),
 ].map(merging);
 
 export const includeRows = [

@@ -1,4 +1,4 @@
-/** The variables files that tasks load. */
+/** The variables files that plays and tasks load, and prompts. */
 import {
   after,
   file,
@@ -7,6 +7,7 @@ import {
   mayFail,
   open,
   play,
+  playsIn,
   row,
   set,
   tasks,
@@ -14,7 +15,7 @@ import {
   type PrecedenceRow,
 } from './row.js';
 
-const loads = (
+export const loads = (
   title: string,
   answer: string,
   names: string,
@@ -150,6 +151,52 @@ const variablesFiles = [
     tasks('a', '{include_vars: "{{ role_name }}.yml"}'),
     play('roles: [a], tasks: [SHOW]'),
   ),
+  row(
+    'a file with errors may change which file is loaded next',
+    'a or UNREAD: a',
+    hostY,
+    file('a'),
+    { 'bad.yml': 'x: [' },
+    after('{include_vars: bad.yml, ignore_errors: true}, {include_vars: "{{ y }}.yml"}'),
+  ),
+  loads(
+    'a name from a variable that refers to itself',
+    'UNSET or os/a or UNREAD: UNSET',
+    'os/a',
+    `include_vars: "os/{{ z }}.yml", ${mayFail}`,
+    'vars: {z: "{{ z }}"}',
+  ),
+  loads(
+    'a name from variables that resemble those of Ansible',
+    'a',
+    'a b',
+    `include_vars: "{{ my_hostvars | default(inventory_files) | default('a') }}.yml"`,
+  ),
+  ...[
+    `${open}{{ ansible_system }}`,
+    '{{ ansible_system | default(flag) }}',
+    "{{ ['a'] | random }}",
+    '{{ my_ansible_system }}',
+    '{{ ansible_config_file }}',
+    '{{ ansible_collection_path }}',
+    "{{ lookup('dig', ansible_system) }}",
+    '{{ inventory_file | basename }}',
+  ].map((name) =>
+    loads(
+      `\`${name}\` may lead to any file`,
+      'UNSET or os/a or UNREAD: UNSET',
+      'os/a',
+      `include_vars: "os/${name}.yml", ${mayFail}`,
+    ),
+  ),
+  ...['{{ ansible_system | lower }}', '{{ ansible_a_dir_name }}'].map((name) =>
+    loads(
+      `\`${name}\` is one word`,
+      'UNSET or os/a: UNSET',
+      'os/a',
+      `include_vars: "os/${name}.yml", ${mayFail}`,
+    ),
+  ),
 ];
 
 const held = set("{{ m.x | default('none') }}");
@@ -233,72 +280,81 @@ const holders = [
       play('roles: [a], tasks: [SHOW]'),
     ),
   ),
+  row(
+    'include_vars with a `name` that only a run decides',
+    `UNSET or {{ a.x | default('none') }} or UNREAD: a`,
+    hostY,
+    file('a'),
+    after(`{include_vars: {file: a.yml, name: "${open}"}}, ${set("{{ a.x | default('none') }}")}`),
+  ),
+  row(
+    'include_vars with `name` and a file that has errors',
+    `UNSET or {{ m.x | default('none') }}: none`,
+    files('d/a'),
+    { 'd/b.yml': 'x: [' },
+    after(`{include_vars: {dir: d, name: m}, ignore_errors: true}, ${held}`),
+  ),
+  loads(
+    '`dir` loads folders in the order of their paths',
+    'd/a/c/f',
+    'd/a/c/f d/a-b/f',
+    'include_vars: {dir: d}',
+  ),
+  row(
+    '`dir` starts at the file of its task',
+    'sub/d/f',
+    files('sub/d/f d/f vars/d/f'),
+    { 'sub/t.yml': '[{include_vars: {dir: d}}]' },
+    after('{import_tasks: sub/t.yml}'),
+  ),
 ];
 
-const first = (terms: string): string => `include_vars: "{{ item }}", with_first_found: ${terms}`;
-const lookup = (terms: string): string => `include_vars: "{{ lookup('first_found', ${terms}) }}"`;
-
-const firstFound = [
-  loads(
-    'with_first_found takes the first file that exists',
+const ofPlays = [
+  row(
+    'a name in vars_files reads an earlier file',
+    'b',
+    hostY,
+    files('a b'),
+    { 'y.yml': 'y: b' },
+    play('vars_files: [y.yml, "{{ y }}.yml"], tasks: [SHOW]'),
+  ),
+  row(
+    'a name in vars_files reads a default',
+    'b',
+    files('a b'),
+    { 'roles/c/defaults/main.yml': 'y: b' },
+    play('vars_files: ["{{ y }}.yml"], roles: [c], tasks: [SHOW]'),
+  ),
+  row(
+    'a prompt may replace the vars of the play',
+    'play or ?: typed',
+    play(
+      'vars: {x: play}, vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]',
+    ),
+  ),
+  row(
+    'a prompt loses to vars_files',
     'a',
-    'a b',
-    first('[absent.yml, "{{ y }}.yml", b.yml]'),
-  ),
-  loads('with_first_found looks in vars/', 'vars/a', 'vars/a b', first('[a.yml, b.yml]')),
-  loads(
-    'with_first_found with `paths`',
-    'd/b',
-    'd/b e/a',
-    first('[{files: [a.yml, b.yml], paths: [d/, e]}]'),
-  ),
-  loads('with_first_found with `skip`', 'UNSET', 'b', first('[{files: [a.yml], skip: true}]')),
-  loads(
-    'with_first_found over a variable',
-    'b',
-    'a b',
-    first('"{{ names }}"'),
-    'vars: {names: [b.yml, a.yml]}',
-  ),
-  loads(
-    'with_first_found with `files` from a variable',
-    'b',
-    'a b',
-    first('[{files: "{{ names }}"}]'),
-    'vars: {names: [b.yml, a.yml]}',
-  ),
-  loads(
-    'with_first_found with a name that only a run decides',
-    'UNSET or b or os/a or UNREAD: os/a',
-    'os/a b c',
-    first(`["os/${open}.yml", b.yml, c.yml]`),
-  ),
-  loads('first_found with a list', 'a', 'a b', lookup("['absent.yml', y ~ '.yml', 'b.yml']")),
-  loads(
-    'first_found with a variable',
-    'd/a',
-    'a d/a',
-    `include_vars: {file: "{{ lookup('first_found', terms, errors='ignore') }}"}`,
-    'vars: {terms: {files: ["{{ y }}.yml"], paths: [d]}}',
-  ),
-  loads(
-    'a loop over first_found',
-    'b',
-    'a b',
-    `include_vars: "{{ item }}", loop: "{{ query('ansible.builtin.first_found', 'b.yml', 'a.yml') }}"`,
+    file('a'),
+    play(
+      'vars_files: [a.yml], vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]',
+    ),
   ),
   row(
-    'with_first_found with a fact',
-    'UNSET or b or os/Linux: os/Linux',
-    files('os/Linux b c'),
-    withFacts(`{${first('["os/{{ ansible_system }}.yml", b.yml, c.yml]')}}`),
+    'a name in vars_files from a prompt',
+    'UNSET or os/b or os/a or UNREAD: os/b',
+    hostY,
+    files('os/a os/b'),
+    play(
+      'vars_prompt: [{name: y, default: b, private: false}], vars_files: ["os/{{ y }}.yml"], tasks: [SHOW]',
+    ),
   ),
   row(
-    'with_first_found with a fact that no file fits',
-    'b',
-    files('b c'),
-    withFacts(`{${first('["os/{{ ansible_system }}.yml", b.yml, c.yml]')}}`),
+    'a prompt may replace the vars of import_playbook',
+    'import or ?: typed',
+    playsIn('inner.yml', 'vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]'),
+    { 'site.yml': '- {import_playbook: inner.yml, vars: {x: import}}' },
   ),
 ];
 
-export const loadRows = [...variablesFiles, ...holders, ...firstFound];
+export const loadRows = [...variablesFiles, ...holders, ...ofPlays];

@@ -3,6 +3,7 @@ import {
   after,
   files,
   mayFail,
+  open,
   play,
   row,
   set,
@@ -109,6 +110,28 @@ const loops = [
     files('a b'),
     after('{include_vars: "{{ item }}.yml", loop: [b, a]}'),
   ),
+  inLoop('{{ item }}', 'with_items: [a, "{{ hostvars.h.empty }}"]', 'UNSET or {{ item }}: a'),
+  inLoop('fact', `with_items: ["a${open}", "${open}-${open}"]`, 'fact'),
+  inLoop('fact', 'with_items: "{{ map }}"', 'UNSET or fact: fact'),
+  row(
+    'one of several facts reads its earlier rounds',
+    'a or {{ x }}{{ item }}: abc',
+    after(`${set('a')}, {set_fact: {z: 1, x: "{{ x }}{{ item }}"}, loop: [b, c]}`),
+  ),
+  row(
+    'loop_var means nothing without a loop',
+    'UNSET',
+    after('{debug: {}, loop_control: {loop_var: x}}'),
+  ),
+  row(
+    'an item that only a run decides, beside its index',
+    `UNSET or ${open}: host`,
+    data,
+    { 't.yml': '[SHOW]' },
+    play(
+      `tasks: [{include_tasks: t.yml, loop: ["${open}"], loop_control: {loop_var: x, index_var: at}}]`,
+    ),
+  ),
 ];
 
 const computed = [
@@ -178,6 +201,24 @@ const computed = [
     'set_fact reads what beats a possible value',
     'late',
     after(`{set_fact: {y: early}, ${mayFail}}, {set_fact: {y: late}}, ${set('{{ y }}')}`),
+  ),
+  row('set_fact with a text that starts like a boolean', 'no more', after(set('no more'))),
+  row(
+    'older cores turn `yes` into a boolean',
+    'UNSET or {{ z }}!: True!, yes!',
+    after(`{set_fact: {z: "yes"}}, ${set('{{ z }}!')}`),
+  ),
+  row(
+    'all arguments of set_fact but `cacheable` are variables',
+    'abcd-',
+    after(
+      `{set_fact: {host: a, is_cacheable: b, cacheable_too: c, module: d, cacheable: false}}, ${set("{{ host }}{{ is_cacheable }}{{ cacheable_too }}{{ module }}{{ cacheable | default('-') }}")}`,
+    ),
+  ),
+  row(
+    '`module` is no variable',
+    'none',
+    after(`{action: {module: set_fact, z: 1}}, ${set("{{ module | default('none') }}")}`),
   ),
 ];
 

@@ -232,6 +232,58 @@ const order = [
       'site.yml': `[{import_playbook: inner.yml}, {hosts: all, gather_facts: false, tasks: [${setFact}]}, {import_playbook: inner.yml}]`,
     },
   ),
+  row(
+    'the tasks below the handlers are no handlers',
+    'b',
+    after(`${set('a')}, ${set('b')}`, 'handlers: [{name: later, set_fact: {z: 1}}]'),
+  ),
+  row(
+    'the tasks above the handlers are no handlers',
+    'b',
+    play(`tasks: [${set('a')}, ${set('b')}, SHOW], handlers: [{name: later, set_fact: {z: 1}}]`),
+  ),
+  row(
+    'a value that no task sees is no doubt',
+    'a',
+    play(`tasks: [${set('a')}, SHOW, ${set('b')}, ${set('a')}]`),
+  ),
+  row(
+    'a role that is skipped still runs its dependencies',
+    'b or fact: fact',
+    inRole,
+    { 'roles/a/meta/main.yml': 'allow_duplicates: true' },
+    tasks('b', set('b')),
+    needs('c', 'a'),
+    tasks('c', '{set_fact: {z: 1}}'),
+    play('roles: [c, b, c], tasks: [SHOW]'),
+  ),
+  row(
+    'a role that tags have left out may run at its next entry',
+    'b or fact: fact',
+    inRole,
+    tasks('b', set('b')),
+    needs('c', 'a'),
+    play('roles: [{role: c, tags: [never]}, b, a], tasks: [SHOW]'),
+  ),
+  row(
+    'a role whose tasks were skipped may run at its next entry',
+    'b or fact: fact',
+    tasks('a', set('fact', 'when: active')),
+    tasks('b', '{set_fact: {x: b, active: true}}'),
+    play('vars: {active: false}, roles: [a, b, a], tasks: [SHOW]'),
+  ),
+  row(
+    'a role that includes itself may run in any order',
+    'b or a: b',
+    tasks('a', `${set('a')}, {include_role: {name: a}, ${mayFail}}, ${set('b')}`),
+    afterPlays('hosts: all, roles: [a]'),
+  ),
+  row(
+    'a file that is included twice runs in order',
+    'b',
+    { 't.yml': `[${set('a')}, ${set('b')}]` },
+    afterPlays('hosts: all, tasks: [{include_tasks: t.yml}, {include_tasks: t.yml}]'),
+  ),
 ];
 
 export const orderRows = [...failures, ...order];

@@ -1,11 +1,13 @@
 /** The plays that apply to the host. */
 import { inGroups } from './groups.js';
 import {
+  after,
   afterPlays,
   mayFail,
   mayHold,
   open,
   row,
+  set,
   setFact,
   twoHosts,
   type PrecedenceRow,
@@ -21,6 +23,13 @@ const matches = (pattern: string, answer: string, earlier = ''): PrecedenceRow =
   );
 const late = (keys = ''): string => `{group_by: {key: late, parents: [top]}, ${keys}}`;
 const byName = `{group_by: {key: "in_${open}"}}`;
+const anyGroup = '{group_by: {key: "{{ hostvars.h.y | upper }}"}}';
+const addToAny = '{add_host: {name: h, groups: "{{ hostvars.h.y | upper }}"}}';
+const ofFact = '{group_by: {key: "{{ ansible_system }}"}, ignore_errors: true}';
+const alone = {
+  'inventory/inventory.yaml':
+    '#!/usr/bin/env inventory-script\nplugin: inventory-script\nhosts: [{name: h}]',
+};
 
 export const patternRows = [
   matches('[other, g]', 'fact'),
@@ -53,8 +62,8 @@ export const patternRows = [
   matches('"~in_."', may('fact'), byName),
   matches('"out_*"', 'UNSET', byName),
   matches('other', 'UNSET', byName),
-  matches('other', may('UNSET'), `{group_by: {key: "{{ hostvars.h.y | upper }}"}}`),
-  matches('first', 'UNSET', `{group_by: {key: "{{ hostvars.h.y | upper }}"}}`),
+  matches('other', may('UNSET'), anyGroup),
+  matches('first', 'UNSET', anyGroup),
   matches('late', 'fact', '{add_host: {name: h, groups: late}}'),
   row(
     'a play for a group has its variables, even if the host only may join it',
@@ -63,5 +72,72 @@ export const patternRows = [
     {
       'site.yml': `- {hosts: all, gather_facts: false, tasks: [${late(mayHold)}]}\n- {hosts: late, gather_facts: false, tasks: [SHOW]}`,
     },
+  ),
+  matches('"late[0:1]"', may('fact'), late()),
+  matches('"~^x"', 'UNSET', late()),
+  matches('late', 'fact', `${late(mayFail)}, ${late()}`),
+  matches('localhost', 'UNSET', anyGroup),
+  matches('"all:!localhost"', 'fact', anyGroup),
+  matches('"x*"', may('UNSET'), anyGroup),
+  matches('Linux', may('UNSET'), ofFact),
+  matches('other', 'UNSET', ofFact),
+  matches('other', 'UNSET', `{add_host: {name: h, groups: "new_${open}"}}`),
+  matches('other', 'UNSET', addToAny),
+  matches('empty', may('UNSET'), addToAny),
+  matches(
+    'other',
+    may('fact'),
+    `{add_host: {name: h, groups: "{{ hostvars.h.flag | default('other') }}"}}`,
+  ),
+  matches(`"{{ groups[ 'other' ]|random }}"`, 'UNSET'),
+  matches(`"{{ (groups['other'] + groups['g']) | shuffle }}"`, may('fact')),
+  matches(`"{{ (groups.other + ['h']) | shuffle }}"`, may('fact')),
+  matches(`"{{ 'h' | random }}"`, may('fact')),
+  matches(`[absent, "{{ groups.g | random }}"]`, may('fact')),
+  ...(
+    [
+      ['', 'fact'],
+      [late(), 'UNSET'],
+      [late(mayFail), may('fact')],
+      [`${late(mayFail)}, ${late()}`, 'UNSET'],
+    ] as const
+  ).map(([earlier, answer]) =>
+    row(
+      `hosts: ungrouped ${earlier}`,
+      answer,
+      alone,
+      afterPlays(`hosts: all, tasks: [${earlier}]`, `hosts: ungrouped, tasks: [${setFact}]`),
+    ),
+  ),
+  row(
+    'a host that joins a group leaves `ungrouped`',
+    'late',
+    alone,
+    after(`{group_by: {key: late}}, ${set("{{ group_names | join('+') }}")}`),
+  ),
+  ...(
+    [
+      ['"late:absent"', 'late'],
+      ['"g:&late"', 'late'],
+      ['"late:z"', 'UNSET or late or z: late'],
+      ['"la*"', 'UNSET or late or z: late'],
+    ] as const
+  ).map(([hosts, answer]) =>
+    row(
+      `what a play for ${hosts} knows of the groups that the host may join`,
+      answer,
+      inGroups(answer === 'late' ? 'late' : 'late z'),
+      {
+        'site.yml': `- {hosts: all, gather_facts: false, tasks: [${late(mayHold)}, {group_by: {key: z}, ${mayFail}}]}\n- {hosts: ${hosts}, gather_facts: false, tasks: [SHOW]}`,
+      },
+    ),
+  ),
+  ...['loop: [[other]]', 'with_list: [[other]]', 'vars: {item: [other]}'].map((keys) =>
+    matches('other', may('fact'), `{add_host: {name: h, groups: "{{ item | random }}"}, ${keys}}`),
+  ),
+  matches(
+    'other',
+    'UNSET',
+    '{add_host: {name: h, groups: "{{ item | random }}"}, loop: [[late]], name: other}',
   ),
 ];
