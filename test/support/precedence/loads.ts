@@ -1,4 +1,4 @@
-/** The variables files that plays and tasks load, and prompts. */
+/** The variables files that tasks load. */
 import {
   after,
   file,
@@ -7,7 +7,6 @@ import {
   mayFail,
   open,
   play,
-  playsIn,
   row,
   set,
   tasks,
@@ -309,52 +308,4 @@ const holders = [
   ),
 ];
 
-const ofPlays = [
-  row(
-    'a name in vars_files reads an earlier file',
-    'b',
-    hostY,
-    files('a b'),
-    { 'y.yml': 'y: b' },
-    play('vars_files: [y.yml, "{{ y }}.yml"], tasks: [SHOW]'),
-  ),
-  row(
-    'a name in vars_files reads a default',
-    'b',
-    files('a b'),
-    { 'roles/c/defaults/main.yml': 'y: b' },
-    play('vars_files: ["{{ y }}.yml"], roles: [c], tasks: [SHOW]'),
-  ),
-  row(
-    'a prompt may replace the vars of the play',
-    'play or ?: typed',
-    play(
-      'vars: {x: play}, vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]',
-    ),
-  ),
-  row(
-    'a prompt loses to vars_files',
-    'a',
-    file('a'),
-    play(
-      'vars_files: [a.yml], vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]',
-    ),
-  ),
-  row(
-    'a name in vars_files from a prompt',
-    'UNSET or os/b or os/a or UNREAD: os/b',
-    hostY,
-    files('os/a os/b'),
-    play(
-      'vars_prompt: [{name: y, default: b, private: false}], vars_files: ["os/{{ y }}.yml"], tasks: [SHOW]',
-    ),
-  ),
-  row(
-    'a prompt may replace the vars of import_playbook',
-    'import or ?: typed',
-    playsIn('inner.yml', 'vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]'),
-    { 'site.yml': '- {import_playbook: inner.yml, vars: {x: import}}' },
-  ),
-];
-
-export const loadRows = [...variablesFiles, ...holders, ...ofPlays];
+export const loadRows = [...variablesFiles, ...holders];

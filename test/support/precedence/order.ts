@@ -284,6 +284,17 @@ const order = [
     { 't.yml': `[${set('a')}, ${set('b')}]` },
     afterPlays('hosts: all, tasks: [{include_tasks: t.yml}, {include_tasks: t.yml}]'),
   ),
+  row(
+    'a task has what was set after the first one',
+    'late',
+    afterPlays(`hosts: all, tasks: [{debug: {}}, {set_fact: {y: late}}, ${set('{{ y }}')}]`),
+  ),
+  row(
+    'the tasks of a play have what was set after its roles',
+    'fact',
+    tasks('a', '{debug: {}}'),
+    after(setFact, 'roles: [a]'),
+  ),
 ];
 
 export const orderRows = [...failures, ...order];

@@ -2,6 +2,7 @@
 import {
   defaults,
   file,
+  files,
   play,
   playsIn,
   row,
@@ -184,4 +185,59 @@ const laterPlays = [
   ),
 ];
 
-export const playRows: readonly PrecedenceRow[] = [...givenValues, ...lookUps, ...laterPlays];
+const withY = typed('', 'vars: {y: a}');
+
+const namesAndPrompts = [
+  row(
+    'a name in vars_files reads an earlier file',
+    'b',
+    withY,
+    files('a b'),
+    { 'y.yml': 'y: b' },
+    play('vars_files: [y.yml, "{{ y }}.yml"], tasks: [SHOW]'),
+  ),
+  row(
+    'a name in vars_files reads a default',
+    'b',
+    files('a b'),
+    { 'roles/c/defaults/main.yml': 'y: b' },
+    play('vars_files: ["{{ y }}.yml"], roles: [c], tasks: [SHOW]'),
+  ),
+  row(
+    'a prompt may replace the vars of the play',
+    'play or ?: typed',
+    play(
+      'vars: {x: play}, vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]',
+    ),
+  ),
+  row(
+    'a prompt loses to vars_files',
+    'a',
+    file('a'),
+    play(
+      'vars_files: [a.yml], vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]',
+    ),
+  ),
+  row(
+    'a name in vars_files from a prompt',
+    'UNSET or os/b or os/a or UNREAD: os/b',
+    withY,
+    files('os/a os/b'),
+    play(
+      'vars_prompt: [{name: y, default: b, private: false}], vars_files: ["os/{{ y }}.yml"], tasks: [SHOW]',
+    ),
+  ),
+  row(
+    'a prompt may replace the vars of import_playbook',
+    'import or ?: typed',
+    playsIn('inner.yml', 'vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]'),
+    { 'site.yml': '- {import_playbook: inner.yml, vars: {x: import}}' },
+  ),
+];
+
+export const playRows: readonly PrecedenceRow[] = [
+  ...givenValues,
+  ...lookUps,
+  ...laterPlays,
+  ...namesAndPrompts,
+];
