@@ -322,10 +322,10 @@ function variableLines(change: Change): Block {
   return valueLines({ ...change, action: 'changed' }, `${title}, order of keys`, '');
 }
 
+/** Of many plays only one is named, to keep the heading short. */
 function reachText({ where, plays = [] }: Cause): string {
-  const rest = plays.length > 2 ? ` and ${plays.length - 2} more` : '';
-  const inPlays =
-    plays.length === 0 ? '' : `, in ${plays.slice(0, 2).join(rest === '' ? ' and ' : ', ')}${rest}`;
+  const named = plays.length > 2 ? [plays[0], `${plays.length - 1} more`] : plays;
+  const inPlays = plays.length === 0 ? '' : `, in ${named.join(' and ')}`;
   return `${where === undefined ? '' : ` ${where}`}${inPlays}`;
 }
 

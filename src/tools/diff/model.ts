@@ -232,6 +232,8 @@ export interface UncomparedFile {
   /** The display name of the folder of its role. */
   readonly role: string | undefined;
   readonly hosts: readonly string[];
+  /** True for variables that were compared for some of the plays that load them. */
+  readonly isPartlyCompared?: boolean;
   /** Set if all that is not compared is the order of the keys in these values. */
   readonly reordered?: readonly string[];
 }

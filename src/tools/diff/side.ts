@@ -19,7 +19,7 @@ import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics
 import type { RevisionTree } from '../../base/git/revision-tree.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { startOf, type Source, type Span } from '../../base/source/source.js';
+import { isNowhere, startOf, type Source, type Span } from '../../base/source/source.js';
 import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
@@ -231,7 +231,7 @@ function withRevision(
 ): Diagnostic {
   const name = ({ source, start, end }: Span): Span => ({
     source:
-      system.kindOf(source.path) === undefined
+      isNowhere({ source, start, end }) || system.kindOf(source.path) === undefined
         ? source
         : { ...source, name: `${revision}:${source.name}` },
     start,

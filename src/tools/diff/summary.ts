@@ -35,12 +35,18 @@ function countChanges(
     ['renamed', count('renamed')],
   ] as const;
   const total = sections.reduce((sum, section) => sum + section.count, 0);
-  const notes = hiddenSides.map((side) => hiddenNotes[side]);
+  const hasUnreadEdit = changes.some(
+    ({ subject, action }) => subject === 'file' && action === 'changed',
+  );
+  const notes = hiddenSides.map(
+    (side) =>
+      `; some ${side} values are hidden because ${hasUnreadEdit ? unreadEdit : secretChanges[side]}`,
+  );
   const hostCounts = parts.flatMap(([verb, number]) => (number === 0 ? [] : [`${number} ${verb}`]));
   return `${hosts.touched === 0 ? `no ${count('removed') === 0 ? '' : 'remaining '}hosts` : `${hosts.touched} of ${counted(hosts.new, 'host')}`} touched${hostCounts.length === 0 ? '' : ` (${hostCounts.join(', ')})`}, ${counted(total, 'change')}${summarizeDerived(changes)}${notes.join('')}`;
 }
 
-const hiddenNotes = {
-  old: '; some old values are hidden because a secret was added',
-  new: '; some new values are hidden because a secret was removed',
-};
+const secretChanges = { old: 'a secret was added', new: 'a secret was removed' };
+
+/** Such an edit may have added or removed a secret. */
+const unreadEdit = 'a file that cannot be read has changed';

@@ -281,3 +281,12 @@ describe('a CI job', () => {
       });
     });
 });
+
+describe('a warning of diff that has no place', () => {
+  it('gets none from its revision', async () => {
+    const files = { ...project, 'inventories/prod/vars_plugins/own.py': '' };
+    const edit = { 'inventories/prod/hosts': '[web]\nprod2\n' };
+    const { stderr } = await diff(files, edit, 'HEAD~1 HEAD');
+    expect(stderr).to.match(/^warning: the vars plugin `.*own\.py` was not run/m);
+  });
+});

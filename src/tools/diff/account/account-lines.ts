@@ -82,16 +82,23 @@ function fileBlocks(files: readonly UncomparedFile[]): readonly Block[] {
     return [
       line(' ', [
         `${folder === '' ? '' : `${folder}: `}${listSome(names, 3)}`,
-        hosts.length === 0
-          ? 'reaches no host'
-          : `reaches ${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`,
+        `reaches ${describeReached(hosts)}`,
       ]),
     ];
   });
 }
 
-function remarkOn({ action, reordered }: UncomparedFile): string {
+/** `localhost` counts apart, because the inventory need not have it. */
+function describeReached(hosts: readonly string[]): string {
+  const others = hosts.filter((host) => host !== 'localhost');
+  if (others.length === 0) return hosts.length === 0 ? 'no host' : 'localhost';
+  const local = others.length < hosts.length ? 'localhost and ' : '';
+  return `${local}${counted(others.length, 'host')}: ${namesText(others, 3)}`;
+}
+
+function remarkOn({ action, reordered, isPartlyCompared }: UncomparedFile): string {
   if (reordered !== undefined) return ` (the order of keys in ${listSome(reordered)})`;
+  if (isPartlyCompared) return ' (compared only for other plays)';
   return action === 'changed' ? '' : ` (${action})`;
 }
 

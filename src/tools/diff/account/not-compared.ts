@@ -65,6 +65,7 @@ export function listNotCompared(
         kind: first.kind,
         role: first.role && displayName(system.cwd, first.role),
         hosts: order.filter((host) => hosts.has(host)),
+        isPartlyCompared: isPartlyCovered && first.kind === 'variables',
       };
     })
     .sort((left, right) => byCodePoint(left.file, right.file));

@@ -79,7 +79,7 @@ type Words = readonly [old: string, current: string] | string;
 
 function describe({ old, new: current }: DerivedResult, keys: readonly string[]): Words {
   if (old.kind === 'secret' && current.kind === 'secret') return 'may change (secret, not shown)';
-  if (old.kind === 'unknown' && current.kind === 'unknown')
+  if ((old.kind === 'unknown' || old.kind === 'secret') && current.kind === 'unknown')
     return `may change (not known: ${shorten(current.publish(), maxValueLength)})`;
   if (old.kind === 'too-large' && current.kind === 'too-large')
     return 'different value (too large to show)';
