@@ -33,6 +33,8 @@ export interface Namer extends Pick<FileName, 'range'> {
   readonly readsText: boolean;
   /** True for a mere word that fits only a folder above the file, or fits through a template. */
   readonly isVague: boolean;
+  /** True if the name ends in that of the file. */
+  readonly isByName: boolean;
 }
 
 type OriginFinder = (file: string) => Origins;
@@ -105,6 +107,7 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
         file,
         range,
         isVague: folders === undefined && basename(name) !== basename(path),
+        isByName: basename(name) === basename(path),
         readsText: folders?.includes('templates') === true && !folders.includes('vars'),
       }));
   };

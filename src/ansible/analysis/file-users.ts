@@ -2,9 +2,11 @@
  * Who reaches a file: the plays that run, render or load it, and the variables that name it. It may
  * find too many, but never too few.
  */
+import { join } from 'node:path';
 import { memo, once } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Play, Project } from '../playbooks/model.js';
+import { contentsOf } from '../playbooks/scopes.js';
 import {
   indexNamers,
   listReaders,
@@ -26,7 +28,7 @@ export function openFileUses(
   project: Project,
   sources: readonly string[],
 ): (path: string) => FileUse | undefined {
-  const { files, root, inventoryFolders } = project;
+  const { files, root } = project;
   const ownFiles = new Set(sources.map((path) => files.system.realPath(path)));
   const uses = new Map<string, FileUse | undefined>();
   const findDirect = (path: string): FileUse | undefined =>
@@ -43,6 +45,41 @@ export function openFileUses(
       [...ownFiles].filter((path) => !mayNameFiles(path) || !isWithin(root, path)),
     ),
   ]);
+  const originsOf = openOrigins(project, findDirect);
+  const listNamers = (path: string): readonly Namer[] =>
+    searches().flatMap((search) => search(path, originsOf));
+  const find = (path: string): FileUse | undefined => {
+    const direct = findDirect(path);
+    // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
+    if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
+    const users = new Set(direct?.users);
+    const chain = new Set([path]);
+    // A vague word mostly names the role that has the file.
+    const counts = ({ isVague }: Namer): boolean => !isVague || direct === undefined;
+    let readsText = false;
+    for (const named of chain) {
+      const namers = listNamers(named).filter(counts);
+      for (const play of listUnseenReaders(project, named, namers)) users.add(play);
+      for (const namer of namers) {
+        const use = findDirect(namer.file);
+        if (use === undefined) chain.add(namer.file);
+        for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
+        readsText ||= use !== undefined && namer.readsText;
+      }
+    }
+    if (users.size === 0) return undefined;
+    const kind = readsText ? 'content' : (direct?.kind ?? 'content');
+    return { users: [...users], kind, role: direct?.role };
+  };
+  const answers = new Map<string, FileUse | undefined>();
+  return (path) => memo(answers, path, find);
+}
+
+function openOrigins(
+  project: Project,
+  findDirect: (path: string) => FileUse | undefined,
+): (file: string) => Origins {
+  const { root, inventoryFolders } = project;
   const everywhere = once(() => [
     ...new Set([root, ...inventoryFolders, ...project.plays.map(({ folder }) => folder.path)]),
   ]);
@@ -56,31 +93,21 @@ export function openFileUses(
       folders: isOfPlays ? [...new Set([...folders, ...inventoryFolders])] : everywhere(),
     };
   };
-  const originsOf = (file: string): Origins => memo(origins, file, findOrigins);
-  const listNamers = (path: string): readonly Namer[] =>
-    searches().flatMap((search) => search(path, originsOf));
-  const find = (path: string): FileUse | undefined => {
-    const direct = findDirect(path);
-    // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
-    if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
-    const users = new Set(direct?.users);
-    const chain = new Set([path]);
-    // A vague word mostly names the role that has the file.
-    const counts = ({ isVague }: Namer): boolean => !isVague || direct === undefined;
-    let readsText = false;
-    for (const named of chain)
-      for (const namer of listNamers(named).filter(counts)) {
-        const use = findDirect(namer.file);
-        if (use === undefined) chain.add(namer.file);
-        for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
-        readsText ||= use !== undefined && namer.readsText;
-      }
-    if (users.size === 0) return undefined;
-    const kind = readsText ? 'content' : (direct?.kind ?? 'content');
-    return { users: [...users], kind, role: direct?.role };
-  };
-  const answers = new Map<string, FileUse | undefined>();
-  return (path) => memo(answers, path, find);
+  return (file) => memo(origins, file, findOrigins);
+}
+
+/** A role that is not installed may read the `files` and `templates` beside the playbook that nothing names. */
+function listUnseenReaders(
+  project: Project,
+  path: string,
+  namers: readonly Namer[],
+): readonly Play[] {
+  if (namers.some(({ isByName }) => isByName)) return [];
+  return project.plays.filter(
+    (play) =>
+      ['files', 'templates'].some((name) => isWithin(join(play.folder.path, name), path)) &&
+      contentsOf(project, play).gaps.some(({ kind, isRole }) => isRole && kind !== 'templated'),
+  );
 }
 
 /** A name in a play is not one of the other plays of its playbook. */

@@ -183,6 +183,31 @@ describe('the files that diff does not compare', () => {
     );
   });
 
+  it('have those beside a playbook that only a role that is not installed can read', async () => {
+    const { write, system } = testRepository({
+      'inventory.yaml': inventory,
+      'site.yml':
+        '- {hosts: web, roles: [acme.nginx]}\n- {hosts: db, tasks: [template: src=db.j2 dest=/a]}\n',
+    });
+    write({ 'templates/nginx/shop.j2': '', 'files/a': '', 'templates/db.j2': '', 'docs/a': '' });
+    const { stdout } = await runCommandLine(system(), ['diff', '--json']);
+    expect(describeFiles(stdout)).to.equal(
+      'files/a: web1\ntemplates/db.j2: db1\ntemplates/nginx/shop.j2: web1',
+    );
+  });
+
+  it('count localhost apart, and say if other plays were compared', async () => {
+    const { write, system } = testRepository({
+      ...project,
+      'local.yml': '- {hosts: localhost, roles: [app]}\n',
+    });
+    write({ 'roles/app/defaults/main.yml': 'port: 81\n', 'roles/base/tasks/main.yml': '[]\n' });
+    const { stdout } = await runCommandLine(system(), ['diff', '--all-playbooks']);
+    expect(stdout)
+      .to.include('defaults/main.yml (compared only for other plays)  reaches localhost\n')
+      .and.include('roles/base/tasks/main.yml  reaches localhost and 2 hosts: web1, db1\n');
+  });
+
   it('are found in two folders', async () => {
     const copy = (folder: string): Files =>
       Object.fromEntries(
