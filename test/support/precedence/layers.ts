@@ -1,5 +1,6 @@
 /** One row for each pair of neighbouring layers, lowest first. */
 import {
+  afterPlays,
   defaults,
   file,
   ini,
@@ -166,6 +167,22 @@ export const layerRows = [...inventoryLayers, ...playLayers];
 
 /** The layers of an inventory that is not converted. We need Ansible to read it. */
 export const ordinaryRows: readonly PrecedenceRow[] = [
+  ...(
+    [
+      ['in_h', 'fact'],
+      ['in_{{ hostvars.h.y }}', 'UNSET or fact: fact'],
+    ] as const
+  ).map(([key, answer]) =>
+    row(
+      `group_by with ${key} joins the parents in the inventory`,
+      answer,
+      ini('h y=h\n[in_h]\n[top:children]\nin_h'),
+      afterPlays(
+        `hosts: all, tasks: [{group_by: {key: "${key}"}}]`,
+        `hosts: top, tasks: [${setFact}]`,
+      ),
+    ),
+  ),
   row(
     '[all:vars] beats role defaults',
     'all',

@@ -140,4 +140,25 @@ export const patternRows = [
     'UNSET',
     '{add_host: {name: h, groups: "{{ item | random }}"}, loop: [[late]], name: other}',
   ),
+  matches('empty', may('UNSET'), ofFact),
+  matches('"{{ [1] | random | string }}"', may('UNSET')),
+  matches(`"{{ groups['other'] | random }}"`, 'UNSET'),
+  matches(`'~h|\\N{COMMA}'`, may('fact')),
+  matches('"all:!late"', may('UNSET'), `${late(mayHold)}, {group_by: {key: z}}`),
+  ...(
+    [
+      ['late', 'fact'],
+      ['other', 'UNSET or fact: UNSET'],
+    ] as const
+  ).map(([group, answer]) =>
+    row(
+      `\`groups\` after a variable has put the hosts into ${group}`,
+      answer,
+      twoHosts,
+      after(
+        `{group_by: {key: "{{ z }}"}}, ${set('fact', `when: "groups.other == ['first']"`)}`,
+        `vars: {z: ${group}}`,
+      ),
+    ),
+  ),
 ];
