@@ -158,6 +158,12 @@ const grouped = [
     'g',
     after(`{group_by: {key: g}, ${mayHold}}, ${set('{{ group_names[0] }}')}`),
   ),
+  row(
+    'a file with errors, of a group that may be joined, may set what a task reads',
+    'UNSET or {{ z }} or ?: all',
+    { 'group_vars/all.yml': 'z: all', 'group_vars/late.yml': 'z: [' },
+    after(`{group_by: {key: late}, ${mayFail}}, ${set('{{ z }}')}`),
+  ),
 ];
 
 const adds = (

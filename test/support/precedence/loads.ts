@@ -306,6 +306,13 @@ const holders = [
     { 'sub/t.yml': '[{include_vars: {dir: d}}]' },
     after('{import_tasks: sub/t.yml}'),
   ),
+  loads(
+    '`dir` loads a deep folder before the next one',
+    'd/b/f',
+    'd/a/c/f d/b/f',
+    'include_vars: {dir: d}',
+  ),
+  loads('`dir` does not try vars/ outside a role', 'd/f', 'd/f vars/d/f', 'include_vars: {dir: d}'),
 ];
 
 export const loadRows = [...variablesFiles, ...holders];

@@ -161,4 +161,5 @@ export const patternRows = [
       ),
     ),
   ),
+  matches('"all:!ungrouped"', 'fact', anyGroup),
 ];
