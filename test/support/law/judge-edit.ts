@@ -90,7 +90,8 @@ function listDifferences(
         // `diff` need not follow a changed variable into conditions, or into the results of
         // templates in `set_fact` and in roles.
         const isResult = labelOf(from) === labelOf(to) && variable !== 'm0';
-        const isPassedOn = isResult && (variable !== 't0' || readers.get(task)?.role !== undefined);
+        const isFact = variable !== 't0' || labelOf(to)?.startsWith('set_fact') === true;
+        const isPassedOn = isResult && (isFact || readers.get(task)?.role !== undefined);
         const isNamed = 'host' in subject && before.project.draft.isDecided && !isPassedOn;
         const text = `${task} sees ${variable} of ${host} as ${show(to)}, not ${show(from)}, ${where}`;
         return [{ ...subject, ...(isNamed && { variable }), text }];
