@@ -157,3 +157,27 @@ describe('diff, task by task', () => {
     expect(text).to.include('"{{ login }}@a" → "{{ login }}@b"').and.not.include('hunter2');
   });
 });
+
+describe('diff, with a value that is read through hostvars', () => {
+  const rows = [
+    ['its own play sees the change', '- {hosts: a, tasks: [ping: ]}\n- {hosts: b, tasks: [ping: ]}'],
+    ['the play hides the change', '- {hosts: all, vars: {port: 9}, tasks: [ping: ]}'],
+    ['the reader is in no play', '- {hosts: a, tasks: [ping: ]}'],
+  ] as const;
+  for (const [title, playbook] of rows)
+    it(`shows the result on the other host if ${title}`, async () => {
+      const { write, system } = testRepository({
+        'inventory.yaml': 'hosts: [{name: a}, {name: b}]\n',
+        'host_vars/a.yml': 'port: 1\n',
+        'host_vars/b.yml': 'url: "x:{{ hostvars.a.port }}"\n',
+        'site.yml': playbook,
+      });
+      write({ 'host_vars/a.yml': 'port: 2\n' });
+      const { stdout, exitCode } = await runCommandLine(system(), ['diff', '--playbook=site.yml']);
+      expect(exitCode).to.equal(1);
+      expect(stdout.match(/^~ +(?:port|url) .*?→ \S+/gm)).to.deep.equal([
+        '~ port  1 → 2',
+        '~   url  "x:1" → "x:2"',
+      ]);
+    });
+});

@@ -1,11 +1,12 @@
 /** Adds the changes of plays to a diff, each once, and without the plain text of secrets. */
+import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { once } from '../../../base/data/memo.js';
+import { memo, once } from '../../../base/data/memo.js';
 import { findReaders, followReaders } from '../derived/reach.js';
 import { exposedSides } from '../exposed-sides.js';
 import { hidePlainText } from '../hide-plain-text.js';
 import { splitReorders } from '../key-order.js';
-import type { Change, Diff, Side } from '../model.js';
+import type { Change, DerivedValue, Diff, Side } from '../model.js';
 import type { Difference } from '../node-differences.js';
 import type { Both } from '../both.js';
 
@@ -58,15 +59,15 @@ function addChanges(
       if (shown.some((change, index) => change !== hidden[index])) hiddenSides.add(key);
       return hidden;
     }, changes);
-  const remaining = diff.changes.flatMap((change) => withoutHosts(change, hostsInPlays));
-  const { changes: kept, reordered } = splitReorders(
-    hide(
-      hostsInPlays.size === 0
-        ? remaining
-        : withoutResultsOfPlays(remaining, { seen, hostsInPlays }, sides.new),
-    ),
-  );
-  const changes = [...kept, ...omitListed(kept, hide(seen))];
+  const parts =
+    hostsInPlays.size === 0
+      ? { remaining: diff.changes, seen }
+      : leaveToPlays(withoutResultsOfPlays(diff.changes, { seen, hostsInPlays }, sides.new), {
+          seen,
+          hostsInPlays,
+        });
+  const { changes: kept, reordered } = splitReorders(hide(parts.remaining));
+  const changes = [...kept, ...omitListed(kept, hide(parts.seen))];
   const places = new Set(changes.flatMap(placesOf));
   const unlisted = hide(inFiles).filter(
     (change) => !placesOf(change).some((place) => places.has(place)),
@@ -86,7 +87,43 @@ function addChanges(
   };
 }
 
-/** With `--playbook`, the plays say what changes for their hosts. */
+/**
+ * With `--playbook`, the plays say what changes for their hosts. The results that are left go to the same
+ * change in a play. If no play has it, the change stays, because `hostvars` reads past the play's variables.
+ */
+function leaveToPlays(
+  changes: readonly Change[],
+  { seen, hostsInPlays }: Pick<Additions, 'seen' | 'hostsInPlays'>,
+): { readonly remaining: readonly Change[]; readonly seen: readonly Change[] } {
+  const inPlays = groupedBy(seen, keyOfValues);
+  const handedOn = new Map<Change, DerivedValue[]>();
+  const remaining = changes.flatMap((change) => {
+    const rest = withoutHosts(change, hostsInPlays);
+    if (!Array.isArray(rest) || change.derived === undefined) return rest;
+    const [same] = inPlays.get(keyOfValues(change)) ?? [];
+    if (same === undefined) return change;
+    pushAll(
+      memo(handedOn, same, () => [...(same.derived ?? [])]),
+      change.derived,
+    );
+    return [];
+  });
+  const withResults = (change: Change): Change => {
+    const values = handedOn.get(change);
+    if (values === undefined) return change;
+    const derived = [...groupedBy(values, ({ name }) => name).values()].map((own) => ({
+      ...own[0],
+      results: own.flatMap(({ results }) => results),
+    }));
+    return { ...change, derived };
+  };
+  return { remaining, seen: seen.map(withResults) };
+}
+
+function keyOfValues({ name, old, new: current }: Change): string {
+  return [name, old?.value?.json, current?.value?.json].join('\n');
+}
+
 function withoutHosts(change: Change, hostsInPlays: ReadonlySet<string>): Change | [] {
   if (change.subject !== 'variable' || hostsInPlays.size === 0) return change;
   const hosts = change.hosts?.filter((host) => !hostsInPlays.has(host)) ?? [];
@@ -132,8 +169,6 @@ function placesOf({ subject, keys, old, new: current }: Change): readonly string
 
 /** Drops the hosts for which the inventory already shows the same change. */
 function omitListed(listed: readonly Change[], seen: readonly Change[]): readonly Change[] {
-  const keyOfValues = ({ name, old, new: current }: Change): string =>
-    [name, old?.value?.json, current?.value?.json].join('\n');
   const byKey = groupedBy(
     listed.filter(({ subject }) => subject === 'variable'),
     keyOfValues,
