@@ -1,6 +1,6 @@
 /**
  * Finds where the tasks, templates and variables of a scope read a variable. A file is parsed only if
- * its text has the name, or computes one. A read through `hostvars` does not count, since it ignores the play.
+ * its text has the name, or computes one. A read through `hostvars` is kept apart, since it ignores the play.
  */
 import { sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -10,7 +10,7 @@ import type { Project, TaskScope } from './model.js';
 import { fitsPattern, hasFixedText } from './name-pattern.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
-import { keyOfFiles, listPlayFiles, listTaskFiles } from './scope-files.js';
+import { keyOfFiles, listDistinctScopes, listPlayFiles, listTaskFiles } from './scope-files.js';
 
 /**
  * The places that read a variable by its name, and so get the value of their scope. A lookup that has a
@@ -51,12 +51,33 @@ export function isTemplateFile(path: string): boolean {
   );
 }
 
+export function readsInFile(project: Project, path: string, name: string): readonly Span[] {
+  const reads = scanIf(project, path, mayReadByName(name));
+  return reads === undefined ? [] : readsByName(reads, name);
+}
+
 /** A file that is not valid YAML is scanned as a template. */
-export function readsInFile({ files }: Project, path: string, name: string): readonly Span[] {
-  const source = files.readIf(path, mayReadByName(name));
-  if (source === undefined) return [];
+function scanIf({ files }: Project, path: string, test: TextTest): Reads | undefined {
+  const source = files.readIf(path, test);
+  if (source === undefined) return undefined;
   const root = isTemplateFile(path) ? undefined : files.parseIf(path).root;
-  return readsByName(root === undefined ? readsInTemplate(source) : readsIn(root), name);
+  return root === undefined ? readsInTemplate(source) : readsIn(root);
+}
+
+/** Whether some play may read the inventory's own value, past the variables of plays and roles. */
+export function mayReadThroughHostvars(project: Project, name: string): boolean {
+  const test = (text: string): boolean => text.includes('hostvars') && mayRead(name)(text);
+  return listDistinctScopes(project)
+    .flatMap((scope) => [
+      scope.play.node.source.path,
+      ...listTaskFiles(project, scope),
+      ...listOtherFiles(project, scope),
+    ])
+    .some((path) =>
+      scanIf(project, path, test)
+        ?.find(name)
+        .some(({ how }) => how !== 'name'),
+    );
 }
 
 /** The reads in the files of a scope that hold no tasks: its templates and variables. */

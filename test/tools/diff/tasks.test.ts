@@ -70,6 +70,24 @@ describe('diff, task by task', () => {
       'port 2 3 a',
     ],
     [
+      'a hidden change that a task reads through hostvars',
+      '{debug: {msg: "{{ hostvars.a.port }}"}, vars: {port: 2}}',
+      ['group_vars/all.yml', '1', '3'],
+      'port 1 3 a,b',
+    ],
+    [
+      'a hidden change that a task extracts from hostvars',
+      `{debug: {msg: "{{ ['a'] | map('extract', hostvars, 'port') }}"}, vars: {port: 2}}`,
+      ['group_vars/all.yml', '1', '3'],
+      'port 1 3 a,b',
+    ],
+    [
+      'a hidden change that a task reads by name, beside hostvars',
+      '{debug: {msg: "{{ port }} {{ hostvars.a.size }}"}, vars: {port: 2}}',
+      ['group_vars/all.yml', '1', '3'],
+      '',
+    ],
+    [
       'a fact that hides the change',
       '{set_fact: {port: 2}}, ping: ',
       ['group_vars/all.yml', '1', '3'],
@@ -160,7 +178,10 @@ describe('diff, task by task', () => {
 
 describe('diff, with a value that is read through hostvars', () => {
   const rows = [
-    ['its own play sees the change', '- {hosts: a, tasks: [ping: ]}\n- {hosts: b, tasks: [ping: ]}'],
+    [
+      'its own play sees the change',
+      '- {hosts: a, tasks: [ping: ]}\n- {hosts: b, tasks: [ping: ]}',
+    ],
     ['the play hides the change', '- {hosts: all, vars: {port: 9}, tasks: [ping: ]}'],
     ['the reader is in no play', '- {hosts: a, tasks: [ping: ]}'],
   ] as const;

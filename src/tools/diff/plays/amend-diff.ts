@@ -17,6 +17,8 @@ interface Additions {
   readonly inFiles: readonly Change[];
   /** The hosts for which `seen` replaces the changes of the inventory's variables. */
   readonly hostsInPlays: ReadonlySet<string>;
+  /** Whether a task or template may read the inventory's value of a variable through `hostvars`. */
+  readonly isReadPastPlays: (name: string) => boolean;
 }
 
 export function amendDiff(
@@ -38,10 +40,11 @@ export function amendDiff(
 
 function addChanges(
   diff: Diff,
-  { seen, inFiles, hostsInPlays }: Additions,
+  additions: Additions,
   sides: Both<Side>,
   differences: readonly Difference[],
 ): Diff {
+  const { seen, inFiles, hostsInPlays } = additions;
   // A file that cannot be read may have taken a secret from the other side.
   const unread = [...seen, ...inFiles].filter(({ subject }) => subject === 'file');
   const exposed = new Set([
@@ -62,10 +65,7 @@ function addChanges(
   const parts =
     hostsInPlays.size === 0
       ? { remaining: diff.changes, seen }
-      : leaveToPlays(withoutResultsOfPlays(diff.changes, { seen, hostsInPlays }, sides.new), {
-          seen,
-          hostsInPlays,
-        });
+      : leaveToPlays(withoutResultsOfPlays(diff.changes, additions, sides.new), additions);
   const { changes: kept, reordered } = splitReorders(hide(parts.remaining));
   const changes = [...kept, ...omitListed(kept, hide(parts.seen))];
   const places = new Set(changes.flatMap(placesOf));
@@ -89,18 +89,20 @@ function addChanges(
 
 /**
  * With `--playbook`, the plays say what changes for their hosts. The results that are left go to the same
- * change in a play. If no play has it, the change stays, because `hostvars` reads past the play's variables.
+ * change in a play. If no play has it, it stays for those who read it through `hostvars`.
  */
 function leaveToPlays(
   changes: readonly Change[],
-  { seen, hostsInPlays }: Pick<Additions, 'seen' | 'hostsInPlays'>,
+  { seen, hostsInPlays, isReadPastPlays }: Additions,
 ): { readonly remaining: readonly Change[]; readonly seen: readonly Change[] } {
   const inPlays = groupedBy(seen, keyOfValues);
   const handedOn = new Map<Change, DerivedValue[]>();
   const remaining = changes.flatMap((change) => {
     const rest = withoutHosts(change, hostsInPlays);
-    if (!Array.isArray(rest) || change.derived === undefined) return rest;
+    if (!Array.isArray(rest)) return rest;
     const [same] = inPlays.get(keyOfValues(change)) ?? [];
+    if (change.derived === undefined)
+      return same === undefined && isReadPastPlays(change.keys[0] ?? '') ? change : [];
     if (same === undefined) return change;
     pushAll(
       memo(handedOn, same, () => [...(same.derived ?? [])]),

@@ -26,6 +26,7 @@ import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
+import { mayReadThroughHostvars } from '../../../ansible/playbooks/reads.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
@@ -107,6 +108,8 @@ export function comparePlays(
     seen: mergeSeen([...whole.changes, ...inFolders.changes], current),
     inFiles: inFiles.flatMap((result) => result.changes),
     hostsInPlays: isWhole ? whole.hosts : new Set<string>(),
+    isReadPastPlays: (name: string): boolean =>
+      mayReadThroughHostvars(sides.new.plays().project, name),
   };
   return {
     amend: (diff) => amendDiff(diff, changes, withVars, differences),
