@@ -71,8 +71,6 @@ export function comparePlays(
   const changedFolders = new Set(owners.map(({ side, parent }) => relativePath(side.root, parent)));
   const isBesideChange = ({ folder }: Play): boolean =>
     [sides.old, sides.new].some(({ root }) => changedFolders.has(relativePath(root, folder.path)));
-  const outsideRoles = (pair: Both<TaskScope | undefined>): boolean =>
-    (pair.old?.use ?? pair.new?.use) === undefined;
   const scopes = pairScopes(sides, (play) => isWhole || play.service !== undefined);
   const whole = compareLayers(
     comparison,
@@ -82,7 +80,7 @@ export function comparePlays(
   const beside = isWhole ? [] : pairScopes(sides, (play) => !play.service && isBesideChange(play));
   const inFolders = compareFolders(
     comparison,
-    listEntries(sides, beside.filter(outsideRoles), pairs, false),
+    listEntries(sides, beside.filter(isOutsideRoles), pairs, false),
   );
   const addedHosts = new Set(added.map(({ host }) => host.name));
   const reached = [
@@ -116,6 +114,10 @@ export function comparePlays(
     warnings: warnOfGaps(listWarnedGaps(sides.new, isWhole, whole.hosts)),
     coverage: () => describeCoverage(sides, whole.entries, reached),
   };
+}
+
+function isOutsideRoles(pair: Both<TaskScope | undefined>): boolean {
+  return (pair.old?.use ?? pair.new?.use) === undefined;
 }
 
 interface LayerChanges extends ViewChanges {
