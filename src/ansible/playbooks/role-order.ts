@@ -25,8 +25,10 @@ export interface VarsSource {
   readonly condition?: string | undefined;
   /** Set if it cannot be read. `from` is then only where it is named. */
   readonly gap?: Gap | undefined;
-  /** The task after which it applies, if that is the condition. */
+  /** The task before which it does not apply. */
   readonly after?: Node | undefined;
+  /** True if that task is all of its condition. */
+  readonly isCertainAfter?: boolean | undefined;
 }
 
 /** Each list has its lowest source first. */
@@ -53,7 +55,12 @@ export function listExposed(project: Project, play: Play): RoleSources {
     const mark = (sources: readonly VarsSource[]): readonly VarsSource[] =>
       isStatic || !isIncluded || isHidden
         ? onCondition(sources, condition)
-        : sources.map((own) => (own.condition ? own : { ...own, condition, after: use.node }));
+        : sources.map((own) => ({
+            ...own,
+            condition: own.condition ?? condition,
+            after: use.node,
+            isCertainAfter: own.condition === undefined,
+          }));
     return {
       defaults: mark(defaults),
       vars: isPrivate === true && isPublic !== true ? [] : mark(vars),

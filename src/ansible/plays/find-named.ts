@@ -4,6 +4,7 @@
  */
 import { dirname, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, stringsIn, textOf } from '../playbooks/fields.js';
@@ -89,9 +90,7 @@ function readLookup(
 function follow(scope: NameScope, node: Node): Node {
   const name = /^\{\{\s*(\w+)\s*\}\}$/.exec(textOf(node) ?? '')?.[1];
   const value = name === undefined ? undefined : scope.get(name);
-  return (value?.kind === 'list' || value?.kind === 'map') && value.sensitive !== true
-    ? value
-    : node;
+  return (value?.kind === 'list' || value?.kind === 'map') && !isSensitive(value) ? value : node;
 }
 
 function searchTerms(

@@ -94,6 +94,11 @@ export function openRun(context: RunContext, host: string | undefined): HostRun 
       if (joins !== pendingJoins) reaches.set(play, reach);
       return reach;
     },
+    listInPlay(play) {
+      const list = (): readonly Run[] =>
+        [...context.read().hosts].map(context.runOf).filter((own) => own.appliesTo(play) !== 'no');
+      return context.runOf(undefined).keep(openRun, play, list, []);
+    },
     listJoins(scope) {
       if (host === undefined || !mayHaveJoined(project, scope)) return noJoins;
       const list = (): readonly Join[] =>
@@ -239,8 +244,11 @@ function listSources(
     hasRun(task): Reach {
       const { steps, unordered } = included();
       const own = steps.filter((each) => each.step.node === task);
+      // No host reaches a task of the playbook itself earlier than another.
       const isSameForAll =
-        unordered.length === 0 && walkForAll(run.project, step.play, publicIncludes) !== undefined;
+        unordered.length === 0 &&
+        (task.source === step.play.node.source ||
+          walkForAll(run.project, step.play, publicIncludes) !== undefined);
       if (own.length === 0) return isSameForAll ? 'no' : 'may';
       const hasCertainly = ({ step: include, isCertain }: EarlierStep): boolean =>
         isCertain &&

@@ -77,7 +77,7 @@ export function playVarsReader(
       all.flatMap((vars) => {
         const reach = vars.after && step?.hasRun(vars.after);
         if (reach === 'no') return [];
-        return reach === 'yes' ? asCertain(vars) : vars;
+        return reach === 'yes' && vars.isCertainAfter === true ? asCertain(vars) : vars;
       });
     const inside = memo(insideByUse(parents), use, () => listInside(project, scope));
     const { added = [], vars = [], lasting = [], params = inside.given } = step ?? {};

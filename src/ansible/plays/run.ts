@@ -60,6 +60,8 @@ export interface Run {
   readonly project: Project;
   readonly resolver: Resolver;
   readonly appliesTo: (play: Play) => Reach;
+  /** The runs of all hosts that a play may apply to. Every run gives the same list. */
+  readonly listInPlay: (play: Play) => readonly Run[];
   /** What a template reads at a step. */
   readonly scopeAt: (step: Step, viewpoint?: Viewpoint) => NameScope;
   /**

@@ -6,14 +6,14 @@
 import { sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { MapNode } from '../../formats/yaml/node.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { flagOf, textOf } from '../playbooks/fields.js';
 import { locate, noteUnlocated, type Found } from '../playbooks/locate-files.js';
 import { privateRoleVars } from '../playbooks/locations.js';
 import type { Play, Project, RoleUse } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
-import { keyOfValue, textAt } from '../playbooks/resolve-name.js';
+import { keyOfValue, textAt, withMagic } from '../playbooks/resolve-name.js';
 import { findRoleFiles, readRoleTask } from '../playbooks/roles.js';
 import { linksOf, locateTasks } from '../playbooks/scopes.js';
 import { includesTasks, nameOfFile, readTasks, type Task } from '../playbooks/tasks.js';
@@ -134,7 +134,12 @@ function choose(run: Run, step: Step, task: Task, round: Round): Choice {
   const entries = task.args.entries.map((entry) => {
     const text = textOf(entry.value) ?? '';
     if (!roleArguments.includes(entry.key) || !isTemplated(text)) return entry;
-    const name = run.resolver.resolve(round.scope, text, entry.value);
+    const others = entry.key.endsWith('_from') ? compareHosts(run, step, entry.value) : 'same';
+    // The files that fit the template are then those of all hosts.
+    if (others === 'differ') return entry;
+    const scope =
+      others === 'open' ? withMagic(run.scopeAt(step, 'any host'), round.vars) : round.scope;
+    const name = run.resolver.resolve(scope, text, entry.value);
     if (name.reach === 'open')
       gap ??= entry.key.endsWith('_from')
         ? noteUnlocated(run.project, { paths: [] }, { ...name, written: text }, task.node)
@@ -147,6 +152,30 @@ function choose(run: Run, step: Step, task: Task, round: Round): Choice {
     return { ...entry, value: textAt(entry.value, name.text) };
   });
   return { target: { ...task.args, entries }, round, gap };
+}
+
+/** `open` if the names differ, and one may lead outside the files that fit the template. */
+type Agreement = 'same' | 'differ' | 'open';
+
+const agreements = oncePerObject((_runs: readonly Run[]) =>
+  oncePerObject((_step: Step) => new Map<Node, Agreement>()),
+);
+
+/** In older versions, such as 2.18, all hosts that include a role get the `_from` files of one of them. */
+function compareHosts(run: Run, step: Step, name: Node): Agreement {
+  if (step.task?.action !== 'include_role') return 'same';
+  const runs = run.listInPlay(step.play);
+  return memo(agreements(runs)(step), name, () => {
+    const byHost = runs.map((own) =>
+      listRounds(own, step).map(({ scope }) =>
+        own.resolver.resolve(scope, textOf(name) ?? '', name),
+      ),
+    );
+    if (new Set(byHost.map((names) => names.map(({ text }) => text).join('\n'))).size < 2)
+      return 'same';
+    const isOpen = byHost.flat().some(({ reach, text }) => reach === 'open' || text.includes('/'));
+    return isOpen ? 'open' : 'differ';
+  });
 }
 
 function describeChoice({ target, round, gap }: Choice): unknown {

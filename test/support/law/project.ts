@@ -52,7 +52,11 @@ export function buildProject(seed: number): Project {
     { name: 'h2', tags: ['web', 'db'], vars: { size: 'large' } },
     { name: 'h3', tags: ['db'], vars: {} },
   ];
-  return { seed, draft, inventory, hosts, settings: { mergesMaps: chance(25) }, playbooks };
+  const settings = { mergesMaps: chance(25) };
+  // The versions of Ansible disagree if the `_from` files of a role differ between its hosts.
+  const isMixed = /_from":"other_\{\{ size/.test(JSON.stringify([...draft.documents]));
+  const isDecided = draft.isDecided && !isMixed;
+  return { seed, draft: { ...draft, isDecided }, inventory, hosts, settings, playbooks };
 }
 
 /** Path → text. */

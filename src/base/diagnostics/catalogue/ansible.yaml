@@ -132,9 +132,9 @@ ansible/unread-play-file:
 ansible/uncertain-value:
   cause: >-
     With `--playbook`, a value depends on the play, on the version of Ansible, or on a task such as `set_fact`,
-    `include_vars` or `group_by`. Conditions are not evaluated, so only a run can decide. The warning also names a
-    setting such as `playbook_vars_root`, whose effect on values is not followed in full, and a source of the inventory
-    that could not be merged with the others.
+    `include_vars` or `group_by` whose effect only a run decides. The warning also names a setting such as
+    `playbook_vars_root`, whose effect on values is not followed in full, and a source of the inventory that could not
+    be merged with the others.
   example:
     inventory.yaml: |
       hosts:
@@ -143,6 +143,7 @@ ansible/uncertain-value:
       - hosts: all
         tasks:
           - set_fact: {workers: 8}
+            when: ansible_facts.processor_vcpus > 4
   command: get web1 workers --playbook site.yml
   fix: >-
     Run `explain` with the same arguments to see each candidate. If the value does not depend on the run, set it in
