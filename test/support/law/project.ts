@@ -54,7 +54,7 @@ export function buildProject(seed: number): Project {
   ];
   const settings = { mergesMaps: chance(25) };
   // The versions of Ansible disagree if the `_from` files of a role differ between its hosts.
-  const isMixed = /_from":"other_\{\{ size/.test(JSON.stringify([...draft.documents]));
+  const isMixed = JSON.stringify([...draft.documents]).includes('_from":"other_{{ size');
   const isDecided = draft.isDecided && !isMixed;
   return { seed, draft: { ...draft, isDecided }, inventory, hosts, settings, playbooks };
 }
