@@ -1,4 +1,5 @@
 /** The warnings about the values that plays give many hosts. They are those that `get` has for each. */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
@@ -16,14 +17,16 @@ import { listNamesSetByOthers } from './set-by-others.js';
 
 export const explainHelp = '`explain HOST VARIABLE --playbook FILE` shows the value of each play';
 
+interface View {
+  readonly scope: Step;
+  readonly value: ResolvedInventory;
+  readonly hidden: readonly string[];
+}
+
 /** `isUsed` says which variables matter. */
 export function warnOfUncertainty(
   plays: Plays,
-  views: readonly {
-    readonly scope: Step;
-    readonly value: ResolvedInventory;
-    readonly hidden: readonly string[];
-  }[],
+  views: readonly View[],
   isUsed: (name: string) => boolean,
 ): readonly Diagnostic[] {
   const [names, hosts, gaps] = [
@@ -47,11 +50,41 @@ export function warnOfUncertainty(
   const message = `${someNames([...names])} may be overridden while the plays run, on ${someNames([...hosts])}`;
   return [
     ...warnOfHiddenValues(views, isUsed),
+    ...warnOfPossiblePlays(plays, views, isUsed),
     ...warnOfGaps(gaps),
     ...(names.size === 0
       ? []
       : [diagnostic('ansible/uncertain-value', nowhere, message, { help: explainHelp })]),
   ];
+}
+
+/** A play that lacks a variable does not count, but it may be the only one that runs. */
+export function warnOfPossiblePlays(
+  plays: Plays,
+  views: readonly View[],
+  isUsed: (name: string) => boolean,
+): readonly Diagnostic[] {
+  const all = views.flatMap(({ scope, value }) =>
+    value.hosts.map((host) => ({
+      host,
+      isCertain: plays.appliesTo(scope.play, host.host.name) === 'yes',
+    })),
+  );
+  const [names, hosts] = [new Set<string>(), new Set<string>()];
+  for (const [hostName, own] of groupedBy(all, ({ host }) => host.host.name)) {
+    if (own.every(({ isCertain }) => isCertain)) continue;
+    const seen = own.flatMap(({ host, isCertain }) =>
+      host.variables().flatMap(({ name }) => (isUsed(name) ? { name, isCertain } : [])),
+    );
+    for (const [name, having] of groupedBy(seen, (variable) => variable.name)) {
+      if (having.length === own.length || having.some(({ isCertain }) => isCertain)) continue;
+      names.add(name);
+      hosts.add(hostName);
+    }
+  }
+  if (names.size === 0) return [];
+  const message = `only plays that may not run on ${someNames([...hosts])} have ${someNames([...names])}`;
+  return [diagnostic('ansible/uncertain-value', nowhere, message, { help: explainHelp })];
 }
 
 interface Interest {

@@ -20,6 +20,7 @@ const project: Readonly<Record<string, string>> = {
   'host_vars/a.yml': 'size: small\n',
   'host_vars/b.yml': 'size: large\n',
   'vars/common.yml': 'port: 7\n',
+  'vars/reading.yml': 'url: "x:{{ port }}"\n',
   'vars/small.yml': 'port: 10\n',
   'vars/large.yml': 'other: 20\n',
   'tasks/work.yml': '- ping:\n',
@@ -138,9 +139,9 @@ describe('diff, task by task', () => {
     ],
     [
       'a templated vars_from',
-      '{include_role: {name: r_small, vars_from: "{{ size }}"}}',
+      '{include_role: {name: r_small, vars_from: "{{ kind }}"}, vars: {kind: small}}',
       ['roles/r_small/vars/small.yml', '3', '4'],
-      'level 3 4 a',
+      'level 3 4 a,b',
     ],
     [
       'a group that the play fills',
@@ -165,6 +166,24 @@ describe('diff, task by task', () => {
       );
       expect(lines.sort().join('; ')).to.equal(expected);
     });
+
+  it('names a file of a role that one host can pass on to the others', async () => {
+    const text = await compare(
+      '{include_role: {name: r_small, vars_from: "{{ size }}"}}',
+      ['roles/r_small/vars/small.yml', '3', '4'],
+      [],
+    );
+    expect(text).to.include('Not compared\n  roles/r_small/vars/small.yml  reaches 2 hosts: a, b');
+  });
+
+  it('follows a change into the templates of a loaded file', async () => {
+    const text = await compare(
+      '{include_vars: reading.yml}, ping: ',
+      ['group_vars/all.yml', '1', '3'],
+      [],
+    );
+    expect(text).to.include('url  "x:1" → "x:3"');
+  });
 
   it('prints a fact as it is written, because its result may hold a credential', async () => {
     const text = await compare(

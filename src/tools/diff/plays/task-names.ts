@@ -3,6 +3,7 @@
  * sets, loads or hands on. For all others, the scopes of plays and roles have the answer.
  */
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
+import { readsIn } from '../../../ansible/playbooks/file-reads.js';
 import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
 import { findSetters, findTaskVars, listCreated } from '../../../ansible/playbooks/run-time.js';
 import { listDistinctScopes } from '../../../ansible/playbooks/scope-files.js';
@@ -33,7 +34,7 @@ export function findTaskNames(
   const names = new Set([
     ...listChangedNames(entries).filter((name) => !uncalled.has(name)),
     ...files.flatMap((file) => listEditedInTasks(sides, file)),
-    ...starts.flatMap((entry) => listChangedEffects(sides, entry)),
+    ...starts.flatMap((entry) => listChangedEffects(sides, entry, changed)),
     ...listInFolders(
       comparison,
       starts.flatMap((entry) => afterJoining(sides, entry)),
@@ -84,13 +85,23 @@ function listEditedInTasks(sides: Both<PlaySide>, file: ChangedFile): readonly s
   );
 }
 
-function listChangedEffects(sides: Both<PlaySide>, entry: Entry): readonly string[] {
+/** The variables that differ in what tasks load, and those of `changed` that a template there reads. */
+function listChangedEffects(
+  sides: Both<PlaySide>,
+  entry: Entry,
+  changed: ReadonlySet<string>,
+): readonly string[] {
   const plays = findPlays(entry);
   if (plays === undefined) return [];
   const effects = mapBoth(plays, (play, key) =>
     listEffects(sides[key].plays().runOf(entry.hosts[key].host.name), play),
   );
-  return findChangedInMaps(mapBoth(effects, ({ maps }) => maps));
+  return [
+    ...findChangedInMaps(mapBoth(effects, ({ maps }) => maps)),
+    ...effects.new.maps.flatMap((map) =>
+      [...readsIn(map).words()].filter((word) => changed.has(word)),
+    ),
+  ];
 }
 
 /** The end of a play in which the host joins a group. */

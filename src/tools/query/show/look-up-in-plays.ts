@@ -5,6 +5,7 @@ import { warnOfHiddenValues } from '../../../ansible/plays/hidden-values.js';
 import { viewEachPlay, type PlayView } from '../../../ansible/plays/named-plays.js';
 import { asAgreeing } from '../../../ansible/plays/agreeing-plays.js';
 import { narrowTo, type Plays } from '../../../ansible/plays/open-plays.js';
+import { warnOfPossiblePlays } from '../../../ansible/plays/play-warnings.js';
 import { findUncertainty } from '../../../ansible/plays/possible-values.js';
 import { fail, type Result } from '../../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -46,6 +47,7 @@ export function lookUpInPlays(whole: Plays, listed: ResolvedHost, path: string):
     warnings: [
       ...new Map(unread.map((warning) => [warning.message, warning])).values(),
       ...warnOfHiddenValues(all, (own) => own === name),
+      ...warnOfPossiblePlays(plays, all, (own) => own === name),
       ...warnOfGaps([...plays.project.gaps, ...uncertainties.flatMap(({ gaps }) => gaps)]),
       ...(origins.size === 0
         ? []
