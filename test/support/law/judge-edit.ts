@@ -51,7 +51,7 @@ export function judgeEdit(
         (variable === undefined || (change.variable ?? variable) === variable),
     );
   const missed = differences.find((difference) => !isReported(difference));
-  const mustCompare = isDecided && edit.isOfVariable && !isBroken;
+  const mustCompare = isDecided && edit.isOfVariable && !isBroken && versionsAgree(runs);
   if (mustCompare) count('law 3: decided edits of a variable');
   if (missed === undefined) {
     count('law 2: edits that a task sees, and compared');
@@ -66,6 +66,16 @@ export function judgeEdit(
     const fault = changes.length === 0 ? 'is silent on' : `misses ${lack} after`;
     fail(`law 2: diff ${fault} ${edit.kind}`, `${edit.path}: ${missed.text}`);
   }
+}
+
+/** Whether each playbook gives its tasks the same values on all versions, before and after the edit. */
+function versionsAgree(runs: Experiment['runs']): boolean {
+  const describe = (pair: readonly RealRun[]): string[][] =>
+    pair.map(({ sightings }) => sightings.map((own) => JSON.stringify(own)).sort());
+  return runs.every((pair) => {
+    const first = runs.find(([{ playbook }]) => playbook === pair[0].playbook) ?? pair;
+    return isDeepStrictEqual(describe(pair), describe(first));
+  });
 }
 
 function listDifferences(

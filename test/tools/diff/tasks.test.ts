@@ -195,6 +195,27 @@ describe('diff, task by task', () => {
   });
 });
 
+describe('diff, with a value that wins only in some versions of Ansible', () => {
+  const entry = '{role: inner, vars: {level: 2}}';
+  const rows = [
+    ['site.yml', `- {hosts: all, roles: [${entry}]}`],
+    ['roles/outer/meta/main.yml', `dependencies: [${entry}]`],
+  ] as const;
+  for (const [path, text] of rows)
+    it(`names ${path} as not compared`, async () => {
+      const { write, system } = testRepository({
+        'inventory.yaml': 'hosts: [{name: a}]\n',
+        'site.yml': '- {hosts: all, roles: [outer]}',
+        'roles/inner/vars/main.yml': 'level: 1\n',
+        'roles/inner/tasks/main.yml': '- debug: {var: level}\n',
+        [path]: text,
+      });
+      write({ [path]: text.replace('2', '3') });
+      const { stdout } = await runCommandLine(system(), ['diff', '--playbook=site.yml']);
+      expect(stdout).to.include(`Not compared\n  ${path}  reaches 1 host: a`);
+    });
+});
+
 describe('diff, with a value that is read through hostvars', () => {
   const rows = [
     [

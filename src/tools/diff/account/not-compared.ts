@@ -20,6 +20,8 @@ export interface Coverage {
   readonly plays: ReadonlyMap<Play, ReadonlySet<string>>;
   /** The variables files that were compared as a whole. */
   readonly files: ReadonlySet<string>;
+  /** The files with a changed variable that only may apply, and is therefore no listed change. */
+  readonly doubtful: ReadonlySet<string>;
 }
 
 /** The users of a file on one side. */
@@ -31,7 +33,7 @@ interface Reach extends FileUse {
 export function listNotCompared(
   sides: Both<PlaySide>,
   files: readonly ChangedFile[],
-  coverage: Coverage = { plays: new Map(), files: new Set() },
+  coverage: Coverage = { plays: new Map(), files: new Set(), doubtful: new Set() },
 ): readonly UncomparedFile[] {
   const { system } = sides.new.inventory.files;
   const order = [...new Set([...sides.new.inventory.listHosts(), 'localhost'])];
@@ -98,13 +100,16 @@ function coverageTest(
   const onlyValues = once(() =>
     haveSameMeaning(sides, file, (root) => omitRoleParameters(omitPlayVars(root))),
   );
+  const isDoubtful = (['old', 'new'] as const).some((key) =>
+    coverage.doubtful.has(sides[key].inventory.files.system.realPath(file[key])),
+  );
   return ({ key, kind, plays: { project } }, user) => {
     const path = project.files.system.realPath(file[key]);
     const isOfInventory = !isPlay(user) || user.service !== undefined;
     if (isOfInventory && listServiceFiles(sides[key]).has(path)) return true;
     if (kind === 'variables' && coverage.files.has(path)) return true;
     const layers = isPlay(user) ? coverage.plays.get(user) : undefined;
-    if (layers === undefined || !isPlay(user)) return false;
+    if (layers === undefined || isDoubtful || !isPlay(user)) return false;
     if (kind === 'variables') return layers.has(path);
     if (kind === 'playbook' && onlyPlayVars()) return true;
     return (

@@ -35,6 +35,7 @@ import type { PlayLayers } from '../../../ansible/layers/play-view.js';
 import type { Coverage } from '../account/not-compared.js';
 import type { ChangedFile } from '../account/changed-files.js';
 import { listEntries, type Entry } from './play-cases.js';
+import { listPossiblyChanged } from './possible-changes.js';
 import { listStepEntries } from './step-entries.js';
 import { findTaskNames } from './task-names.js';
 import { amendDiff } from './amend-diff.js';
@@ -112,7 +113,7 @@ export function comparePlays(
   return {
     amend: (diff) => amendDiff(diff, changes, withVars, differences),
     warnings: warnOfGaps(listWarnedGaps(sides.new, isWhole, whole.hosts)),
-    coverage: () => describeCoverage(sides, whole.entries, reached),
+    coverage: () => describeCoverage(sides, whole, reached),
   };
 }
 
@@ -152,7 +153,7 @@ function compareLayers(
 
 function describeCoverage(
   sides: Both<PlaySide>,
-  entries: readonly Entry[],
+  { entries, changes }: LayerChanges,
   reached: readonly ReachedFiles[],
 ): Coverage {
   const layersByPlay = new Map<Play, Set<PlayLayers>>();
@@ -171,7 +172,14 @@ function describeCoverage(
     }
     layersByPlay.clear();
   }
-  return { plays, files };
+  const possible = listPossiblyChanged(
+    entries,
+    changes.map(({ change }) => change),
+  );
+  const doubtful = mapBoth(possible, (maps, key) =>
+    maps.map(({ source }) => sides[key].inventory.files.system.realPath(source.path)),
+  );
+  return { plays, files, doubtful: new Set([...doubtful.old, ...doubtful.new]) };
 }
 
 function listWarnedGaps(
