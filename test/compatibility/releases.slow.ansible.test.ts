@@ -13,6 +13,7 @@ import {
   rmSync,
   statSync,
   symlinkSync,
+  writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
@@ -59,6 +60,16 @@ function copyRelease(name: string): string {
   return project;
 }
 
+/**
+ * Releases listed a `set_fact` after the only reader in `possible_values`, which was wrong and has an
+ * upgrade note. A fact that may come before the reader must still give all fields of that list.
+ */
+function addPossibleFact(project: string): void {
+  const path = join(project, 'plays/roles/app/tasks/main.yml');
+  const task = '- {set_fact: {app_port: 1}, when: ansible_os_family == "Debian"}\n';
+  if (existsSync(path)) writeFileSync(path, task + readFileSync(path, 'utf8'));
+}
+
 it('every frozen release has a digest', () => {
   expect(readdirSync(releases)).to.include.members(Object.keys(digests));
   const frozen = readdirSync(releases).filter((name) =>
@@ -87,6 +98,7 @@ for (const [name, digest] of Object.entries(digests)) {
 
     it('every export, field, code, flag, variable and exit code still exists', async () => {
       const project = copyRelease(name);
+      addPossibleFact(project);
       const current = new Set(await listPublicNames(projectRoot, project));
       const released = readFileSync(join(project, 'names.txt'), 'utf8').trim().split('\n');
       const lost = released.filter((line) => !current.has(line));

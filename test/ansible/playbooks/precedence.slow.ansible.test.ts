@@ -26,8 +26,12 @@ for (const ansible of await ansibleVersions())
         const args = ['-i', inventory, '-c', 'local', playbook];
         const plays = await runPlays(ansible, folders, args, env);
         const version = isAtLeast(ansible, 2, 15) ? 1 : 0;
-        expect(rows.map((row, index) => [row.title, plays[index]?.seen.h])).to.deep.equal(
-          rows.map((row) => [row.title, row.sees[version]]),
-        );
+        const refuted = rows.flatMap(({ title: name, sees }, index) => {
+          const { seen, output = '' } = plays[index] ?? {};
+          return seen?.h === sees[version]
+            ? []
+            : `${name}: ${JSON.stringify(seen?.h)}, not ${sees[version]}\n${output}`;
+        });
+        expect(refuted, refuted.join('\n')).to.be.empty;
       });
   });

@@ -131,8 +131,8 @@ ansible/unread-play-file:
 
 ansible/uncertain-value:
   cause: >-
-    With `--playbook`, a value depends on the play, on the version of Ansible, or on a task such as `set_fact`,
-    `include_vars` or `group_by` whose effect only a run decides. The warning also names a setting such as
+    With `--playbook`, a value depends on the play, on the version of Ansible, or on a task such as `set_fact`
+    whose effect only a run decides. The warning also names a setting such as
     `playbook_vars_root`, whose effect on values is not followed in full, and a source of the inventory that could not
     be merged with the others.
   example:
