@@ -198,10 +198,15 @@ function sourceLoader(
     sources.flatMap((source) =>
       memo(
         memo(loaded, source.gap ?? source.from, () => new Map<string, readonly PlayVars[]>()),
-        [source.kind, source.role, source.condition ?? '\n'].join('\n'),
+        keyOfSource(source),
         () => load(source),
       ),
     );
+}
+
+/** Plays share the sources of a role, but each has its own task after which they apply. */
+function keyOfSource({ kind, role, condition = '\n', after }: VarsSource): string {
+  return [kind, role, condition, after?.source.path, after?.start].join('\n');
 }
 
 const emptyMaps = new WeakMap<Gap, MapNode>();
