@@ -10,7 +10,7 @@ import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
 import { listAssigned } from '../playbooks/tasks.js';
 import { findEarlierPlays, listOwn, mayHave } from './earlier-steps.js';
 import { listTurns, type Turn } from './rounds.js';
-import type { Run } from './run.js';
+import { playOf, type Run } from './run.js';
 import type { StepFilter } from './walk-steps.js';
 
 /** Gives the run of the host for which `add_host` runs in a play, and whether it certainly does. */
@@ -34,12 +34,12 @@ export function findAdder(
   const tried = first === undefined ? [...hosts].slice(0, maxTried) : [first];
   const runs = tried.map(runOf);
   const certain = runs.find((run) => run.appliesTo(play) === 'yes');
-  const isAlone =
+  const isOnlyHost =
     first === undefined &&
     hosts.size <= maxCompared &&
     runs.every((run) => run === certain || run.appliesTo(play) === 'no');
   return {
-    run: (isAlone ? certain : undefined) ?? runOf(undefined),
+    run: (isOnlyHost ? certain : undefined) ?? runOf(undefined),
     isCertain: certain !== undefined,
   };
 }
@@ -68,7 +68,7 @@ export function listAdditions(
   }: { readonly runOf: (host: undefined) => Run; readonly findAdder: FindAdder },
 ): Additions {
   const { project } = run;
-  const play = 'play' in scope ? scope.play : scope;
+  const play = playOf(scope);
   const { plays, certain } = findEarlierPlays(project, play, additions);
   const unordered = plays.filter(
     (other) => !certain.has(other) && runsBefore(project, play, other),
@@ -114,7 +114,7 @@ interface TurnIndex {
 
 /** The turns of a whole play, or those before a scope in its play. */
 function indexTurns(part: TaskScope | Play, adderOf: FindAdder): TurnIndex {
-  const { run, isCertain: isRun } = adderOf('play' in part ? part.play : part);
+  const { run, isCertain: isRun } = adderOf(playOf(part));
   const list = (): TurnIndex => {
     const index: TurnIndex = { named: new Map(), unnamed: [] };
     for (const { step, isCertain } of listOwn(run, part, additions).steps)

@@ -13,6 +13,7 @@ import {
   isStep,
   isTaskStep,
   listLeading,
+  playOf,
   type Run,
   type Step,
   type TaskStep,
@@ -42,7 +43,7 @@ const none: EarlierSteps = { steps: [], unordered: [], gaps: [] };
  * the steps in it. For a play, only the earlier plays count.
  */
 export function listEarlier(run: Run, scope: TaskScope | Play, filter: StepFilter): EarlierSteps {
-  const play = 'play' in scope ? scope.play : scope;
+  const play = playOf(scope);
   const isFirst = findEarlierPlays(run.project, play, filter).plays.length === 0;
   const before = isFirst
     ? none
@@ -81,7 +82,7 @@ function joinParts(all: readonly EarlierSteps[]): EarlierSteps {
 
 /** The steps of a whole play, or those of its play before a scope, given that the play applies to the host. */
 export function listOwn(run: Run, part: TaskScope | Play, filter: StepFilter): EarlierSteps {
-  const play = 'play' in part ? part.play : part;
+  const play = playOf(part);
   const own = 'play' in part && isStep(part) ? part : undefined;
   const end = own?.task ? own.position : [...(own?.position ?? []), Infinity];
   const until = own?.parent === undefined ? undefined : end;

@@ -14,10 +14,11 @@ import {
   type Found,
   type Place,
 } from '../playbooks/locate-files.js';
+import type { Project } from '../playbooks/model.js';
 import { templateAt, type NameScope } from '../playbooks/resolve-name.js';
 import type { Run, Step } from './run.js';
 
-export function placeOf({ project }: Run, { play, use, node }: Step): Place {
+export function placeOf(project: Project, { play, use, node }: Step): Place {
   return { project, folder: play.folder, role: use?.role, file: node.source.path };
 }
 
@@ -36,7 +37,7 @@ export function findNamed(run: Run, step: Step, scope: NameScope, written: strin
   if (terms !== undefined) return searchAsLookup(run, step, scope, terms);
   const name = run.resolver.resolve(scope, written, step.node);
   const located = memo(locations(step), `${name.reach} ${name.text}`, () =>
-    locateResolved(placeOf(run, step), subfolderOf(step), name, step.task),
+    locateResolved(placeOf(run.project, step), subfolderOf(step), name, step.task),
   );
   return { ...located, gap: noteUnlocated(run.project, located, { ...name, written }, step.node) };
 }
@@ -109,7 +110,7 @@ function searchTerms(
       ? files
       : folders.flatMap((folder) => files.map((file) => `${folder.replace(/\/$/, '')}/${file}`));
   });
-  const place = placeOf(run, step);
+  const place = placeOf(run.project, step);
   const paths = new Set<string>();
   let [isKnown, gap]: [boolean, Found['gap']] = [true, undefined];
   for (const text of names) {
@@ -154,7 +155,7 @@ export function findInFolder(run: Run, step: Step, scope: NameScope, written: st
       : join(role, name.text.split('/')[0] === 'vars' ? '' : 'vars');
   const text =
     name.reach === 'known' && !name.text.startsWith('/') ? join(base, name.text) : name.text;
-  const located = locateResolved(placeOf(run, step), 'vars', { ...name, text });
+  const located = locateResolved(placeOf(run.project, step), 'vars', { ...name, text });
   const sortKey = (path: string): string => `${dirname(path)}\0${path}`;
   const paths = located.paths
     .filter((path) => files.system.kindOf(path) === 'folder')

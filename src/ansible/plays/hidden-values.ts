@@ -1,6 +1,6 @@
 /** Keeps the values that Ansible's own variables hide out of what a play is said to see. */
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import { nowhere, spanOf } from '../../base/source/source.js';
+import { nowhere } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -11,6 +11,7 @@ import { isHiddenByAnsible, isOwnName, type Reader } from '../layers/own-names.j
 import type { TaskScope } from '../playbooks/model.js';
 import { readController } from '../templates/controller.js';
 import { unknownAt } from '../templates/evaluate-value.js';
+import { mapAt } from '../playbooks/resolve-name.js';
 
 function isHidden(
   inventory: OpenInventory,
@@ -34,9 +35,7 @@ export function withOwnLayer(
   { play, use }: TaskScope,
 ): readonly Layer[] {
   if (!isHidden(inventory, name, use ? 'role' : 'task', layers)) return layers;
-  const span = spanOf(play.node);
-  const value = unknownAt(play.node, 'Ansible sets it');
-  const vars = { ...span, kind: 'map' as const, entries: [{ ...span, key: name, value }] };
+  const vars = mapAt(play.node, [[name, unknownAt(play.node, 'Ansible sets it')]]);
   return [
     ...layers,
     { kind: 'ansible', name: undefined, order: undefined, vars, combines: 'replace' },

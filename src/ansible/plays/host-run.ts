@@ -39,7 +39,7 @@ import {
 import type { StepSources } from './play-vars.js';
 import { readGroup } from './readable-groups.js';
 import { listTurns } from './rounds.js';
-import { isStep, type Reach, type Run, type Step, type Viewpoint } from './run.js';
+import { isStep, playOf, type Reach, type Run, type Step, type Viewpoint } from './run.js';
 import { hasTemplatedName } from './steps.js';
 import { listInherited, listTaskSources } from './task-vars.js';
 import { readAssigned } from './task-results.js';
@@ -108,7 +108,7 @@ export function openRun(context: RunContext, host: string | undefined): HostRun 
       return keep(listJoins, key, list, pendingJoins);
     },
     findJoined(scope) {
-      const play = 'play' in scope ? scope.play : scope;
+      const play = playOf(scope);
       if (run.listJoins(scope).length === 0) return nothingJoined;
       const certain = run.listJoins(scope).filter(({ isCertain }) => isCertain);
       const required =
@@ -150,7 +150,7 @@ const noJoins: readonly Join[] = [];
 
 /** False if no host can have joined a group yet. */
 function mayHaveJoined(project: Project, scope: TaskScope | Play): boolean {
-  const play = 'play' in scope ? scope.play : scope;
+  const play = playOf(scope);
   return [groupings, additions].some(
     (filter) =>
       findEarlierPlays(project, play, filter).plays.length > 0 ||

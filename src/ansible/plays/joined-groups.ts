@@ -85,13 +85,12 @@ function guessAdded(project: Project, host: string, plays: readonly Play[]): rea
 
 function readGroupBy(turn: Turn): readonly Join[] {
   const parents = resolveArguments(turn, ['parents']);
-  const [named, others] = [true, false].map((isKnown) =>
-    parents.filter(({ reach }) => (reach === 'known') === isKnown),
-  );
-  const isCertain = turn.isCertain && others?.length === 0 && !hasFlag(turn.step, 'run_once');
+  const named = parents.filter(({ reach }) => reach === 'known');
+  const others = parents.filter(({ reach }) => reach !== 'known');
+  const isCertain = turn.isCertain && others.length === 0 && !hasFlag(turn.step, 'run_once');
   return [
     ...resolveArguments(turn, ['key']).map((key) => toJoin({ ...turn, isCertain }, key, named)),
-    ...(others ?? []).map((name) => toJoin(turn, name)),
+    ...others.map((name) => toJoin(turn, name)),
   ];
 }
 

@@ -8,7 +8,7 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { findDecidingLayer, foldValue } from '../layers/fold.js';
 import { describeLayer, layersOf } from '../layers/host-layers.js';
 import { lineOf, type Play, type Project } from '../playbooks/model.js';
-import { fitsPattern, isTemplated, toPattern } from '../playbooks/name-pattern.js';
+import { mayBe } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { runsBefore } from '../playbooks/run-time.js';
 import { contentsOf, linksOf } from '../playbooks/scopes.js';
@@ -135,9 +135,7 @@ function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
   if (condition === undefined) return [];
   const { value } =
     findEntry(vars, name) ??
-    vars.entries.find(
-      ({ key }) => kind === 'set_fact' && isTemplated(key) && fitsPattern(toPattern(key), name),
-    ) ??
+    vars.entries.find(({ key }) => kind === 'set_fact' && mayBe(key, name)) ??
     {};
   const isUnreadFile = layer.isUnread === true && kind === 'group_vars';
   if (value === undefined && !isUnreadFile) return [];

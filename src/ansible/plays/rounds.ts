@@ -145,7 +145,7 @@ function reachIncluded(run: Run, included: Step): Reach {
   return run.keep<Reach>(reachIncluded, included, find, 'may');
 }
 
-export interface Way {
+interface Way {
   /** The tasks, blocks and entries of roles whose keywords a step inherits, outermost first. */
   readonly nodes: readonly Node[];
   /** True if something other than a condition can keep it from running, or from having its effect. */
@@ -158,7 +158,7 @@ export function isIncluded({ parent }: Step): boolean {
   return parent?.task?.action.startsWith('include') === true;
 }
 
-export const describeWay = oncePerObject((step: Step): Way => {
+const describeWay = oncePerObject((step: Step): Way => {
   const { parent, task, kind, node } = step;
   if (isIncluded(step)) {
     const nodes = mapsOf(nodeAt(parent?.task?.args, 'apply'));

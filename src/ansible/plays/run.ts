@@ -38,6 +38,10 @@ export function isStep(scope: TaskScope): scope is Step {
   return 'position' in scope;
 }
 
+export function playOf(scope: TaskScope | Play): Play {
+  return 'play' in scope ? scope.play : scope;
+}
+
 export function isBefore(left: readonly number[], right: readonly number[]): boolean {
   const index = left.findIndex((value, at) => value !== right[at]);
   return index < 0 ? left.length < right.length : (left[index] ?? 0) < (right[index] ?? -1);

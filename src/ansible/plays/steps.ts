@@ -17,7 +17,7 @@ import { keyOfValue, textAt, withMagic } from '../playbooks/resolve-name.js';
 import { findRoleFiles, readRoleTask } from '../playbooks/roles.js';
 import { linksOf, locateTasks } from '../playbooks/scopes.js';
 import { includesTasks, nameOfFile, readTasks, type Task } from '../playbooks/tasks.js';
-import { findNamed } from './find-named.js';
+import { findNamed, placeOf } from './find-named.js';
 import { findLoop, listRounds, type Round } from './rounds.js';
 import type { Run, Step } from './run.js';
 
@@ -93,8 +93,7 @@ export function listWritten(project: Project, step: Step): Branches {
     if (kind === 'role') return readRole(project, step);
     if (kind === 'file') return readFile(project, step);
     if (task === undefined || !isInclude(step)) return { steps: [], gaps: [] };
-    const { play, use, node } = step;
-    const place = { project, folder: play.folder, role: use?.role, file: node.source.path };
+    const place = placeOf(project, step);
     const target = includesTasks(task) ? { ...locateTasks(place, task), isKnown: true } : task.args;
     return toBranches(project, step, [{ target }]);
   });
@@ -255,7 +254,7 @@ function readRole(project: Project, start: Step): Branches {
   const { play, use } = start;
   const { entries, gaps } = linksOf(project, play, use);
   const steps = entries.map((entry, index) => roleStep(project, start, index, entry));
-  for (const part of use === undefined ? [] : (['tasks', 'handlers'] as const)) {
+  for (const part of ['tasks', 'handlers'] as const) {
     if (use === undefined) continue;
     const { role, args } = use;
     const from = textOf(nodeAt(args, `${part}_from`)) ?? '';

@@ -8,7 +8,7 @@ import { mapBoth, type Both } from '../both.js';
 import type { Change, Diff } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from './changed-files.js';
-import { findUse, isReached, listReachedHosts } from './side-users.js';
+import { findUse, isReached, listReachedHosts, sortHosts } from './side-users.js';
 
 /** The names that no host has any longer, and those that a changed file has lost. It may find too many. */
 export function listRemovedNames(
@@ -78,9 +78,7 @@ export function findLostDefinitions(
       keys: [],
       old: { span: last && spanOf(last.key ?? last.span) },
       new: undefined,
-      hosts: [...new Set([...inventory.listHosts(), 'localhost'])].filter((host) =>
-        hosts.has(host),
-      ),
+      hosts: sortHosts(sides.new, hosts),
       cause: undefined,
       consumers: reads.slice(0, maxReads).map(({ span }) => ({ reference: name, span })),
       isUncertain: remaining.hasGaps() || remaining.definitions.length > 0,

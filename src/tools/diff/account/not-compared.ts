@@ -12,7 +12,7 @@ import { actionOf, type SideKey, type UncomparedFile } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from './changed-files.js';
 import { haveSameMeaning, omitPlayVars, omitRoleParameters } from './same-meaning.js';
-import { findUse, listReachedHosts } from './side-users.js';
+import { findUse, listReachedHosts, sortHosts } from './side-users.js';
 
 /** What the comparison of plays has covered, on both sides. All paths are real paths. */
 export interface Coverage {
@@ -36,7 +36,6 @@ export function listNotCompared(
   coverage: Coverage = { plays: new Map(), files: new Set(), doubtful: new Set() },
 ): readonly UncomparedFile[] {
   const { system } = sides.new.inventory.files;
-  const order = [...new Set([...sides.new.inventory.listHosts(), 'localhost'])];
   return files
     .flatMap((file): UncomparedFile | [] => {
       const paths = mapBoth(sides, ({ inventory }, key) =>
@@ -66,7 +65,7 @@ export function listNotCompared(
         ...own,
         kind: first.kind,
         role: first.role && displayName(system.cwd, first.role),
-        hosts: order.filter((host) => hosts.has(host)),
+        hosts: sortHosts(sides.new, hosts),
         isPartlyCompared: isPartlyCovered && first.kind === 'variables',
       };
     })

@@ -1,5 +1,6 @@
 /** Finds the plays that gain or lose hosts, also because they were added or removed. */
 import { describePlay, type Play } from '../../../ansible/playbooks/model.js';
+import type { Reach } from '../../../ansible/plays/run.js';
 import { spanOf } from '../../../base/source/source.js';
 import { mapBoth, type Both } from '../both.js';
 import { matchHosts } from '../match-hosts.js';
@@ -7,9 +8,7 @@ import type { Change } from '../model.js';
 import { pairPlays } from '../plays/pair-scopes.js';
 import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
 
-type Applies = 'yes' | 'may' | 'no';
-
-const ranks: Readonly<Record<Applies, number>> = { no: 0, may: 1, yes: 2 };
+const ranks: Readonly<Record<Reach, number>> = { no: 0, may: 1, yes: 2 };
 
 export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   const { pairs, added, removed } = matchHosts(sides.old.side.resolved, sides.new.side.resolved);
@@ -23,7 +22,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
     const states = hosts.map((host) => ({
       name: host.new ?? host.old ?? '',
       isOnBothSides: host.old !== undefined && host.new !== undefined,
-      ...mapBoth(plays, (play, key): Applies => {
+      ...mapBoth(plays, (play, key): Reach => {
         const name = host[key];
         return play && name !== undefined ? sides[key].plays().appliesTo(play, name) : 'no';
       }),
@@ -32,7 +31,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
       states.push({
         name: 'localhost',
         isOnBothSides: true,
-        ...mapBoth(plays, (play): Applies => (play && targetsLocalhost(play) ? 'yes' : 'no')),
+        ...mapBoth(plays, (play): Reach => (play && targetsLocalhost(play) ? 'yes' : 'no')),
       });
     return (['joined', 'left'] as const).flatMap((action) =>
       [false, true].flatMap((isUncertain) => {

@@ -9,7 +9,7 @@ import { findReaders, followReaders } from '../derived/reach.js';
 import { showsOrder } from '../key-order.js';
 import type { Change, UncomparedFile } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { findUse, listReachedHosts } from './side-users.js';
+import { findUse, listReachedHosts, sortHosts } from './side-users.js';
 
 /** `side` is the new one, and `listed` has the files that are not compared for other reasons. */
 export function addReorderedFiles(
@@ -24,7 +24,6 @@ export function addReorderedFiles(
     const path = change.new?.span?.source.path ?? side.inventory.path;
     return hosts.length === 0 ? [] : { file: displayName(cwd, path), name: change.name, hosts };
   });
-  const order = [...new Set([...side.inventory.listHosts(), 'localhost'])];
   const files = new Map(listed.map((file) => [file.file, file]));
   for (const [file, maps] of groupedBy(read, (map) => map.file)) {
     const names = [...new Set(maps.map(({ name }) => name))];
@@ -37,7 +36,7 @@ export function addReorderedFiles(
       reordered: names,
     };
     const hosts = new Set([own, ...maps].flatMap((each) => each.hosts));
-    files.set(file, { ...own, hosts: order.filter((host) => hosts.has(host)) });
+    files.set(file, { ...own, hosts: sortHosts(side, hosts) });
   }
   return [...files.values()].sort((left, right) => byCodePoint(left.file, right.file));
 }

@@ -52,3 +52,12 @@ export function listReachedHosts(side: PlaySide, plays: Plays, user: FileUser): 
       plays.project.plays.some((play) => plays.mayJoin(play, host, owner) !== undefined),
   );
 }
+
+const allHosts = oncePerObject(({ inventory }: PlaySide) => [
+  ...new Set([...inventory.listHosts(), 'localhost']),
+]);
+
+/** In the order of the inventory. `localhost` comes last unless the inventory has it. */
+export function sortHosts(side: PlaySide, hosts: ReadonlySet<string>): readonly string[] {
+  return allHosts(side).filter((host) => hosts.has(host));
+}

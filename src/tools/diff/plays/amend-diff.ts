@@ -2,6 +2,7 @@
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once } from '../../../base/data/memo.js';
+import { joinDerived } from '../derived/collect.js';
 import { findReaders, followReaders } from '../derived/reach.js';
 import { exposedSides } from '../exposed-sides.js';
 import { hidePlainText } from '../hide-plain-text.js';
@@ -97,12 +98,13 @@ function leaveToPlays(
 ): { readonly remaining: readonly Change[]; readonly seen: readonly Change[] } {
   const inPlays = groupedBy(seen, keyOfValues);
   const handedOn = new Map<Change, DerivedValue[]>();
+  const answers = new Map<string, boolean>();
+  const isRead = ({ keys: [name = ''] }: Change): boolean => memo(answers, name, isReadPastPlays);
   const remaining = changes.flatMap((change) => {
     const rest = withoutHosts(change, hostsInPlays);
     if (!Array.isArray(rest)) return rest;
     const [same] = inPlays.get(keyOfValues(change)) ?? [];
-    if (change.derived === undefined)
-      return same === undefined && isReadPastPlays(change.keys[0] ?? '') ? change : [];
+    if (change.derived === undefined) return same === undefined && isRead(change) ? change : [];
     if (same === undefined) return change;
     pushAll(
       memo(handedOn, same, () => [...(same.derived ?? [])]),
@@ -112,12 +114,7 @@ function leaveToPlays(
   });
   const withResults = (change: Change): Change => {
     const values = handedOn.get(change);
-    if (values === undefined) return change;
-    const derived = [...groupedBy(values, ({ name }) => name).values()].map((own) => ({
-      ...own[0],
-      results: own.flatMap(({ results }) => results),
-    }));
-    return { ...change, derived };
+    return values === undefined ? change : { ...change, derived: joinDerived(values) };
   };
   return { remaining, seen: seen.map(withResults) };
 }

@@ -15,8 +15,8 @@ import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
-import { startOfPlay } from '../../../ansible/plays/steps.js';
-import { endOfPlay, listEffects } from './task-effects.js';
+import { endOfPlay } from '../../../ansible/plays/steps.js';
+import { listEffects } from './task-effects.js';
 import type { ReachedFiles } from './compare-files.js';
 
 /** Undefined if the layers of the hosts on both sides show all that the files can do. */
@@ -90,7 +90,7 @@ function listCertain(side: PlaySide, readers: readonly Play[]): readonly string[
       if (run.appliesTo(play) === 'no') return true;
       const creates = listCreated(plays.project, [play]).length > 0;
       return run
-        .listJoins(creates ? endOfPlay(startOfPlay(plays.project, play)) : play)
+        .listJoins(creates ? endOfPlay(plays.project, play) : play)
         .every(({ isCertain }) => isCertain);
     }),
   );

@@ -5,6 +5,7 @@ import { listInside, type VarsSource } from '../../../ansible/playbooks/role-ord
 import { listAssigned } from '../../../ansible/playbooks/tasks.js';
 import { isWork } from '../../../ansible/plays/earlier-steps.js';
 import type { Step } from '../../../ansible/plays/run.js';
+import { endOfPlay } from '../../../ansible/plays/steps.js';
 import { listInherited } from '../../../ansible/plays/task-vars.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { textAt } from '../../../base/source/source.js';
@@ -13,7 +14,7 @@ import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import { mapBoth, type Both } from '../both.js';
 import { pairBy } from './pair-scopes.js';
 import type { PlaySide } from './play-side.js';
-import { endOfPlay, readMaps } from './task-effects.js';
+import { readMaps } from './task-effects.js';
 
 /** Whether a task that only sets or includes something can read one of the variables. */
 type ReadTest = (step: Step, words: readonly string[]) => boolean;
@@ -64,7 +65,10 @@ export function pairSteps(
   const last = walks.new.findLast(({ task }) => task !== undefined);
   const isOpen =
     last === undefined || !isWork(last) || !chosen.some((pair) => pair.new.use === undefined);
-  return isOpen ? [...chosen, { old: endOfPlay(oldStart), new: endOfPlay(newStart) }] : chosen;
+  const ends = mapBoth({ old: oldStart, new: newStart }, ({ play }, key) =>
+    endOfPlay(sides[key].plays().project, play),
+  );
+  return isOpen ? [...chosen, ends] : chosen;
 }
 
 const listWords = oncePerObject((node: Node): readonly string[] => [...readsIn(node).words()]);

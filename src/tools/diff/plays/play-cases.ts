@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { viewAsPlay, type PlayLayers } from '../../../ansible/layers/play-view.js';
 import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
-import type { Step } from '../../../ansible/plays/run.js';
+import { playOf, type Step } from '../../../ansible/plays/run.js';
 import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
 import { listParentFolders } from '../../../ansible/vars-files/play-settings.js';
 import { openVarsFolders } from '../../../ansible/vars-files/vars-folder.js';
@@ -116,7 +116,7 @@ function listJoined(
   const run = plays.runOf(name);
   const list = (): ReturnType<typeof listJoined> => {
     const { groups: joined, links } = run.findJoined(scope);
-    const { folder } = 'play' in scope ? scope.play : scope;
+    const { folder } = playOf(scope);
     const effective = joined.filter(
       (group) =>
         listInventoryGroups(side).has(group) ||

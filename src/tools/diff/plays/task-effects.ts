@@ -9,7 +9,7 @@ import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import type { HostRun } from '../../../ansible/plays/host-run.js';
 import { listLasting, readStep } from '../../../ansible/plays/lasting-vars.js';
 import type { Step } from '../../../ansible/plays/run.js';
-import { hasTemplatedName, listResolved, startOfPlay } from '../../../ansible/plays/steps.js';
+import { endOfPlay, hasTemplatedName, listResolved } from '../../../ansible/plays/steps.js';
 import { walkSteps, type StepFilter } from '../../../ansible/plays/walk-steps.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
@@ -20,14 +20,6 @@ export interface TaskEffects {
   /** The real paths of the files that only may be loaded, or cannot be read. Undefined if that may be any. */
   readonly doubtful: ReadonlySet<string> | undefined;
 }
-
-/** A step after all tasks of a play. */
-export const endOfPlay = oncePerObject((start: Step): Step => ({
-  ...start,
-  kind: 'file',
-  parent: start,
-  position: [Number.MAX_SAFE_INTEGER],
-}));
 
 const decisions: StepFilter = {
   test: (text) => text.includes('include_vars'),
@@ -66,8 +58,7 @@ export function listEffects(run: HostRun, play: Play): TaskEffects {
     const loads = steps
       .filter(({ task }) => task?.action === 'include_vars')
       .flatMap((step) => readStep(run, step, noName));
-    const lasting =
-      loads.length === 0 ? [] : listLasting(run, endOfPlay(startOfPlay(project, play)), noName);
+    const lasting = loads.length === 0 ? [] : listLasting(run, endOfPlay(project, play), noName);
     const certain = new Set(lasting.filter(({ condition }) => condition === undefined));
     const isRead = ({ from }: VarsSource): boolean =>
       typeof from !== 'string' || project.files.parseIf(from).gap === undefined;

@@ -8,7 +8,7 @@ import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
 import { findSetters, findTaskVars, listCreated } from '../../../ansible/playbooks/run-time.js';
 import { listDistinctScopes } from '../../../ansible/playbooks/scope-files.js';
 import { readTasks, listAssigned, tasksOfPlay } from '../../../ansible/playbooks/tasks.js';
-import { startOfPlay } from '../../../ansible/plays/steps.js';
+import { endOfPlay } from '../../../ansible/plays/steps.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import type { ChangedFile } from '../account/changed-files.js';
@@ -17,7 +17,7 @@ import { findChangedInMaps } from './changed-names.js';
 import { listChangedNames, listInFolders, type Comparison } from './compare-views.js';
 import { createEntry, type Entry } from './play-cases.js';
 import type { PlaySide } from './play-side.js';
-import { endOfPlay, listEffects } from './task-effects.js';
+import { listEffects } from './task-effects.js';
 
 /** `entries` are those of the scopes, and `changed` the names that differ in them. */
 export function findTaskNames(
@@ -111,7 +111,7 @@ function afterJoining(sides: Both<PlaySide>, entry: Entry): Entry | [] {
   const creates = (key: 'old' | 'new'): boolean =>
     plays !== undefined && listCreated(projects[key], [plays[key]]).length > 0;
   if (plays === undefined || !(creates('old') || creates('new'))) return [];
-  const ends = mapBoth(plays, (play, key) => endOfPlay(startOfPlay(projects[key], play)));
+  const ends = mapBoth(plays, (play, key) => endOfPlay(projects[key], play));
   const last = createEntry(sides, ends, entry.hosts, () => undefined);
   const joins = (key: 'old' | 'new'): boolean =>
     last.contexts[key].effective.join() !== entry.contexts[key].effective.join();
