@@ -2,10 +2,12 @@
  * Small inventories next to the output of commands, many to a file in `fixtures/transcripts`. `=== title` starts a test,
  * `--- path` a file, and `$ arguments` a command, followed by what it prints. The lines after a title are `inventory.yaml`.
  * Files before the first title belong to every test. Everything runs in memory. `UPDATE_GOLDEN=1` rewrites the output.
+ * With `«old→new»` in the text or the path of a file, `diff` compares the two versions of the project.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { runCommandLine } from './support/command-line.js';
+import { runCommandLine, type CommandOutput } from './support/command-line.js';
+import { diffFolders } from './support/diff-edits.js';
 import { fixtureFolder } from './support/golden.js';
 import { memorySystem } from './support/memory-system.js';
 
@@ -30,20 +32,48 @@ for (const name of readdirSync(fixtureFolder('transcripts'))) {
 async function replay(sharedFiles: string, transcript: string): Promise<string> {
   const [ownFiles = '', ...commands] = transcript.split(/^(?=\$ )/m);
   expect(commands).to.not.be.empty;
-  const [, ...files] = (sharedFiles + ownFiles).split(/^(?=--- |=== )/m);
-  const entries = files.map((file) => {
-    const path = file.startsWith('=') ? 'inventory.yaml' : headingOf(file);
-    return [`/fleet/${path}`, file.slice(file.indexOf('\n') + 1)] as const;
-  });
-  const system = memorySystem(Object.fromEntries(entries), { cwd: '/fleet' });
+  const run = (ownFiles.includes('«') ? openVersions : openProject)(sharedFiles + ownFiles);
   let actual = ownFiles;
   for (const command of commands.map(headingOf)) {
     const args = [...command.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
-    const { exitCode, stdout, stderr } = await runCommandLine(system, args);
+    const { exitCode, stdout, stderr } = await run(args);
     actual += `$ ${command}\n${stdout}${stderr}${exitCode === 0 ? '' : `(exit code ${exitCode})\n`}`;
   }
   // Most upstreams here are deliberately not applied.
   return actual.replace(/^.*\[upstream\/no-state\]\n/gm, '');
+}
+
+type Runner = (args: readonly string[]) => Promise<CommandOutput>;
+
+function openProject(text: string): Runner {
+  const entries = listFiles(text).map(([path, own]) => [`/fleet/${path}`, own] as const);
+  const system = memorySystem(Object.fromEntries(entries), { cwd: '/fleet' });
+  return (args) => runCommandLine(system, args);
+}
+
+/** The output lacks the two lines that name the sides. */
+function openVersions(text: string): Runner {
+  const version = (part: string) =>
+    Object.fromEntries(listFiles(text.replaceAll(/«([^→]*)→([^»]*)»/g, part)));
+  const [old, current] = [version('$1'), version('$2')];
+  const removed = Object.fromEntries(Object.keys(old).map((path) => [path, undefined]));
+  return async ([command, ...flags]) => {
+    expect(command).to.equal('diff');
+    const run = await diffFolders(old, { ...removed, ...current }, flags);
+    return { ...run, stdout: run.stdout.replace(/^--- .*\n\+{3} .*\n/, '') };
+  };
+}
+
+/** A title without lines keeps a shared `inventory.yaml`. */
+function listFiles(text: string): readonly (readonly [path: string, text: string])[] {
+  const [, ...files] = text.split(/^(?=--- |=== )/m);
+  return files.flatMap((file) => {
+    const isTitle = file.startsWith('=');
+    const path = isTitle ? 'inventory.yaml' : headingOf(file);
+    const own = file.slice(file.indexOf('\n') + 1);
+    const isShared = isTitle && own === '' && text.includes('\n--- inventory.yaml\n');
+    return path === '' || isShared ? [] : [[path, own] as const];
+  });
 }
 
 /** The first line of a section without its marker. */

@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommandLine } from '../../support/command-line.js';
+import { describeBothWays, diffFolders, type DiffEdit } from '../../support/diff-edits.js';
 import { testRepository, type Files } from '../../support/repository.js';
 
 interface Report {
@@ -110,23 +111,35 @@ describe('the files that diff does not compare', () => {
     ['.github/workflows/ci.yml', 'on: push\n', null],
     ['inventory.yaml', `${inventory}# A comment.\n`, null],
   ];
-  describe('in the working tree', () => {
-    let repository: ReturnType<typeof testRepository>;
-    before(() => void (repository = testRepository(project)));
+  const defineRows = (
+    compare: (edit: Files, flags: readonly string[]) => ReturnType<DiffEdit>,
+  ): void => {
     for (const [file, text, hosts, withPlays = hosts] of rows)
       it(`${hosts === null ? 'omit' : 'have'} ${file} as ${JSON.stringify(text?.slice(-30))}`, async () => {
-        const { write, system } = repository;
-        write({ [file]: text });
-        const plain = await runCommandLine(system(), ['diff', '--json']);
-        const whole = await runCommandLine(system(), ['diff', '--json', '--all-playbooks']);
-        write({ [file]: (project as Files)[file] });
+        const plain = await compare({ [file]: text }, ['--json']);
+        const whole = await compare({ [file]: text }, ['--json', '--all-playbooks']);
         expect(plain.exitCode).to.equal(0);
         expect([plain, whole].map(({ stdout }) => describeFiles(stdout))).to.deep.equal(
           [hosts, withPlays].map((own) => (own === null ? '' : `${file}: ${own}`)),
         );
       });
+  };
+  describe('in two folders', () => {
+    defineRows((edit, flags) => diffFolders(project, edit, flags));
   });
+  describe('with Git', () => {
+    let repository: ReturnType<typeof testRepository>;
+    before(() => void (repository = testRepository(project)));
+    defineRows(async (edit, flags) => {
+      repository.write(edit);
+      const run = await runCommandLine(repository.system(), ['diff', ...flags]);
+      for (const file of Object.keys(edit)) repository.write({ [file]: (project as Files)[file] });
+      return run;
+    });
+  });
+});
 
+describeBothWays('the files that diff does not compare', (diff) => {
   const play = (task: string): string => `- {hosts: web, tasks: [${task}]}\n`;
   for (const [task, file] of [
     ['template: {src: "{{ name }}", dest: /a}', 'templates/any/a.j2'],
@@ -140,26 +153,87 @@ describe('the files that diff does not compare', () => {
     ['include_vars: /srv/ansible/vars/global.yml', 'vars/global.yml'],
   ] as const)
     it(`have ${file}, which \`${task}\` could name`, async () => {
-      const { write, system } = testRepository({
+      const files = {
         'inventory.yaml': inventory,
         'site.yml': play(task),
-      });
-      write({ [file]: 'a: 1\n', 'README.md': '' });
-      const { stdout } = await runCommandLine(system(), ['diff', '--json']);
+      };
+      const edit = { [file]: 'a: 1\n', 'README.md': '' };
+      const { stdout } = await diff(files, edit, ['--json']);
       expect(describeFiles(stdout)).to.equal(`${file}: web1`);
     });
 
   it('have the roles that only settings outside the project lead to', async () => {
-    const { write, system } = testRepository({
+    const files = {
       'inventory.yaml': inventory,
       'plays/groups/web.yml': '- {hosts: web, roles: [web/app]}\n',
       'roles/web/app/meta/main.yml': 'dependencies:\n  - base\n',
-    });
-    write({ 'roles/base/files/a': '', 'roles/unused/files/a': '' });
-    const { stdout } = await runCommandLine(system(), ['diff', '--json']);
+    };
+    const edit = { 'roles/base/files/a': '', 'roles/unused/files/a': '' };
+    const { stdout } = await diff(files, edit, ['--json']);
     expect(describeFiles(stdout)).to.equal('roles/base/files/a: web1');
   });
 
+  it('have the files of playbooks that --playbook does not name', async () => {
+    const files = { ...project, 'ops/db.yml': '- {hosts: db}\n' };
+    const edit = {
+      'roles/tool/defaults/main.yml': 'port: 81\n',
+      'ops/group_vars/db.yml': 'a: 1\n',
+    };
+    const run = await diff(files, edit, ['--json', '--playbook', 'site.yml']);
+    expect(describeFiles(run.stdout)).to.equal(
+      'ops/group_vars/db.yml: db1\nroles/tool/defaults/main.yml: localhost',
+    );
+  });
+
+  it('have those beside a playbook that only a role that is not installed can read', async () => {
+    const files = {
+      'inventory.yaml': inventory,
+      'site.yml':
+        '- {hosts: web, roles: [acme.nginx]}\n- {hosts: db, tasks: [template: src=db.j2 dest=/a]}\n',
+    };
+    const edit = {
+      'templates/nginx/shop.j2': '',
+      'files/a': '',
+      'templates/db.j2': '',
+      'docs/a': '',
+    };
+    const { stdout } = await diff(files, edit, ['--json']);
+    expect(describeFiles(stdout)).to.equal(
+      'files/a: web1\ntemplates/db.j2: db1\ntemplates/nginx/shop.j2: web1',
+    );
+  });
+
+  it('count localhost apart, and say if other plays were compared', async () => {
+    const files = {
+      ...project,
+      'local.yml': '- {hosts: localhost, roles: [app]}\n',
+    };
+    const edit = {
+      'roles/app/defaults/main.yml': 'port: 81\n',
+      'roles/base/tasks/main.yml': '[]\n',
+    };
+    const { stdout } = await diff(files, edit, ['--all-playbooks']);
+    expect(stdout)
+      .to.include('defaults/main.yml (compared only for other plays)  reaches localhost\n')
+      .and.include('roles/base/tasks/main.yml  reaches localhost and 2 hosts: web1, db1\n');
+  });
+
+  it('take few lines, however many they are', async () => {
+    const names = Array.from({ length: 30 }, (_, index) => `r${index}`);
+    const roles = (text: string): Files =>
+      Object.fromEntries(
+        names.flatMap((name) => ['a', 'b'].map((file) => [`roles/${name}/files/${file}`, text])),
+      );
+    const playbook = `- {hosts: web, roles: [${names.join()}]}\n`;
+    const files = { ...project, 'site.yml': playbook, ...roles('') };
+    const edit = roles('new');
+    const lines = (await diff(files, edit, [])).stdout.trimEnd().split('\n');
+    expect(lines).to.have.length(18);
+    expect(lines.at(-1)).to.equal('  … and 36 more files; --json lists all');
+  });
+});
+
+describe('the files that diff does not compare, with Git', () => {
   it('omit a file whose mode has changed, and have both names of a renamed one', async () => {
     const { root, commit, system } = testRepository(project);
     chmodSync(join(root, 'templates/motd.j2'), 0o755);
@@ -172,40 +246,6 @@ describe('the files that diff does not compare', () => {
       '  roles/app/: templates/app.yml (removed), templates/b.yml (added)  reaches 1 host: web1',
       '',
     ]);
-  });
-
-  it('have the files of playbooks that --playbook does not name', async () => {
-    const { write, system } = testRepository({ ...project, 'ops/db.yml': '- {hosts: db}\n' });
-    write({ 'roles/tool/defaults/main.yml': 'port: 81\n', 'ops/group_vars/db.yml': 'a: 1\n' });
-    const run = await runCommandLine(system(), ['diff', '--json', '--playbook', 'site.yml']);
-    expect(describeFiles(run.stdout)).to.equal(
-      'ops/group_vars/db.yml: db1\nroles/tool/defaults/main.yml: localhost',
-    );
-  });
-
-  it('have those beside a playbook that only a role that is not installed can read', async () => {
-    const { write, system } = testRepository({
-      'inventory.yaml': inventory,
-      'site.yml':
-        '- {hosts: web, roles: [acme.nginx]}\n- {hosts: db, tasks: [template: src=db.j2 dest=/a]}\n',
-    });
-    write({ 'templates/nginx/shop.j2': '', 'files/a': '', 'templates/db.j2': '', 'docs/a': '' });
-    const { stdout } = await runCommandLine(system(), ['diff', '--json']);
-    expect(describeFiles(stdout)).to.equal(
-      'files/a: web1\ntemplates/db.j2: db1\ntemplates/nginx/shop.j2: web1',
-    );
-  });
-
-  it('count localhost apart, and say if other plays were compared', async () => {
-    const { write, system } = testRepository({
-      ...project,
-      'local.yml': '- {hosts: localhost, roles: [app]}\n',
-    });
-    write({ 'roles/app/defaults/main.yml': 'port: 81\n', 'roles/base/tasks/main.yml': '[]\n' });
-    const { stdout } = await runCommandLine(system(), ['diff', '--all-playbooks']);
-    expect(stdout)
-      .to.include('defaults/main.yml (compared only for other plays)  reaches localhost\n')
-      .and.include('roles/base/tasks/main.yml  reaches localhost and 2 hosts: web1, db1\n');
   });
 
   it('are found in two folders', async () => {
@@ -231,19 +271,5 @@ describe('the files that diff does not compare', () => {
       equal: true,
       not_compared: [{ file: 'templates/macros.j2', action: 'added', kind: 'content' }],
     });
-  });
-
-  it('take few lines, however many they are', async () => {
-    const names = Array.from({ length: 30 }, (_, index) => `r${index}`);
-    const roles = (text: string): Files =>
-      Object.fromEntries(
-        names.flatMap((name) => ['a', 'b'].map((file) => [`roles/${name}/files/${file}`, text])),
-      );
-    const playbook = `- {hosts: web, roles: [${names.join()}]}\n`;
-    const { write, system } = testRepository({ ...project, 'site.yml': playbook, ...roles('') });
-    write(roles('new'));
-    const lines = (await runCommandLine(system(), ['diff'])).stdout.trimEnd().split('\n');
-    expect(lines).to.have.length(18);
-    expect(lines.at(-1)).to.equal('  … and 36 more files; --json lists all');
   });
 });

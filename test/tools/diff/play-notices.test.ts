@@ -1,7 +1,7 @@
 /** What `diff` says of plays that gain or lose hosts, and of variables that are no longer set. */
 import { expect } from 'chai';
-import { runCommandLine } from '../../support/command-line.js';
-import { testRepository, type Files } from '../../support/repository.js';
+import { describeBothWays, type DiffEdit } from '../../support/diff-edits.js';
+import type { Files } from '../../support/repository.js';
 
 const inventory = (tag: string): string =>
   `tags: {web: {}, db: {}}\nhosts: [{name: web1, tags: [web]}, {name: db1, tags: [${tag}]}]\n`;
@@ -12,20 +12,25 @@ const project = {
   'lab/inventory.yaml': inventory('db'),
   'lab/group_vars/web.yml': 'port: 80\n',
   'site.yml': site('web'),
+  // A folder without any playbook would be a second inventory of the other folder's project.
+  'idle.yml': '- {hosts: nobody}\n',
   'roles/app/defaults/main.yml': 'size: 2\nhome: /srv\n',
   'roles/app/templates/app.conf': '{{ port }} {{ size }} {{ home }}\n',
 };
 
 /** The exit code, and the lines of one section. */
-async function compare(edit: Files, title: string, flags: readonly string[]): Promise<string> {
-  const { write, system } = testRepository(project);
-  write(edit);
-  const { exitCode, stdout } = await runCommandLine(system(), ['diff', ...flags]);
+async function compare(
+  diff: DiffEdit,
+  edit: Files,
+  title: string,
+  flags: readonly string[],
+): Promise<string> {
+  const { exitCode, stdout } = await diff(project, edit, flags);
   const section = stdout.split('\n\n').find((text) => text.startsWith(`${title}\n`)) ?? '';
   return [exitCode, ...section.trimEnd().split('\n').slice(1)].join('\n');
 }
 
-describe('diff, about the hosts of plays', () => {
+describeBothWays('diff, about the hosts of plays', (diff) => {
   const deploy = 'the play "Deploy" (site.yml:1)';
   const rows: readonly (readonly [string, Files, string, plain: number, whole: number])[] = [
     ['a wider pattern', { 'site.yml': site('all') }, `+ ${deploy}  gains 1 host: db1`, 0, 1],
@@ -60,38 +65,42 @@ describe('diff, about the hosts of plays', () => {
   ];
   for (const [title, edit, line, plain, whole] of rows)
     it(`reports ${title}`, async () => {
-      expect(await compare(edit, 'Plays', [])).to.include(`${plain}\n${line}`);
-      expect(await compare(edit, 'Plays', ['--all-playbooks'])).to.include(`${whole}\n${line}`);
+      expect(await compare(diff, edit, 'Plays', [])).to.include(`${plain}\n${line}`);
+      expect(await compare(diff, edit, 'Plays', ['--all-playbooks'])).to.include(
+        `${whole}\n${line}`,
+      );
     });
 
   it('says nothing of a renamed playbook, or of another pattern for the same hosts', async () => {
     const edit = { 'site.yml': undefined, 'main.yml': site('web') };
-    expect(await compare(edit, 'Plays', ['--all-playbooks'])).to.equal('0');
-    expect(await compare({ 'site.yml': site('all:!db') }, 'Plays', ['--all-playbooks'])).to.equal(
-      '0',
-    );
+    expect(await compare(diff, edit, 'Plays', ['--all-playbooks'])).to.equal('0');
+    expect(
+      await compare(diff, { 'site.yml': site('all:!db') }, 'Plays', ['--all-playbooks']),
+    ).to.equal('0');
   });
 });
 
-describe('diff, about the last definition of a variable', () => {
+describeBothWays('diff, about the last definition of a variable', (diff) => {
   const title = 'Variables that are no longer set';
   it('reports one of the inventory that a play reads, although another inventory has it', async () => {
-    expect(await compare({ 'group_vars/web.yml': undefined }, title, [])).to.equal(
+    expect(await compare(diff, { 'group_vars/web.yml': undefined }, title, [])).to.equal(
       '1\n- port  is read at roles/app/templates/app.conf:1:4, but no longer set anywhere  was at group_vars/web.yml:1:1',
     );
   });
 
   it('reports a default, without changing the exit code', async () => {
-    expect(await compare({ 'roles/app/defaults/main.yml': '{}\n' }, title, [])).to.equal(
+    expect(await compare(diff, { 'roles/app/defaults/main.yml': '{}\n' }, title, [])).to.equal(
       '0\n- home  is read at roles/app/templates/app.conf:1:26, but no longer set anywhere  was at roles/app/defaults/main.yml:2:1',
     );
   });
 
   it('says nothing if it has moved, or if its reader is gone too', async () => {
     const edit = { 'roles/app/defaults/main.yml': '{}\n' };
-    expect(await compare({ ...edit, 'roles/app/vars/main.yml': 'home: /\n' }, title, [])).to.equal(
-      '0',
-    );
-    expect(await compare({ ...edit, 'roles/app/templates/app.conf': '' }, title, [])).to.equal('0');
+    expect(
+      await compare(diff, { ...edit, 'roles/app/vars/main.yml': 'home: /\n' }, title, []),
+    ).to.equal('0');
+    expect(
+      await compare(diff, { ...edit, 'roles/app/templates/app.conf': '' }, title, []),
+    ).to.equal('0');
   });
 });

@@ -1,7 +1,7 @@
 /** What `diff --playbook` reports for several plays, and for roles that are reached in several ways. */
 import { expect } from 'chai';
-import { runCommandLine } from '../../support/command-line.js';
-import { testRepository, type Files } from '../../support/repository.js';
+import { describeBothWays, type DiffEdit } from '../../support/diff-edits.js';
+import type { Files } from '../../support/repository.js';
 
 interface Report {
   readonly changes: readonly {
@@ -20,15 +20,13 @@ const fleet = {
   'group_vars/all.yml': 'port: 1\nsize: 10\nsum: "{{ port + size }}"\n',
 };
 
-async function compare(files: Files, edit: Files): Promise<Report['changes']> {
-  const { write, system } = testRepository({ ...fleet, ...files });
-  write(edit);
-  const run = await runCommandLine(system(), ['diff', '--playbook', 'site.yml', '--json']);
+async function compare(diff: DiffEdit, files: Files, edit: Files): Promise<Report['changes']> {
+  const run = await diff({ ...fleet, ...files }, edit, ['--playbook', 'site.yml', '--json']);
   expect(run.stderr).to.equal('');
   return (JSON.parse(run.stdout) as Report).changes;
 }
 
-describe('diff --playbook', () => {
+describeBothWays('diff --playbook', (diff) => {
   const edit = { 'group_vars/all.yml': fleet['group_vars/all.yml'].replace('1\n', '2\n') };
   const rows: readonly (readonly [title: string, plays: string, results: string])[] = [
     ['only sets something else', '{hosts: all, vars: {other: 1}}', 'sum 12'],
@@ -51,7 +49,7 @@ describe('diff --playbook', () => {
         'site.yml': `- {hosts: all}\n- ${plays}\n`,
         'group_vars/large.yml': 'size: 30\n',
       };
-      const [change] = await compare(files, edit);
+      const [change] = await compare(diff, files, edit);
       const lines = change?.derived?.map(({ name, results: own }) =>
         [name, ...own.map((result) => result.new.value)].join(' '),
       );
@@ -65,7 +63,9 @@ describe('diff --playbook', () => {
       'roles/db/meta/main.yml': 'dependencies: [{role: base, level: 2}]\n',
     };
     const before = { ...roles, 'site.yml': '- {hosts: all, roles: [web]}\n' };
-    const changes = await compare(before, { 'site.yml': '- {hosts: all, roles: [db, web]}\n' });
+    const changes = await compare(diff, before, {
+      'site.yml': '- {hosts: all, roles: [db, web]}\n',
+    });
     expect(changes.map((change) => [change.old?.value, change.new?.value])).to.deep.equal([
       [undefined, 2],
     ]);

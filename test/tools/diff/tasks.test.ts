@@ -1,7 +1,6 @@
 /** `diff --playbook` compares what tasks see, for exactly the hosts that see it. */
 import { expect } from 'chai';
-import { runCommandLine } from '../../support/command-line.js';
-import { testRepository, type Files } from '../../support/repository.js';
+import { describeBothWays, type DiffEdit } from '../../support/diff-edits.js';
 
 interface Report {
   readonly changes: readonly {
@@ -36,6 +35,7 @@ const grouping = '{group_by: {key: "g_{{ size }}"}}';
 type Edit = readonly [file: string, from: string, to: string];
 
 async function compare(
+  diff: DiffEdit,
   tasks: string,
   [file, from, to]: Edit,
   flags: readonly string[],
@@ -44,12 +44,11 @@ async function compare(
     ...project,
     'site.yml': `- {hosts: all, tasks: [${tasks}]}\n`,
   };
-  const { write, system } = testRepository(files);
-  write({ [file]: files[file]?.replace(from, to) } satisfies Files);
-  return (await runCommandLine(system(), ['diff', '--playbook', 'site.yml', ...flags])).stdout;
+  const edit = { [file]: files[file]?.replace(from, to) };
+  return (await diff(files, edit, ['--playbook', 'site.yml', ...flags])).stdout;
 }
 
-describe('diff, task by task', () => {
+describeBothWays('diff, task by task', (diff) => {
   const rows: readonly (readonly [title: string, tasks: string, Edit, changes: string])[] = [
     ['the vars of a task', '{ping: , vars: {port: 2}}', ['site.yml', '2', '3'], 'port 2 3 a,b'],
     [
@@ -159,7 +158,7 @@ describe('diff, task by task', () => {
   for (const [title, tasks, edit, expected] of rows)
     it(`compares ${title}`, async () => {
       const { changes, host_sets: sets } = JSON.parse(
-        await compare(tasks, edit, ['--json']),
+        await compare(diff, tasks, edit, ['--json']),
       ) as Report;
       const lines = changes.map(({ name, old, new: current, host_set: set }) =>
         [name, old?.value ?? '-', current?.value ?? '-', sets[set]?.join()].join(' '),
@@ -169,6 +168,7 @@ describe('diff, task by task', () => {
 
   it('names a file of a role that one host can pass on to the others', async () => {
     const text = await compare(
+      diff,
       '{include_role: {name: r_small, vars_from: "{{ size }}"}}',
       ['roles/r_small/vars/small.yml', '3', '4'],
       [],
@@ -178,6 +178,7 @@ describe('diff, task by task', () => {
 
   it('follows a change into the templates of a loaded file', async () => {
     const text = await compare(
+      diff,
       '{include_vars: reading.yml}, ping: ',
       ['group_vars/all.yml', '1', '3'],
       [],
@@ -187,6 +188,7 @@ describe('diff, task by task', () => {
 
   it('prints a fact as it is written, because its result may hold a credential', async () => {
     const text = await compare(
+      diff,
       '{set_fact: {url: "{{ login }}@a"}}, ping: ',
       ['site.yml', '@a', '@b'],
       [],
@@ -195,7 +197,7 @@ describe('diff, task by task', () => {
   });
 });
 
-describe('diff, with a value that wins only in some versions of Ansible', () => {
+describeBothWays('diff, with a value that wins only in some versions of Ansible', (diff) => {
   const entry = '{role: inner, vars: {level: 2}}';
   const rows = [
     ['site.yml', `- {hosts: all, roles: [${entry}]}`],
@@ -203,20 +205,20 @@ describe('diff, with a value that wins only in some versions of Ansible', () => 
   ] as const;
   for (const [path, text] of rows)
     it(`names ${path} as not compared`, async () => {
-      const { write, system } = testRepository({
+      const files = {
         'inventory.yaml': 'hosts: [{name: a}]\n',
         'site.yml': '- {hosts: all, roles: [outer]}',
         'roles/inner/vars/main.yml': 'level: 1\n',
         'roles/inner/tasks/main.yml': '- debug: {var: level}\n',
         [path]: text,
-      });
-      write({ [path]: text.replace('2', '3') });
-      const { stdout } = await runCommandLine(system(), ['diff', '--playbook=site.yml']);
+      };
+      const edit = { [path]: text.replace('2', '3') };
+      const { stdout } = await diff(files, edit, ['--playbook=site.yml']);
       expect(stdout).to.include(`Not compared\n  ${path}  reaches 1 host: a`);
     });
 });
 
-describe('diff, with a value that is read through hostvars', () => {
+describeBothWays('diff, with a value that is read through hostvars', (diff) => {
   const rows = [
     [
       'its own play sees the change',
@@ -227,14 +229,14 @@ describe('diff, with a value that is read through hostvars', () => {
   ] as const;
   for (const [title, playbook] of rows)
     it(`shows the result on the other host if ${title}`, async () => {
-      const { write, system } = testRepository({
+      const files = {
         'inventory.yaml': 'hosts: [{name: a}, {name: b}]\n',
         'host_vars/a.yml': 'port: 1\n',
         'host_vars/b.yml': 'url: "x:{{ hostvars.a.port }}"\n',
         'site.yml': playbook,
-      });
-      write({ 'host_vars/a.yml': 'port: 2\n' });
-      const { stdout, exitCode } = await runCommandLine(system(), ['diff', '--playbook=site.yml']);
+      };
+      const edit = { 'host_vars/a.yml': 'port: 2\n' };
+      const { stdout, exitCode } = await diff(files, edit, ['--playbook=site.yml']);
       expect(exitCode).to.equal(1);
       expect(stdout.match(/^~ +(?:port|url) .*?→ \S+/gm)).to.deep.equal([
         '~ port  1 → 2',

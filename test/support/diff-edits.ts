@@ -1,0 +1,38 @@
+/** Runs `diff` on a project before and after an edit. */
+import { runCommandLine, type CommandOutput } from './command-line.js';
+import { memorySystem } from './memory-system.js';
+import { testRepository, type Files } from './repository.js';
+
+export type DiffEdit = (
+  files: Files,
+  edit: Files,
+  flags: readonly string[],
+) => Promise<CommandOutput>;
+
+/** Two copies in memory. The files of both have the names that they would have in a repository. */
+export const diffFolders: DiffEdit = async (files, edit, flags) => {
+  const copy = (folder: string, own: Files) =>
+    Object.entries(own).flatMap(([path, entry]) =>
+      entry === undefined ? [] : [[`${folder}/${path}`, entry] as const],
+    );
+  const entries = [...copy('/old', files), ...copy('/new', { ...files, ...edit })];
+  const system = memorySystem(Object.fromEntries(entries), { cwd: '/new' });
+  const run = await runCommandLine(system, ['diff', '/old', '/new', ...flags]);
+  return { ...run, stdout: run.stdout.replaceAll(/(?:\.\.)?\/old\//g, '') };
+};
+
+const diffWorkingTree: DiffEdit = (files, edit, flags) => {
+  const { write, system } = testRepository(files);
+  write(edit);
+  return runCommandLine(system(), ['diff', ...flags]);
+};
+
+/** Defines the same tests for both ways to compare. Mutation testing skips those "with Git". */
+export function describeBothWays(title: string, define: (diff: DiffEdit) => void): void {
+  describe(`${title}, in two folders`, () => {
+    define(diffFolders);
+  });
+  describe(`${title}, with Git`, () => {
+    define(diffWorkingTree);
+  });
+}
