@@ -68,16 +68,8 @@ function addChanges(
       ? { remaining: diff.changes, seen }
       : leaveToPlays(withoutResultsOfPlays(diff.changes, additions, sides.new), additions);
   const { changes: kept, reordered } = splitReorders(hide(parts.remaining));
-  const changes = [...kept, ...omitListed(kept, hide(parts.seen))];
-  const places = new Set(changes.flatMap(placesOf));
-  const unlisted = hide(inFiles).filter(
-    (change) => !placesOf(change).some((place) => places.has(place)),
-  );
-  // A file can reach plays in several ways.
-  for (const [first] of groupedBy(unlisted, (change) =>
-    [change.name, ...placesOf(change)].join('\n'),
-  ).values())
-    changes.push(first);
+  const listed = [...kept, ...omitListed(kept, hide(parts.seen))];
+  const changes = [...listed, ...omitShown(listed, hide(inFiles))];
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
     ...diff,
@@ -156,6 +148,32 @@ function withoutResultsOfPlays(
       return results.length === 0 ? [] : { ...value, results };
     });
     return derived.length === 0 ? rest : { ...rest, derived };
+  });
+}
+
+/**
+ * A change that only a file shows stays for the hosts for which nothing shows it yet, apart from added
+ * ones. A file can reach plays in several ways.
+ */
+function omitShown(listed: readonly Change[], inFiles: readonly Change[]): readonly Change[] {
+  const shown = new Map<string, Set<string>>();
+  const note = (key: string, { hosts = [] }: Change): void => {
+    const own = memo(shown, key, () => new Set());
+    for (const host of hosts) own.add(host);
+  };
+  for (const change of listed) for (const place of placesOf(change)) note(place, change);
+  const added = new Set(
+    listed.flatMap(({ subject, action, hosts = [] }) =>
+      subject === 'host' && action === 'added' ? hosts : [],
+    ),
+  );
+  return inFiles.flatMap((change) => {
+    const key = [change.name, ...placesOf(change)].join('\n');
+    const sets = [key, ...placesOf(change)].flatMap((own) => shown.get(own) ?? []);
+    const hosts = change.hosts?.filter((host) => ![added, ...sets].some((set) => set.has(host)));
+    note(key, change);
+    if (sets.length === 0) return change;
+    return hosts?.length ? { ...change, hosts } : [];
   });
 }
 

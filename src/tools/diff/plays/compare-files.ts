@@ -41,10 +41,13 @@ export function compareFiles(
     paths[key].map((path) => ({ path, ...parseShown(side, path) })),
   );
   const vars = mapBoth(parsed, (files) => files.flatMap(({ root }) => mapsOf(root)));
-  const unread = [
-    ...new Set([...parsed.old, ...parsed.new].flatMap(({ gap, path }) => (gap ? path : []))),
-  ];
-  const fileChanges = nameUnread(sides, { paths, hosts, cause }, unread);
+  // In two copies of a project, a file has two paths. The new one names it.
+  const unread = new Map(
+    [...parsed.old, ...parsed.new]
+      .filter(({ gap }) => gap)
+      .map(({ path }) => [basename(path), path]),
+  );
+  const fileChanges = nameUnread(sides, { paths, hosts, cause }, [...unread.values()]);
   // The values of one side say nothing if they may have moved into a file that cannot be read.
   if (fileChanges.length > 0) return { changes: fileChanges, differences: [] };
   const values = mapBoth(
