@@ -195,7 +195,7 @@ const listLoaded = oncePerObject((project: Project) => {
   const kinds = new Map<string, Definition['kind']>();
   const gaps: Gap[] = [];
   const references = listNamedFiles(project);
-  // A task with several names, as with `first_found`, needs only one of them.
+  // Of several names, as with `first_found` or a list in `vars_files`, only one is needed.
   const served = new Set(references.flatMap(({ paths, span }) => (paths.length > 0 ? span : [])));
   for (const { how, paths, span, text, isTemplated } of references) {
     const admitted = paths.filter((path) => files.admits(path));

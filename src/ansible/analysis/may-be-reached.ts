@@ -3,6 +3,7 @@
  * changes of a large project are then accounted for without `file-users.ts`.
  */
 import { basename, dirname, join, sep } from 'node:path';
+import { memo } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { looksLikePlaybook } from '../files/file-kind.js';
@@ -49,14 +50,20 @@ function listPossibleNamers(
   const words = name.match(/\p{L}{3,}|(?<![\p{L}\d])\p{L}+(?![\p{L}])/gu) ?? [];
   const hasWord = new RegExp(words.join('|'), 'u');
   const places = pathAndParents(path).filter((place) => place.startsWith(root + sep));
-  const folder = dirname(path);
+  const folders = pathAndParents(dirname(path));
   // Only in these folders does Ansible look for a name such as `{{ stage }}.yml`.
-  const isSearched =
+  const searched = new Map<string, boolean>();
+  const isSearched = (folder: string): boolean =>
     folder === root ||
     sources.some((source) => dirname(source) === folder) ||
     (system.listFolder(folder) ?? []).some(
       (other) => other === 'tasks' || isPlaybook(all, join(folder, other)),
     );
+  /** `{{ stage }}/{{ name }}.yml` starts one folder higher. */
+  const startsNear = (file: string, written: string): boolean =>
+    folders
+      .slice(0, written.split(`${wildcard}/`).length)
+      .some((folder) => dirname(file) === folder || memo(searched, folder, isSearched));
   return [...listReaders(all, root), ...sources].filter((file) => {
     const source = all.read(file, maxLength);
     if (file === path || !source.ok || !hasWord.test(source.value.text)) return false;
@@ -65,8 +72,7 @@ function listPossibleNamers(
       const isOpen = !isSpecific(tail);
       if (isOpen && (written.folders === undefined || !hasFixedText(tail.split(wildcard))))
         return false;
-      if (isOpen && !isSearched && dirname(file) !== folder && !written.path.includes('..'))
-        return false;
+      if (isOpen && !written.path.includes('..') && !startsNear(file, written.path)) return false;
       const pattern = (tail.startsWith('/') ? basename(tail) : tail).split(wildcard);
       return (mayNameFolder(written) && !isOpen ? places : [path]).some((place) =>
         fitsPattern(['', `/${pattern[0] ?? ''}`, ...pattern.slice(1)], place.replaceAll(sep, '/')),

@@ -39,18 +39,19 @@ export function listLoadedFiles(project: Project): readonly FileReference[] {
 export function listNamedFiles(project: Project): readonly FileReference[] {
   const reference = referenceMaker(project);
   const named = project.plays.flatMap((play) =>
-    itemsOf(nodeAt(play.node, 'vars_files'))
-      .flatMap(itemsOf)
-      .map((item) => {
+    // Alternatives share the span of their list, as the names of one task do.
+    itemsOf(nodeAt(play.node, 'vars_files')).flatMap((entry) =>
+      itemsOf(entry).map((item) => {
         const [text, place] = [
           textOf(item) ?? '',
           { project, folder: play.folder, file: item.source.path },
         ];
         return {
-          ...reference('vars_files', item, text, locate(place, 'vars', text)),
+          ...reference('vars_files', entry, text, locate(place, 'vars', text)),
           plays: [play],
         };
       }),
+    ),
   );
   const scopes = project.plays.flatMap((play) => listDistinctScopes(project, [play]));
   const included = [...groupedBy(scopes, keyOfFiles).values()].flatMap((alike) =>

@@ -1,12 +1,13 @@
 /** The definitions and uses of a variable in a whole project. */
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { findDefinitions } from '../../../src/ansible/analysis/definitions.js';
-import { findUses, isUsed } from '../../../src/ansible/analysis/uses.js';
+import { findDefinitions, findSetFor } from '../../../src/ansible/analysis/definitions.js';
+import { findUses, findWrittenUses, isUsed } from '../../../src/ansible/analysis/uses.js';
 import { openFiles } from '../../../src/ansible/files/files.js';
 import { lineOf, type Project } from '../../../src/ansible/playbooks/model.js';
 import { openProject } from '../../../src/ansible/playbooks/project.js';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
+import type { Source } from '../../../src/base/source/source.js';
 import { temporaryFolder } from '../../support/ansible.js';
 import { writeFiles, type Files } from '../../support/repository.js';
 
@@ -38,6 +39,28 @@ const uses: readonly Row[] = [
   ['a plugin', { 'action_plugins/a.py': 'task_vars["app_port"]\n' }, ['word']],
   ['`compose`', { 'c.yml': 'plugin: constructed\ncompose: {a: app_port}\n' }, ['name']],
   ['a task file named like documentation', { 'license.yml': '- when: app_port\n' }, ['name']],
+  [
+    'a template named like documentation',
+    { 'roles/a/templates/README.md': '{{ app_port }}' },
+    ['name'],
+  ],
+  [
+    'a file whose name only starts like it',
+    { 'README.j2': '{{ app_port }}', 'a.md.j2': '{{ app_port }}' },
+    ['name', 'name'],
+  ],
+  ['a condition in a .yaml file', { 'tasks/a.yaml': '- when: app_port\n' }, ['name']],
+  [
+    'a comment in a template of YAML',
+    { 'roles/a/templates/a.yml': '# {{ app_port }}\n' },
+    ['name'],
+  ],
+  ['a broken file', task('when: ["{{ app_port }}"'), ['name']],
+  [
+    'a typed inventory',
+    { 'inventory.yaml': 'hosts: [{name: a}]\nansible: {compose: {b: app_port}}\n' },
+    ['name'],
+  ],
   ['no definition', { 'group_vars/all.yml': 'app_port: 1 # {{ app_port }}\n' }, []],
   ['no longer name', template('{{ app_ports }} {{ my_app_port }}'), []],
   ['no documentation', { 'README.md': '{{ app_port }}\n' }, []],
@@ -80,6 +103,100 @@ const definitions: readonly Row[] = [
   ['a loop', task('{ping: {}, loop_control: {loop_var: app_port}}'), ['loop_var']],
   ['a block, once', task('{block: [ping: {}, ping: {}], vars: {app_port: 1}}'), ['task vars']],
   ['include_role', task('{include_role: {name: a}, vars: {app_port: 1}}'), ['role_entry_vars a']],
+  [
+    'a name without an extension',
+    { 'roles/a/defaults/main': 'app_port: 1\n', 'group_vars/b/c': 'app_port: 1\n' },
+    ['role_defaults a', 'group_vars b'],
+  ],
+  ['JSON in a role', { 'roles/a/vars/a.json': '{"app_port": 1}' }, ['role_vars a']],
+  [
+    'a name with an extension inside',
+    { 'host_vars/a.yml.org.yaml': 'app_port: 1\n' },
+    ['host_vars a.yml.org'],
+  ],
+  [
+    'a handler',
+    { 'roles/a/handlers/main.yml': '- {ping: {}, register: app_port}\n' },
+    ['register'],
+  ],
+  [
+    'a role outside `roles`',
+    {
+      'lib/a/defaults/main.yml': 'app_port: 1\n',
+      'lib/b/tasks/main': '[]',
+      'lib/b/vars/a.yml': 'app_port: 1\n',
+    },
+    ['role_defaults a', 'role_vars b'],
+  ],
+  [
+    'the `vars` beside a playbook',
+    {
+      'ops/site.yml': '- hosts: all\n',
+      'ops/tasks/main.yml': '[]',
+      'ops/vars/a.yml': 'app_port: 1\n',
+    },
+    ['file'],
+  ],
+  [
+    'a `vars` folder of no role',
+    {
+      'lib/tasks/main.yml.bak': '',
+      'lib/tasks/domain.yml': '',
+      'lib/vars/a.yaml': 'app_port: 1\n',
+    },
+    ['file'],
+  ],
+  [
+    'a loaded file among the files of a role',
+    { ...play('vars_files: [roles/a/files/a.yml]'), 'roles/a/files/a.yml': 'app_port: 1\n' },
+    ['vars_files'],
+  ],
+  [
+    'a loaded file with any extension',
+    { ...play('vars_files: [a.vars]'), 'a.vars': 'app_port: 1\n' },
+    ['vars_files'],
+  ],
+  [
+    'the files that a template may name',
+    {
+      ...play('vars_files: ["os/{{ a }}"]'),
+      'os/a.json': '{"app_port": 1}',
+      'os/b.yml.bak': 'app_port: 1\n',
+    },
+    ['vars_files'],
+  ],
+  ['a sample', { 'a.yml.sample': 'app_port: 1\n' }, ['file']],
+  [
+    'a typed inventory',
+    { 'inventory.yaml': 'hosts: [{name: a, vars: {app_port: 1}}]\n' },
+    ['inventory'],
+  ],
+  [
+    'a map that looks like an inventory',
+    { 'a.yml': 'db: {hosts: {a: }}\napp_port: 1\n' },
+    ['file'],
+  ],
+  [
+    'a linked file, once',
+    {
+      'a.yml': { linkTo: 'group_vars/b.yml' },
+      'group_vars/b.yml': 'app_port: 1\n',
+      'z.yml': { linkTo: 'group_vars/b.yml' },
+    },
+    ['group_vars b'],
+  ],
+  ['no option of a plugin', { 'c.yml': 'plugin: constructed\napp_port: 1\n' }, []],
+  [
+    'no backup',
+    {
+      'group_vars/a~': 'app_port: 1\n',
+      'group_vars/b/a.yml.bak': 'app_port: 1\n',
+      'roles/a/vars/a.yml.bak': 'app_port: 1\n',
+      'roles/a/tasks/a.bak': '- register: app_port\n',
+    },
+    [],
+  ],
+  ['no template', { 'templates/a.yml': 'app_port: 1\n', 'a.j2': '[all:vars]\napp_port=1\n' }, []],
   ['no key of a value', { 'group_vars/all.yml': 'a: {app_port: 1}\n' }, []],
   ['no argument of a module', task('uri: {app_port: 1}'), []],
   ['no file that a role copies', { 'roles/a/files/a.yml': 'app_port: 1\n' }, []],
@@ -91,6 +208,46 @@ const gaps: readonly (readonly [string, Files, readonly string[], readonly strin
   ['an encrypted file', { 'group_vars/all.yml': vault }, ['encrypted'], ['encrypted']],
   ['an encrypted key', { 'roles/a/files/a.key': vault }, [], []],
   ['a missing file of variables', play('vars_files: [a.yml]'), [], ['missing-file']],
+  [
+    'a missing playbook',
+    { 'a.yml': '- import_playbook: b.yml\n' },
+    ['missing-playbook'],
+    ['missing-playbook'],
+  ],
+  [
+    'a missing file of tasks',
+    play('tasks: [import_tasks: a.yml]'),
+    ['missing-file'],
+    ['missing-file'],
+  ],
+  ['a templated file of tasks', play('tasks: [include_tasks: "{{ a }}"]'), [], []],
+  ['a role of this program', play('roles: [inventory_script.core.services]'), [], []],
+  ['a templated file of variables', play('vars_files: ["os/{{ a }}.yml"]'), [], ['templated']],
+  [
+    'alternatives of which one exists',
+    { ...play('vars_files: [[a.yml, b.yml]]'), 'b.yml': '{}' },
+    [],
+    [],
+  ],
+  [
+    'an encrypted file without an extension',
+    { 'host_vars/a': vault },
+    ['encrypted'],
+    ['encrypted'],
+  ],
+  ['an encrypted template', { 'roles/a/templates/a.j2': vault }, ['encrypted'], []],
+  [
+    'an encrypted file of a role',
+    { 'roles/app/vars/main.yaml': vault },
+    ['encrypted'],
+    ['encrypted'],
+  ],
+  [
+    'encrypted files that are only copied',
+    { 'roles/app/files/a.yml': vault, 'a.j2.key': vault, 'a.yml.key': vault },
+    [],
+    [],
+  ],
   ['a broken file with the name', task('when: [app_port'), ['invalid'], ['invalid']],
   ['a broken file without it', task('when: [other'), [], []],
 ];
@@ -129,4 +286,64 @@ describe('the gaps of a question about a variable', () => {
       const answers = [findUses, findDefinitions].map((find) => find(open(files), 'app_port'));
       expect(answers.map((answer) => answer.gaps.map(({ kind }) => kind))).to.deep.equal(expected);
     });
+});
+
+describe('a question about a variable', () => {
+  it('searches the files of the inventory once, also outside the project', () => {
+    const text = 'a app_port=1 url="{{ app_port }}"\n';
+    const project = open({ hosts: text });
+    const sources: readonly Source[] = [
+      { path: join(project.root, 'hosts'), name: 'hosts', text },
+      { path: '/etc/a.ini', name: 'a.ini', text },
+      { path: '/etc/b.yml', name: 'b.yml', text: 'plugin: constructed\ncompose: {a: app_port}\n' },
+      { path: '/etc/c.ini', name: 'c.ini', text: `a url="{{ vars[kind ~ '_port'] }}"\n` },
+    ];
+    const { definitions } = findDefinitions(project, 'app_port', sources);
+    expect(definitions.map(({ span }) => lineOf(span))).to.deep.equal(['hosts:1', 'a.ini:1']);
+    expect(
+      findUses(project, 'app_port', sources).uses.map(({ span }) => lineOf(span)),
+    ).to.deep.equal(['hosts:1', 'a.ini:1', 'b.yml:2', 'c.ini:1']);
+  });
+
+  it('lists a line once although a lookup in it may read anything', () => {
+    const project = open(
+      template(
+        "{{ app_port ~ lookup('vars', a) }}\n{{ lookup('vars', a) }}\n{{ lookup('template', a) }}",
+      ),
+    );
+    const lines = findUses(project, 'app_port').uses.map(
+      ({ how, span }) => `${how} ${lineOf(span)}`,
+    );
+    expect(lines).to.deep.equal([
+      'name roles/app/templates/a.j2:1',
+      'computed roles/app/templates/a.j2:2',
+    ]);
+  });
+
+  it('finds the written uses without the files that compute names', () => {
+    const project = open({ ...template("{{ vars[kind ~ '_port'] }}"), ...task('when: app_port') });
+    expect(findWrittenUses(project, 'app_port').map(({ how }) => how)).to.deep.equal(['name']);
+  });
+
+  it('finds the keys that may be meant for a host', () => {
+    const paths = [
+      'group_vars/db',
+      'host_vars/a/b.yml',
+      'host_vars/b.yml',
+      'etc/a.yaml',
+      'etc/a.yml.bak',
+      'templates/a.yml',
+    ];
+    const project = open({
+      ...Object.fromEntries(paths.map((path) => [path, 'app_port: 1\n'])),
+      'etc/b.yml': 'a: 1\napp_port: 1\n',
+      'etc/c.yml': 'a:\n  app_port: 1\n',
+    });
+    expect(findSetFor(project, 'app_port', 'a').map(lineOf)).to.deep.equal([
+      'group_vars/db:1',
+      'host_vars/a/b.yml:1',
+      'etc/a.yaml:1',
+      'etc/b.yml:2',
+    ]);
+  });
 });
