@@ -118,13 +118,13 @@ function settersOf(project: Project, name: string | undefined): StepFilter {
   }));
 }
 
-function listNames(task: Task): readonly string[] {
+const listNames = oncePerObject((task: Task): readonly string[] => {
   const registered = textOf(nodeAt(task.node, 'register'));
   return [
     ...(task.action === 'set_fact' ? listAssigned(task).map(({ key }) => key) : []),
     ...(registered === undefined ? [] : [registered]),
   ];
-}
+});
 
 const asPossible = oncePerObject((source: VarsSource): VarsSource =>
   source.condition === undefined ? { ...source, condition: ifItRuns } : source,

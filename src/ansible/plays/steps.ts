@@ -63,13 +63,15 @@ const roleArguments = ['name', 'role', 'tasks_from', 'handlers_from', 'vars_from
 
 /** Whether a template decides what a step leads to. */
 export function hasTemplatedName({ task }: Step): boolean {
-  if (task === undefined) return false;
-  if (includesTasks(task)) return isTemplated(nameOfFile(task));
-  return (
-    task.action.endsWith('_role') &&
-    roleArguments.some((key) => isTemplated(textOf(nodeAt(task.args, key)) ?? ''))
-  );
+  return task !== undefined && namesByTemplate(task);
 }
+
+const namesByTemplate = oncePerObject((task: Task): boolean =>
+  includesTasks(task)
+    ? isTemplated(nameOfFile(task))
+    : task.action.endsWith('_role') &&
+      roleArguments.some((key) => isTemplated(textOf(nodeAt(task.args, key)) ?? '')),
+);
 
 /** Whether a step includes a role in public. Whichever role any host names then reaches all hosts. */
 export function exposesRole({ task, play }: Step): boolean {
