@@ -13,6 +13,8 @@ export interface NameIndex {
    * too many, but never too few. Documentation does not count.
    */
   list(name: string, test: TextTest): readonly string[];
+  /** Every word of those files. */
+  listWords(): Iterable<string>;
 }
 
 const documentation = /^(?:README|LICENSE|CHANGELOG)(?:\.txt)?$|\.(?:md|rst|adoc)$/;
@@ -25,11 +27,12 @@ export const indexNames = oncePerObject((project: Project): NameIndex => {
     const source = project.files.all.read(path, maxLength);
     return source.ok && !isVaultText(source.value.text) ? source.value.text : undefined;
   });
-  const search = wordSearcher(texts.map((text) => text ?? ''));
+  const { search, listWords } = wordSearcher(texts.map((text) => text ?? ''));
   const passing = oncePerObject((test: TextTest) =>
     texts.flatMap((text, index) => (text === undefined || test(text) ? index : [])),
   );
   return {
+    listWords,
     list: (name, test) =>
       [...new Set([...search(name), ...passing(test)])]
         .sort((a, b) => a - b)

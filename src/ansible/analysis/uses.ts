@@ -42,8 +42,12 @@ export function findUses(project: Project, name: string, inventory: readonly Sou
 }
 
 /** The uses in the files that have the name, which include all certain ones. Parses no other file. */
-export function findWrittenUses(project: Project, name: string): readonly Use[] {
-  return [...searchFiles(project, name, [], computesNothing)].flatMap(({ uses }) => uses);
+export function findWrittenUses(
+  project: Project,
+  name: string,
+  inventory: readonly Source[] = [],
+): readonly Use[] {
+  return [...searchFiles(project, name, inventory, computesNothing)].flatMap(({ uses }) => uses);
 }
 
 /** Whether a use has the name, or a part of it. Files are parsed only up to the first. */

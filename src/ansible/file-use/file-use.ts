@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { once, memo } from '../../base/data/memo.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { lineOf, type Project } from '../playbooks/model.js';
-import { canCreate, listCreated } from '../playbooks/run-time.js';
+import { lineOf, type Play, type Project } from '../playbooks/model.js';
+import { canCreate, listCreated, runsBefore } from '../playbooks/run-time.js';
 import { type VarsFolder, varsKinds } from '../vars-files/vars-folder.js';
 import { findFileReaders, type FileReader } from './file-readers.js';
 import { findOtherInventories, type OtherInventory } from './other-inventories.js';
@@ -32,12 +32,15 @@ export interface FileUse {
   hasVarsPlugins(): boolean;
   /** What reads a file by its path. */
   findReader(path: string): FileReader | undefined;
-  /** Whether a play can create this group or host, or add hosts to the group. */
-  findCreator(kind: VarsFolder['kind'], name: string): Use | undefined;
+  /** Whether a play can create this group or host, or add hosts to the group. With `users`, a task whose
+   * names cannot be read counts only if it can run before one of these plays. */
+  findCreator(kind: VarsFolder['kind'], name: string, users?: readonly Play[]): Use | undefined;
   /** The groups or hosts that tasks create under a name that is written down. */
   listCreatedNames(kind: VarsFolder['kind']): readonly string[];
   /** Whether the project expects a name from an inventory that is generated, or kept elsewhere. */
   findExpectation(name: string): Use | undefined;
+  /** The part of that which the files of tools such as Vagrant and Terraform show. */
+  findProvisioner(name: string): Use | undefined;
   /** Whether another inventory that reads the folder has this group or host. */
   findInOthers(folder: string, name: string): Use | undefined;
   /** The inventory that reads the folder, but is taken for the source of an import; see `importedHosts`. */
@@ -66,7 +69,11 @@ export function openFileUse(
   const project = openWholeProject(files, sources, playbooks);
   const text = openProjectText(project);
   const listOthers = findOtherInventories(project, sources, importedHosts);
-  const expected = once(() => listExpectedNames(project, text));
+  const findInPlays = nameFinder(() => [
+    ...project.plays.flatMap(({ node }) => nodeAt(node, 'hosts') ?? []),
+    ...text.findLines(/\binventory_hostname\w* *[=!]=|\bin +group_names\b/),
+  ]);
+  const findProvisioner = nameFinder(() => text.findLines(/\w/, provisioning));
   const created = once(() => listCreated(project));
   const listAll = findOtherInventories(project, [], []);
   const use: FileUse = {
@@ -80,10 +87,12 @@ export function openFileUse(
       );
     }),
     findReader: findFileReaders(project, text),
-    findCreator(kind, name) {
+    findCreator(kind, name, users) {
       const tasks = created().filter((task) => `${task.kind}_vars` === kind);
       const certain = tasks.find((task) => canCreate(task, name));
-      const task = certain ?? tasks.find(({ isOpen }) => isOpen);
+      const isEarlier = (play: Play): boolean =>
+        users?.some((user) => runsBefore(project, play, user)) ?? true;
+      const task = certain ?? tasks.find(({ isOpen, play }) => isOpen && isEarlier(play));
       return (
         task && {
           isCertain: task === certain,
@@ -95,10 +104,8 @@ export function openFileUse(
       created()
         .flatMap((task) => (`${task.kind}_vars` === kind ? task.patterns : []))
         .flatMap((parts) => (parts.length === 1 ? parts : [])),
-    findExpectation(name) {
-      const span = expected().get(name);
-      return span && { isCertain: false, reason: `${lineOf(span)} gets it from another inventory` };
-    },
+    findExpectation: (name) => findInPlays(name) ?? findProvisioner(name),
+    findProvisioner,
     findReplaced: (folder) => listOthers(folder).replaced?.source.name,
     findInOthers: (folder, name) => findProvider(listOthers(folder).others, folder, name),
     narrowTo: (source) => ({
@@ -151,15 +158,16 @@ function openWholeProject(
 /** These tools generate an inventory. */
 const provisioning = /(?:Vagrantfile|molecule\.yml|\.(?:hcl|tf))$/;
 
-/** The words in the patterns of plays, in conditions on hosts and groups, and in the files of provisioning tools. */
-function listExpectedNames(project: Project, text: ProjectText): ReadonlyMap<string, Span> {
-  const lines = [
-    ...project.plays.flatMap(({ node }) => nodeAt(node, 'hosts') ?? []),
-    ...text.findLines(/\binventory_hostname\w* *[=!]=|\bin +group_names\b/),
-    ...text.findLines(/\w/, provisioning),
-  ];
-  const names = new Map<string, Span>();
-  for (const line of lines)
-    for (const word of textAt(line).match(/[\p{L}\w.-]+/gu) ?? []) memo(names, word, () => line);
-  return names;
+/** Returns a function that finds a name among the words of some lines. */
+function nameFinder(listLines: () => readonly Span[]): (name: string) => Use | undefined {
+  const listNames = once(() => {
+    const names = new Map<string, Span>();
+    for (const line of listLines())
+      for (const word of textAt(line).match(/[\p{L}\w.-]+/gu) ?? []) memo(names, word, () => line);
+    return names;
+  });
+  return (name) => {
+    const span = listNames().get(name);
+    return span && { isCertain: false, reason: `${lineOf(span)} gets it from another inventory` };
+  };
 }

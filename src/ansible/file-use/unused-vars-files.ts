@@ -25,6 +25,8 @@ export interface OwnerNames {
 export interface UnusedFile extends Diagnostic {
   /** The group or host that the file is for, if it is certain that there is none. */
   readonly missingOwner?: string;
+  /** The same, also if it is not certain. */
+  readonly owner?: string;
 }
 
 interface Search {
@@ -104,7 +106,10 @@ function checkOwnerless(
       ? `\`${span.source.name}\` is unused: there is no ${kind} \`${name}\`, so no host gets its values`
       : `\`${span.source.name}\` may be unused: there is no ${kind} \`${name}\`, unless ${doubt}`;
   const help = adviseOwner(name, kind, similar, owners);
-  const finding = diagnostic('import/unused-vars-file', span, message, { help });
+  const finding = {
+    ...diagnostic('import/unused-vars-file', span, message, { help }),
+    owner: name,
+  };
   return [
     doubt === undefined ? { ...finding, missingOwner: name } : { ...finding, severity: 'hint' },
   ];

@@ -6,6 +6,7 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 
 export interface Spellings {
   readonly nameInAnsible: (name: string) => string;
+  readonly nameInInventory: (name: string) => string;
   /**
    * Spells the variables of a layer as the inventory does. `api-token` in a file does not override the
    * inventory's `api-token`, and no template can name it, so it is dropped.
@@ -30,6 +31,7 @@ export function findSpellings({ vars, tags, hosts, ansible }: Inventory): Spelli
   });
   return {
     nameInAnsible: (name) => inAnsible.get(name) ?? name,
+    nameInInventory: (name) => inInventory.get(name) ?? name,
     respell: (layer) => (inAnsible.size === 0 ? layer : respell(layer)),
   };
 }

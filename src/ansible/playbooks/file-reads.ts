@@ -222,6 +222,16 @@ const expressionKeys: ReadonlySet<string> = new Set([
   'var',
 ]);
 
+/** Without a `root`, the whole file is one template. */
+export function visitCodeOfFile(
+  source: Source,
+  root: Node | undefined,
+  visit: Collector['scan'],
+): void {
+  if (root === undefined) visit(wholeText(source), 'template');
+  else visitCode(root, visit);
+}
+
 /** Calls `visit` for each string that Ansible may evaluate. */
 function visitCode(root: Node, visit: Collector['scan']): void {
   walkNodes(root, (node, entry) => {

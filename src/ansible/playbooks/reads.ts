@@ -67,18 +67,22 @@ function scanIf({ files }: Project, path: string, test: TextTest): Reads | undef
 /** Whether some play may read the inventory's own value, past the variables of plays and roles. */
 export function mayReadThroughHostvars(project: Project, name: string): boolean {
   const test = (text: string): boolean => text.includes('hostvars') && mayRead(name)(text);
-  return listDistinctScopes(project)
-    .flatMap((scope) => [
-      scope.play.node.source.path,
-      ...listTaskFiles(project, scope),
-      ...listOtherFiles(project, scope),
-    ])
-    .some((path) =>
-      scanIf(project, path, test)
-        ?.find(name)
-        .some(({ how }) => how !== 'name'),
-    );
+  return listFilesOfPlays(project).some((path) =>
+    scanIf(project, path, test)
+      ?.find(name)
+      .some(({ how }) => how !== 'name'),
+  );
 }
+
+/** The playbooks, and the tasks, templates and variables of their plays and roles. */
+export const listFilesOfPlays = oncePerObject((project: Project): readonly string[] => {
+  const paths = listDistinctScopes(project).flatMap((scope) => [
+    scope.play.node.source.path,
+    ...listTaskFiles(project, scope),
+    ...listOtherFiles(project, scope),
+  ]);
+  return [...new Set(paths)];
+});
 
 /** The reads in the files of a scope that hold no tasks: its templates and variables. */
 export function listReadsInFiles(

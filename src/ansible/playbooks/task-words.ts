@@ -22,7 +22,7 @@ const playsNaming = oncePerObject((project: Project) => {
       for (const text of new Set(listTexts(project, play))) memo(byText, text, () => []).push(play);
     const texts = [...byText.keys()];
     const encrypted = texts.filter(isVaultText).flatMap((text) => byText.get(text) ?? []);
-    return { search: wordSearcher(texts), plays: [...byText.values()], encrypted };
+    return { search: wordSearcher(texts).search, plays: [...byText.values()], encrypted };
   });
   const answers = new Map<string, ReadonlySet<Play> | undefined>();
   const find = (name: string): ReadonlySet<Play> | undefined => {

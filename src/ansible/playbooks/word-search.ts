@@ -19,8 +19,13 @@ export function hasWord(text: string, name: string): boolean {
 /** Splitting the texts into words takes about as long as this many searches. */
 const maxSearches = 30;
 
-/** Returns a function that lists the indexes of the texts with a word. Both ways give the same list. */
-export function wordSearcher(texts: readonly string[]): (name: string) => readonly number[] {
+export interface WordSearch {
+  /** The indexes of the texts with a word. Both ways give the same list. */
+  readonly search: (name: string) => readonly number[];
+  readonly listWords: () => Iterable<string>;
+}
+
+export function wordSearcher(texts: readonly string[]): WordSearch {
   const byWord = once(() => {
     const indexes = new Map<string, number[]>();
     for (const [index, text] of texts.entries())
@@ -28,8 +33,9 @@ export function wordSearcher(texts: readonly string[]): (name: string) => readon
     return indexes;
   });
   let searches = 0;
-  return (name) =>
+  const search: WordSearch['search'] = (name) =>
     ++searches > maxSearches && /^\w+$/.test(name)
       ? (byWord().get(name) ?? [])
       : texts.flatMap((text, index) => (hasWord(text, name) ? index : []));
+  return { search, listWords: () => byWord().keys() };
 }

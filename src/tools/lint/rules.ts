@@ -12,6 +12,7 @@ import { findMissingTemplates } from './missing-templates.js';
 import { findMixedScripts } from './mixed-scripts.js';
 import { findNamedJumpHosts } from './named-jump-hosts.js';
 import { findOverriddenByPlay } from './plays/overridden-by-play.js';
+import { findUnmatchedNames } from './plays/unmatched-names.js';
 import { findUnreadPlayFiles } from './plays/unread-parts.js';
 import { findUnreadVariables } from './plays/unread-variables.js';
 import { findLosingValues } from './precedence/lint-values.js';
@@ -20,6 +21,8 @@ import { findSameAddresses } from './same-address.js';
 import { findUnusedSecretSources } from './secret-sources.js';
 import { findSharedValues } from './shared-values.js';
 import { findSimilarKeys } from './similar-keys.js';
+import { findSelfReferences } from './templates/self-references.js';
+import { findUndefinedVariables } from './templates/undefined-variables.js';
 import { findUnknownNames } from './unknown-names.js';
 import { findUnreadReferences } from './unread-references.js';
 import { findUnsetVariables } from './unset-variables.js';
@@ -29,7 +32,7 @@ import { findDoubtfulSettings } from './written/doubtful-settings.js';
 import { findDuplicateKeys } from './written/duplicate-keys.js';
 import { findIgnoredPorts } from './written/ignored-ports.js';
 import { findMisreadLines } from './written/ini-values.js';
-import { findUnreadFiles, findUnusedFiles } from './written/vars-files.js';
+import { findUnreadFiles } from './written/vars-files.js';
 
 export type LintInputs = Partial<ProjectInputs> & { readonly typed?: Linted | undefined };
 
@@ -66,7 +69,7 @@ export const lintRules: readonly LintRule[] = [
     findNamedJumpHosts,
     findForeignTemplates,
   ].map((find) => rule(['typed'], find)),
-  rule(['files', 'hosts'], findUnusedFiles),
+  rule(['files', 'hosts'], findUnmatchedNames),
   rule(['files', 'hosts'], findIgnoredPorts),
   rule(['files'], findMisplacedPriorities),
   rule(['files', 'hosts'], findOutrankedPriorities),
@@ -75,6 +78,8 @@ export const lintRules: readonly LintRule[] = [
   rule(['files', 'hosts'], findLosingValues),
   rule(['files', 'hosts', 'playbooks'], findOverriddenByPlay),
   rule(['files', 'playbooks'], findUnreadVariables),
+  rule(['files', 'hosts'], findSelfReferences),
+  rule(['files', 'hosts'], findUndefinedVariables),
   rule(['files'], findUnreadPlayFiles),
   rule(['files'], findDoubtfulSettings),
   rule(['files'], findUnreadFiles),

@@ -70,6 +70,9 @@ export function* runRules(
 const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/overridden-by-play',
   'lint/unread-variable',
+  'lint/unmatched-name',
+  'lint/self-reference',
+  'lint/undefined-variable',
 ];
 
 const needingFiles: readonly (Code | undefined)[] = ['import/replaced-map'];

@@ -34,7 +34,9 @@ const covered = [
   normalizeCodes(printed('hosts')),
   // Test tables cover the codes that need a network, a broken disk or a conflicting file.
   ...readdirSync(tests, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.test.ts') || name.startsWith('fixtures/transcripts/'))
+    .filter(
+      (name) => /(?:\.test|-rows)\.ts$/.test(name) || name.startsWith('fixtures/transcripts/'),
+    )
     .map((name) => normalizeCodes(readFileSync(join(tests, name), 'utf8'))),
 ].join('\n');
 

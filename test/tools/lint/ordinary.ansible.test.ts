@@ -169,7 +169,7 @@ const mistakes: readonly LintRow[] = [
   [
     'comments in :vars',
     {
-      hosts: `${web}[web:vars]\na=x # one\nb=1 # two\nc="x # y"\nd=x#y\ne="x" ; three\nf={{ x | split(' #') }}\n`,
+      hosts: `${web}[web:vars]\na=x # one\nb=1 # two\nc="x # y"\nd=x#y\ne="x" ; three\nf={{ a | split(' #') }}\n`,
     },
     ['hosts:4 warning lint/comment-in-value: `a`', 'hosts:8 warning lint/comment-in-value: `e`'],
   ],

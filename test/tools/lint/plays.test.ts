@@ -166,20 +166,25 @@ const reads = (text: string): Files => ({ ...misspelled, 'roles/app/templates/a.
 const unread: readonly LintRow[] = [
   ['a typo', misspelled, [typo]],
   [
+    'a name without a twin',
+    inventory('app_threads: 1'),
+    ['inventory.yaml:2 warning lint/unread-variable: named like the variables of the role `app`'],
+  ],
+  [
     'a typo beside a missing role',
     { ...misspelled, ...site('roles: [app, acme.mail]') },
     [typo, 'site.yml:1 hint lint/not-checked: `acme.mail`'],
   ],
   [
     'the prefix of a missing role',
-    { ...misspelled, ...site('roles: [app, acme.app-server]') },
+    { ...inventory('app_threads: 1'), ...site('roles: [app, acme.app-server]') },
     ['site.yml:1 hint lint/not-checked: `acme.app-server`'],
   ],
   ['the role for services', site('roles: [app, inventory_script.core.services]'), []],
   ['another prefix', inventory('relay_host: a'), []],
   [
     'a role with too few defaults',
-    { ...misspelled, 'roles/app/defaults/main.yml': 'app_port: 1\napp_user: a\n' },
+    { ...inventory('app_threads: 1'), 'roles/app/defaults/main.yml': 'app_port: 1\napp_user: a\n' },
     [],
   ],
   [
@@ -203,7 +208,7 @@ const unread: readonly LintRow[] = [
     'an ignore comment',
     {
       'inventory.yaml':
-        'hosts:\n  # inventory-script: ignore lint/unread-variable\n  - {name: web1, vars: {app_prot: 1}}\n',
+        'hosts:\n  # inventory-script: ignore lint/unread-variable\n  - {name: web1, tags: [web], vars: {app_prot: 1}}\ntags: {web: {}}\n',
     },
     [],
   ],

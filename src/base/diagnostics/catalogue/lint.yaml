@@ -355,8 +355,8 @@ lint/overridden-by-play:
 
 lint/unread-variable:
   cause: >-
-    A variable is named like those of a role, but nothing in the project reads it. If it is misspelled, or the role has
-    renamed it, the role's default stays in force.
+    Nothing in the project reads a variable, although it is named like those of a role, or almost like one that is read. If
+    it is misspelled, or the role has renamed it, the default stays in force.
   example:
     inventory.yaml: |
       hosts: [{name: web1, vars: {app_prot: 8080}}]
@@ -371,6 +371,49 @@ lint/unread-variable:
   corrected:
     inventory.yaml: |
       hosts: [{name: web1, vars: {app_port: 8080}}]
+
+lint/unmatched-name:
+  cause: >-
+    A pattern, `groups[…]` or `in group_names` names a group or host that the inventory lacks and no task creates. The
+    inventory has almost the same name, so one of the two is probably misspelled.
+  example:
+    inventory.yaml: |
+      tags: {databse: {}}
+      hosts: [{name: db1, tags: [databse]}]
+    site.yml: |
+      - {hosts: database, tasks: []}
+  fix: >-
+    Correct the name in the inventory or in the play. If the group is optional, declare it without hosts.
+  corrected:
+    inventory.yaml: |
+      tags: {database: {}}
+      hosts: [{name: db1, tags: [database]}]
+
+lint/self-reference:
+  cause: >-
+    A value reads its own variable, directly or through others. Ansible evaluates it only when a task reads it, so it never
+    sees the value that it replaces, and the task fails.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {packages: "{{ packages + ['nginx'] }}"}}]
+  fix: >-
+    Give one of the two values another name.
+  corrected:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {base_packages: [git], packages: "{{ base_packages + ['nginx'] }}"}}]
+
+lint/undefined-variable:
+  cause: >-
+    A value of the inventory needs a variable that no file, task or fact sets for the host. It is a warning if another
+    environment sets it, or if a similar variable is never read. Otherwise it is a hint, because it may come from `-e`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {shop_java_version: 21, shop_home: "/opt/{{ java_version }}"}}]
+  fix: >-
+    Correct the name, or set the variable. If it is to come from `-e`, add the filter `mandatory`.
+  corrected:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {shop_java_version: 21, shop_home: "/opt/{{ shop_java_version }}"}}]
 
 lint/duplicate-key:
   cause: >-

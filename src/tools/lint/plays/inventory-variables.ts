@@ -20,6 +20,10 @@ const writtenKinds: ReadonlySet<Layer['kind']> = new Set([
   'host_vars',
 ]);
 
+export function isWrittenByUser({ kind }: Layer): boolean {
+  return writtenKinds.has(kind);
+}
+
 /** Lists each place once, however many hosts it applies to. */
 export function listVariables(
   files: LintedFiles,
@@ -32,7 +36,7 @@ export function listVariables(
   ]);
   const variables = new Map<string, Variable>();
   for (const layer of layers)
-    for (const entry of writtenKinds.has(layer.kind) ? layer.vars.entries : [])
+    for (const entry of isWrittenByUser(layer) ? layer.vars.entries : [])
       memo(variables, identifyEntry(entry), () => ({
         name: nameInAnsible?.(entry.key) ?? entry.key,
         layer,

@@ -1,8 +1,8 @@
-/** For each scope of each play: its hosts, and the variables that the play puts above theirs. */
+/** For each scope of each play: its hosts, and the variables that the play puts below and above theirs. */
 import { foldValue } from '../../../ansible/layers/fold.js';
 import { openPlays } from '../../../ansible/plays/open-plays.js';
 import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
-import { playVarsReader, type PlayVars } from '../../../ansible/plays/play-vars.js';
+import { playVarsReader, type ScopeVars } from '../../../ansible/plays/play-vars.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import type { PlayHost } from '../../../ansible/plays/play-host.js';
 import { rankGroups } from '../../../ansible/vars-files/precedence.js';
@@ -11,11 +11,9 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 
-export interface ScopeView {
+export interface ScopeView extends ScopeVars {
   readonly scope: TaskScope;
-  /** Lowest first. */
-  readonly above: readonly PlayVars[];
-  /** The hosts that get `above`, if the play applies to them. */
+  /** The hosts that get these variables, if the play applies to them. */
   readonly hosts: readonly HostLayers[];
   /** Those to which it certainly applies. */
   readonly certain: readonly HostLayers[];
@@ -49,7 +47,7 @@ export function scopeViewer(
     for (const play of project.plays)
       for (const scope of contentsOf(project, play).scopes)
         for (const { sample, hosts, certain } of sortHosts(play))
-          yield { scope, hosts, certain, above: readVars(scope, sample).above };
+          yield { scope, hosts, certain, ...readVars(scope, sample) };
   };
 }
 

@@ -1,12 +1,10 @@
 /**
- * Finds variables that are named like those of an installed role, but that nothing in the project
- * reads. Such a name is usually misspelled, or the role has renamed it.
+ * Finds variables that nothing in the project reads, although they are named like those of an installed
+ * role, or have a twin that is read. Such a name is usually misspelled, or the role has renamed it.
  */
 import { listRoles, readDefaults } from '../../../ansible/playbooks/all-files.js';
-import { isUsed } from '../../../ansible/analysis/uses.js';
 import type { Project, Role } from '../../../ansible/playbooks/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo, once } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
@@ -15,8 +13,8 @@ import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { asHint } from '../seriousness.js';
-import { holdsAnchor } from '../removal-edits.js';
-import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
+import { openTwinCheck } from './misspelled-variables.js';
+import { firstWord, missingRoleTester, unreadTester } from './unread-tests.js';
 
 interface RoleNames {
   readonly role: Role;
@@ -24,7 +22,6 @@ interface RoleNames {
 }
 
 const minPrefixed = 3;
-const minRelatedLength = 4;
 
 export function findUnreadVariables(
   files: LintedFiles,
@@ -35,51 +32,29 @@ export function findUnreadVariables(
   const variables = listVariables(files, hosts);
   const groups = [
     ...(hosts?.inventory.listGroups() ?? []).map(({ name }) => name),
-    ...variables.flatMap(({ layer }) => (layer.kind === 'group_vars' ? (layer.name ?? []) : [])),
+    ...files.listLayers().flatMap(({ kind, name }) => (kind === 'group_vars' ? (name ?? []) : [])),
   ];
-  const { installed, missing } = listRoles(project);
-  const wordsOfMissing = missing.flatMap((name) => name.toLowerCase().match(/[a-z\d]+/g) ?? []);
+  const groupNames = new Set(groups.map((name) => name.replaceAll('-', '_')));
+  const isUnread = unreadTester(files);
   const byPrefix = groupedBy(
-    installed.map((role): RoleNames => ({
+    listRoles(project).installed.map((role): RoleNames => ({
       role,
       defaults: readDefaults(project, role).map(({ key }) => key),
     })),
     ({ defaults }) => findPrefix(defaults),
   );
-  const groupNames = new Set(groups.map((name) => name.replaceAll('-', '_')));
-  // A lookup makes a map of a file, and may use all its keys.
-  const lookedUp = once(
-    () =>
-      new Set(
-        listLoadedFiles(project).flatMap(({ how, paths }) => (how === 'lookup' ? paths : [])),
-      ),
-  );
-  const isCopied = ({ entry }: Variable): boolean =>
-    holdsAnchor(entry) || lookedUp().has(project.files.system.realPath(entry.source.path));
-  const verdicts = new Map<string, boolean>();
-  const isUnread = (name: string): boolean =>
-    !wordsOfMissing.some((word) => isRelated(word, firstWord(name).toLowerCase())) &&
-    !name.startsWith('ansible_') &&
-    !startsWithGroup(name, groupNames) &&
-    !isUsed(project, name, files.sources);
+  const isOfMissingRole = missingRoleTester(project);
+  const checkTwins = openTwinCheck(files, hosts, variables, isUnread);
   return variables.flatMap((variable) => {
     const { name } = variable;
     const roles = name.includes('_') ? byPrefix.get(firstWord(name)) : undefined;
-    if (roles === undefined || !memo(verdicts, name, isUnread) || isCopied(variable)) return [];
+    if (roles === undefined || isOfMissingRole(name) || startsWithGroup(name, groupNames))
+      return checkTwins(variable);
+    if (!isUnread(variable)) return [];
     const finding = report(variable, roles);
     // Without an inventory, any name may start with that of a group.
     return hosts === undefined ? { ...finding, diagnostic: asHint(finding.diagnostic) } : finding;
   });
-}
-
-/** The role `rabbitmqserver` may use the prefix `rabbitmq`, and the role `tomcat` the prefix `tomcat7`. */
-function isRelated(word: string, prefix: string): boolean {
-  const [short, long] = word.length < prefix.length ? [word, prefix] : [prefix, word];
-  return short === long || (short.length >= minRelatedLength && long.startsWith(short));
-}
-
-function firstWord(name: string): string {
-  return name.split('_', 1)[0] ?? '';
 }
 
 /** The word with which at least three, and at least half, of the defaults start. */

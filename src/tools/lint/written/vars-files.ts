@@ -1,26 +1,11 @@
-/** Finds the variables files that nothing reads, and those that `lint` could not read. */
-import { findUnusedVarsFiles } from '../../../ansible/file-use/unused-vars-files.js';
+/** Finds the variables files that `lint` could not read. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { counted } from '../../../base/text/counted.js';
 import { someNames } from '../../../base/text/some-names.js';
-import { plain } from '../finding.js';
-import type { LintedFiles, LintedHosts } from '../inputs.js';
+import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-
-export function findUnusedFiles(
-  { use, folders }: LintedFiles,
-  { inventory, findUnread }: LintedHosts,
-): readonly Foldable[] {
-  if (folders.length === 0) return [];
-  const owners = {
-    group_vars: new Set(['all', ...inventory.listGroups().map(({ name }) => name)]),
-    host_vars: new Set(inventory.listHosts()),
-    findUnread,
-  };
-  return findUnusedVarsFiles(use, folders, owners).map(plain);
-}
 
 /** An encrypted file and a plugin that was not run are limits of this check, and not faults of the project. */
 export function findUnreadFiles({ use, listUnread }: LintedFiles): readonly Foldable[] {

@@ -1,0 +1,55 @@
+/**
+ * Twins are names that are one edit apart: a character is added, left out or changed, or two neighbours are
+ * swapped. A changed digit makes no twin, since `db1` and `db2` are alike on purpose.
+ */
+import { memo } from '../data/memo.js';
+
+/** Longer names have no twins, so that the work stays linear. */
+const maxLength = 250;
+
+export function areTwins(first: string, second: string): boolean {
+  const [short, long] = first.length <= second.length ? [first, second] : [second, first];
+  if (first === second || long.length - short.length > 1) return false;
+  let at = 0;
+  while (short[at] === long[at]) at++;
+  if (short.length < long.length) return short.slice(at) === long.slice(at + 1);
+  const [one = '', other = ''] = [short[at], long[at]];
+  if (short.slice(at + 1) === long.slice(at + 1)) return !/\d/.test(one + other);
+  return short.slice(at) === `${one}${other}${long.slice(at + 2)}` && long[at + 1] === one;
+}
+
+/** The twins of each name among the words, of which there may be millions. Names without one are left out. */
+export function findTwins(
+  names: Iterable<string>,
+  words: Iterable<string>,
+): ReadonlyMap<string, ReadonlySet<string>> {
+  const [ends, byRest] = [new Set<string>(), new Map<string, Set<string>>()];
+  for (const name of names) {
+    if (name.length > maxLength) continue;
+    for (const length of [name.length - 1, name.length, name.length + 1])
+      for (const end of listEnds(name, length)) ends.add(end);
+    for (const rest of listRests(name)) memo(byRest, rest, () => new Set()).add(name);
+  }
+  const twins = new Map<string, Set<string>>();
+  for (const word of ends.size === 0 ? [] : words) {
+    if (!listEnds(word, word.length).some((end) => ends.has(end))) continue;
+    for (const rest of listRests(word))
+      for (const name of byRest.get(rest) ?? [])
+        if (areTwins(name, word)) memo(twins, name, () => new Set()).add(word);
+  }
+  return twins;
+}
+
+/** A twin of this length has the same start or the same end. */
+function listEnds(name: string, length: number): readonly string[] {
+  const kept = Math.max(0, Math.floor((length - 1) / 2));
+  return [`${length}<${name.slice(0, kept)}`, `${length}>${name.slice(name.length - kept)}`];
+}
+
+/** The name, also without each of its characters. Twins have one of these in common. */
+function listRests(name: string): readonly string[] {
+  return [
+    name,
+    ...Array.from({ length: name.length }, (_, at) => name.slice(0, at) + name.slice(at + 1)),
+  ];
+}

@@ -1,0 +1,69 @@
+/** Whether anything may read a variable of the inventory: a file of the project, or a role that is not installed. */
+import { listMissing } from '../../../ansible/analysis/project-gaps.js';
+import { isUsed } from '../../../ansible/analysis/uses.js';
+import { listRoles } from '../../../ansible/playbooks/all-files.js';
+import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { openPlays } from '../../../ansible/plays/open-plays.js';
+import { memo, once } from '../../../base/data/memo.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { holdsAnchor } from '../removal-edits.js';
+import type { Variable } from './inventory-variables.js';
+
+const minRelatedLength = 4;
+
+/** Returns a function that says whether no file of the project reads a variable. A missing role may. */
+export function unreadTester(
+  files: LintedFiles,
+): (variable: Pick<Variable, 'name' | 'entry'>) => boolean {
+  const { project } = files.use;
+  // A lookup makes a map of a file, and may use all its keys.
+  const lookedUp = once(
+    () =>
+      new Set(
+        listLoadedFiles(project).flatMap(({ how, paths }) => (how === 'lookup' ? paths : [])),
+      ),
+  );
+  const verdicts = new Map<string, boolean>();
+  const isUnread = (name: string): boolean =>
+    !name.startsWith('ansible_') && !isUsed(project, name, files.sources);
+  return ({ name, entry }) =>
+    memo(verdicts, name, isUnread) &&
+    !holdsAnchor(entry) &&
+    !lookedUp().has(project.files.system.realPath(entry.source.path));
+}
+
+/** Returns a function that says whether a play of a host has a role or task file that could not be read. */
+export function missingCodeTester(
+  project: Project,
+  { inventory, resolved }: LintedHosts,
+): (host: string) => boolean {
+  const listPlays = once(() => {
+    const missing = new Set(listMissing(project));
+    return project.plays.filter((play) =>
+      contentsOf(project, play).gaps.some((gap) => missing.has(gap)),
+    );
+  });
+  return (host) =>
+    listPlays().some(
+      (play) => openPlays(project, inventory, resolved).appliesTo(play, host) !== 'no',
+    );
+}
+
+/** Returns a function that says whether a variable is named after a role that is not installed. */
+export function missingRoleTester(project: Project): (name: string) => boolean {
+  const { missing } = listRoles(project);
+  const words = missing.flatMap((name) => name.toLowerCase().match(/[a-z\d]+/g) ?? []);
+  return (name) => words.some((word) => isRelated(word, firstWord(name).toLowerCase()));
+}
+
+/** The role `rabbitmqserver` may use the prefix `rabbitmq`, and the role `tomcat` the prefix `tomcat7`. */
+function isRelated(word: string, prefix: string): boolean {
+  const [short, long] = word.length < prefix.length ? [word, prefix] : [prefix, word];
+  return short === long || (short.length >= minRelatedLength && long.startsWith(short));
+}
+
+export function firstWord(name: string): string {
+  return name.split('_', 1)[0] ?? '';
+}
