@@ -18,7 +18,7 @@ import type { Project } from '../playbooks/model.js';
 import { openPlays, openProjectOf, type Plays } from './open-plays.js';
 import { withoutHiddenValues } from './hidden-values.js';
 import { asAgreeing } from './agreeing-plays.js';
-import { explainHelp, warnOfUncertainty } from './play-warnings.js';
+import { explainHelp, warnOfUncertainty, type UsedVariables } from './play-warnings.js';
 import type { Step } from './run.js';
 import { startOfPlay } from './steps.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
@@ -63,20 +63,20 @@ export function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): read
 
 /**
  * Like `viewAsPlayDecrypted`, but with the variables of the named playbooks, if there are any. The
- * warnings name the variables that pass `isUsed`, and are disputed or may be overridden.
+ * warnings name the variables that are used, and are disputed or may be overridden.
  */
 export async function viewAsNamed(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
   options: PlaybookOptions,
-  isUsed: (name: string) => boolean = () => true,
+  used: UsedVariables = { isUsed: () => true },
 ): Promise<Outcome<ResolvedInventory>> {
   if (options.playbooks.length === 0)
     return await viewAsPlayDecrypted(inventory, resolved, options);
   const plays = asAgreeing(openNamedPlays(inventory, resolved, options));
   const { views, notes } = await plays.withDecrypted(options.openKeyring, () => {
     const each = viewEachPlay(plays, resolved.hosts);
-    return { views: each, notes: warnOfUncertainty(plays, each, isUsed) };
+    return { views: each, notes: warnOfUncertainty(plays, each, used) };
   });
   const hostsInPlays = new Set(
     views.flatMap(({ value }) => value.hosts.map(({ host }) => host.name)),
@@ -114,7 +114,7 @@ export async function viewAsNamed(
       ...unread.values(),
       ...notes,
       ...warn(
-        [...disputed].filter(isUsed),
+        [...disputed].filter(used.isUsed),
         'the plays disagree about …, so no value is shown',
         explainHelp,
       ),

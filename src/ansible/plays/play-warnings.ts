@@ -23,11 +23,17 @@ interface View {
   readonly hidden: readonly string[];
 }
 
-/** `isUsed` says which variables matter. */
+export interface UsedVariables {
+  /** Whether a variable matters. */
+  readonly isUsed: (name: string) => boolean;
+  /** Those that the user has named. They matter even if no host has them. */
+  readonly named?: readonly string[];
+}
+
 export function warnOfUncertainty(
   plays: Plays,
   views: readonly View[],
-  isUsed: (name: string) => boolean,
+  { isUsed, named = [] }: UsedVariables,
 ): readonly Diagnostic[] {
   const [names, hosts, gaps] = [
     new Set<string>(),
@@ -35,7 +41,7 @@ export function warnOfUncertainty(
     new Set<Gap>(plays.project.gaps),
   ];
   for (const { scope, value: view } of views) {
-    const used = view.names.filter(isUsed);
+    const used = [...view.names.filter(isUsed), ...named];
     for (const host of view.hosts) {
       for (const gap of listGaps(plays, scope.play, host.host.name)) gaps.add(gap);
       for (const name of listDoubtful(plays, scope, host, { used, isUsed, gaps })) {
@@ -88,7 +94,7 @@ export function warnOfPossiblePlays(
 }
 
 interface Interest {
-  /** The variables that matter, as far as any host has them. */
+  /** The variables that matter, as far as their names are known. */
   readonly used: readonly string[];
   readonly isUsed: (name: string) => boolean;
   /** The gaps that are known already. */

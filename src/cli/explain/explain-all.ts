@@ -43,9 +43,10 @@ export function runExplainAll(
   if (pathKeys.length === 0)
     throw new Misuse(`--all expects a variable such as nginx.workers, got ${JSON.stringify(path)}`);
   const isUsed = (name: string): boolean => pathKeys.slice(0, 2).includes(name);
+  const named = pathKeys[0] === 'vars' ? pathKeys.slice(1, 2) : pathKeys.slice(0, 1);
   return withResolvedInventory(context.system, context, everything, async (resolution) => {
     const { inventory, valid } = resolution;
-    const view = await viewAsNamed(inventory, resolution.resolved, play, isUsed);
+    const view = await viewAsNamed(inventory, resolution.resolved, play, { isUsed, named });
     const { value: resolved, diagnostics: unread } = view;
     const keys =
       pathKeys[0] === 'vars' && !resolved.names.includes('vars') ? pathKeys.slice(1) : pathKeys;

@@ -214,12 +214,9 @@ async function findNamedAnswer(
   options: PlaybookOptions,
 ): Promise<Answer> {
   if (result === undefined) {
-    const { value, diagnostics } = await viewAsNamed(
-      plays.inventory,
-      withoutFiles,
-      options,
-      () => false,
-    );
+    const { value, diagnostics } = await viewAsNamed(plays.inventory, withoutFiles, options, {
+      isUsed: () => false,
+    });
     return toAnswer({ value, diagnostics: diagnostics.filter(({ span }) => !isNowhere(span)) });
   }
   const { leaves, warnings, scope } = result;
