@@ -1,21 +1,23 @@
 /** Projects that are broken or hostile: the answer says what it does not know, and stays in the project. */
 import { expect } from 'chai';
+import { nodeSystem, type System } from '../../../src/base/platform/system.js';
 import { temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { testRepository, writeFiles, type Files } from '../../support/repository.js';
+import { writeFiles, type Files } from '../../support/repository.js';
 import { vaultText } from '../../support/vault.js';
+
+function systemWith(files: Files, env: Record<string, string> = {}): System {
+  const cwd = temporaryFolder('project');
+  writeFiles(cwd, files);
+  return { ...nodeSystem, cwd, env: { HOME: cwd, ...env } };
+}
 
 /** Returns a function that asks for `port`, which is 1 in the inventory. */
 function project(files: Files, env: Record<string, string> = {}) {
   const inventory = 'hosts: [{name: web1, vars: {port: 1}}]\n';
-  const system = testRepository({ 'inventory.yaml': inventory, ...files }).system();
+  const system = systemWith({ 'inventory.yaml': inventory, ...files }, env);
   return (command = 'get', flags = ['--playbook', 'site.yml']) =>
-    runCommandLine({ ...system, env: { ...system.env, ...env } }, [
-      command,
-      'web1',
-      'port',
-      ...flags,
-    ]);
+    runCommandLine(system, [command, 'web1', 'port', ...flags]);
 }
 
 const site = (play: string): Files => ({ 'site.yml': `- {hosts: all, ${play}}\n` });
@@ -57,6 +59,24 @@ describe('outside the project,', () => {
     });
     const get = project(site('roles: [a.b.app]'), { ANSIBLE_COLLECTIONS_PATH: installed });
     expect((await get()).stdout).to.equal('4242\n');
+  });
+
+  it('an installed role is read if it is a link to a checkout, but no other linked folder is', async () => {
+    const installed = temporaryFolder('roles');
+    writeFiles(installed, {
+      'checkout/defaults/main.yml': 'other: 1\n',
+      'checkout/port.yml': 'port: 4242\n',
+      'private/port.yml': 'port: 5\n',
+      'roles/app': { linkTo: '../checkout' },
+      'roles/other': { linkTo: '../private' },
+    });
+    const get = project(
+      site(`vars_files: [${installed}/checkout/port.yml, ${installed}/private/port.yml]`),
+      { ANSIBLE_ROLES_PATH: `${installed}/roles` },
+    );
+    const { stdout, stderr } = await get();
+    expect(stdout).to.equal('4242\n');
+    expect(stderr).to.include('private/port.yml` is outside the project');
   });
 
   it('a collection is read through a link in the project', async () => {
@@ -106,6 +126,16 @@ describe('get warns of', () => {
       'variables that are a text',
       () => role('vars/main.yml', 'port=2\n'),
       'is not a map of variables',
+    ],
+    [
+      'an imported playbook outside',
+      (outside) => ({ 'site.yml': `- import_playbook: ${outside}/main.yml\n` }),
+      'is outside the project',
+    ],
+    [
+      'included tasks outside',
+      (outside) => site(`tasks: [{include_tasks: ${outside}/main.yml}]`),
+      'is outside the project',
     ],
     [
       'a playbook that is a map',
@@ -209,12 +239,12 @@ describe('explain', () => {
   });
 
   it('with --all hides the values of encrypted files, also with their password', async () => {
-    const system = testRepository({
+    const system = systemWith({
       'inventory.yaml': 'hosts: [{name: web1}]\n',
       ...site('vars_files: [secret.yml]'),
       'secret.yml': vaultText('db: {token: hunter2}\n', 'open'),
       password: 'open\n',
-    }).system();
+    });
     const explain = (...words: string[]) => runCommandLine(system, ['explain', '--all', ...words]);
     expect((await explain('db')).stderr).to.include('`secret.yml` is encrypted');
     for (const format of ['text', 'json']) {
@@ -236,11 +266,11 @@ describe('explain', () => {
   it('notes what a play sets, however many variables were evaluated before', async () => {
     const names = Array.from({ length: 50 }, (_, index) => `v${index + 10}`);
     const vars = names.map((name) => `${name}: 1, ${name}_copy: "{{ ${name} }}"`).join(', ');
-    const system = testRepository({
+    const system = systemWith({
       'inventory.yaml': `hosts: [{name: web1, vars: {${vars}}}]\n`,
       ...site('vars: {v57: 2}, roles: [app]'),
       'roles/app/tasks/main.yml': '- set_fact: {v58: 2}\n- set_fact: {"{{ a }}59": 2}\n',
-    }).system();
+    });
     const { stderr } = await runCommandLine(system, ['hosts', '--evaluate', '--vars', '--json']);
     expect(stderr.match(/(?<=a play may set `)\w+/g)).to.deep.equal(['v57', 'v58', 'v59']);
   });

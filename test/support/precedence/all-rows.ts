@@ -1,13 +1,16 @@
 /** The rows for a typed inventory. */
+import { addedHostRows } from './added-hosts.js';
 import { conditionRows } from './conditions.js';
 import { firstFoundRows } from './first-found.js';
 import { groupRows } from './groups.js';
 import { includeRows } from './includes.js';
 import { layerRows } from './layers.js';
+import { loadOptionRows } from './load-options.js';
 import { loadRows } from './loads.js';
 import { loopRows } from './loops.js';
 import { nameRows } from './names.js';
 import { orderRows } from './order.js';
+import { otherHostRows } from './other-hosts.js';
 import { patternRows } from './patterns.js';
 import { playRows } from './plays.js';
 import { roleRows } from './roles.js';
@@ -17,12 +20,15 @@ export const typedRows = [
   ...roleRows,
   ...playRows,
   ...conditionRows,
+  ...otherHostRows,
   ...orderRows,
   ...includeRows,
   ...loopRows,
   ...loadRows,
+  ...loadOptionRows,
   ...firstFoundRows,
   ...nameRows,
   ...groupRows,
+  ...addedHostRows,
   ...patternRows,
 ];

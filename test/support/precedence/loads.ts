@@ -21,7 +21,7 @@ export const loads = (
   ...[task, keys]: [task: string, playKeys?: string]
 ): PrecedenceRow => row(title, answer, hostY, files(names), after(`{${task}}`, keys));
 
-const variablesFiles = [
+export const loadRows = [
   loads('include_vars tries vars/ first', 'vars/a', 'a vars/a', 'include_vars: a.yml'),
   loads('include_vars with `file`', 'a', 'a b', 'include_vars: {file: "{{ y }}.yml"}'),
   loads('include_vars as key=value', 'a', 'a b', 'include_vars: "file={{ y }}.yml"'),
@@ -196,123 +196,48 @@ const variablesFiles = [
       `include_vars: "os/${name}.yml", ${mayFail}`,
     ),
   ),
-];
-
-const held = set("{{ m.x | default('none') }}");
-const holders = [
   row(
-    'include_vars with `name` sets only that variable',
-    'UNSET',
-    file('a'),
-    after('{include_vars: {file: a.yml, name: m}}'),
+    'a name from role_path',
+    'roles/a/other/b',
+    files('roles/a/other/b roles/b/other/b'),
+    tasks('a', '{include_vars: "{{ role_path }}/other/b.yml"}'),
+    play('roles: [a], tasks: [SHOW]'),
   ),
   row(
-    'include_vars with `name` puts the file into it',
-    'a',
-    file('a'),
-    after(`{include_vars: {file: a.yml, name: "{{ 'm' }}"}}, ${held}`),
+    'a name from inventory_dir',
+    'inventory/host_vars/other',
+    files('inventory/host_vars/other host_vars/other'),
+    after('{include_vars: "{{ inventory_dir }}/host_vars/other.yml"}'),
   ),
   row(
-    'include_vars with `name` joins the files of `dir`',
-    'd/b',
-    files('d/a d/b'),
-    { 'd/c.yml': 'z: 1' },
-    after(`{include_vars: {dir: d, name: m}}, ${held}`),
+    'a name from a fact, beside the playbook',
+    'UNSET or Linux: Linux',
+    files('Linux other'),
+    { 'FreeBSD.yml': `- ${set('BSD')}` },
+    withFacts('{include_vars: "{{ ansible_system }}.yml"}'),
   ),
   row(
-    'include_vars with `name` only may run',
-    'UNSET or ?: UNSET',
-    file('a'),
-    after(`{include_vars: {file: a.yml, name: x}, ${mayFail}}`),
+    'a name from a fact that no file fits',
+    'UNSET or UNREAD: UNSET',
+    withFacts('{include_vars: "os/{{ ansible_system }}.yml", ignore_errors: true}'),
   ),
   row(
-    'include_vars with `name` in each round',
-    'b',
-    files('a b'),
-    after(`{include_vars: {file: "{{ item }}.yml", name: m}, loop: [a, b]}, ${held}`),
-  ),
-  loads(
-    'include_vars with `hash_behaviour`',
-    'UNSET or a: a',
-    'a',
-    'include_vars: {file: a.yml, hash_behaviour: replace}',
-  ),
-  loads(
-    '`dir` loads files in the order of their names',
-    'd/b',
-    'd/b d/a',
-    'include_vars: {dir: d}',
-  ),
-  loads(
-    '`dir` loads a folder after its files',
-    'd/a/a',
-    'd/a/a d/b',
-    'include_vars: {dir: "{{ playbook_dir }}/d"}',
-  ),
-  loads('`dir` with a template', 'a/f', 'a/f b/f', 'include_vars: {dir: "{{ y }}"}'),
-  loads(
-    '`dir` that only a run decides',
-    'UNSET or d/a/f or UNREAD: d/a/f',
-    'd/a/f',
-    `include_vars: {dir: "d/${open}"}`,
-  ),
-  ...['depth: 1', 'files_matching: b', 'ignore_files: [a.yml]', 'extensions: [yml]'].map((filter) =>
-    loads(
-      `\`dir\` with \`${filter}\``,
-      'UNSET or d/b or d/a: d/b',
-      'd/a d/b',
-      `include_vars: {dir: d, ${filter}}`,
-    ),
+    'the start of a name that only a run decides may be the folder of the playbook',
+    'UNSET or os/a or UNREAD: os/a',
+    files('os/a os/b'),
+    after(`{include_vars: "{{ [playbook_dir] | random }}/os/a.yml"}`),
   ),
   row(
-    '`dir` skips other kinds of files',
-    'json',
-    { 'd/a.json': '{"x": "json"}', 'd/b.yml.txt': 'x: text' },
-    after('{include_vars: {dir: d, ignore_unknown_extensions: true}}'),
-  ),
-  ...['d', 'vars/d'].map((folder) =>
-    row(
-      `\`dir: ${folder}\` in a role`,
-      'roles/a/vars/d/f',
-      files('roles/a/vars/d/f d/f'),
-      tasks('a', `{include_vars: {dir: ${folder}}}`),
-      play('roles: [a], tasks: [SHOW]'),
-    ),
-  ),
-  row(
-    'include_vars with a `name` that only a run decides',
-    `UNSET or {{ a.x | default('none') }} or UNREAD: a`,
+    'a name from playbook_dir that only a run completes',
+    'UNSET or os/in_b or os/in_a or UNREAD: os/in_a',
     hostY,
-    file('a'),
-    after(`{include_vars: {file: a.yml, name: "${open}"}}, ${set("{{ a.x | default('none') }}")}`),
+    files('os/in_a os/in_b os/out'),
+    after(`{include_vars: "{{ playbook_dir }}/os/in_${open}.yml"}`),
   ),
   row(
-    'include_vars with `name` and a file that has errors',
-    `UNSET or {{ m.x | default('none') }}: none`,
-    files('d/a'),
-    { 'd/b.yml': 'x: [' },
-    after(`{include_vars: {dir: d, name: m}, ignore_errors: true}, ${held}`),
+    'a nested list in vars_files whose first name only a run decides',
+    'UNSET or b or os/a or UNREAD: os/a',
+    files('os/a b'),
+    play(`vars_files: [["os/{{ ['a'] | random }}.yml", b.yml]], tasks: [SHOW]`),
   ),
-  loads(
-    '`dir` loads folders in the order of their paths',
-    'd/a/c/f',
-    'd/a/c/f d/a-b/f',
-    'include_vars: {dir: d}',
-  ),
-  row(
-    '`dir` starts at the file of its task',
-    'sub/d/f',
-    files('sub/d/f d/f vars/d/f'),
-    { 'sub/t.yml': '[{include_vars: {dir: d}}]' },
-    after('{import_tasks: sub/t.yml}'),
-  ),
-  loads(
-    '`dir` loads a deep folder before the next one',
-    'd/b/f',
-    'd/a/c/f d/b/f',
-    'include_vars: {dir: d}',
-  ),
-  loads('`dir` does not try vars/ outside a role', 'd/f', 'd/f vars/d/f', 'include_vars: {dir: d}'),
 ];
-
-export const loadRows = [...variablesFiles, ...holders];

@@ -295,6 +295,13 @@ const order = [
     tasks('a', '{debug: {}}'),
     after(setFact, 'roles: [a]'),
   ),
+  row(
+    'a dependency of an included role may run again',
+    'between or a: between',
+    tasks('a', set('a')),
+    needs('b', 'a'),
+    after(`${set('between')}, {include_role: {name: b}}`, 'roles: [a]'),
+  ),
 ];
 
 export const orderRows = [...failures, ...order];

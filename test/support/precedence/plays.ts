@@ -1,11 +1,13 @@
 /** The values that plays and tasks give, the files that they find, and what outlasts a play. */
 import {
+  afterPlays,
   defaults,
   file,
   files,
   play,
   playsIn,
   row,
+  set,
   setFact,
   tasks,
   typed,
@@ -182,6 +184,27 @@ const laterPlays = [
     'group_vars/late',
     file('group_vars/late'),
     play('tasks: [{group_by: {key: late}}]', 'tasks: [SHOW]'),
+  ),
+  row(
+    'import_playbook with an expression of playbook_dir',
+    'inner',
+    playsIn('inner.yml', `tasks: [${set('inner')}]`),
+    afterPlays(`import_playbook: "{{ playbook_dir ~ '/inner.yml' }}"`),
+  ),
+  row(
+    'import_playbook with a name that only a run decides',
+    'UNSET or UNREAD: inner',
+    playsIn('inner.yml', `tasks: [${set('inner')}]`),
+    afterPlays(`import_playbook: "{{ ['inner'] | random }}.yml"`),
+  ),
+  row(
+    'each import of a playbook has its own vars',
+    'second',
+    playsIn('inner.yml', `tasks: [${set('{{ y }}')}]`),
+    afterPlays(
+      'import_playbook: inner.yml, vars: {y: first}',
+      'import_playbook: inner.yml, vars: {y: second}',
+    ),
   ),
 ];
 

@@ -1,11 +1,13 @@
 /** What roles expose to their play, to each other, and to the roles that they use. */
 import {
+  after,
   defaults,
   file,
   forBoth,
   needs,
   play,
   row,
+  setFact,
   tasks,
   vars,
   type PrecedenceRow,
@@ -102,6 +104,73 @@ const exposure = [
       play('tasks: [{include_role: {name: a, public: true}}, SHOW]'),
     ),
   ].map(withPrivateRoles),
+  ...['defaults', 'vars'].map((part) =>
+    row(
+      `a folder ${part}/main is loaded in the order of its names, without backups and other files`,
+      `roles/a/${part}/main/b-a`,
+      ...['a', 'b-a', 'b/c', 'z.d/a'].map((name) => file(`roles/a/${part}/main/${name}`)),
+      { [`roles/a/${part}/main/z~`]: 'x: backup', [`roles/a/${part}/main/z.txt`]: 'x: text' },
+      play('roles: [a], tasks: [SHOW]'),
+    ),
+  ),
+  row(
+    'a file in a folder vars/main needs no extension',
+    'plain',
+    file('roles/a/vars/main/a'),
+    { 'roles/a/vars/main/b/c': 'x: plain' },
+    play('roles: [{name: a}], tasks: [SHOW]'),
+  ),
+  row(
+    'main.yml is tried before main',
+    'a/vars',
+    vars('a'),
+    { 'roles/a/vars/main': 'x: plain' },
+    play('roles: [a], tasks: [SHOW]'),
+  ),
+  row(
+    'vars_from tries the name without an extension first',
+    'plain',
+    file('roles/a/vars/other'),
+    { 'roles/a/vars/other': 'x: plain' },
+    after('{import_role: {name: a, vars_from: other}}'),
+  ),
+  row(
+    'a dependency is also looked up beside its role',
+    'other/b/vars/main',
+    file('other/b/vars/main'),
+    { 'other/a/meta/main.yml': 'dependencies: [b]' },
+    play('roles: [other/a], tasks: [SHOW]'),
+  ),
+  row(
+    'a dependency with playbook_dir in its name',
+    'b/vars',
+    vars('b'),
+    needs('a', '"{{ playbook_dir }}/roles/b"'),
+    play('roles: [a], tasks: [SHOW]'),
+  ),
+  row(
+    'the file of tasks_from exposes the roles that it imports',
+    'b/vars',
+    vars('b'),
+    tasks('a', '{debug: {}}'),
+    { 'roles/a/tasks/other.yml': '[{import_role: {name: b}}]' },
+    after('{import_role: {name: a, tasks_from: other}}', 'roles: [a]'),
+  ),
+  row(
+    'a file outside a role exposes the roles that it imports',
+    'b/vars',
+    vars('b'),
+    tasks('a', '{import_tasks: ../../../t.yml}'),
+    { 't.yml': '[{import_role: {name: b}}]' },
+    play('roles: [a], tasks: [SHOW]'),
+  ),
+  row(
+    'import_role in an included file is not exposed to earlier tasks',
+    'UNSET or a/vars: UNSET',
+    vars('a'),
+    { 't.yml': '[{import_role: {name: a}}]' },
+    play('tasks: [SHOW, {include_tasks: t.yml}]'),
+  ),
 ];
 
 const betweenRoles = [
@@ -211,6 +280,13 @@ const handedDown = [
       { 't.yml': '[{include_role: {name: a}}]' },
       play(`tasks: [{${action}: t.yml, vars: {x: outer}}]`),
     ),
+  ),
+  row(
+    'the vars of include_role reach the dependencies, above set_fact',
+    'include',
+    needs('a', 'b'),
+    tasks('b'),
+    play(`tasks: [${setFact}, {include_role: {name: a}, vars: {x: include}}]`),
   ),
 ];
 

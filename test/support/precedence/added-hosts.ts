@@ -1,0 +1,188 @@
+/** The groups and variables of `add_host`. */
+import { inGroups } from './groups.js';
+import {
+  after,
+  afterPlays,
+  files,
+  mayFail,
+  mayHold,
+  open,
+  playsIn,
+  row,
+  set,
+  twoHosts,
+  type Part,
+  type PrecedenceRow,
+} from './row.js';
+
+const adds = (
+  title: string,
+  answer: string,
+  keys: string,
+  ...parts: readonly Part[]
+): PrecedenceRow => row(title, answer, twoHosts, ...parts, afterPlays(keys));
+const byFirst = (task: string): string => `hosts: first, tasks: [{add_host: ${task}}]`;
+const aroundReader = (task: string): Part => ({
+  ...playsIn('inner.yml', 'tasks: [SHOW]'),
+  'site.yml': `[{import_playbook: inner.yml}, {gather_facts: false, ${byFirst(task)}}, {import_playbook: inner.yml}]`,
+});
+
+export const addedHostRows = [
+  ...['name', 'host', 'hostname'].map((key) =>
+    adds(`add_host gives variables to its \`${key}\``, 'added', byFirst(`{${key}: h, x: added}`)),
+  ),
+  ...['groups', 'group', 'groupname'].map((key) =>
+    adds(`add_host with \`${key}\``, 'b', byFirst(`{name: h, ${key}: "a, b"}`), inGroups('a b c')),
+  ),
+  adds(
+    'add_host for another host',
+    'UNSET',
+    byFirst('{name: first, x: added, groups: a}'),
+    inGroups('a'),
+  ),
+  adds(
+    'add_host reads the first host of its play',
+    'first',
+    'hosts: all, tasks: [{add_host: {name: h, x: "{{ y }}"}}]',
+  ),
+  adds(
+    'add_host runs only for the first host',
+    'UNSET',
+    'hosts: all, tasks: [{add_host: {name: "{{ y }}", x: added}}]',
+  ),
+  adds(
+    'add_host with serial runs for any host',
+    'UNSET or added: added',
+    'hosts: all, serial: 1, tasks: [{add_host: {name: "{{ y }}", x: added}}]',
+  ),
+  adds(
+    'add_host on localhost',
+    'added',
+    'hosts: localhost, tasks: [{add_host: {name: h, x: added}}]',
+  ),
+  adds(
+    'add_host in a play without hosts',
+    'UNSET or added: UNSET',
+    'hosts: absent, tasks: [{add_host: {name: h, x: added}}]',
+  ),
+  adds(
+    'add_host in a loop over a group',
+    'a',
+    byFirst('{name: "{{ item }}", groups: [a]}, loop: "{{ groups.g }}"'),
+    inGroups('a'),
+  ),
+  adds('the later add_host wins', 'b', byFirst('{name: h, x: "{{ item }}"}, loop: [a, b]')),
+  adds(
+    'add_host that only may run',
+    'UNSET or added: UNSET',
+    byFirst(`{name: h, x: added}, ${mayFail}`),
+  ),
+  adds(
+    'add_host with a name that only a run decides',
+    'UNSET or added or a: added',
+    byFirst(`{name: "${open}", x: added, groups: a}`),
+    inGroups('a'),
+  ),
+  adds(
+    'add_host with a name that cannot be this host',
+    'UNSET',
+    byFirst(`{name: "new_${open}", x: added}`),
+  ),
+  adds('add_host beats group_vars', 'added', byFirst('{name: h, x: added}'), inGroups('g')),
+  adds(
+    'add_host loses to host_vars',
+    'host_vars/h',
+    byFirst('{name: h, x: added}'),
+    files('host_vars/h'),
+  ),
+  row('add_host counts in its own play', 'added', after('{add_host: {name: h, x: added}}')),
+  row(
+    "add_host loses to the play's vars",
+    'play',
+    after('{add_host: {name: h, x: added}}', 'vars: {x: play}'),
+  ),
+  row(
+    'a play that runs twice may see the variables of add_host',
+    'UNSET or added: added',
+    twoHosts,
+    aroundReader('{name: h, x: added}'),
+  ),
+  row(
+    'a play that runs twice may see the groups of add_host',
+    'UNSET or a: a',
+    twoHosts,
+    inGroups('a h'),
+    aroundReader('{name: h, groups: a}'),
+  ),
+  row(
+    'a play that runs twice sees no groups of other hosts',
+    'UNSET',
+    twoHosts,
+    inGroups('a'),
+    aroundReader('{name: new, groups: a}'),
+  ),
+  adds(
+    'add_host with `order` runs for any host',
+    'UNSET or {{ y }}: h',
+    'hosts: all, order: reverse_inventory, tasks: [{add_host: {name: h, x: "{{ y }}"}}]',
+  ),
+  adds(
+    'add_host with `serial` has a fixed value',
+    'added',
+    'hosts: all, serial: 1, tasks: [{add_host: {name: h, x: added}}]',
+  ),
+  ...(
+    [
+      ['when: y == "first"', 'late', '{{ y }}', 'first'],
+      ['when: true', 'late', '{{ y[:0] }}any', 'UNSET or {{ y[:0] }}any: any'],
+      ['when: true', 'late', 'added', 'added'],
+      [mayFail, 'late', 'added', 'UNSET or added: UNSET'],
+      [mayHold, '"all:!late"', 'added', 'UNSET or added: UNSET'],
+    ] as const
+  ).map(([keys, hosts, value, answer]) =>
+    row(
+      `add_host gives ${value} on ${hosts} after group_by with \`${keys}\``,
+      answer,
+      twoHosts,
+      afterPlays(
+        `hosts: all, tasks: [{group_by: {key: late}, ${keys}}]`,
+        `hosts: ${hosts}, tasks: [{add_host: {name: h, x: "${value}"}}]`,
+      ),
+    ),
+  ),
+  adds(
+    'add_host in a playbook that only may be imported',
+    'UNSET or added: UNSET',
+    `import_playbook: inner.yml, ${mayFail}`,
+    playsIn('inner.yml', 'tasks: [{add_host: {name: h, x: added}}]'),
+  ),
+  adds(
+    'add_host skips the hosts that its play excludes',
+    'h',
+    'hosts: "all:!other", tasks: [{add_host: {name: h, x: "{{ y }}"}}]',
+  ),
+  adds(
+    'add_host on 127.0.0.1',
+    'added',
+    'hosts: [absent, 127.0.0.1], tasks: [{add_host: {name: h, x: added}}]',
+  ),
+  adds(
+    'add_host on a host that only resembles localhost',
+    'UNSET or added: UNSET',
+    'hosts: [localhost2, mylocalhost], tasks: [{add_host: {name: h, x: added}}]',
+  ),
+  row(
+    'the other arguments of add_host are variables',
+    'ab-',
+    after(
+      `{add_host: {hostname: h, my_name: a, name_too: b}}, ${set("{{ my_name }}{{ name_too }}{{ hostname | default('-') }}")}`,
+    ),
+  ),
+  row(
+    '`host` and `group` of add_host are variables too',
+    'hlate',
+    after(
+      `{add_host: {host: h, group: late}}, ${set("{{ host | default('-') }}{{ group | default('-') }}")}`,
+    ),
+  ),
+];

@@ -1,0 +1,145 @@
+/** Tasks that run on one host, and set a variable for others. */
+import { after, afterPlays, file, play, row, set, setFact, tasks, twoHosts } from './row.js';
+
+export const otherHostRows = [
+  row(
+    'run_once sets a fixed value for all hosts',
+    'fact',
+    twoHosts,
+    after(set('fact', 'run_once: true')),
+  ),
+  row(
+    'run_once sets the value of the first host',
+    'UNSET or {{ y }}: first',
+    twoHosts,
+    after(set('{{ y }}', 'run_once: true')),
+  ),
+  row(
+    'run_once of a block counts for its tasks',
+    'UNSET or {{ y }}: first',
+    twoHosts,
+    after(`{block: [${set('{{ y }}')}], run_once: true}`),
+  ),
+  row(
+    'run_once has the condition of the first host',
+    'UNSET or fact: fact',
+    twoHosts,
+    after(set('fact', 'run_once: true, when: y == "first"')),
+  ),
+  row(
+    'run_once loads the file of the first host',
+    'UNSET or UNREAD: first',
+    twoHosts,
+    file('first'),
+    file('h'),
+    after('{include_vars: "{{ y }}.yml", run_once: true}'),
+  ),
+  row(
+    'run_once reads the vars of the play',
+    'play',
+    twoHosts,
+    after(set('{{ z }}', 'run_once: true'), 'vars: {z: play}'),
+  ),
+  row(
+    'run_once reads what was set for the first host',
+    'UNSET or {{ z }}: first',
+    twoHosts,
+    after(`{set_fact: {z: "{{ y }}"}}, ${set('{{ z }}', 'run_once: true')}`, 'vars: {z: play}'),
+  ),
+  row('`run_once: false` changes nothing', 'h', twoHosts, after(set('{{ y }}', 'run_once: false'))),
+  row(
+    'delegate_to alone sets the variable of the host',
+    'fact',
+    twoHosts,
+    after(set('fact', 'delegate_to: first')),
+  ),
+  row(
+    'delegate_facts may set it for another host',
+    'UNSET or fact: UNSET',
+    twoHosts,
+    after(set('fact', 'delegate_to: first, delegate_facts: true')),
+  ),
+  row(
+    'delegate_facts may set it from another play',
+    'UNSET or fact: fact',
+    twoHosts,
+    afterPlays(`hosts: first, tasks: [${set('fact', 'delegate_to: h, delegate_facts: true')}]`),
+  ),
+  row(
+    'a play for other hosts sets nothing',
+    'UNSET',
+    twoHosts,
+    afterPlays(`hosts: first, tasks: [${setFact}]`),
+  ),
+  row(
+    'run_once reads what an earlier play has set',
+    'UNSET or {{ z }}: first',
+    twoHosts,
+    play(
+      'tasks: [{set_fact: {z: "{{ y }}"}}]',
+      `vars: {z: play}, tasks: [${set('{{ z }}', 'run_once: true')}, SHOW]`,
+    ),
+  ),
+  row(
+    'run_once does not read what a later play sets',
+    'play',
+    twoHosts,
+    play(
+      `vars: {z: play}, tasks: [${set('{{ z }}', 'run_once: true')}]`,
+      'tasks: [{set_fact: {z: late}}, SHOW]',
+    ),
+  ),
+  row(
+    'delegate_facts may change what a task reads',
+    'UNSET or {{ y }}: given',
+    twoHosts,
+    afterPlays(
+      'hosts: first, tasks: [{set_fact: {y: given}, delegate_to: h, delegate_facts: true}]',
+      `hosts: h, tasks: [${set('{{ y }}')}]`,
+    ),
+  ),
+  row(
+    'delegate_facts loses to a parameter',
+    'parameter',
+    twoHosts,
+    tasks('a'),
+    play(
+      `pre_tasks: [${set('fact', 'delegate_to: h, delegate_facts: true')}], roles: [{role: a, x: parameter}]`,
+    ),
+  ),
+  row(
+    'delegate_facts may set it from another host of the play',
+    'UNSET or fact: fact',
+    twoHosts,
+    after('{set_fact: {z: 1, x: fact}, delegate_to: h, delegate_facts: true, when: y == "first"}'),
+  ),
+
+  row('delegate_facts in a later play sets nothing', 'UNSET', twoHosts, {
+    'site.yml': `- {hosts: h, gather_facts: false, tasks: [SHOW]}
+- {hosts: first, gather_facts: false, tasks: [${set('fact', 'delegate_to: h, delegate_facts: true')}]}`,
+  }),
+  row(
+    'only the task with delegate_facts may set it from another play',
+    'UNSET or fact: fact',
+    twoHosts,
+    afterPlays(
+      `hosts: first, tasks: [${set('own')}, ${set('fact', 'delegate_to: h, delegate_facts: true')}]`,
+    ),
+  ),
+  row(
+    'delegate_facts of a block counts for its tasks',
+    'UNSET or fact: fact',
+    twoHosts,
+    afterPlays(
+      `hosts: first, tasks: [{block: [${setFact}], delegate_to: h, delegate_facts: true}]`,
+    ),
+  ),
+  row(
+    'delegate_facts with a computed name',
+    'UNSET or ?: fact',
+    twoHosts,
+    afterPlays(
+      `hosts: first, tasks: [{set_fact: {z: 1, "{{ 'X' | lower }}": fact}, delegate_to: h, delegate_facts: true}]`,
+    ),
+  ),
+];
