@@ -186,8 +186,16 @@ function unreadSource(
       originOf(system, { origin }) ??
       span,
     `Ansible cannot read \`${name}\`: ${detail.slice(prefix.length).replaceAll(path, name)}`,
+    { help: adviseOnVault(plugin, text) },
   );
 }
+
+function adviseOnVault(plugin: string, text: string): string | undefined {
+  return plugin === 'ini' && /^[^#;\n]*=[ \t]*!vault\b/m.test(text) ? moveVaultHelp : undefined;
+}
+
+export const moveVaultHelp =
+  'INI cannot hold a `!vault` value: move it to a YAML file in `group_vars` or `host_vars`';
 
 /** Undefined if Ansible's own `origin` names a line. */
 function locateInYaml(

@@ -40,6 +40,21 @@ export interface LintedHosts {
   readonly listOverrides: () => Overrides;
   /** Names what was not read and may add hosts, groups and values, such as "`aws_ec2.yml`". */
   readonly unread: string | undefined;
+  /** The same one by one, with what each can change. */
+  readonly gaps: readonly UnreadSource[];
   /** The part of that which may provide this group or host. */
   readonly findUnread: (kind: VarsFolder['kind'], name: string) => string | undefined;
+}
+
+export interface UnreadSource {
+  /** Such as "`aws_ec2.yml`". */
+  readonly label: string;
+  /** Whether it may provide this host or group, or add hosts to the group. */
+  mayProvide(kind: VarsFolder['kind'], name: string): boolean;
+  /** Whether it may set this variable itself. */
+  mayName(variable: string): boolean;
+  /** False if it puts no group into another. */
+  readonly mayNest: boolean;
+  /** False if it only adds hosts. */
+  readonly mayChangeKnownHosts: boolean;
 }

@@ -47,7 +47,7 @@ export function openInputs(
   const ofHosts = new Set(listHosts().flatMap(({ layers }) => layers));
   const layers = [...ofHosts].filter((layer) => !isTyped || !isOwnLayer(layer));
   const paths = new Set(layers.map(({ vars }) => vars.source.path));
-  const { unread, findUnread } = describeUnread(inventory);
+  const { unread, findUnread, gaps } = describeUnread(inventory);
   const others = once(() => (unread === undefined ? [] : readVarsFiles(files, folders, paths)));
   return {
     files: {
@@ -72,6 +72,7 @@ export function openInputs(
       views,
       unread,
       findUnread,
+      gaps,
       listOverrides: once(() =>
         collectOverrides(isTyped ? rankTypedLayers(inventory, listHosts()) : listHosts()),
       ),

@@ -11,6 +11,7 @@ import type { Linted } from './linted.js';
 import { findMissingTemplates } from './missing-templates.js';
 import { findMixedScripts } from './mixed-scripts.js';
 import { findNamedJumpHosts } from './named-jump-hosts.js';
+import { findMissingVarsFiles } from './plays/missing-vars-files.js';
 import { findOverriddenByPlay } from './plays/overridden-by-play.js';
 import { findUnmatchedNames } from './plays/unmatched-names.js';
 import { findUnreadPlayFiles } from './plays/unread-parts.js';
@@ -29,8 +30,10 @@ import { findUnsetVariables } from './unset-variables.js';
 import { findUnusedServices, findUnusedTags } from './unused-tags.js';
 import { findUnusedTypes } from './unused-types.js';
 import { findDoubtfulSettings } from './written/doubtful-settings.js';
+import { findDuplicateHosts } from './written/duplicate-hosts.js';
 import { findDuplicateKeys } from './written/duplicate-keys.js';
 import { findIgnoredPorts } from './written/ignored-ports.js';
+import { findIneffectiveNames } from './written/ineffective-names.js';
 import { findMisreadLines } from './written/ini-values.js';
 import { findUnreadFiles } from './written/vars-files.js';
 
@@ -74,7 +77,10 @@ export const lintRules: readonly LintRule[] = [
   rule(['files'], findMisplacedPriorities),
   rule(['files', 'hosts'], findOutrankedPriorities),
   rule(['files'], findDuplicateKeys),
+  rule(['files'], findDuplicateHosts),
   rule(['files'], findMisreadLines),
+  rule(['files'], findIneffectiveNames),
+  rule(['files'], findMissingVarsFiles),
   rule(['files', 'hosts'], findLosingValues),
   rule(['files', 'hosts', 'playbooks'], findOverriddenByPlay),
   rule(['files', 'playbooks'], findUnreadVariables),

@@ -16,6 +16,7 @@ import { sharedFinder } from './linted.js';
 import { lintRules, type LintInputs } from './rules.js';
 import { levelUnreadSource, type LintSettings } from './settings.js';
 import { createSilencer } from './silencer.js';
+import { reviseAnsibleWarnings } from './written/ansible-warnings.js';
 
 export interface RunOptions {
   readonly settings: LintSettings;
@@ -47,7 +48,10 @@ export function* runRules(
   const reported = [
     // For these, the editor offers to add the comment.
     ...silencer.filter(ofTyped),
-    ...silencer.filter(ofProject).map(silencer.advise),
+    // A comment for one of Ansible's warnings also silences the findings that stand for it.
+    ...silencer
+      .filter(reviseAnsibleWarnings(silencer.filter(ofProject), inputs))
+      .map(silencer.advise),
   ];
   const ofSettings = [
     ...silencer.checkComments(elsewhereTester(inputs)),
@@ -75,7 +79,11 @@ const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/undefined-variable',
 ];
 
-const needingFiles: readonly (Code | undefined)[] = ['import/replaced-map'];
+const needingFiles: readonly (Code | undefined)[] = [
+  'import/replaced-map',
+  'lint/missing-prefix',
+  'lint/replaced-by-ansible',
+];
 
 const needingAllHosts: readonly (Code | undefined)[] = [
   'ansible/unread-vars-file',

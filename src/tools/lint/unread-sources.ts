@@ -2,11 +2,14 @@
 import { resolve } from 'node:path';
 import { findOtherSources } from '../../ansible/environments/configured-sources.js';
 import { readSourceNames } from '../../ansible/file-use/source-names.js';
+import type { Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { once } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
+import { constructedGroup } from '../../inventory/model/safe-name.js';
 import type { LoadedInventory } from '../../pipeline.js';
-import type { LintedHosts } from './inputs.js';
+import type { LintedHosts, UnreadSource } from './inputs.js';
 
 export function describeUnread({
   format,
@@ -15,32 +18,65 @@ export function describeUnread({
   loaded,
   unreadSources,
   merged,
-}: OpenInventory): Pick<LintedHosts, 'unread' | 'findUnread'> {
+}: OpenInventory): Pick<LintedHosts, 'unread' | 'findUnread' | 'gaps'> {
   const isUnread = (name: string): boolean =>
     merged?.sourceFiles.some((source) => source.name === name) !== true;
   const names = [
     ...unreadSources.map(({ span }) => span.source.name),
     ...(format === 'typed' ? findOtherSources(files.system, path).filter(isUnread) : []),
   ];
-  const sources = names.map((name) => {
-    const read = files.read(resolve(files.system.cwd, name));
-    return { name, provided: read.ok ? readSourceNames(files, read.value) : undefined };
-  });
-  const ofTyped = loaded && nameUnreadData(loaded);
+  const gaps = [
+    ...names.map((name) => describeSource(files, name)),
+    ...(loaded ? listUnreadData(loaded) : []),
+  ];
   return {
-    unread: names.length > 0 ? someNames(names) : ofTyped,
-    findUnread(kind, owner) {
-      const source = sources.find(({ provided }) => provided?.mayProvide(kind, owner) !== false);
-      return source === undefined ? ofTyped : someNames([source.name]);
-    },
+    gaps,
+    unread: names.length > 0 ? someNames(names) : gaps[0]?.label,
+    findUnread: (kind, owner) => gaps.find((source) => source.mayProvide(kind, owner))?.label,
   };
 }
 
-function nameUnreadData({ hostSources, inventory }: LoadedInventory): string | undefined {
-  if (hostSources?.isComplete === false) return 'a host source without a snapshot';
-  const { upstreams, ansible } = inventory;
-  const hasExpressions = ansible.groups.length + ansible.keyedGroups.length > 0;
-  return upstreams.length > 0 && hasExpressions ? 'the state of an upstream' : undefined;
+function describeSource(files: Files, name: string): UnreadSource {
+  const read = files.read(resolve(files.system.cwd, name));
+  const provided = read.ok ? readSourceNames(files, read.value) : undefined;
+  const text = read.ok ? read.value.text : '';
+  const words = once(() => new Set(text.match(/\w+/g)));
+  return {
+    label: someNames([name]),
+    mayProvide: (kind, owner) => provided?.mayProvide(kind, owner) !== false,
+    mayName: (variable) => words().has(variable),
+    mayNest: !/^plugin:.*\bconstructed\b/m.test(text) || text.includes('parent_group'),
+    mayChangeKnownHosts: true,
+  };
+}
+
+function listUnreadData({ hostSources, inventory, workspace }: LoadedInventory): UnreadSource[] {
+  const { groups, keyedGroups } = inventory.ansible;
+  const ofSnapshot = (): UnreadSource => ({
+    label: 'a host source without a snapshot',
+    mayProvide: () => true,
+    mayName: () => true,
+    mayNest: false,
+    mayChangeKnownHosts: workspace.documents.some(({ source }) => source.text.includes('amends')),
+  });
+  // The values of an upstream decide only the groups that expressions make.
+  const ofState: UnreadSource = {
+    label: 'the state of an upstream',
+    mayProvide: (kind, name) =>
+      kind === 'group_vars' &&
+      (groups.some((group) => constructedGroup(group.name) === name) ||
+        keyedGroups.some(
+          ({ prefix, parentGroup }) =>
+            parentGroup !== undefined || name.startsWith(constructedGroup(prefix)),
+        )),
+    mayName: () => false,
+    mayNest: keyedGroups.some(({ parentGroup }) => parentGroup !== undefined),
+    mayChangeKnownHosts: true,
+  };
+  return [
+    ...(hostSources?.isComplete === false ? [ofSnapshot()] : []),
+    ...(inventory.upstreams.length > 0 && groups.length + keyedGroups.length > 0 ? [ofState] : []),
+  ];
 }
 
 export function listSourceTexts({

@@ -58,12 +58,14 @@ describe('several environments', function () {
     })('lint -r');
     expect(codesIn(stderr), stderr).to.have.members([
       'warning lint/duplicate-key',
-      'warning import/replaced-map',
+      'hint import/replaced-map',
       'warning import/unused-vars-file',
     ]);
     expect(stderr).to.include('on `prod1`; likewise in `inventories/test/hosts`');
     expect(stderr).to.include('`host_vars/nobody.yml` is unused');
-    expect(stdout).to.include('inventories/test/hosts: 3 warnings; this does not fail the check');
+    expect(stdout).to.include(
+      'inventories/test/hosts: 2 warnings, 1 hint; this does not fail the check',
+    );
   });
 
   it('are each read with their own ansible.cfg', async () => {
@@ -75,7 +77,7 @@ describe('several environments', function () {
     });
     const run = open({ ...project('a', ''), ...project('b', 'hash_behaviour = merge\n') });
     expect((await run('lint -r')).stdout).to.include(
-      'a/inv/hosts: 1 warning\nb/inv/hosts: no findings\n',
+      'a/inv/hosts: 1 hint\nb/inv/hosts: no findings\n',
     );
   });
 

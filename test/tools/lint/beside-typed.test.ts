@@ -64,7 +64,7 @@ const rows: readonly LintRow[] = [
       ...inventory('web: {vars: {limits: {a: 2}}}', 'vars: {limits: {b: 2}}\n'),
       'group_vars/all.yml': 'limits: {a: 1, b: 1, c: 1}\n',
     },
-    ['inventory.yaml:1 warning import/replaced-map: drops `c` on'],
+    ['inventory.yaml:1 hint import/replaced-map: drops `c` on'],
   ],
   [
     'a file that is broken, and one that is encrypted',

@@ -23,6 +23,7 @@ import {
   value,
   web,
 } from './vars-file-rows.js';
+import { writtenRows } from './written-rows.js';
 
 const [oldest] = await importServers(1);
 
@@ -139,12 +140,8 @@ const mistakes: readonly LintRow[] = [
     [
       'hosts:3 warning lint/ignored-port: port 2224',
       'hosts:9 warning lint/ignored-port: move the port',
+      'hosts:8 hint lint/duplicate-host: `h`',
     ],
-  ],
-  [
-    'the same with ansible_port',
-    { hosts: 'h ansible_port=1\nh ansible_port=2\n' },
-    ['hosts:1 warning import/unused-value: give each its own name'],
   ],
   [
     'false as a string',
@@ -332,6 +329,7 @@ describe('lint of an ordinary inventory', function () {
     files: fileRows,
     values,
     mistakes,
+    ...writtenRows,
     silencing,
     levels,
   }))

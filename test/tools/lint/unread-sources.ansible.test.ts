@@ -24,6 +24,20 @@ const gapRow = (title: string, files: Files, findings: readonly string[]): LintR
   [notRun, ...findings],
 ];
 
+const narrow = {
+  'inventory/z.yml': 'plugin: constructed\nkeyed_groups: [{key: os, prefix: os}]\n',
+};
+const byAlphabet = {
+  'inventory/hosts': twoGroups.hosts,
+  'group_vars/db.yml': 'port: 2\n',
+  'group_vars/web.yml': value,
+};
+const overridden = {
+  'group_vars/web.yml': value,
+  'site.yml': play('vars: {port: 2}, tasks: [{debug: {var: port}}]'),
+};
+const mayBeUnused = 'group_vars/os_bsd.yml:1 hint import/unused-vars-file: unless';
+
 const gaps: readonly LintRow[] = [
   gapRow(
     'what is certain, also in the file of an unknown group',
@@ -63,14 +77,52 @@ const gaps: readonly LintRow[] = [
     { 'group_vars/web.yml': `# ${ignore('import/unused-value')}${value}` },
     [],
   ),
+  gapRow('a winner by the alphabet', { ...byAlphabet, 'inventory/z.yml': 'plugin: aws_ec2\n' }, [
+    `group_vars/web.yml:1 hint import/alphabetical-order: ${doubt}`,
+  ]),
+  gapRow('the same, if no other group sets the variable', byAlphabet, [
+    'group_vars/web.yml:1 warning import/alphabetical-order: `port`',
+  ]),
   gapRow(
-    'a winner by the alphabet',
+    'the same, if a group that the source may fill sets it',
+    { ...byAlphabet, ...narrow, 'group_vars/os_bsd.yml': 'port: 3\n' },
+    [mayBeUnused, `group_vars/web.yml:1 hint import/alphabetical-order: ${doubt}`],
+  ),
+  ...['compose: {port: 3}', 'keyed_groups: [{key: os, prefix: os, parent_group: db}]'].map(
+    (setting) =>
+      gapRow(
+        `the same, with ${setting}`,
+        { ...byAlphabet, 'inventory/z.yml': `plugin: constructed\n${setting}\n` },
+        [`group_vars/web.yml:1 hint import/alphabetical-order: ${doubt}`],
+      ),
+  ),
+  gapRow('a default of a group that the source cannot fill', { ...forToday, ...narrow }, [
+    "group_vars/web.yml:1 hint import/unused-value: today's hosts",
+  ]),
+  gapRow(
+    'the same, if it can fill a child',
+    { ...forToday, ...narrow, 'inventory/hosts': `${web}[os_bsd]\n[web:children]\nos_bsd\n` },
+    [],
+  ),
+  gapRow('a play whose hosts the source cannot change', { ...overridden, ...narrow }, [
+    'group_vars/web.yml:1 warning lint/overridden-by-play: `port`',
+  ]),
+  gapRow(
+    'the same, if it can',
     {
-      'inventory/hosts': twoGroups.hosts,
-      'group_vars/db.yml': 'port: 2\n',
-      'group_vars/web.yml': value,
+      ...overridden,
+      ...narrow,
+      'site.yml': overridden['site.yml'].replace('web', '"web:!os_bsd"'),
     },
-    [`group_vars/web.yml:1 hint import/alphabetical-order: ${doubt}`],
+    [`group_vars/web.yml:1 hint lint/overridden-by-play: ${doubt}`],
+  ),
+  gapRow(
+    'a name of Ansible that the source reads',
+    {
+      'inventory/z.yml': 'plugin: constructed\nkeyed_groups: [{key: environment}]\n',
+      'group_vars/web.yml': 'environment: live\n',
+    },
+    [],
   ),
   gapRow(
     'a value that a play overrides, and one that only the unread source reads',

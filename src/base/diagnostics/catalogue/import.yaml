@@ -225,7 +225,7 @@ import/host-variable:
 import/replaced-map:
   cause: >-
     A map replaces the map of a lower-precedence group, as Ansible does by default, so keys of the lower map are lost.
-    inventory-script merges maps, so `import` marks it with `!replace`.
+    inventory-script merges maps, so `import` marks it with `!replace`. In `lint`, it is a hint unless the project reads a lost key.
   example:
     hosts.yml: |
       all:
@@ -280,7 +280,8 @@ import/host-order:
 
 import/ansible-warning:
   cause: >-
-    Ansible warns about the sources. The message repeats its warning.
+    Ansible warns about the sources. The message repeats its warning. For invalid characters in group names, `lint` gives a
+    hint that names the groups.
   example:
     hosts.yml: |
       web:

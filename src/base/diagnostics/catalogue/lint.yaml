@@ -445,6 +445,83 @@ lint/ignored-port:
       vm1 ansible_host=127.0.0.1 ansible_port=2223
       vm2 ansible_host=127.0.0.1 ansible_port=2224
 
+lint/duplicate-host:
+  cause: >-
+    A group lists a host twice, and Ansible makes one host of both. It is a warning if the copies have different variables, or
+    if they are neighbours and the host with the next number is missing. Otherwise it is a hint.
+  example:
+    hosts: |
+      [web]
+      web1
+      web1
+      web3
+  command: lint hosts
+  fix: >-
+    Correct the name if you meant another host. Otherwise merge the two lines.
+  corrected:
+    hosts: |
+      [web]
+      web1
+      web2
+      web3
+
+lint/vault-in-ini:
+  cause: >-
+    An INI inventory has a `!vault` value. Ansible decrypts such values only in YAML, so plays get the text as it is written.
+  example:
+    hosts: |
+      web1
+      [all:vars]
+      motto=!vault |
+  command: lint hosts
+  fix: >-
+    Move the value to a YAML file in `group_vars` or `host_vars`.
+  corrected:
+    hosts: |
+      web1
+
+lint/replaced-by-ansible:
+  cause: >-
+    A variable has the name of one that Ansible sets itself, such as `environment` or `groups`, so tasks get Ansible's value.
+  example:
+    hosts: |
+      web1 environment=production
+  command: lint hosts
+  fix: >-
+    Give the variable another name.
+  corrected:
+    hosts: |
+      web1 stage=production
+
+lint/missing-prefix:
+  cause: >-
+    A variable is named like a setting of Ansible without `ansible_`, such as `become_user`, and nothing in the project reads it.
+  example:
+    hosts: |
+      web1 become_user=app
+  command: lint hosts
+  fix: >-
+    Add the prefix, or remove the variable. With the prefix, it also wins over the keyword of that name in plays and tasks.
+  corrected:
+    hosts: |
+      web1 ansible_become_user=app
+
+lint/missing-vars-file:
+  cause: >-
+    A file in the `vars_files` of a play does not exist. ansible-core 2.14 stops there, but 2.16 and newer run the play
+    without the file, and print no warning.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        vars_files: [vars/app.yml]
+  fix: >-
+    Correct the path, or remove the entry. If everybody creates the file for themselves, add it to `.gitignore`.
+  corrected:
+    vars/app.yml: |
+      app_port: 8000
+
 lint/false-as-string:
   cause: >-
     In an INI inventory, `false`, `no` and `off` are strings, which conditions treat as true. It is a hint if the project only

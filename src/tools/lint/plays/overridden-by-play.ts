@@ -7,13 +7,18 @@ import { findUses, lineAround } from '../../../ansible/analysis/uses.js';
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { isFileLayer, isLink } from '../../../ansible/file-use/other-uses.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
-import { describePlay, type Project } from '../../../ansible/playbooks/model.js';
-import { memo } from '../../../base/data/memo.js';
+import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import { describePlay, type Play, type Project } from '../../../ansible/playbooks/model.js';
+import { findFirstRead } from '../../../ansible/playbooks/reads.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { spanOf, textAt } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { openDoubts } from '../precedence/doubts.js';
 import { asHint, unlessRefuted } from '../seriousness.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { findLosses, type Loss } from './play-losses.js';
@@ -32,7 +37,7 @@ export function findOverriddenByPlay(
   );
   if (variables.length === 0) return [];
   const losses = findLosses(project, hosts, variables);
-  const unread = hosts.inventory.unreadSources.length === 0 ? undefined : hosts.unread;
+  const findDoubt = doubtFinder(files, hosts, project);
   const verdicts = new Map<string, boolean>();
   const isReadFromHostvars = (name: string): boolean =>
     findUses(use.project, name, sources).uses.some(
@@ -45,8 +50,42 @@ export function findOverriddenByPlay(
       loss.isUsedByAPlay ||
       isLinked(use, variable) ||
       memo(verdicts, variable.name, isReadFromHostvars);
-    return unlessRefuted(report(variable, loss, isUsed), unread);
+    return unlessRefuted(report(variable, loss, isUsed), findDoubt(variable, loss));
   });
+}
+
+/** Returns a function that names an unread source which may change the hosts of the value, or of a play that reads it. */
+function doubtFinder(
+  files: LintedFiles,
+  linted: LintedHosts,
+  project: Project,
+): (variable: Variable, loss: Loss) => string | undefined {
+  if (linted.inventory.unreadSources.length === 0) return () => undefined;
+  const doubts = openDoubts(files, linted);
+  const ofPlay = oncePerObject(({ node }: Play) =>
+    stringsIn(itemsOf(nodeAt(node, 'hosts')))
+      .flatMap((pattern) => pattern.split(/[\s,:&!]+/))
+      .filter((name) => name !== '' && name !== 'all')
+      .map((name) =>
+        /^[\w.-]+$/.test(name) ? doubts.ofMembers('group_vars', name) : linted.unread,
+      )
+      .find(Boolean),
+  );
+  const readers = new Map<string, Play | undefined>();
+  const findReader = (name: string): Play | undefined =>
+    project.plays.find(
+      (play) =>
+        ofPlay(play) !== undefined &&
+        contentsOf(project, play).scopes.some((scope) => findFirstRead(project, scope, name)),
+    );
+  return ({ name, layer }, { hosts }) => {
+    const ofValue =
+      layer.name === undefined
+        ? doubts.ofMembers('host_vars', [...hosts][0] ?? '')
+        : doubts.ofMembers('group_vars', layer.name);
+    const reader = ofValue === undefined ? memo(readers, name, findReader) : undefined;
+    return reader === undefined ? ofValue : ofPlay(reader);
+  };
 }
 
 function isLoadedAgain(use: FileUse, { layer, entry }: Variable): boolean {

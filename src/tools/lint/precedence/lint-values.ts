@@ -4,29 +4,36 @@ import { memo } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { listWarningsOfCopies } from '../written/duplicate-hosts.js';
+import { openDoubts } from './doubts.js';
 import { identify } from './overrides.js';
-import { checkAlphabet, checkReplacedMap } from './surprising-winners.js';
+import { findReplacedMaps } from './replaced-maps.js';
+import { checkAlphabet } from './alphabetical-order.js';
 import { unusedValueChecker } from './unused-values.js';
 
-export function findLosingValues({ use }: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
+export function findLosingValues(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const { overrides, unused } = hosts.listOverrides();
   if (overrides.length === 0) return [];
-  const { inventory, unread } = hosts;
+  const [{ use, scanned }, { inventory }] = [files, hosts];
   const groups = relateGroups(inventory.listGroups(), use);
-  const context = { use, groups, unread, isTyped: inventory.format === 'typed' };
+  const doubts = openDoubts(files, hosts);
+  const context = { use, groups, doubts, isTyped: inventory.format === 'typed' };
   const alphabetical = new Map<string, Diagnostic[]>();
   const surprises = overrides.flatMap((override) => {
     const byAlphabet = checkAlphabet(override, context);
     for (const { diagnostic } of byAlphabet)
       memo(alphabetical, identify(override.low), () => []).push(diagnostic);
-    return [...byAlphabet, ...checkReplacedMap(override, context)];
+    return byAlphabet;
   });
   const checkUnused = unusedValueChecker(context);
   const losses = unused.flatMap((value) =>
     checkUnused(value).map((finding) => ({
       ...finding,
-      explainedBy: alphabetical.get(identify(value)) ?? [],
+      explainedBy: [
+        ...(alphabetical.get(identify(value)) ?? []),
+        ...listWarningsOfCopies(scanned, value.entry),
+      ],
     })),
   );
-  return [...surprises, ...losses];
+  return [...surprises, ...findReplacedMaps(files, hosts, context), ...losses];
 }

@@ -1,6 +1,5 @@
 /** Collects, over all hosts and playbook folders, which value of an inventory or a variables file overrides which. */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
-import type { GroupRelations } from '../../../ansible/file-use/other-uses.js';
 import { findLostValues, type LostValue } from '../../../ansible/layers/fold.js';
 import { memo } from '../../../base/data/memo.js';
 import { spanOf } from '../../../base/source/source.js';
@@ -31,15 +30,6 @@ export interface UnusedValue extends Setting {
 export interface Overrides {
   readonly overrides: readonly Override[];
   readonly unused: readonly UnusedValue[];
-}
-
-/** What decides how certain a finding about an override is. */
-export interface OverrideContext {
-  readonly use: FileUse;
-  readonly groups: GroupRelations;
-  /** See `LintedHosts`. */
-  readonly unread: string | undefined;
-  readonly isTyped: boolean;
 }
 
 export function collectOverrides(hosts: readonly HostLayers[]): Overrides {
@@ -129,4 +119,12 @@ function listReplacements(layers: readonly Layer[], low: Setting): readonly Sett
       layer.combines === 'merge' && entry?.value.kind === 'map' && low.entry.value.kind === 'map';
     return entry === undefined || isMerged ? [] : [{ layer, entry }];
   });
+}
+
+/** A play that loads one of the two files decides for itself which value wins. */
+export function isLoaded({ high, low }: Override, use: FileUse): boolean {
+  return [high, low].some(
+    ({ layer, entry }) =>
+      layer.kind.endsWith('_vars') && use.findReader(entry.source.path)?.span !== undefined,
+  );
 }

@@ -10,6 +10,7 @@ import { asHint, unlessRefuted } from '../seriousness.js';
 import { listSections } from '../written/inventory-lines.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
+import { openDoubts } from './doubts.js';
 
 const code = 'lint/ineffective-priority';
 
@@ -46,11 +47,12 @@ export function findMisplacedPriorities(
 
 /** It is a hint if the priority decides another value. */
 export function findOutrankedPriorities(
-  { scanned: files }: LintedFiles,
-  { listOverrides, unread }: LintedHosts,
+  files: LintedFiles,
+  hosts: LintedHosts,
 ): readonly Foldable[] {
+  const doubts = openDoubts(files, hosts);
   const ruled = groupedBy(
-    listOverrides().overrides,
+    hosts.listOverrides().overrides,
     ({ high, low }) => findAnsibleRule(high.layer, low.layer).rule,
   );
   const deciding = new Set(ruled.get('priority')?.map(({ high }) => high.layer.name));
@@ -59,7 +61,7 @@ export function findOutrankedPriorities(
     const isOutranked = (shallow?.priority ?? 0) > Math.max(deep?.priority ?? 1, 1);
     return isOutranked && !isSameData(winner.node, loser.node) ? shallow?.name : undefined;
   });
-  return listSections(files, 'vars').flatMap(({ group, lines }) => {
+  return listSections(files.scanned, 'vars').flatMap(({ group, lines }) => {
     const [item, losses] = [lines.findLast(isPriority), outranked.get(group)];
     if (item === undefined || losses === undefined) return [];
     const [{ high }] = losses;
@@ -71,6 +73,7 @@ export function findOutrankedPriorities(
       related: [{ span: spanOf(high.entry), message: 'this value wins' }],
       help: 'nest the two groups equally deep, or set the value on the hosts',
     });
-    return unlessRefuted({ diagnostic: deciding.has(group) ? asHint(finding) : finding }, unread);
+    const doubt = doubts.ofWinner(losses[0]);
+    return unlessRefuted({ diagnostic: deciding.has(group) ? asHint(finding) : finding }, doubt);
   });
 }

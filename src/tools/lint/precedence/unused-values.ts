@@ -13,7 +13,8 @@ import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { asHint } from '../seriousness.js';
-import type { OverrideContext, Setting, UnusedValue } from './overrides.js';
+import type { OverrideContext } from './doubts.js';
+import type { Setting, UnusedValue } from './overrides.js';
 import { isTypedLayer } from './typed-layers.js';
 import { isFileLayer, isLink, findVarsFolder } from '../../../ansible/file-use/other-uses.js';
 import { oncePerObject } from '../../../base/data/memo.js';
@@ -21,7 +22,7 @@ import { oncePerObject } from '../../../base/data/memo.js';
 export function unusedValueChecker({
   use,
   groups,
-  unread,
+  doubts,
 }: OverrideContext): (value: UnusedValue) => readonly Foldable[] {
   const { contains, mayGrow } = groups;
   return (value) => {
@@ -35,9 +36,13 @@ export function unusedValueChecker({
       const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
       return winners.every((high) => high !== undefined) ? winners : undefined;
     };
+    const findDoubt = (): string | undefined =>
+      isFileLayer(layer)
+        ? doubts.ofMembers(layer.kind, layer.owner)
+        : layer.name && doubts.ofMembers('group_vars', layer.name);
     // The implicit `localhost` gets the variables of `all`.
     const mayReachOthers = (): boolean =>
-      isShared || unread !== undefined || layer.name === 'all' || mayGrow(layer.name ?? '');
+      isShared || layer.name === 'all' || mayGrow(layer.name ?? '') || findDoubt() !== undefined;
     const always = findOnAll((high) => {
       if (isShared) return varsFolderOf(high) === folder && high.name === layer.name;
       // A typed inventory gives its values only to its own hosts.

@@ -8,6 +8,8 @@ import type { LintedFiles } from '../inputs.js';
 import { asWarning } from '../seriousness.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 
+const vaultStart = /^\s*=\s*["']*(?:!vault\b|\$ANSIBLE_VAULT;)/;
+
 export function findDoubtfulSettings({ scanned, listLayers }: LintedFiles): readonly Foldable[] {
   const iniPaths = new Set(
     scanned.flatMap(({ content, root }) => (content === 'ini' ? root.source.path : [])),
@@ -24,6 +26,9 @@ export function findDoubtfulSettings({ scanned, listLayers }: LintedFiles): read
     // `ini-values.ts` knows how to quote a version in INI.
     if (finding.code !== 'lint/plain-secret')
       return iniPaths.has(path) ? [] : { diagnostic: asWarning(finding) };
+    // `ini-values.ts` also reports a value that was meant to be encrypted.
+    if (iniPaths.has(path) && vaultStart.test(finding.span.source.text.slice(finding.span.end)))
+      return [];
     const help = iniPaths.has(path)
       ? `INI cannot hold an encrypted value: move it to a YAML file in \`group_vars\` or \`host_vars\`, then ${finding.help ?? ''}`
       : finding.help;

@@ -7,21 +7,23 @@ import { subtreeOf, type Item } from '../../../formats/inventory-text/item.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
+import { listWarningsOfCopies } from './duplicate-hosts.js';
 import type { LintedFile } from './scanned-file.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 
 export function findDuplicateKeys({ scanned }: LintedFiles): readonly Foldable[] {
-  return scanned.flatMap(checkFile);
+  return scanned.flatMap(checkFile).map((finding) => ({
+    diagnostic: finding,
+    explainedBy: finding.severity === 'hint' ? listWarningsOfCopies(scanned, finding.span) : [],
+  }));
 }
 
-function checkFile({ root, content }: LintedFile): readonly Foldable[] {
+function checkFile({ root, content }: LintedFile): readonly Diagnostic[] {
   const maps =
     content === 'ini' ? root.children.flatMap(({ children }) => children) : subtreeOf(root);
   return maps.flatMap(({ children }) =>
     [...groupedBy(children, identifyKey).values()].flatMap((items) =>
-      items
-        .slice(0, -1)
-        .map((item) => ({ diagnostic: reportDuplicate(item, items.at(-1) ?? item) })),
+      items.slice(0, -1).map((item) => reportDuplicate(item, items.at(-1) ?? item)),
     ),
   );
 }

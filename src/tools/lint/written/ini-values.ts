@@ -1,5 +1,6 @@
 /** Finds the lines of an INI inventory that Ansible reads differently from how they look. */
 import { findUses } from '../../../ansible/analysis/uses.js';
+import { moveVaultHelp } from '../../../ansible/ask/log-diagnostics.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { shellWords } from '../../../base/text/shell-words.js';
@@ -9,7 +10,7 @@ import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { asHint, asWarning } from '../seriousness.js';
 import { type FlagUse, judgeFlagUses } from './flag-uses.js';
 import type { LintedFiles } from '../inputs.js';
-import { memo } from '../../../base/data/memo.js';
+import { memo, once } from '../../../base/data/memo.js';
 import { listSections } from './inventory-lines.js';
 
 export function findMisreadLines({ scanned, sources, use }: LintedFiles): readonly Foldable[] {
@@ -24,6 +25,7 @@ export function findMisreadLines({ scanned, sources, use }: LintedFiles): readon
       .map((item) => ({ item, text: shellWords(textAt(valueOf(item)))?.[0] ?? '' })),
   ];
   const flags = assignments.filter(isFalseString);
+  const hasUnvault = once(() => use.text.findLines(/\bunvault\b/).length > 0);
   const judged = new Map<string, FlagUse>();
   const judge = (name: string): FlagUse =>
     judgeFlagUses(
@@ -34,6 +36,7 @@ export function findMisreadLines({ scanned, sources, use }: LintedFiles): readon
   return [
     ...groupLines.flatMap(({ group, item }) => checkGroupLine(item, group)),
     ...assignments.flatMap(checkVersion),
+    ...assignments.flatMap((assignment) => checkVault(assignment, hasUnvault)),
     ...flags.flatMap((flag) => reportFlag(flag, memo(judged, flag.item.key ?? '', judge))),
   ];
 }
@@ -92,6 +95,14 @@ function checkVersion({ item, text }: Assignment): readonly Foldable[] {
       fold: { key: `${item.source.path} ${message}`, name: key, describe: () => message },
     },
   ];
+}
+
+/** The filter `unvault` opens such a text, if it has no tag. */
+function checkVault({ item, text }: Assignment, hasUnvault: () => boolean): readonly Foldable[] {
+  const [, mark] = /^["']?(!vault\b|\$ANSIBLE_VAULT;)/.exec(text) ?? [];
+  if (mark === undefined || (mark !== '!vault' && hasUnvault())) return [];
+  const message = `\`${item.key ?? ''}\` is never decrypted: in an INI file, \`!vault\` and what follows it are plain text`;
+  return [{ diagnostic: diagnostic('lint/vault-in-ini', item, message, { help: moveVaultHelp }) }];
 }
 
 /** Ansible converts its own settings. */

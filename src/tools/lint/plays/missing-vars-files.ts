@@ -1,0 +1,85 @@
+/** Finds the entries of `vars_files` that lead to no file, unless the file may only be missing from this checkout. */
+import { basename, dirname, join, resolve } from 'node:path';
+import type { FileUse } from '../../../ansible/file-use/file-use.js';
+import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';
+import { locate } from '../../../ansible/playbooks/locate-files.js';
+import { lineOf, type Play, type Project } from '../../../ansible/playbooks/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { once } from '../../../base/data/memo.js';
+import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
+import { workTreeOf } from '../../../base/git/work-tree.js';
+import type { System } from '../../../base/platform/system.js';
+import { pathAndParents } from '../../../base/source/path-and-parents.js';
+import { isWithin } from '../../../base/source/relative-path.js';
+import { textAt, type Span } from '../../../base/source/source.js';
+import { agreeing, someNames } from '../../../base/text/some-names.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { LintedFiles } from '../inputs.js';
+import { asHint } from '../seriousness.js';
+import { isIgnoredByGit } from './ignore-files.js';
+
+export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] {
+  const { project } = use;
+  const entries = project.plays
+    .filter(({ node }) => !project.files.isInstalled(node.source.path))
+    .flatMap((play) => itemsOf(nodeAt(play.node, 'vars_files')).map((entry) => ({ play, entry })));
+  const listTargets = once(() => listWrittenPaths(use));
+  // A play that is imported several times has its entries each time.
+  return [...groupedBy(entries, ({ entry }) => entry)].flatMap(([entry, uses]) => {
+    const names = itemsOf(entry).map((item) => textOf(item) ?? '');
+    const isMissing = ({ play }: { readonly play: Play }): boolean =>
+      names.every((name) => isCertainlyMissing(project, play, name));
+    if (names.length === 0 || !uses.every(isMissing)) return [];
+    const writer = names.map((name) => listTargets().get(basename(name))?.[0]).find(Boolean);
+    return report(entry, names, uses[0].play, writer);
+  });
+}
+
+function isCertainlyMissing(project: Project, { folder, node }: Play, name: string): boolean {
+  if (/^$|^[/~]|\$|\{[{%#]/.test(name)) return false;
+  const { system, all } = project.files;
+  if (locate({ project, folder, file: node.source.path }, 'vars', name).paths.length > 0)
+    return false;
+  const root = workTreeOf(system, folder.path) ?? project.root;
+  const mayBeElsewhere = (path: string): boolean =>
+    !isWithin(root, path) || isIgnoredByGit(all, root, path) || isLeftOut(system, path);
+  const inVars = join(folder.path, 'vars');
+  return (
+    !mayBeElsewhere(resolve(folder.path, name)) &&
+    !(system.kindOf(inVars) === 'folder' && mayBeElsewhere(resolve(inVars, name)))
+  );
+}
+
+/** Whether the path leads through a broken link, or into a submodule that is not checked out. */
+function isLeftOut(system: System, path: string): boolean {
+  const missing =
+    pathAndParents(path).findLast((part) => system.kindOf(part) === undefined) ?? path;
+  const names = system.listFolder(dirname(missing));
+  const modules = pathAndParents(path).map((folder) => join(folder, '.gitmodules'));
+  return names?.length === 0
+    ? modules.some((file) => system.kindOf(file) === 'file')
+    : names?.includes(basename(missing)) === true;
+}
+
+/** The lines with a `dest` or the like, by the name of the file. An earlier play may create it. */
+function listWrittenPaths({ text }: FileUse): ReadonlyMap<string, readonly Span[]> {
+  const target = /\b(?:dest|creates)(?::\s+|=)["']?((?:\{\{[^{}]*\}\}|[^\s"',{}])+)/;
+  return groupedBy(text.findLines(target, /\.ya?ml$/), (line) =>
+    basename(target.exec(textAt(line))?.[1] ?? ''),
+  );
+}
+
+function report(entry: Node, names: readonly string[], play: Play, writer?: Span): Foldable {
+  const doubt = writer ? `unless ${lineOf(writer)} creates it, ` : '';
+  const message = `${doubt}${someNames(names)} in \`vars_files\` ${agreeing(names, 'does', 'do')} not exist, so the play runs without its variables or, on ansible-core 2.14, fails`;
+  const finding = diagnostic('lint/missing-vars-file', entry, message, {
+    help: "correct the path, which starts at the playbook's folder, or remove it; if the file is private, add it to `.gitignore`",
+  });
+  const key = names.map((name) => resolve(play.folder.path, name)).join('\n');
+  return {
+    diagnostic: writer ? asHint(finding) : finding,
+    fold: { key, name: names[0] ?? '', describe: () => message },
+  };
+}
