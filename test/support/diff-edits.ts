@@ -1,4 +1,5 @@
 /** Runs `diff` on a project before and after an edit. */
+import { posix } from 'node:path';
 import { runCommandLine, type CommandOutput } from './command-line.js';
 import { memorySystem } from './memory-system.js';
 import { testRepository, type Files } from './repository.js';
@@ -9,16 +10,17 @@ export type DiffEdit = (
   flags: readonly string[],
 ) => Promise<CommandOutput>;
 
-/** Two copies in memory. The files of both have the names that they would have in a repository. */
+/** Two copies in memory. Files and places are printed as they would be for a repository. */
 export const diffFolders: DiffEdit = async (files, edit, flags) => {
   const copy = (folder: string, own: Files) =>
     Object.entries(own).flatMap(([path, entry]) =>
-      entry === undefined ? [] : [[`${folder}/${path}`, entry] as const],
+      entry === undefined ? [] : [[posix.join(folder, path), entry] as const],
     );
   const entries = [...copy('/old', files), ...copy('/new', { ...files, ...edit })];
   const system = memorySystem(Object.fromEntries(entries), { cwd: '/new' });
   const run = await runCommandLine(system, ['diff', '/old', '/new', ...flags]);
-  return { ...run, stdout: run.stdout.replaceAll(/(?:\.\.)?\/old\//g, '') };
+  const stdout = run.stdout.replaceAll(/(?:\.\.)?\/old\//g, '');
+  return { ...run, stdout: stdout.replaceAll(/ (\S+:\d+:\d+) → \1$/gm, ' $1') };
 };
 
 const diffWorkingTree: DiffEdit = (files, edit, flags) => {

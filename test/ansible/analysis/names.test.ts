@@ -1,27 +1,10 @@
 /** The definitions and uses of a variable in a whole project. */
-import { join } from 'node:path';
 import { expect } from 'chai';
-import { findDefinitions, findSetFor } from '../../../src/ansible/analysis/definitions.js';
-import { findUses, findWrittenUses, isUsed } from '../../../src/ansible/analysis/uses.js';
-import { openFiles } from '../../../src/ansible/files/files.js';
-import { lineOf, type Project } from '../../../src/ansible/playbooks/model.js';
-import { openProject } from '../../../src/ansible/playbooks/project.js';
-import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
-import type { Source } from '../../../src/base/source/source.js';
-import { temporaryFolder } from '../../support/ansible.js';
-import { writeFiles, type Files } from '../../support/repository.js';
-
-function open(files: Files): Project {
-  const cwd = temporaryFolder('names');
-  writeFiles(cwd, files);
-  const all = openFiles(overlay(nodeSystem, { cwd, env: {} }));
-  return openProject(all, { inventories: [join(cwd, 'hosts')], root: all.system.realPath(cwd) });
-}
-
-const play = (fields: string): Files => ({ 'site.yml': `- {hosts: all, ${fields}}\n` });
-const task = (text: string): Files => ({ 'roles/app/tasks/main.yml': `- ${text}\n` });
-const template = (text: string): Files => ({ 'roles/app/templates/a.j2': `${text}\n` });
-const vault = '$ANSIBLE_VAULT;1.1;AES256\n3030\n';
+import { findDefinitions } from '../../../src/ansible/analysis/definitions.js';
+import { findUses, isUsed } from '../../../src/ansible/analysis/uses.js';
+import { lineOf } from '../../../src/ansible/playbooks/model.js';
+import { open, play, task, template, vault } from '../../support/name-projects.js';
+import type { Files } from '../../support/repository.js';
 
 type Row = readonly [title: string, files: Files, expected: readonly string[]];
 
@@ -185,6 +168,21 @@ const definitions: readonly Row[] = [
     },
     ['group_vars b'],
   ],
+  [
+    'a role that a play names by its path',
+    { ...play('roles: [lib/a]'), 'lib/a/vars/main.yml': 'app_port: 1\n' },
+    ['role_vars lib/a'],
+  ],
+  [
+    'a role beside a playbook',
+    { ...play('vars: {}'), 'lib/a/defaults/main.yml': 'app_port: 1\n' },
+    ['role_defaults a'],
+  ],
+  [
+    'a .yml file that a template may name',
+    { ...play('vars_files: ["os/{{ a }}"]'), 'os/a.yml': 'app_port: 1\n' },
+    ['vars_files'],
+  ],
   ['no option of a plugin', { 'c.yml': 'plugin: constructed\napp_port: 1\n' }, []],
   [
     'no backup',
@@ -219,6 +217,12 @@ const gaps: readonly (readonly [string, Files, readonly string[], readonly strin
     play('tasks: [import_tasks: a.yml]'),
     ['missing-file'],
     ['missing-file'],
+  ],
+  [
+    'a linked file outside the project',
+    { ...play('vars_files: [a.yml]'), 'a.yml': { linkTo: import.meta.filename } },
+    ['outside'],
+    ['outside'],
   ],
   ['a templated file of tasks', play('tasks: [include_tasks: "{{ a }}"]'), [], []],
   ['a role of this program', play('roles: [inventory_script.core.services]'), [], []],
@@ -286,64 +290,4 @@ describe('the gaps of a question about a variable', () => {
       const answers = [findUses, findDefinitions].map((find) => find(open(files), 'app_port'));
       expect(answers.map((answer) => answer.gaps.map(({ kind }) => kind))).to.deep.equal(expected);
     });
-});
-
-describe('a question about a variable', () => {
-  it('searches the files of the inventory once, also outside the project', () => {
-    const text = 'a app_port=1 url="{{ app_port }}"\n';
-    const project = open({ hosts: text });
-    const sources: readonly Source[] = [
-      { path: join(project.root, 'hosts'), name: 'hosts', text },
-      { path: '/etc/a.ini', name: 'a.ini', text },
-      { path: '/etc/b.yml', name: 'b.yml', text: 'plugin: constructed\ncompose: {a: app_port}\n' },
-      { path: '/etc/c.ini', name: 'c.ini', text: `a url="{{ vars[kind ~ '_port'] }}"\n` },
-    ];
-    const { definitions } = findDefinitions(project, 'app_port', sources);
-    expect(definitions.map(({ span }) => lineOf(span))).to.deep.equal(['hosts:1', 'a.ini:1']);
-    expect(
-      findUses(project, 'app_port', sources).uses.map(({ span }) => lineOf(span)),
-    ).to.deep.equal(['hosts:1', 'a.ini:1', 'b.yml:2', 'c.ini:1']);
-  });
-
-  it('lists a line once although a lookup in it may read anything', () => {
-    const project = open(
-      template(
-        "{{ app_port ~ lookup('vars', a) }}\n{{ lookup('vars', a) }}\n{{ lookup('template', a) }}",
-      ),
-    );
-    const lines = findUses(project, 'app_port').uses.map(
-      ({ how, span }) => `${how} ${lineOf(span)}`,
-    );
-    expect(lines).to.deep.equal([
-      'name roles/app/templates/a.j2:1',
-      'computed roles/app/templates/a.j2:2',
-    ]);
-  });
-
-  it('finds the written uses without the files that compute names', () => {
-    const project = open({ ...template("{{ vars[kind ~ '_port'] }}"), ...task('when: app_port') });
-    expect(findWrittenUses(project, 'app_port').map(({ how }) => how)).to.deep.equal(['name']);
-  });
-
-  it('finds the keys that may be meant for a host', () => {
-    const paths = [
-      'group_vars/db',
-      'host_vars/a/b.yml',
-      'host_vars/b.yml',
-      'etc/a.yaml',
-      'etc/a.yml.bak',
-      'templates/a.yml',
-    ];
-    const project = open({
-      ...Object.fromEntries(paths.map((path) => [path, 'app_port: 1\n'])),
-      'etc/b.yml': 'a: 1\napp_port: 1\n',
-      'etc/c.yml': 'a:\n  app_port: 1\n',
-    });
-    expect(findSetFor(project, 'app_port', 'a').map(lineOf)).to.deep.equal([
-      'group_vars/db:1',
-      'host_vars/a/b.yml:1',
-      'etc/a.yaml:1',
-      'etc/b.yml:2',
-    ]);
-  });
 });

@@ -137,6 +137,12 @@ describeBothWays('diff, task by task', (diff) => {
       'level 1 2 a',
     ],
     [
+      'a role whose whole name is a template',
+      '{include_role: {name: "{{ kind }}"}, vars: {kind: r_small}}',
+      ['roles/r_small/defaults/main.yml', '1', '2'],
+      'level 1 2 a,b',
+    ],
+    [
       'a templated vars_from',
       '{include_role: {name: r_small, vars_from: "{{ kind }}"}, vars: {kind: small}}',
       ['roles/r_small/vars/small.yml', '3', '4'],
@@ -174,6 +180,16 @@ describeBothWays('diff, task by task', (diff) => {
       [],
     );
     expect(text).to.include('Not compared\n  roles/r_small/vars/small.yml  reaches 2 hosts: a, b');
+  });
+
+  it('compares unchanged files whose order has changed', async () => {
+    const play = (files: string): string => `- {hosts: all, vars_files: [${files}]}`;
+    const { stdout } = await diff(
+      { ...project, 'site.yml': play('vars/large.yml, vars/common.yml, vars/small.yml') },
+      { 'site.yml': play('vars/large.yml, vars/small.yml, vars/common.yml') },
+      ['--all-playbooks'],
+    );
+    expect(stdout).to.include('~ port  10 → 7');
   });
 
   it('follows a change into the templates of a loaded file', async () => {

@@ -70,13 +70,11 @@ function addChanges(
   const { changes: kept, reordered } = splitReorders(hide(parts.remaining));
   const listed = [...kept, ...omitListed(kept, hide(parts.seen))];
   const changes = [...listed, ...omitShown(listed, hide(inFiles))];
-  const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
     ...diff,
     changes,
     reordered: [...(diff.reordered ?? []), ...reordered],
     hiddenSides: [...hiddenSides],
-    hosts: { ...diff.hosts, touched: touched.size },
   };
 }
 

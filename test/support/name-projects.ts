@@ -1,0 +1,20 @@
+/** Small projects for questions about a variable. */
+import { join } from 'node:path';
+import { openFiles } from '../../src/ansible/files/files.js';
+import type { Project } from '../../src/ansible/playbooks/model.js';
+import { openProject } from '../../src/ansible/playbooks/project.js';
+import { nodeSystem, overlay } from '../../src/base/platform/system.js';
+import { temporaryFolder } from './ansible.js';
+import { writeFiles, type Files } from './repository.js';
+
+export function open(files: Files): Project {
+  const cwd = temporaryFolder('names');
+  writeFiles(cwd, files);
+  const all = openFiles(overlay(nodeSystem, { cwd, env: {} }));
+  return openProject(all, { inventories: [join(cwd, 'hosts')], root: all.system.realPath(cwd) });
+}
+
+export const play = (fields: string): Files => ({ 'site.yml': `- {hosts: all, ${fields}}\n` });
+export const task = (text: string): Files => ({ 'roles/app/tasks/main.yml': `- ${text}\n` });
+export const template = (text: string): Files => ({ 'roles/app/templates/a.j2': `${text}\n` });
+export const vault = '$ANSIBLE_VAULT;1.1;AES256\n3030\n';
