@@ -16,6 +16,9 @@ export interface ReportedFinding extends Place {
   readonly severity: string;
   readonly help?: string;
   readonly related: readonly Place[];
+  readonly suggestions?: readonly (Record<'line' | 'column' | 'endLine' | 'endColumn', number> & {
+    readonly replacement: string;
+  })[];
 }
 
 export function createProject(files: Files): string {

@@ -10,7 +10,7 @@ import { shortPluginName } from '../../base/text/ansible-names.js';
 
 export interface Task {
   readonly node: MapNode;
-  /** Without `ansible.builtin.`. Empty for an action that has no effect on variables and files. */
+  /** Without `ansible.builtin.`. Empty for an action that has no conditions, and no effect on variables and files. */
   readonly action: string;
   /** The arguments, also those written as `key=value`. */
   readonly args: MapNode;
@@ -27,6 +27,7 @@ export interface Task {
 const actions: ReadonlySet<string> = new Set([
   'copy',
   'add_host',
+  'assert',
   'group_by',
   'import_role',
   'import_tasks',

@@ -26,6 +26,8 @@ export interface LintedFiles {
   /** The texts of the inventory, also of the sources that were not run. They may name variables. */
   readonly sources: readonly Source[];
   readonly scanned: readonly LintedFile[];
+  /** The playbooks and files of tasks, which only matter for their ignore comments. */
+  readonly scanTasks: () => readonly LintedFile[];
   /** What they set for the known hosts. If an inventory is missing or unread, all variables files count. */
   readonly listLayers: () => readonly Layer[];
   /** Warnings about the files and settings that were not read. */

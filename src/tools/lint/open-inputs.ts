@@ -17,7 +17,7 @@ import { openPlayViews } from './play-views.js';
 import { collectOverrides } from './precedence/overrides.js';
 import { isOwnLayer, rankTypedLayers } from './precedence/typed-layers.js';
 import { describeUnread, listSourceTexts } from './unread-sources.js';
-import { scanInventories, scanVarsFiles } from './written/scanned-file.js';
+import { scanInventories, scanTaskFiles, scanVarsFiles } from './written/scanned-file.js';
 
 /** The project around an inventory. */
 export interface LintedProject {
@@ -58,6 +58,7 @@ export function openInputs(
         ...scanInventories(isTyped ? (inventory.merged ?? { sourceFiles: [] }) : inventory),
         ...scanVarsFiles(files, folders, paths),
       ],
+      scanTasks: () => scanTaskFiles(use.project),
       listLayers: () => [...layers, ...others()],
       listUnread: () => [
         ...ownViews
@@ -103,6 +104,7 @@ export function openInputsWithoutHosts(
       folders,
       sources: [],
       scanned: scanVarsFiles(files, folders, new Set()),
+      scanTasks: () => scanTaskFiles(use.project),
       listLayers: () => layers,
       listUnread: () => layers.flatMap((file) => file.unread ?? []),
     },

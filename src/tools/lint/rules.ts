@@ -1,4 +1,5 @@
 /** All lint rules, for both kinds of inventory. A rule runs if what it needs is there. */
+import { findBrokenConditions } from './conditions/broken-conditions.js';
 import { findUnusedExports } from './consumers.js';
 import { findDoubtfulValues } from './doubtful-values.js';
 import { findEmptyGroups } from './empty-groups.js';
@@ -86,6 +87,7 @@ export const lintRules: readonly LintRule[] = [
   rule(['files', 'playbooks'], findUnreadVariables),
   rule(['files', 'hosts'], findSelfReferences),
   rule(['files', 'hosts'], findUndefinedVariables),
+  rule(['files'], findBrokenConditions),
   rule(['files'], findUnreadPlayFiles),
   rule(['files'], findDoubtfulSettings),
   rule(['files'], findUnreadFiles),

@@ -41,7 +41,9 @@ export function* runRules(
     yield undefined;
   }
   const resolution = inputs.typed?.resolution;
-  const silencer = createSilencer(realPath, inputs.files?.scanned ?? [], {
+  const { files } = inputs;
+  const commented = files === undefined ? [] : [...files.scanned, ...files.scanTasks()];
+  const silencer = createSilencer(realPath, commented, {
     ...resolution?.silencing,
     sources: resolution?.loaded.workspace.documents.map(({ source }) => source) ?? [],
   });

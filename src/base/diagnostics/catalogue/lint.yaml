@@ -596,6 +596,56 @@ lint/ineffective-priority:
     group_vars/web.yml: |
       {}
 
+lint/broken-condition:
+  cause: >-
+    A condition gives a list, a string or another value that is not a boolean, which is an error since ansible-core 2.19. It is
+    a hint if that happens only on the left of `and` or `or`, with a value that the project does not show.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {packages: [git]}}]
+    site.yml: |
+      - hosts: all
+        tasks: [{debug: {var: packages}, when: packages}]
+  fix: >-
+    Write `(X) is truthy`, which keeps the meaning on all versions. With `| bool`, a list and most strings are false.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks: [{debug: {var: packages}, when: (packages) is truthy}]
+
+lint/always-true-condition:
+  cause: >-
+    A condition gives a string that is true although it was not meant to be, such as a quoted comparison or the word `no`. Since
+    ansible-core 2.19, it is an error.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {stage: test}}]
+    site.yml: |
+      - hosts: all
+        tasks: [{ping: {}, when: "'stage == 1'"}]
+  fix: >-
+    Remove the inner quotes, or make the value a boolean. Then check what the task does, because it has always run so far.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks: [{ping: {}, when: stage == 1}]
+
+lint/installed-condition:
+  cause: >-
+    Installed roles or collections have conditions that are an error since ansible-core 2.19. One hint counts them, and points
+    at the first.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - {hosts: all, roles: [example.mail]}
+    roles/example.mail/meta/.galaxy_install_info: |
+      version: 1.0.0
+    roles/example.mail/tasks/main.yml: |
+      - {ping: {}, when: group_names | length}
+  fix: >-
+    Update the roles before you update Ansible.
+
 lint/not-checked:
   cause: >-
     `lint` could not read a part of the project, such as a role that is not installed. It does not report variables that this

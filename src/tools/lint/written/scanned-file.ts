@@ -7,13 +7,15 @@ import { allVarsFiles } from '../../../ansible/ask/source-files.js';
 import { isNotForAnsible } from '../../../ansible/file-use/project-text.js';
 import type { Files } from '../../../ansible/files/files.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { listTaskSources } from '../conditions/written-conditions.js';
 import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 
 export interface LintedFile extends ScannedFile {
-  /** An inventory in one of two formats, or a variables file. */
-  readonly content: 'ini' | 'yaml' | 'vars';
+  /** An inventory in one of two formats, a variables file, or a file with plays or tasks. */
+  readonly content: 'ini' | 'yaml' | 'vars' | 'tasks';
 }
 
 /** The files of an inventory in Ansible's own formats. */
@@ -39,6 +41,20 @@ export function scanVarsFiles(
   });
 }
 
+/** Playbooks and files of tasks, for their ignore comments. */
+export function scanTaskFiles(project: Project): readonly LintedFile[] {
+  return listTaskSources(project).flatMap(
+    (source) =>
+      (source.text.includes('inventory-script:')
+        ? scanFile(source, 'tasks')
+        : withoutItems(source, 'tasks')) ?? [],
+  );
+}
+
+function withoutItems(source: Source, content: LintedFile['content']): LintedFile {
+  return { content, root: createItem(startOf(source), {}), targets: [], comments: [] };
+}
+
 /**
  * The rules look for repeated keys, a priority and ignore comments. Most files have none of these, and
  * get no items: scanning would parse them a second time. Our own parser complains of a repeated key.
@@ -47,8 +63,7 @@ function scanVarsFile({ texts }: Files, source: Source): LintedFile | undefined 
   const hasNothing =
     !/inventory-script:|ansible_group_priority/.test(source.text) &&
     texts.parseTyped(source).diagnostics.length === 0;
-  if (!hasNothing) return scanFile(source, 'vars');
-  return { content: 'vars', root: createItem(startOf(source), {}), targets: [], comments: [] };
+  return hasNothing ? withoutItems(source, 'vars') : scanFile(source, 'vars');
 }
 
 /** Like Ansible, this takes a file for INI unless it is a YAML map. Undefined for a script or TOML. */

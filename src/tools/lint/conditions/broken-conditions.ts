@@ -1,0 +1,191 @@
+/** Finds the conditions whose result is not a boolean, which ansible-core 2.19 rejects. */
+import { join, relative } from 'node:path';
+import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';
+import { lineOf, type Project } from '../../../ansible/playbooks/model.js';
+import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
+import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
+import type { Advice } from '../../../base/diagnostics/suggestion.js';
+import { pathAndParents } from '../../../base/source/path-and-parents.js';
+import { textAt } from '../../../base/source/source.js';
+import { counted } from '../../../base/text/counted.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { ExpressionNode } from '../../../inventory/expr/expressions.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { asHint } from '../seriousness.js';
+import { inferOperand, parseLeniently, type Context } from './infer-type.js';
+import { isBroken, type Possible } from './possible-types.js';
+import { ofValue, openVariableTypes } from './variable-types.js';
+import { listConditions, type Conditions } from './written-conditions.js';
+
+export function findBrokenConditions(
+  files: LintedFiles,
+  { hosts }: { readonly hosts?: LintedHosts | undefined },
+): readonly Foldable[] {
+  const { project } = files.use;
+  const variablesOf = openVariableTypes(files, hosts);
+  // An alias repeats a condition, which is reported once.
+  const seen = new Set<Node>();
+  const findings = listConditions(project)
+    .filter(({ value }) => !seen.has(value) && seen.add(value))
+    .flatMap((conditions) => check(conditions, variablesOf(conditions)));
+  return findings.flatMap((finding): Foldable | [] => {
+    if (!isThirdParty(project, finding.span.source.path)) return { diagnostic: finding };
+    if (finding.severity === 'hint') return [];
+    const describe = ({ length }: readonly string[]): string =>
+      `ansible-core 2.19 and later reject ${counted(length, 'condition')} in installed roles`;
+    return {
+      diagnostic: diagnostic('lint/installed-condition', finding.span, describe(['']), {
+        help: 'update the roles, or run `lint` in the repository of a role to list its conditions',
+      }),
+      fold: { key: '', name: '', describe, isBrief: true },
+    };
+  });
+}
+
+/** `ansible-galaxy` marks the roles that it installs. */
+function isThirdParty({ root, files }: Project, path: string): boolean {
+  const inProject = relative(root, path);
+  return (
+    (files.isInstalled(path) && /^\.\.|ansible_collections/.test(inProject)) ||
+    pathAndParents(path).some(
+      (folder) =>
+        folder.length > root.length &&
+        files.system.kindOf(join(folder, 'meta', '.galaxy_install_info')) === 'file',
+    )
+  );
+}
+
+/** Only the nearest tests are searched for one that keeps a value away, so the work stays linear. */
+const maxGuards = 20;
+
+function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Diagnostic[] {
+  const { keyword, value, owners } = conditions;
+  const before = keyword === 'when' ? owners.slice(0, -1) : owners;
+  let guards = before
+    .flatMap((owner) => itemsOf(nodeAt(owner, 'when')).slice(-maxGuards))
+    .flatMap((node) => parseCondition(node) ?? []);
+  return itemsOf(value).flatMap((node) => {
+    const expression = parseCondition(node);
+    if (expression === undefined && hasInnerTemplate(node)) return reportInnerTemplate(node);
+    const possibles = expression
+      ? inferOperand(expression, { lookUp, guards })
+      : inferOther(node, keyword === 'that' && node === value, lookUp);
+    guards = [...guards, expression ?? []].flat().slice(-maxGuards);
+    // An assertion of an empty value has always failed.
+    const broken = possibles.filter(
+      (one) =>
+        isBroken(one) && !(keyword === 'that' && (one.type === 'none' || one.onlyIf === 'empty')),
+    );
+    return report(node, broken) ?? [];
+  });
+}
+
+function parseCondition(node: Node): ExpressionNode | undefined {
+  const [only, ...others] =
+    node.kind === 'string' ? (parseLeniently(`{{ ${node.value} }}`) ?? []) : [];
+  return only?.type === 'output' && others.length === 0 ? only.value : undefined;
+}
+
+/** Only a whole condition can be a template. Inside a string literal, `{{` is valid and only deprecated. */
+function hasInnerTemplate(node: Node): boolean {
+  const text = node.kind === 'string' ? node.value.trim() : '';
+  const code = text.replace(/'[^']*'|"[^"]*"/g, '');
+  return code.includes('{{') && !(/^\{[{%#]/.test(text) && /[}%#]\}$/.test(text));
+}
+
+function reportInnerTemplate(node: Node): Diagnostic {
+  const message =
+    'this condition has `{{ }}` inside its expression, which is an error since ansible-core 2.19';
+  return diagnostic('lint/broken-condition', node, message, {
+    help: 'remove the `{{ }}`; if they give the name of a variable, write `lookup("vars", NAME)`',
+  });
+}
+
+/** For a condition that is no expression. Ansible evaluates the text that a template gives, and `assert` a list too. */
+function inferOther(
+  node: Node,
+  takesList: boolean,
+  lookUp: Context['lookUp'],
+): readonly Possible[] {
+  if (textOf(node) === '') return [{ type: 'none' }];
+  if (node.kind === 'map') return [{ type: 'map', mistake: 'quoted' }];
+  if (node.kind === 'int' || node.kind === 'float') return [{ type: 'number' }];
+  if (node.kind !== 'string' || !isTemplated(node.value)) return [];
+  return ofValue(node, lookUp).filter(
+    ({ type }) => ['map', 'number', 'none'].includes(type) || (type === 'list' && !takesList),
+  );
+}
+
+const typeNames: Partial<Record<Possible['type'], string>> = {
+  text: 'a string',
+  number: 'a number',
+  list: 'a list',
+  map: 'a map',
+  none: 'null',
+  other: 'a number, string or list',
+};
+
+/** No message quotes the condition or a value, because either may hold a secret. */
+function report(node: Node, broken: readonly Possible[]): Diagnostic | undefined {
+  const counting = broken.filter(({ mayLose }) => mayLose !== true);
+  const certain = counting.filter(({ isDoubtful }) => isDoubtful !== true);
+  const cause = certain.find(({ mistake }) => mistake) ?? certain[0] ?? counting[0];
+  if (cause === undefined) return undefined;
+  const { type, from, mistake, onlyIf } = cause;
+  const origin = from && `\`${from.name}\` (${lineOf(from.span)})`;
+  if (mistake !== undefined && certain.length > 0) {
+    const [what, help] = explainMistake(cause, origin);
+    const message = `${what}, which is always true before ansible-core 2.19, and an error since`;
+    return diagnostic('lint/always-true-condition', node, message, { help });
+  }
+  const what = `${typeNames[type] ?? ''}${origin === undefined ? '' : ` from ${origin}`}`;
+  const when =
+    onlyIf && (onlyIf === 'empty' ? ' if that is empty or 0' : ' unless that is empty or 0');
+  const message = `this condition ${type === 'none' ? 'can give' : 'gives'} ${what}${when ?? ''}, but ansible-core 2.19 and later require a boolean`;
+  const finding = diagnostic('lint/broken-condition', node, message, {
+    help: advise(node, broken),
+  });
+  return certain.length === 0 ? asHint(finding) : finding;
+}
+
+function explainMistake({ type, mistake }: Possible, origin?: string): readonly [string, string] {
+  if (mistake === 'false-word')
+    return [
+      `${origin ?? 'this condition'} gives a word such as \`false\` or \`no\` as a string`,
+      'make the value a boolean, or convert it with `| bool`',
+    ];
+  if (mistake === 'expression')
+    return [
+      `${origin ?? 'this condition'} gives an expression as a string`,
+      'put that value in `{{ }}`',
+    ];
+  return type === 'map'
+    ? ['YAML reads this condition as a map', 'put the whole condition in quotes']
+    : [
+        'a string literal decides this condition',
+        'remove the inner quotes, or compare the string with a value',
+      ];
+}
+
+function advise(node: Node, broken: readonly Possible[]): Advice | string {
+  const text = textOf(node) ?? textAt(node);
+  if (text === '') return 'remove the empty condition';
+  if (isTemplated(text)) return 'remove the `{{ }}`, and compare the value, as in `X | length > 0`';
+  if (broken.some(({ mistake, wasConverted }) => mistake !== undefined || wasConverted === true))
+    return 'compare the value, as in `X | int > 0` or `X | length > 0`, or use `| bool` for a word such as `true`';
+  const written = textAt(node).trimEnd();
+  const [, quote = '', inner = ''] = /^(["']?)(.*)\1$/.exec(written) ?? [];
+  const replacement =
+    inner === '' || /^[|>]/.test(written)
+      ? JSON.stringify(`(${text.trim()}) is truthy`)
+      : `${quote}(${inner}) is truthy${quote}`;
+  return {
+    text: 'write `(X) is truthy`, where X is the condition, to keep its meaning',
+    suggestionsAt: (span) =>
+      /^[&!]/.test(written)
+        ? []
+        : [{ span: { ...span, end: span.start + written.length }, replacement, isCertain: false }],
+  };
+}

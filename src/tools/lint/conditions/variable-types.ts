@@ -1,0 +1,263 @@
+/**
+ * What a variable may hold in a task, from the places that set it. A place counts if it is the nearest
+ * or belongs to the inventory. No play is followed, so this works for a role without playbooks too.
+ */
+import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
+
+import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
+import { maxOf } from '../../../base/data/arrays.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
+import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import type { Source } from '../../../base/source/source.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node, StringNode } from '../../../formats/yaml/node.js';
+import { listParts } from '../../../formats/yaml/walk.js';
+import type { Layer } from '../../../inventory/resolve/layer.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { inferTemplate, parseLeniently, type Context, type Path } from './infer-type.js';
+import {
+  findOwnType,
+  isBroken,
+  limited,
+  lookInto,
+  maxPossibles,
+  ofText,
+  registered,
+  unknown,
+  type Possible,
+} from './possible-types.js';
+import type { Conditions } from './written-conditions.js';
+
+type LookUp = Context['lookUp'];
+
+/** A longer chain of variables is not followed, so a cycle ends too. */
+const maxDepth = 6;
+/** How many values are read for one condition, so that the work stays linear. */
+const maxReads = 2000;
+
+/** Returns a function that gives the variables of some conditions. */
+export function openVariableTypes(
+  { use, sources }: LintedFiles,
+  hosts: LintedHosts | undefined,
+): (conditions: Conditions) => LookUp {
+  const inline = once(() => groupedBy(listInline(hosts), ({ name }) => name));
+  const byName = new Map<string, ReturnType<typeof index>>();
+  const define = (name: string): readonly Definition[] => {
+    const { definitions } = findDefinitions(use.project, name, sources);
+    if (!definitions.some(({ kind }) => kind === 'inventory')) return definitions;
+    const read = inline().get(name) ?? [];
+    const paths = new Set(read.map(({ span }) => span.source.path));
+    return [...definitions.filter(({ span }) => !paths.has(span.source.path)), ...read];
+  };
+  // Of a name that is set very often, such as `result`, only the places in the same file count.
+  const index = (name: string): ((path: string) => readonly Definition[] | undefined) => {
+    const all = define(name);
+    if (all.length <= maxPossibles) return () => all;
+    const byFile = groupedBy(all, ({ span }) => span.source.path);
+    return (path) =>
+      (byFile.get(path)?.length ?? 0) > maxPossibles ? undefined : byFile.get(path);
+  };
+  return (conditions) => {
+    const byPath = new Map<string, readonly Possible[]>();
+    let reads = 0;
+    const lookUpAt =
+      (depth: number): LookUp =>
+      (path) =>
+        memo(byPath, JSON.stringify([depth, path]), () => {
+          const [name, ...keys] = withoutHostvars(path);
+          const own = depth > maxDepth || ++reads > maxReads ? unknown : findOwnType(name);
+          if (own !== undefined) return keys.reduce(lookInto, own);
+          const inner = lookUpAt(depth + 1);
+          const items = listItems(name, conditions, inner);
+          if (items !== undefined) return alike(keys.reduce(lookInto, items));
+          const definitions = memo(byName, name, index)(conditions.value.source.path);
+          if (definitions === undefined) return unknown;
+          const [nearest, others] = choose(definitions, conditions, name);
+          const read = (definition: Definition): readonly Possible[] =>
+            ++reads > maxReads
+              ? unknown
+              : keys.reduce(lookInto, ofDefinition(name, definition, inner));
+          return weigh(nearest, others, read);
+        });
+    return lookUpAt(0);
+  };
+}
+
+function withoutHostvars(path: Path): Path {
+  const [first, , name, ...keys] = path;
+  return first === 'hostvars' && name !== undefined ? [name, ...keys] : path;
+}
+
+/** The values in the inventory itself, ranked like those of variables files. */
+function listInline(hosts: LintedHosts | undefined): readonly (Definition & { name: string })[] {
+  const layers = hosts?.views.all[0]?.listHosts().flatMap((host) => host.layers);
+  const rank = ({ kind, name = 'all' }: Layer): Pick<Definition, 'kind' | 'owner'> =>
+    kind === 'host' ? { kind: 'host_vars' } : { kind: 'group_vars', owner: name };
+  return [...new Set(layers)]
+    .filter(({ kind }) => !kind.endsWith('_vars'))
+    .flatMap((layer) =>
+      layer.vars.entries.map(({ key, value }) => ({
+        ...rank(layer),
+        name: key,
+        span: value,
+        value,
+      })),
+    );
+}
+
+/** Undefined unless `name` is the variable of the task's own loop. */
+function listItems(
+  name: string,
+  { owners }: Conditions,
+  lookUp: LookUp,
+): readonly Possible[] | undefined {
+  const task = owners.at(-1);
+  const variable = nodeAt(task, 'loop_control', 'loop_var');
+  if (name !== (variable?.kind === 'string' ? variable.value : 'item')) return undefined;
+  const loop = nodeAt(task, 'loop') ?? nodeAt(task, 'with_items');
+  if (loop === undefined) return unknown;
+  const items = lookInto(ofValue(loop, lookUp).filter(({ isTrue }) => isTrue !== false));
+  // `with_items` flattens a list of lists.
+  return items.some(({ type }) => type === 'list') ? unknown : items;
+}
+
+/** Another condition may choose among items of different types. */
+function alike(items: readonly Possible[]): readonly Possible[] {
+  return items.every((item) => isBroken(item) || item.type === 'undefined') ? items : unknown;
+}
+
+/** Splits the definitions into those that reach the task, and those that the nearest one replaces. */
+function choose(
+  definitions: readonly Definition[],
+  { keyword, value: { source }, owners }: Conditions,
+  name: string,
+): readonly [nearest: readonly Definition[], others: readonly Definition[]] {
+  const own = placeOf(source);
+  const isSetByRole = definitions.some(({ span }) => placeOf(span.source).role === own.role);
+  const relevant = definitions.filter(({ kind, span }) => {
+    const { role = own.role, isTest } = placeOf(span.source);
+    const isNear = own.role === undefined || !isSetByRole || role === own.role;
+    return (own.isTest || !isTest) && (isNear || kind === 'set_fact' || /^role_[pe]/.test(kind));
+  });
+  const { start = 0, end = 0 } = owners.at(-1) ?? {};
+  const isHere = ({ span }: Definition): boolean => span.source.path === source.path;
+  const earlier = relevant.findLast(
+    (one) =>
+      isHere(one) &&
+      /^(?:set_fact|register)$/.test(one.kind) &&
+      one.span.start < (keyword === 'when' ? start : end),
+  );
+  if (earlier !== undefined) return [[earlier], relevant.filter((one) => one !== earlier)];
+  const written = owners.map((owner) => nodeAt(owner, 'vars', name));
+  const innermost = relevant.findLast(({ value }) => value && written.includes(value));
+  // The `vars` of the other tasks and plays in this file do not reach it.
+  const reaches = (one: Definition): boolean =>
+    innermost === undefined
+      ? !isHere(one) || !/^(?:task vars|play_vars)$/.test(one.kind)
+      : one === innermost || /^(?:set_fact|register|include_vars|vars_files)$/.test(one.kind);
+  return [relevant.filter(reaches), []];
+}
+
+const placeOf = oncePerObject(({ path, name }: Source) => ({
+  role: /^(.*)[/\\](?:tasks|handlers|defaults|vars|meta)[/\\]/.exec(path)?.[1],
+  isTest: /(?:^|[/\\])(?:molecule|tests)[/\\]/.test(name),
+}));
+
+/** The kinds of values that apply wherever the task runs, and that are meant to replace others. */
+const ranks: ReadonlyMap<Definition['kind'], number> = new Map([
+  ['group_vars', 2],
+  ['inventory', 2],
+  ['host_vars', 3],
+  ['role_vars', 4],
+  ['include_vars', 4],
+  ['role_params', 4],
+  ['role_entry_vars', 4],
+] as const);
+
+function rankOf({ kind, owner }: Definition): number {
+  if (kind === 'role_defaults') return 0;
+  return kind === 'group_vars' && owner === 'all' ? 1 : (ranks.get(kind) ?? 5);
+}
+
+/** If some values may be booleans, another counts only if it is meant to replace them, and none of those outranks it. */
+function weigh(
+  nearest: readonly Definition[],
+  others: readonly Definition[],
+  read: (definition: Definition) => readonly Possible[],
+): readonly Possible[] {
+  if (nearest.length === 0) return [{ type: 'undefined' }];
+  const values = nearest.map((definition) => ({ definition, possibles: read(definition) }));
+  const sound = values.filter(({ possibles }) => !possibles.some(isBroken));
+  const highest = maxOf([-1, ...sound.map(({ definition }) => rankOf(definition))]);
+  const counts = (definition: Definition, possibles: readonly Possible[]): boolean => {
+    const { kind } = definition;
+    const replaces =
+      ranks.has(kind) || (kind === 'set_fact' && possibles.some((one) => one.isFlag));
+    return kind !== 'file' && (sound.length === 0 || (replaces && rankOf(definition) >= highest));
+  };
+  const lose = (one: Possible): Possible => ({ ...one, mayLose: true });
+  return limited([
+    ...values.flatMap(({ definition, possibles }) =>
+      counts(definition, possibles) ? possibles : possibles.map(lose),
+    ),
+    ...others.flatMap(read).filter(isBroken).map(lose),
+  ]);
+}
+
+function ofDefinition(name: string, definition: Definition, lookUp: LookUp): readonly Possible[] {
+  const { kind, value, span } = definition;
+  const from = { name, span, isDefault: kind === 'role_defaults' };
+  if (kind === 'register') return [{ ...registered, from }];
+  if (kind === 'vars_prompt') return [{ type: 'text', from }];
+  // Before 2.19, `set_fact` made a boolean of a word such as `no`.
+  return ofValue(value, lookUp).map((one) => ({
+    from,
+    ...one,
+    ...(kind === 'set_fact' && one.isFlag === true && { wasConverted: true, mistake: undefined }),
+  }));
+}
+
+export function ofValue(node: Node | undefined, lookUp: LookUp): readonly Possible[] {
+  if (node === undefined || isSensitive(node)) return unknown;
+  const at = (key?: string): readonly Possible[] => {
+    if (node.kind !== 'map' || key === undefined)
+      return listParts(node).length > maxPossibles
+        ? unknown
+        : alike(limited(listParts(node).flatMap((part) => ofValue(part, lookUp))));
+    const part = nodeAt(node, key);
+    return part === undefined ? [{ type: 'undefined' }] : ofValue(part, lookUp);
+  };
+  switch (node.kind) {
+    case 'string':
+      return isTemplated(node.value) ? ofTemplate(node, lookUp) : [ofText(node.value)];
+    case 'unsafe':
+      return [ofText(node.value)];
+    case 'vault':
+      return [{ type: 'text', isTrue: true }];
+    case 'int':
+    case 'float':
+      return [{ type: 'number', isTrue: Boolean(node.value) }];
+    case 'null':
+      return [{ type: 'none', isTrue: false }];
+    case 'list':
+    case 'map':
+      return [{ type: node.kind, isTrue: listParts(node).length > 0, at }];
+    case 'bool':
+      return [{ type: 'boolean' }];
+    default:
+      return unknown;
+  }
+}
+
+const parseValue = oncePerObject(({ value }: StringNode) => parseLeniently(value));
+
+function ofTemplate(node: StringNode, lookUp: LookUp): readonly Possible[] {
+  const body = parseValue(node);
+  return (body ? inferTemplate(body, { lookUp, guards: [] }) : unknown).map((one) => ({
+    ...one,
+    // Before 2.19, the result `False` became a boolean, so a word need not be a mistake here.
+    mistake: undefined,
+    wasConverted: one.type !== 'list' && one.type !== 'map',
+  }));
+}

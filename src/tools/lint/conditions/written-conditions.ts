@@ -1,0 +1,86 @@
+/** The conditions in all playbooks and roles of a project, whether or not a play reaches them. */
+import { relative } from 'node:path';
+import { listProjectFiles } from '../../../ansible/playbooks/all-files.js';
+import { itemsOf, mapsOf } from '../../../ansible/playbooks/fields.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { readTasks } from '../../../ansible/playbooks/tasks.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import type { Source } from '../../../base/source/source.js';
+
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+
+/** The conditions of one keyword. Ansible stops at the first that is false. */
+export interface Conditions {
+  readonly keyword: string;
+  readonly value: Node;
+  /** The play and the blocks around it, outermost first, and then its own task, block or role entry. */
+  readonly owners: readonly Node[];
+}
+
+const keywords = ['when', 'changed_when', 'failed_when', 'until'];
+const sections = ['pre_tasks', 'tasks', 'post_tasks', 'handlers'];
+
+/** The files that may have plays, tasks or the dependencies of a role. */
+export const listTaskSources = oncePerObject((project: Project): readonly Source[] => {
+  const { files, root } = project;
+  const paths = listProjectFiles(project).filter(
+    (path) => /\.ya?ml$/.test(path) && !isData(relative(root, path)),
+  );
+  return [...new Set(paths.map((path) => files.system.realPath(path)))].flatMap(
+    (path) =>
+      files.readIf(path, (text) => startsWithItem(text) || /\bmeta.main\.\w+$/.test(path)) ?? [],
+  );
+});
+
+function startsWithItem(text: string): boolean {
+  return ['-', '['].includes(/^[ \t]*(?!---|[#%\s])(.)/m.exec(text)?.[1] ?? '');
+}
+
+/** A role may be called `files`, and `tasks` may have such a folder. */
+function isData(path: string): boolean {
+  return /(?:^|(?<!roles|tasks)[/\\])(?:files|templates)[/\\]/.test(path);
+}
+
+export function listConditions(project: Project): readonly Conditions[] {
+  return listTaskSources(project).flatMap(({ path }) => {
+    const { root } = project.files.parseIf(path, (text) =>
+      /(?:when|until|that)["']? *[:=]/.test(text),
+    );
+    return root === undefined ? [] : listInFile(root);
+  });
+}
+
+function listInFile(root: Node): readonly Conditions[] {
+  const plays = mapsOf(root).filter((item) => nodeAt(item, 'hosts'));
+  return [
+    ...listInTasks(root, nodeAt(root, 'dependencies'), []),
+    ...plays.flatMap((play) => [
+      ...listInTasks(undefined, nodeAt(play, 'roles'), [play]),
+      ...sections.flatMap((key) => listInTasks(nodeAt(play, key), undefined, [play])),
+    ]),
+  ];
+}
+
+function listInTasks(
+  list: Node | undefined,
+  roles: Node | undefined,
+  outer: readonly Node[],
+): readonly Conditions[] {
+  const tasks = list === undefined ? [] : readTasks(list);
+  const blocksOf = new Map<Node, readonly Node[]>(itemsOf(roles).map((entry) => [entry, []]));
+  for (const { blocks, node } of tasks)
+    for (const [index, owner] of [...blocks, node].entries())
+      memo(blocksOf, owner, () => blocks.slice(0, index));
+  const own = [...blocksOf].flatMap(([owner, blocks]) =>
+    keywords.flatMap((keyword) => {
+      const value = nodeAt(owner, keyword);
+      return value === undefined ? [] : { keyword, value, owners: [...outer, ...blocks, owner] };
+    }),
+  );
+  const asserted = tasks.flatMap(({ action, args, blocks, node }) => {
+    const value = action === 'assert' ? nodeAt(args, 'that') : undefined;
+    return value ? { keyword: 'that', value, owners: [...outer, ...blocks, node] } : [];
+  });
+  return [...own, ...asserted];
+}
