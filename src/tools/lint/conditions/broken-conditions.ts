@@ -3,6 +3,7 @@ import { join, relative } from 'node:path';
 import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';
 import { lineOf, type Project } from '../../../ansible/playbooks/model.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { Advice } from '../../../base/diagnostics/suggestion.js';
@@ -82,11 +83,11 @@ function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Diag
   });
 }
 
-function parseCondition(node: Node): ExpressionNode | undefined {
+const parseCondition = oncePerObject((node: Node): ExpressionNode | undefined => {
   const [only, ...others] =
     node.kind === 'string' ? (parseLeniently(`{{ ${node.value} }}`) ?? []) : [];
   return only?.type === 'output' && others.length === 0 ? only.value : undefined;
-}
+});
 
 /** Only a whole condition can be a template. Inside a string literal, `{{` is valid and only deprecated. */
 function hasInnerTemplate(node: Node): boolean {
