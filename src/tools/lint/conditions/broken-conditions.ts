@@ -7,6 +7,7 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { Advice } from '../../../base/diagnostics/suggestion.js';
+import { classifyName } from '../../../base/secrecy/secret-names.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { textAt } from '../../../base/source/source.js';
 import { counted } from '../../../base/text/counted.js';
@@ -182,10 +183,12 @@ function advise(node: Node, broken: readonly Possible[]): Advice | string {
     inner === '' || /^[|>]/.test(written)
       ? JSON.stringify(`(${text.trim()}) is truthy`)
       : `${quote}(${inner}) is truthy${quote}`;
+  // The edit would repeat a password that the condition compares with.
+  const hasSecret = /["']/.test(text) && text.split(/\W+/).some((word) => classifyName(word));
   return {
     text: 'write `(X) is truthy`, where X is the condition, to keep its meaning',
     suggestionsAt: (span) =>
-      /^[&!]/.test(written)
+      hasSecret || /^[&!]/.test(written)
         ? []
         : [{ span: { ...span, end: span.start + written.length }, replacement, isCertain: false }],
   };

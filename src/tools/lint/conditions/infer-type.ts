@@ -108,8 +108,8 @@ function ofConstant(value: null | boolean | bigint | number | string): readonly 
 function stopAt(left: readonly Possible[], isOr: boolean): readonly Possible[] {
   return left.flatMap((one): Possible | [] => {
     if (!isBroken(one)) return one;
-    const isReplaced = isOr && one.from?.isDefault === true && one.type !== 'none' && !one.onlyIf;
-    if (one.isTrue === !isOr && !isReplaced) return [];
+    const isReplaced = isOr && one.from?.isDefault === true && !one.onlyIf;
+    if ((one.isTrue === !isOr && !isReplaced) || (isOr && one.type === 'none')) return [];
     const isDoubtful =
       one.isDoubtful === true || (isOr ? one.isTrue === false : one.isTrue !== false);
     return { ...one, isTrue: isOr, onlyIf: isOr ? 'filled' : 'empty', isDoubtful };
@@ -176,7 +176,9 @@ function inferFilter(
     const given = infer(value, context);
     if (second === undefined && args.named.length === 0) return withFallback(given, fallback);
     const filled = given.flatMap((one): Possible | [] =>
-      one.isTrue === false ? [] : { ...one, isTrue: true, ...(!one.isTrue && ifFilled) },
+      one.isTrue === false || one.type === 'none'
+        ? []
+        : { ...one, isTrue: true, ...(!one.isTrue && ifFilled) },
     );
     return limited([...fallback, ...filled]);
   }
@@ -199,7 +201,8 @@ function withFallback(
   fallback: readonly Possible[],
 ): readonly Possible[] {
   const defined = given.filter(({ type }) => type !== 'undefined');
-  return defined.length === given.length ? given : limited([...defined, ...fallback]);
+  const isNeeded = given.some(({ type, mayLose }) => type === 'undefined' && mayLose !== true);
+  return isNeeded ? limited([...defined, ...fallback]) : defined;
 }
 
 const ofMethod = typeTable({

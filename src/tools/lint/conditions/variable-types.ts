@@ -5,7 +5,6 @@
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
-import { maxOf } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
@@ -27,6 +26,7 @@ import {
   unknown,
   type Possible,
 } from './possible-types.js';
+import { weighValues } from './weigh-values.js';
 import type { Conditions } from './written-conditions.js';
 
 type LookUp = Context['lookUp'];
@@ -78,7 +78,7 @@ export function openVariableTypes(
             ++reads > maxReads
               ? unknown
               : keys.reduce(lookInto, ofDefinition(name, definition, inner));
-          return weigh(nearest, others, read);
+          return weighValues(nearest, others, read);
         });
     return lookUpAt(0);
   };
@@ -163,47 +163,6 @@ const placeOf = oncePerObject(({ path, name }: Source) => ({
   role: /^(.*)[/\\](?:tasks|handlers|defaults|vars|meta)[/\\]/.exec(path)?.[1],
   isTest: /(?:^|[/\\])(?:molecule|tests)[/\\]/.test(name),
 }));
-
-/** The kinds of values that apply wherever the task runs, and that are meant to replace others. */
-const ranks: ReadonlyMap<Definition['kind'], number> = new Map([
-  ['group_vars', 2],
-  ['inventory', 2],
-  ['host_vars', 3],
-  ['role_vars', 4],
-  ['include_vars', 4],
-  ['role_params', 4],
-  ['role_entry_vars', 4],
-] as const);
-
-function rankOf({ kind, owner }: Definition): number {
-  if (kind === 'role_defaults') return 0;
-  return kind === 'group_vars' && owner === 'all' ? 1 : (ranks.get(kind) ?? 5);
-}
-
-/** If some values may be booleans, another counts only if it is meant to replace them, and none of those outranks it. */
-function weigh(
-  nearest: readonly Definition[],
-  others: readonly Definition[],
-  read: (definition: Definition) => readonly Possible[],
-): readonly Possible[] {
-  if (nearest.length === 0) return [{ type: 'undefined' }];
-  const values = nearest.map((definition) => ({ definition, possibles: read(definition) }));
-  const sound = values.filter(({ possibles }) => !possibles.some(isBroken));
-  const highest = maxOf([-1, ...sound.map(({ definition }) => rankOf(definition))]);
-  const counts = (definition: Definition, possibles: readonly Possible[]): boolean => {
-    const { kind } = definition;
-    const replaces =
-      ranks.has(kind) || (kind === 'set_fact' && possibles.some((one) => one.isFlag));
-    return kind !== 'file' && (sound.length === 0 || (replaces && rankOf(definition) >= highest));
-  };
-  const lose = (one: Possible): Possible => ({ ...one, mayLose: true });
-  return limited([
-    ...values.flatMap(({ definition, possibles }) =>
-      counts(definition, possibles) ? possibles : possibles.map(lose),
-    ),
-    ...others.flatMap(read).filter(isBroken).map(lose),
-  ]);
-}
 
 function ofDefinition(name: string, definition: Definition, lookUp: LookUp): readonly Possible[] {
   const { kind, value, span } = definition;

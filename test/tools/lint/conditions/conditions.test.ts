@@ -91,9 +91,42 @@ const rows: readonly LintRow[] = [
     [broken('a number')],
   ],
   ['a default that a boolean replaces', { ...app, 'group_vars/all.yml': 'extra: true\n' }, []],
-  ['the same in the inventory', { ...app, ...inventory('extra: true') }, []],
   [
-    'the same only in a test',
+    'an empty default that all hosts replace',
+    { ...app, [tasks]: task('extra and true'), 'group_vars/all.yml': 'extra: [a]\n' },
+    [],
+  ],
+  [
+    'an empty default that some hosts replace',
+    { ...app, [tasks]: task('extra and true'), ...inventory('extra: [a]') },
+    [`${tasks}:1 hint lint/broken-condition: if that is empty`],
+  ],
+  [
+    'a key that only the replaced map lacks',
+    {
+      ...app,
+      [defaults]: 'extra: {}\n',
+      [tasks]: task("extra.tls | default('')"),
+      ...inventory('extra: {tls: true}'),
+    },
+    [],
+  ],
+  [
+    'a word in a play that replaces a boolean',
+    {
+      ...app,
+      [defaults]: 'extra: false\n',
+      'site.yml': '- {hosts: all, roles: [app], vars: {extra: "yes"}}\n',
+    },
+    [broken('(site.yml:1)')],
+  ],
+  [
+    'a default that a boolean in the inventory replaces',
+    { ...app, ...inventory('extra: true') },
+    [],
+  ],
+  [
+    'a default that only a test replaces',
     { ...app, 'roles/app/molecule/default/group_vars/all.yml': 'extra: true\n' },
     [broken('a list')],
   ],
@@ -183,7 +216,11 @@ describe('conditions in a project', () => {
     });
 
   it('shows no value', async () => {
-    const system = systemWith({ ...app, [defaults]: 'extra: hunter2\n' });
+    const system = systemWith({
+      ...app,
+      [defaults]: 'extra: hunter2\n',
+      [tasks]: task("db_password == 'hunter2' or extra"),
+    });
     for (const format of ['text', 'json', 'sarif']) {
       const { stdout, stderr } = await runCommandLine(system, ['lint', '--format', format]);
       expect(stdout + stderr)
