@@ -2,6 +2,8 @@
  * Runs the rules of `rules.ts`, and treats all findings alike: comments silence them, then the
  * settings give them their levels, and then those with one cause are folded.
  */
+import { join } from 'node:path';
+import { once } from '../../base/data/memo.js';
 import type { Steps } from '../../base/data/steps.js';
 import type { Code } from '../../base/diagnostics/codes.js';
 import { secretsOf } from '../../base/diagnostics/conceal.js';
@@ -11,6 +13,7 @@ import { findCode } from '../../base/diagnostics/former-codes.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { applyLevels } from './apply-levels.js';
+import { listTaskSources } from './conditions/written-conditions.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
 import { sharedFinder } from './linted.js';
 import { lintRules, type LintInputs } from './rules.js';
@@ -106,9 +109,14 @@ function elsewhereTester({ typed, files, hosts, playbooks }: LintInputs): (code:
     ...(hasAllPlays && hosts?.inventory.unreadSources.length === 0 ? [] : needingPlaybooks),
     ...(hasAllHosts || files === undefined ? [] : needingAllHosts),
   ];
+  const taskSources = once(() => new Set(files && listTaskSources(files.use.project)));
   return (code) => {
     const folder = files?.folders.find(({ path }) => isWithin(path, code.source.path));
     if (unchecked.includes(findCode(textAt(code)))) return true;
+    if (files !== undefined && taskSources().has(code.source))
+      return (
+        files.use.findInOthers(join(files.use.project.root, 'group_vars'), 'all') !== undefined
+      );
     return folder === undefined
       ? typed?.mayBeUsedElsewhere(code) === true || isShared?.(code) === true
       : files?.use.findInOthers(folder.path, 'all') !== undefined;

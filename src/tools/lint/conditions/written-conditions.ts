@@ -3,6 +3,7 @@ import { relative } from 'node:path';
 import { listProjectFiles } from '../../../ansible/playbooks/all-files.js';
 import { itemsOf, mapsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
+import type { Gap, ParsedFile } from '../../../ansible/playbooks/project-files.js';
 import { readTasks } from '../../../ansible/playbooks/tasks.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Source } from '../../../base/source/source.js';
@@ -28,10 +29,13 @@ export const listTaskSources = oncePerObject((project: Project): readonly Source
     (path) => /\.ya?ml$/.test(path) && !isData(relative(root, path)),
   );
   return [...new Set(paths.map((path) => files.system.realPath(path)))].flatMap(
-    (path) =>
-      files.readIf(path, (text) => startsWithItem(text) || /\bmeta.main\.\w+$/.test(path)) ?? [],
+    (path) => files.readIf(path, (text) => startsWithItem(text) || isOfRole(path)) ?? [],
   );
 });
+
+function isOfRole(path: string): boolean {
+  return /[/\\](?:(?:tasks|handlers)[/\\][^/\\]+|meta[/\\]main\.\w+)$/.test(path);
+}
 
 function startsWithItem(text: string): boolean {
   return ['-', '['].includes(/^[ \t]*(?!---|[#%\s])(.)/m.exec(text)?.[1] ?? '');
@@ -43,12 +47,21 @@ function isData(path: string): boolean {
 }
 
 export function listConditions(project: Project): readonly Conditions[] {
-  return listTaskSources(project).flatMap(({ path }) => {
-    const { root } = project.files.parseIf(path, (text) =>
-      /(?:when|until|that)["']? *[:=]/.test(text),
-    );
+  return listTaskSources(project).flatMap((source) => {
+    const { root } = parse(project, source);
     return root === undefined ? [] : listInFile(root);
   });
+}
+
+/** The files of tasks whose conditions cannot be read. */
+export function listUnreadTasks(project: Project): readonly Gap[] {
+  return listTaskSources(project).flatMap(
+    (source) => (isOfRole(source.path) ? parse(project, source).gap : undefined) ?? [],
+  );
+}
+
+function parse({ files }: Project, { path }: Source): ParsedFile {
+  return files.parseIf(path, (text) => /(?:when|until|that)["']? *[:=]/.test(text));
 }
 
 function listInFile(root: Node): readonly Conditions[] {

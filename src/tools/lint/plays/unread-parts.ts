@@ -5,6 +5,7 @@ import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { someNames } from '../../../base/text/some-names.js';
+import { listUnreadTasks } from '../conditions/written-conditions.js';
 import type { LintedFiles } from '../inputs.js';
 import { listPossibleVars } from './possible-vars.js';
 
@@ -39,5 +40,6 @@ function listGaps(project: Project): readonly Gap[] {
     ...project.gaps,
     ...project.plays.flatMap((play) => contentsOf(project, play).gaps),
     ...[...below, ...above].flatMap(({ gap }) => gap ?? []),
+    ...listUnreadTasks(project),
   ]);
 }

@@ -75,6 +75,7 @@ const rows: readonly LintRow[] = [
     {
       'site.yml': '- {hosts: all, roles: [{role: app, when: group_names}]}\n',
       'roles/app/meta/main.yml': 'dependencies: [{role: db, when: group_names}]\n',
+      'roles/db/tasks/main.yml': '[]\n',
       [tasks]:
         '- {block: [{ping: {}}, {ping: {}}], when: group_names}\n- assert: that=group_names\n',
     },
@@ -194,6 +195,21 @@ const rows: readonly LintRow[] = [
     [`${tasks}:1 hint lint/unused-ignore: is not reported here`],
   ],
   [
+    'an ignore comment that another inventory needs',
+    {
+      ...app,
+      [defaults]: '{}\n',
+      [tasks]: `# inventory-script: ignore lint/broken-condition\n${task('extra')}`,
+      'inventories/test/hosts': '[web]\nweb2 extra=a\n',
+    },
+    [],
+  ],
+  [
+    'a file of tasks with a syntax error',
+    { 'tasks/main.yml': '- ping:\n\twhen: extra\n' },
+    ['tasks/main.yml:1 hint lint/not-checked: has an error in line 2'],
+  ],
+  [
     'a level',
     { ...app, 'ansible.cfg': '[inventory_script_lint]\nlint/broken-condition = off\n' },
     [],
@@ -210,7 +226,7 @@ describe('conditions in a project', () => {
     it(title, async () => {
       const findings = await listFindings(systemWith(files), []);
       expectFindings(
-        findings.filter(({ code }) => /condition|ignore/.test(code)),
+        findings.filter(({ code }) => /condition|ignore|not-checked/.test(code)),
         expected,
       );
     });
