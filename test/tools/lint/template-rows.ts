@@ -186,6 +186,7 @@ export const templateRows: readonly TemplateRow[] = [
     false,
     [],
   ],
+  ['a short twin', web('x: "{{ ip }}"\nid: 1'), true, [lacks('hint', '`ip`')]],
   ['a default', web('x: "{{ release | default(other) | default(1) }}"'), false, []],
   ['a test', web('x: "{{ release if release is defined else 1 }}"'), false, []],
   ['mandatory', web('x: "{{ release | mandatory }}"'), true, []],
