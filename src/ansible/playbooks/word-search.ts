@@ -1,5 +1,5 @@
 /** Finds the texts that have a name as a whole word: by searching at first, and later in an index. */
-import { memo, once } from '../../base/data/memo.js';
+import { once } from '../../base/data/memo.js';
 import type { TextTest } from './project-files.js';
 
 /** Whether a text can hold one of the names, also written with escapes. Without names, any text can. */
@@ -29,7 +29,11 @@ export function wordSearcher(texts: readonly string[]): WordSearch {
   const byWord = once(() => {
     const indexes = new Map<string, number[]>();
     for (const [index, text] of texts.entries())
-      for (const word of new Set(text.match(/\w+/g))) memo(indexes, word, () => []).push(index);
+      for (const word of text.match(/\w+/g) ?? []) {
+        const own = indexes.get(word);
+        if (own === undefined) indexes.set(word, [index]);
+        else if (own.at(-1) !== index) own.push(index);
+      }
     return indexes;
   });
   let searches = 0;
@@ -37,5 +41,9 @@ export function wordSearcher(texts: readonly string[]): WordSearch {
     ++searches > maxSearches && /^\w+$/.test(name)
       ? (byWord().get(name) ?? [])
       : texts.flatMap((text, index) => (hasWord(text, name) ? index : []));
-  return { search, listWords: () => byWord().keys() };
+  const listWords: WordSearch['listWords'] = () => {
+    searches = maxSearches;
+    return byWord().keys();
+  };
+  return { search, listWords };
 }

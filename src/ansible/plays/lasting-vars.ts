@@ -94,6 +94,7 @@ function isInHandler({ node }: Play, { task }: Setter): boolean {
 
 const loads: StepFilter = {
   test: (text) => text.includes('include_vars'),
+  isRare: true,
   accepts: ({ task }) => task?.action === 'include_vars',
 };
 

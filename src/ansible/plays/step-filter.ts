@@ -1,4 +1,6 @@
 /** Says which steps a question is about, and from the text of their files which roles and files can have any. */
+import { basename } from 'node:path';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import { looksLikePlaybook } from '../files/file-kind.js';
@@ -7,6 +9,7 @@ import type { Play, Project, RoleUse, TaskScope } from '../playbooks/model.js';
 import type { TextTest } from '../playbooks/project-files.js';
 import { listTaskFiles } from '../playbooks/scope-files.js';
 import { includesSomething, isTaskFile, linksOf, type Links } from '../playbooks/scopes.js';
+import { includesTasks, nameOfFile } from '../playbooks/tasks.js';
 import type { Step } from './run.js';
 import { hasTemplatedName } from './steps.js';
 
@@ -53,7 +56,7 @@ export function holdTest(project: Project, filter: StepFilter): (step: Step) => 
         ),
       );
     return (step) => {
-      if (hasTemplatedName(step) && !mayBeIncluded(project, filter)) return filter.accepts(step);
+      if (hasTemplatedName(step) && !mayLeadTo(project, filter, step)) return filter.accepts(step);
       if (step.kind === 'task')
         return skipsRoles !== true || step.task?.action.endsWith('_role') !== true;
       if (step.kind === 'role') return skipsRoles !== true && roleHolds(step);
@@ -112,4 +115,18 @@ function mayBeIncluded(project: Project, filter: StepFilter): boolean {
     filter.isRare !== true ||
     memo(inTaskFiles(files), filter, () => listProjectFiles(project).some(has))
   );
+}
+
+const byEnding = oncePerObject((project: Project) =>
+  groupedBy(listProjectFiles(project).filter(isTaskFile), (path) => basename(path)),
+);
+
+/** Wherever `{{ folder }}/motd.yml` leads, the file is called `motd.yml`. */
+function mayLeadTo(project: Project, filter: StepFilter, { task }: Step): boolean {
+  if (!mayBeIncluded(project, filter)) return false;
+  const isFile = filter.isRare === true && task !== undefined && includesTasks(task);
+  const name = isFile ? /\/([\w.-]+)$/.exec(nameOfFile(task))?.[1] : undefined;
+  const mayHave = (path: string): boolean =>
+    leadsOn(project, path) || project.files.readIf(path, filter.test) !== undefined;
+  return name === undefined || (byEnding(project).get(name)?.some(mayHave) ?? true);
 }

@@ -19,6 +19,19 @@ const only = (list: string) => play(`tasks: [${list}]`);
 const copies = `[${set('{{ y }}')}]`;
 
 const given = [
+  ...['{include_vars: ../f.yml}', '{include_tasks: u.yml}'].map((task) =>
+    row(
+      `a folder that a template names has a file with ${task}`,
+      'f',
+      file('f'),
+      {
+        'a/t.yml': '[{debug: {}}]',
+        'b/t.yml': `[${task}]`,
+        'b/u.yml': '[{include_vars: ../f.yml}]',
+      },
+      play('vars: {folder: b}, tasks: [{include_tasks: "{{ folder }}/t.yml"}, SHOW]'),
+    ),
+  ),
   row(
     'the vars of a block reach its tasks',
     'block',
