@@ -12,7 +12,7 @@ import {
   type LintRow,
 } from '../../support/lint-findings.js';
 import { testRepository, type Files } from '../../support/repository.js';
-import { play, task, value } from './vars-file-rows.js';
+import { ignore, play, task, value } from './vars-file-rows.js';
 
 const inventory =
   'tags: {web: {}, db: {}}\nhosts: [{name: web1, tags: [web]}, {name: web2, tags: [web]}, {name: db1, tags: [db]}]\n';
@@ -122,6 +122,11 @@ const varsFiles: readonly LintRow[] = [
       linked: { linkTo: 'nowhere' },
     },
     [],
+  ],
+  [
+    'with a comment',
+    { 'site.yml': loading(`gone.yml # ${ignore('lint/missing-vars-file')}`, 'lost.yml') },
+    [missing('site.yml:5', 'ignore lint/missing-vars-file` above the line')],
   ],
   [
     'that a task writes',
