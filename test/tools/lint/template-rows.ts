@@ -235,9 +235,13 @@ const withVault = (text: string): Files => ({
 const withMissing = (hosts: string): Files => ({
   'site.yml': play() + play('roles: [acme.mail]', hosts),
 });
+const withSource = (name: string, text: string): Files => ({
+  'ansible.cfg': `[defaults]\ninventory = inventory.yaml, ${name}\n`,
+  [name]: `${text}\n`,
+});
 const besideVault = (text: string): string => lacks('warning', text, 'group_vars/web/vars.yml:1');
 
-/** These plays cannot run, because a password or a role is missing. */
+/** These plays cannot run, because a password, a role or a source is missing. */
 export const unreadRows: readonly (readonly [string, Files, readonly string[]])[] = [
   ['a vault may set it', withVault('x: "{{ release }}"'), []],
   [
@@ -286,5 +290,31 @@ export const unreadRows: readonly (readonly [string, Files, readonly string[]])[
     'a private file of a play may set it',
     { ...web('x: "{{ release }}"'), ...site(`vars_files: [/srv/private.yml], tasks: [{${read}}]`) },
     [],
+  ],
+  [
+    'a script may set it',
+    { ...web('x: "{{ release }}"'), ...withSource('cloud.py', '#!/bin/sh') },
+    [],
+  ],
+  [
+    'a twin beside a script',
+    { ...web('x: "{{ port }}"\nprot: 1'), ...withSource('cloud.py', '#!/bin/sh') },
+    [lacks('hint', 'unless `cloud.py` does')],
+  ],
+  [
+    '`constructed` sets it',
+    {
+      ...web('x: "{{ release }}"'),
+      ...withSource('more.yml', 'plugin: constructed\ncompose: {release: 1}'),
+    },
+    [],
+  ],
+  [
+    '`constructed` sets another',
+    {
+      ...web('x: "{{ port }}"\nprot: 1'),
+      ...withSource('more.yml', 'plugin: constructed\ncompose: {release: 1}'),
+    },
+    [lacks('warning', '`prot`')],
   ],
 ];

@@ -70,7 +70,7 @@ function doubtTester(
   });
   const meetsMissing = hosts && missingCodeTester(project, hosts);
   const reachesMissing = oncePerObject((vars: MapNode) =>
-    hosts === undefined || hosts.unread !== undefined
+    hosts === undefined || hosts.findUnread('host_vars', 'any host') !== undefined
       ? listMissing(project).length > 0
       : hosts.views.all
           .flatMap((view) => view.listHosts())

@@ -13,7 +13,12 @@ export interface OtherSetters {
   readonly mayApply: (definition: Definition) => boolean;
   /** Whether a definition belongs to another environment. */
   readonly isElsewhere: (definition: Definition) => boolean;
-  /** Whether something that was not read may set any variable for the host. */
+  /** Names a source of the inventory that was not read, and may give these hosts the variable with these definitions. */
+  readonly findSource: (
+    hosts: readonly HostLayers[],
+    definitions: readonly Definition[],
+  ) => string | undefined;
+  /** Whether a file or role that was not read may set any variable for the host. */
   readonly mayBeHidden: (host: HostLayers) => boolean;
 }
 
@@ -33,7 +38,6 @@ export function openOtherSetters(
     project.files.readIf(path, (text) => !isVaultText(text)) !== undefined;
   const hidesForAll = once(
     () =>
-      linted.unread !== undefined ||
       use.hasVarsPlugins() ||
       project.gaps.length > 0 ||
       listNamedFiles(project).some(({ paths }) => paths.length === 0 || !paths.every(isReadable)),
@@ -47,6 +51,17 @@ export function openOtherSetters(
         isOwn(definition) &&
         use.findCreator('group_vars', definition.owner ?? '') !== undefined),
     isElsewhere: (definition) => isOfInventory(definition) && !isOwn(definition),
+    findSource: (hosts, definitions) =>
+      linted.gaps.find(
+        (source) =>
+          source.mayChangeKnownHosts &&
+          (hosts.some(({ name }) => source.mayProvide('host_vars', name)) ||
+            definitions.some(
+              (one) =>
+                isOwn(one) &&
+                (one.kind === 'inventory' || source.mayProvide('group_vars', one.owner ?? '')),
+            )),
+      )?.label,
     mayBeHidden: oncePerObject(
       ({ name, layers }: HostLayers) =>
         layers.some(({ isUnread }) => isUnread) || hidesForAll() || meetsMissing(name),

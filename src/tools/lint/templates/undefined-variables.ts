@@ -60,15 +60,19 @@ export function findUndefinedVariables(
   };
   const check = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
     const { definitions } = findDefinitions(project, name, files.sources);
-    if (definitions.some(setters.mayApply)) return [];
+    const isInSource = linted.gaps.some((gap) => gap.mayChangeKnownHosts && gap.mayName(name));
+    if (isInSource || definitions.some(setters.mayApply)) return [];
+    const findSource = ({ hosts }: Lack): string | undefined =>
+      setters.findSource(hosts, definitions);
     for (const lack of lacks) {
       const sign = findSign(lack, definitions);
       if (sign === undefined) continue;
       const isHidden = lack.hosts.some(setters.mayBeHidden);
-      return { diagnostic: weigh(report(lack, lacks, sign), linted.unread, isHidden) };
+      return { diagnostic: weigh(report(lack, lacks, sign), findSource(lack), isHidden) };
     }
     // A default for all hosts may well need a variable that only those have which read it.
     const certain = lacks
+      .filter((lack) => findSource(lack) === undefined)
       .map((lack) => ({ ...lack, hosts: lack.hosts.filter((host) => !setters.mayBeHidden(host)) }))
       .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isRead(lack)));
     return certain[0] ? toHint(name, report(certain[0], certain, undefined)) : [];
@@ -108,7 +112,7 @@ function report(lack: Lack, all: readonly Lack[], sign: Sign | undefined): Diagn
   });
 }
 
-/** `unread` names the sources of the inventory that were not read. */
+/** `unread` names a source of the inventory that may set the variable. */
 function weigh(finding: Diagnostic, unread: string | undefined, isHidden: boolean): Diagnostic {
   const doubt = unread ?? (isHidden ? 'a file that was not read' : undefined);
   const doubted = doubt
