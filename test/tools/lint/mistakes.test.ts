@@ -154,6 +154,7 @@ const variables: readonly Row[] = [
     { ...sets('web_prot: 1'), ...reads('web_port') },
     [unread('warning', '`web_port`')],
   ],
+  ['a twin that a value needs', sets('url: "{{ shop_port }}"\nshop_prot: 1'), []],
   ['a twin that is only set', sets('shop_prot: 1\nshop_port: 1'), []],
   ['both are read', { ...sets('shop_prot: 1'), ...reads('shop_port + shop_prot') }, []],
   ['a computed name', { ...sets('shop_prot: 1'), ...reads("shop_port + vars['shop_' ~ n]") }, []],

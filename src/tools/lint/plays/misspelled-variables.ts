@@ -43,7 +43,14 @@ export function openTwinCheck(
         related: [{ span, message: `\`${twin}\` is read here` }],
       });
       // Who sets both names in one place has not confused them.
-      return [{ diagnostic: isOpen || findEntry(layer.vars, twin) ? asHint(finding) : finding }];
+      if (isOpen || findEntry(layer.vars, twin)) return [{ diagnostic: asHint(finding) }];
+      // A value that needs the twin has a finding of its own, which names this variable.
+      return [
+        {
+          diagnostic: finding,
+          explainedBy: [{ ...finding, code: 'lint/undefined-variable', span }],
+        },
+      ];
     }
     return [];
   };
