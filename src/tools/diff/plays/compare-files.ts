@@ -120,15 +120,17 @@ export function readMaps(side: PlaySide, paths: readonly string[]): readonly Map
 /** The values of installed roles and collections are not shown. */
 function parseShown(side: PlaySide, path: string): ParsedFile {
   const { files, inventoryFolders } = side.plays().project;
-  const isOwn = inventoryFolders.some((folder) =>
-    isWithin(side.inventory.files.system.realPath(folder), path),
-  );
+  // An inventory may lie outside the project, and installed content inside the inventory's folder.
+  const isInstalled = side.isInstalled(path) || (files.admits(path) && files.isInstalled(path));
+  const isOwn =
+    !isInstalled &&
+    inventoryFolders.some((folder) => isWithin(side.inventory.files.system.realPath(folder), path));
   const own = isOwn
     ? readVarsFile(side.inventory.files, { kind: 'group_vars', owner: '', path })
     : undefined;
   if (own !== undefined && own.unread === undefined) return { root: own.vars };
   const parsed = files.parseIf(path);
-  return parsed.root && (files.isInstalled(path) || side.isInstalled(path))
+  return parsed.root && (isInstalled || files.isInstalled(path))
     ? { root: asSensitive(parsed.root) }
     : parsed;
 }

@@ -28,6 +28,7 @@ import type { Play } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { mayReadThroughHostvars } from '../../../ansible/playbooks/reads.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { listOwnGaps } from '../../../ansible/plays/possible-values.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { findReach, findLoaded, listUncompared, listInVarsFolders } from './find-reach.js';
@@ -190,10 +191,16 @@ function listWarnedGaps(
   const plays = side.plays();
   const { project } = plays;
   if (!isWhole) return project.gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit');
-  const applied = project.plays.filter((play) =>
-    [...hosts].some((host) => plays.appliesTo(play, host) !== 'no'),
-  );
-  return [...project.gaps, ...applied.flatMap((play) => contentsOf(project, play).gaps)];
+  const listInPlay = (play: Play): readonly Gap[] => {
+    const own = [...hosts].filter((host) => plays.appliesTo(play, host) !== 'no');
+    const gaps = own.length === 0 ? [] : contentsOf(project, play).gaps;
+    if (!gaps.some(({ kind }) => kind === 'templated')) return gaps;
+    const open = new Set(
+      own.flatMap((host) => listOwnGaps(plays, play, host)).map(({ span }) => span),
+    );
+    return gaps.filter(({ kind, span }) => kind !== 'templated' || open.has(span));
+  };
+  return [...project.gaps, ...project.plays.flatMap(listInPlay)];
 }
 
 function keyOf({ name, old, new: current, cause }: Change): string {
