@@ -256,6 +256,13 @@ describe('diff with a typed inventory and another source', () => {
     expect(stdout).to.include('1 change').and.include('+ tag web  on 1 host: b');
   });
 
+  it('lists a changed source that was not read, with all hosts', async () => {
+    const { stdout } = await diff(mixed, edit, 'HEAD~1 --json', false);
+    const report = JSON.parse(stdout) as { not_compared: unknown[]; host_sets: unknown[] };
+    expect(report.not_compared[0]).to.include({ file: 'rest.ini', kind: 'source', host_set: 0 });
+    expect(report.host_sets).to.deep.equal([['a']]);
+  });
+
   it('names the other source if Ansible is missing, and passes', async () => {
     const { exitCode, stdout } = await diff(mixed, edit, '-r HEAD~1 --markdown', false);
     expect(stdout).to.include('`rest.ini` is not compared').and.include('<!--');
