@@ -2,9 +2,12 @@
 import { basename } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { relativePath } from '../../base/source/relative-path.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
+import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
 import { maxLength, type TextTest } from '../playbooks/project-files.js';
+import { listFilesOfPlays } from '../playbooks/reads.js';
 import { wordSearcher } from '../playbooks/word-search.js';
 
 export interface NameIndex {
@@ -20,7 +23,15 @@ export interface NameIndex {
 const documentation = /^(?:README|LICENSE|CHANGELOG)(?:\.txt)?$|\.(?:md|rst|adoc)$/;
 
 export const indexNames = oncePerObject((project: Project): NameIndex => {
-  const paths = listProjectFiles(project).filter(
+  // No walk finds a hidden file, but a play may name one.
+  const hidden = [
+    ...listFilesOfPlays(project),
+    ...listNamedFiles(project).flatMap((named) => named.paths),
+  ].filter(
+    (path) =>
+      /(?:^|\/)\.[^./]/.test(relativePath(project.root, path)) && project.files.admits(path),
+  );
+  const paths = [...new Set([...listProjectFiles(project), ...hidden])].filter(
     (path) => !documentation.test(basename(path)) || /[/\\]templates[/\\]/.test(path),
   );
   const texts = paths.map((path) => {

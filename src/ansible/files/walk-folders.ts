@@ -1,5 +1,5 @@
 /** The one walk over folders in search of inventories or playbooks: which entries it enters, and when it stops. */
-import { join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 
 export interface WalkOptions {
@@ -51,7 +51,9 @@ export function walkFolders(
       visited.add(realFolder);
       const names = listSearched(system, folder, folder === root, skipsFolder);
       if (names.includes('.git')) repositories.push(folder);
-      for (const name of names.filter(isSearched)) {
+      for (const name of names.filter(
+        (own) => isVisible(root, folder, own) && !skippedNames.has(own),
+      )) {
         const path = join(folder, name);
         if (ignored?.has(path) === true) continue;
         if (++entryCount > maxEntries) return { files, repositories, isComplete: false };
@@ -76,6 +78,9 @@ function listSearched(
   return !isRoot && names.includes('pyvenv.cfg') ? [] : names;
 }
 
-function isSearched(name: string): boolean {
-  return !name.startsWith('.') && !skippedNames.has(name);
+/** A walk from `start` skips hidden entries, but not templates such as `.env.j2`, or what lies in `templates/`. */
+export function isVisible(start: string, folder: string, name: string): boolean {
+  if (!name.startsWith('.') || name.endsWith('.j2')) return true;
+  const isInTemplates = folder.slice(dirname(start).length).split(sep).includes('templates');
+  return isInTemplates && !/^\.git$|\.sw.$/.test(name);
 }

@@ -16,6 +16,7 @@ import { shorten } from '../../base/text/shorten.js';
 import type { Result } from '../../base/data/result.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files, NotRead } from '../files/files.js';
+import { isVisible } from '../files/walk-folders.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {
@@ -67,7 +68,7 @@ export interface ProjectFiles {
   readIf(path: string, test: TextTest): Source | undefined;
   /** Parses the file if its text passes the test. Every value of an encrypted file is sensitive. */
   parseIf(path: string, test?: TextTest): ParsedFile;
-  /** All files below a folder, except hidden ones. */
+  /** All files below a folder, except hidden ones that are no templates. */
   listFiles(folder: string): readonly string[];
   listNames(folder: string): readonly string[];
   /** Whether the path, with its links resolved, is in the project or in installed content. */
@@ -226,7 +227,8 @@ function openFolders(
     const [files, folders]: [string[], string[]] = [[], [start]];
     const entered = new Set<string>();
     for (const folder of folders)
-      for (const name of listNames(folder)) {
+      for (const name of system.listFolder(folder) ?? []) {
+        if (!isVisible(start, folder, name)) continue;
         const path = folder + sep + name;
         if (files.length + folders.length > maxEntries) return files;
         if (system.kindOf(path) !== 'folder') files.push(path);

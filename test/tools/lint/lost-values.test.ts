@@ -129,6 +129,11 @@ const varsFiles: readonly LintRow[] = [
     [missing('site.yml:5', 'ignore lint/missing-vars-file` above the line')],
   ],
   [
+    'that a command may write',
+    { 'site.yml': task('command: ./fetch -o made.yml') + loading('made.yml') },
+    ['site.yml:4 hint lint/missing-vars-file: unless site.yml:1 creates it'],
+  ],
+  [
     'that a task writes',
     {
       'site.yml':

@@ -138,6 +138,12 @@ const besideRole = (hosts: string, code: string): Files => ({
   'site.yml': play(`tasks: [{debug: {msg: "{{ ${code} }}"}}]`) + play('roles: [acme.mail]', hosts),
 });
 
+const withRole = (defaults: string): Files => ({
+  'site.yml': play('roles: [a]'),
+  'roles/a/defaults/main.yml': `${defaults}\n`,
+  'roles/a/tasks/main.yml': '- debug: {var: shop_port}\n',
+});
+
 const variables: readonly Row[] = [
   [
     'a twin that is read',
@@ -155,6 +161,52 @@ const variables: readonly Row[] = [
     [unread('warning', '`web_port`')],
   ],
   ['a twin that a value needs', sets('url: "{{ shop_port }}"\nshop_prot: 1'), []],
+  [
+    'a default of a role',
+    withRole('shop_prot: 1'),
+    ['roles/a/defaults/main.yml:1 warning lint/unread-variable: `shop_port`?'],
+  ],
+  ['two defaults of a role', withRole('shop_prot: 1\nshop_port: 1'), []],
+  [
+    'the vars of a play',
+    { ...withRole('shop_port: 1'), 'site.yml': play('vars: {shop_prot: 2}, roles: [a]') },
+    ['site.yml:1 warning lint/unread-variable: `shop_port`?'],
+  ],
+  [
+    'a file of the inventory that a play loads',
+    {
+      ...withRole('shop_port: 1'),
+      ...sets('shop_prot: 1'),
+      'site.yml': play('vars_files: [group_vars/web.yml], roles: [a]'),
+    },
+    [unread('warning', '`shop_prot`')],
+  ],
+  ...['templates/.env.j2', 'templates/home/.config/a', 'files/.a.j2'].flatMap((path) =>
+    ['', 'roles/a/'].map((folder): Row => [
+      `a read in ${folder}${path}`,
+      { ...withRole('shop_port: 1'), ...sets('shop_prot: 1'), [folder + path]: '{{ shop_prot }}' },
+      [],
+    ]),
+  ),
+  ...[
+    ['vars_files: [.own.yml]', 'a: "{{ shop_prot }}"'],
+    ['tasks: [{include_vars: .own.yml}]', 'a: "{{ shop_prot }}"'],
+    ['tasks: [{include_tasks: .own.yml}]', '- debug: {var: shop_prot}'],
+  ].map(([keys = '', text = '']): Row => [
+    `a read in the hidden file of ${keys}`,
+    {
+      ...withRole('shop_port: 1'),
+      ...sets('shop_prot: 1'),
+      'site.yml': play(`roles: [a], ${keys}`),
+      '.own.yml': text,
+    },
+    [],
+  ]),
+  [
+    'a plural beside a missing role',
+    { ...sets('shop_ports: 1'), ...besideRole('web', 'shop_port') },
+    [unread('hint', 'unless a role')],
+  ],
   ['a twin that is only set', sets('shop_prot: 1\nshop_port: 1'), []],
   ['both are read', { ...sets('shop_prot: 1'), ...reads('shop_port + shop_prot') }, []],
   ['a computed name', { ...sets('shop_prot: 1'), ...reads("shop_port + vars['shop_' ~ n]") }, []],

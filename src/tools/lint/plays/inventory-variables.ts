@@ -20,7 +20,7 @@ const writtenKinds: ReadonlySet<Layer['kind']> = new Set([
   'host_vars',
 ]);
 
-export function isWrittenByUser({ kind }: Layer): boolean {
+export function isOfInventory({ kind }: Layer): boolean {
   return writtenKinds.has(kind);
 }
 
@@ -36,7 +36,7 @@ export function listVariables(
   ]);
   const variables = new Map<string, Variable>();
   for (const layer of layers)
-    for (const entry of isWrittenByUser(layer) ? layer.vars.entries : [])
+    for (const entry of isOfInventory(layer) ? layer.vars.entries : [])
       memo(variables, identifyEntry(entry), () => ({
         name: nameInAnsible?.(entry.key) ?? entry.key,
         layer,

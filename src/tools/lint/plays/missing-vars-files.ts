@@ -32,7 +32,7 @@ export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] 
     const isMissing = ({ play }: { readonly play: Play }): boolean =>
       names.every((name) => isCertainlyMissing(project, play, name));
     if (names.length === 0 || !uses.every(isMissing)) return [];
-    const writer = names.map((name) => listTargets().get(basename(name))?.[0]).find(Boolean);
+    const writer = names.map((name) => listTargets().get(basename(name))).find(Boolean);
     return report(entry, names, uses[0].play, writer);
   });
 }
@@ -63,11 +63,11 @@ function isLeftOut(system: System, path: string): boolean {
     : names?.includes(basename(missing)) === true;
 }
 
-/** The lines with a `dest` or the like, by the name of the file. An earlier play may create it. */
-function listWrittenPaths({ text }: FileUse): ReadonlyMap<string, readonly Span[]> {
-  const target = /\b(?:dest|creates)(?::\s+|=)["']?((?:\{\{[^{}]*\}\}|[^\s"',{}])+)/;
-  return groupedBy(text.findLines(target, /\.ya?ml$/), (line) =>
-    basename(target.exec(textAt(line))?.[1] ?? ''),
+/** The lines with a `dest` or a command, by the names of their files. An earlier play may create one. */
+function listWrittenPaths({ text }: FileUse): ReadonlyMap<string, Span> {
+  const lines = text.findLines(/\b(?:dest|creates|cmd|command|shell|script)(?::\s|=)/, /\.ya?ml$/);
+  return new Map(
+    lines.flatMap((line) => (textAt(line).match(/[\w.-]+/g) ?? []).map((name) => [name, line])),
   );
 }
 

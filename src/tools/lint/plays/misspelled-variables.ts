@@ -3,6 +3,8 @@ import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
@@ -12,48 +14,73 @@ import { findTwins } from '../../../base/text/twins.js';
 import { findEntry, type MapNode } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import type { Variable } from './inventory-variables.js';
-import { missingCodeTester, missingRoleTester } from './unread-tests.js';
+import { identifyEntry, isOfInventory, type Variable } from './inventory-variables.js';
+import { listPossibleVars } from './possible-vars.js';
+import { missingCodeTester, missingRoleTester, unreadTester } from './unread-tests.js';
 
 /** Shorter names, such as `ip` and `id`, are twins by chance. */
 const minLength = 5;
 
-export function openTwinCheck(
+/** Checks some of the `variables` of the inventory, and all those of plays and roles. */
+export function findMisspelled(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
   variables: readonly Variable[],
-  isUnread: (variable: Variable) => boolean,
-): (variable: Variable) => readonly Foldable[] {
+  isChecked: (variable: Variable) => boolean,
+): readonly Foldable[] {
   const { project } = files.use;
-  const names = new Set(variables.flatMap(({ name }) => (name.length < minLength ? [] : name)));
-  const twins = findTwins(names, names.size === 0 ? [] : indexNames(project).listWords());
+  const all = [...variables.filter(isChecked), ...listOfPlays(project, variables)].filter(
+    ({ name }) => name.length >= minLength,
+  );
+  const words = all.length === 0 ? [] : indexNames(project).listWords();
+  const twins = findTwins(new Set(all.map(({ name }) => name)), words);
   const reads = new Map<string, Span | undefined>();
-  const mayBeRead = doubtTester(files, hosts);
+  const [isUnread, mayBeRead] = [unreadTester(files), doubtTester(files, hosts)];
   const isOfMissingRole = missingRoleTester(project);
-  return (variable) => {
+  const check = (variable: Variable, twin: string): Foldable | [] => {
     const { name, layer, entry } = variable;
-    for (const twin of twins.has(name) && isUnread(variable) ? (twins.get(name) ?? []) : []) {
-      const isPrivate = twin === `_${name}` || name === `_${twin}`;
-      const span = isPrivate ? undefined : memo(reads, twin, () => findRead(files, twin));
-      const isOpen = span !== undefined && mayBeRead(variable, twin);
-      if (span === undefined || (isOpen && isOfMissingRole(name))) continue;
-      const message = `nothing reads \`${name}\`${isOpen ? ', unless a role that is not installed does' : ''}`;
-      const finding = diagnostic('lint/unread-variable', spanOf(entry), message, {
-        help: didYouMean(twin),
-        related: [{ span, message: `\`${twin}\` is read here` }],
-      });
-      // Who sets both names in one place has not confused them.
-      if (isOpen || findEntry(layer.vars, twin)) return [{ diagnostic: asHint(finding) }];
-      // A value that needs the twin has a finding of its own, which names this variable.
-      return [
-        {
-          diagnostic: finding,
-          explainedBy: [{ ...finding, code: 'lint/undefined-variable', span }],
-        },
-      ];
-    }
-    return [];
+    const isPrivate = twin === `_${name}` || name === `_${twin}`;
+    const span = isPrivate ? undefined : memo(reads, twin, () => findRead(files, twin));
+    const isOpen = span !== undefined && mayBeRead(variable, twin);
+    if (span === undefined || (isOpen && isOfMissingRole(name))) return [];
+    const message = `nothing reads \`${name}\`${isOpen ? ', unless a role that is not installed does' : ''}`;
+    const finding = diagnostic('lint/unread-variable', spanOf(entry), message, {
+      help: didYouMean(twin),
+      related: [{ span, message: `\`${twin}\` is read here` }],
+    });
+    // Who sets both names in one place has not confused them.
+    if (isOpen || findEntry(layer.vars, twin))
+      return isOfInventory(layer) ? { diagnostic: asHint(finding) } : [];
+    // A value that needs the twin has a finding of its own, which names this variable.
+    return {
+      diagnostic: finding,
+      explainedBy: [{ ...finding, code: 'lint/undefined-variable', span }],
+    };
   };
+  return all
+    .filter((variable) => twins.has(variable.name) && isUnread(variable))
+    .flatMap((variable) =>
+      [...(twins.get(variable.name) ?? [])].flatMap((twin) => check(variable, twin)).slice(0, 1),
+    );
+}
+
+/** A play may also load a file of the inventory. */
+function listOfPlays(project: Project, others: readonly Variable[]): readonly Variable[] {
+  const { below, above } = listPossibleVars(project);
+  const { files } = project;
+  const taken = new Set(others.map(({ entry }) => files.system.realPath(entry.source.path)));
+  const variables = [...below, ...above]
+    .filter(
+      ({ vars: { source } }) =>
+        !taken.has(files.system.realPath(source.path)) && !files.isInstalled(source.path),
+    )
+    .flatMap(({ kind, role, vars }) => {
+      const layer = { kind, name: role, order: undefined, vars };
+      return vars.entries.map((entry): Variable => ({ name: entry.key, layer, entry }));
+    });
+  return [...groupedBy(variables, ({ entry }) => identifyEntry(entry)).values()].map(
+    ([first]) => first,
+  );
 }
 
 /** What only tasks set is not meant to be set by the inventory, and does not count. */
@@ -85,9 +112,14 @@ function doubtTester(
             ({ name, layers }) => layers.some((own) => own.vars === vars) && meetsMissing?.(name),
           ),
   );
+  const isKnown = (word: string, twin: string): boolean =>
+    twin.split('_').some((own) => stemOf(own) === stemOf(word)) || (counts().get(word) ?? 0) > 1;
   return ({ name, layer }, twin) =>
-    reachesMissing(layer.vars) &&
-    name
-      .split('_')
-      .every((word) => twin.split('_').includes(word) || (counts().get(word) ?? 0) > 1);
+    (isOfInventory(layer) ? reachesMissing(layer.vars) : listMissing(project).length > 0) &&
+    name.split('_').every((word) => isKnown(word, twin));
+}
+
+/** A plural, or a word with a number, is a word too. */
+function stemOf(word: string): string {
+  return word.replace(/[s\d]$/, '');
 }

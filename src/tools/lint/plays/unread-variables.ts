@@ -13,7 +13,7 @@ import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { asHint } from '../seriousness.js';
-import { openTwinCheck } from './misspelled-variables.js';
+import { findMisspelled } from './misspelled-variables.js';
 import { firstWord, missingRoleTester, unreadTester } from './unread-tests.js';
 
 interface RoleNames {
@@ -44,17 +44,19 @@ export function findUnreadVariables(
     ({ defaults }) => findPrefix(defaults),
   );
   const isOfMissingRole = missingRoleTester(project);
-  const checkTwins = openTwinCheck(files, hosts, variables, isUnread);
-  return variables.flatMap((variable) => {
-    const { name } = variable;
-    const roles = name.includes('_') ? byPrefix.get(firstWord(name)) : undefined;
-    if (roles === undefined || isOfMissingRole(name) || startsWithGroup(name, groupNames))
-      return checkTwins(variable);
-    if (!isUnread(variable)) return [];
+  const findRoles = ({ name }: Variable): readonly RoleNames[] | undefined =>
+    name.includes('_') && !isOfMissingRole(name) && !startsWithGroup(name, groupNames)
+      ? byPrefix.get(firstWord(name))
+      : undefined;
+  const withPrefix = variables.flatMap((variable) => {
+    const roles = findRoles(variable);
+    if (roles === undefined || !isUnread(variable)) return [];
     const finding = report(variable, roles);
     // Without an inventory, any name may start with that of a group.
     return hosts === undefined ? { ...finding, diagnostic: asHint(finding.diagnostic) } : finding;
   });
+  const lacksPrefix = (variable: Variable): boolean => findRoles(variable) === undefined;
+  return [...withPrefix, ...findMisspelled(files, hosts, variables, lacksPrefix)];
 }
 
 /** The word with which at least three, and at least half, of the defaults start. */

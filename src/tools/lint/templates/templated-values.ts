@@ -7,7 +7,7 @@ import { findEntry, type Entry, type MapNode } from '../../../formats/yaml/node.
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
-import { isWrittenByUser } from '../plays/inventory-variables.js';
+import { isOfInventory } from '../plays/inventory-variables.js';
 
 export interface TemplatedValue {
   /** Its name in Ansible. */
@@ -38,7 +38,7 @@ export const listTemplated = oncePerObject(({ views, resolved }: LintedHosts): T
     for (const layer of host.layers)
       memo(byMap, layer.vars, () => ({ layer, hosts: [] })).hosts.push(host);
   const values = [...byMap].flatMap(([vars, { layer, hosts }]) =>
-    (isWrittenByUser(layer) && containsTemplate(vars) ? vars.entries : [])
+    (isOfInventory(layer) && containsTemplate(vars) ? vars.entries : [])
       .filter(({ value }) => containsTemplate(value))
       .map((entry): TemplatedValue => {
         const name = nameInAnsible(entry.key);
