@@ -166,6 +166,11 @@ const variables: readonly Row[] = [
     withRole('shop_prot: 1'),
     ['roles/a/defaults/main.yml:1 warning lint/unread-variable: `shop_port`?'],
   ],
+  [
+    'a comment in the defaults',
+    withRole('shop_prot: 1 # inventory-script: ignore lint/unread-variable'),
+    [],
+  ],
   ['two defaults of a role', withRole('shop_prot: 1\nshop_port: 1'), []],
   [
     'the vars of a play',

@@ -12,6 +12,7 @@ import { listTaskSources } from '../conditions/written-conditions.js';
 import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import { listPossibleVars } from '../plays/possible-vars.js';
 
 export interface LintedFile extends ScannedFile {
   /** An inventory in one of two formats, a variables file, or a file with plays or tasks. */
@@ -41,9 +42,13 @@ export function scanVarsFiles(
   });
 }
 
-/** Playbooks and files of tasks, for their ignore comments. */
+/** Playbooks, files of tasks, and the variables files of plays and roles, for their ignore comments. */
 export function scanTaskFiles(project: Project): readonly LintedFile[] {
-  return listTaskSources(project).flatMap(
+  const { below, above } = listPossibleVars(project);
+  const ofVars = [...below, ...above]
+    .map(({ vars }) => vars.source)
+    .filter(({ path }) => !/[/\\](?:group|host)_vars[/\\]/.test(path));
+  return [...new Set([...listTaskSources(project), ...ofVars])].flatMap(
     (source) =>
       (source.text.includes('inventory-script:')
         ? scanFile(source, 'tasks')
