@@ -1,6 +1,7 @@
 /** The one walk over folders in search of inventories or playbooks: which entries it enters, and when it stops. */
-import { dirname, join, sep } from 'node:path';
+import { join } from 'node:path';
 import type { System } from '../../base/platform/system.js';
+import { isVisible } from './hidden-entries.js';
 
 export interface WalkOptions {
   /** Absolute paths of files and folders to skip. */
@@ -76,11 +77,4 @@ function listSearched(
   if (!isRoot && skipsFolder?.(folder) === true) return [];
   const names = system.listFolder(folder) ?? [];
   return !isRoot && names.includes('pyvenv.cfg') ? [] : names;
-}
-
-/** A walk from `start` skips hidden entries, but not templates such as `.env.j2`, or what lies in `templates/`. */
-export function isVisible(start: string, folder: string, name: string): boolean {
-  if (!name.startsWith('.') || name.endsWith('.j2')) return true;
-  const isInTemplates = folder.slice(dirname(start).length).split(sep).includes('templates');
-  return isInTemplates && !/^\.git$|\.sw.$/.test(name);
 }

@@ -16,7 +16,7 @@ import { shorten } from '../../base/text/shorten.js';
 import type { Result } from '../../base/data/result.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files, NotRead } from '../files/files.js';
-import { isVisible } from '../files/walk-folders.js';
+import { isVisible } from '../files/hidden-entries.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {

@@ -65,7 +65,10 @@ function isLeftOut(system: System, path: string): boolean {
 
 /** The lines with a `dest` or a command, by the names of their files. An earlier play may create one. */
 function listWrittenPaths({ text }: FileUse): ReadonlyMap<string, Span> {
-  const lines = text.findLines(/\b(?:dest|creates|cmd|command|shell|script)(?::\s|=)/, /\.ya?ml$/);
+  const lines = text.findLines(
+    /(?<![\w-])(?:dest|creates|cmd|command|shell|script)(?::\s|=)/,
+    /\.ya?ml$/,
+  );
   return new Map(
     lines.flatMap((line) => (textAt(line).match(/[\w.-]+/g) ?? []).map((name) => [name, line])),
   );
