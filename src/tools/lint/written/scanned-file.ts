@@ -48,8 +48,11 @@ export function scanTaskFiles(project: Project): readonly LintedFile[] {
   const ofVars = [...below, ...above]
     .map(({ vars }) => vars.source)
     .filter(({ path }) => !/[/\\](?:group|host)_vars[/\\]/.test(path));
-  return [...new Set([...listTaskSources(project), ...ofVars])].flatMap(
-    (source) =>
+  const byPath = groupedBy([...listTaskSources(project), ...ofVars], ({ path }) =>
+    project.files.system.realPath(path),
+  );
+  return [...byPath.values()].flatMap(
+    ([source]) =>
       (source.text.includes('inventory-script:')
         ? scanFile(source, 'tasks')
         : withoutItems(source, 'tasks')) ?? [],
