@@ -215,7 +215,7 @@ describe('lint of several typed inventories with variables files', () => {
     });
     const system = open({ ...project('a', ''), ...project('b', 'hash_behaviour = merge\n') });
     expect((await run(system, 'lint -r')).stdout).to.include(
-      'a/inventory.yaml: 1 warning\nb/inventory.yaml: no findings\n',
+      'a/inventory.yaml: 1 hint\nb/inventory.yaml: no findings\n',
     );
   });
 
