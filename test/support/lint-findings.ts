@@ -1,6 +1,6 @@
 /** Runs `lint` on a small project, and describes each finding in one line. */
 import { expect } from 'chai';
-import type { System } from '../../src/base/platform/system.js';
+import { nodeSystem, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder } from './ansible.js';
 import { runCommandLine } from './command-line.js';
 import { writeFiles, type Files } from './repository.js';
@@ -25,6 +25,12 @@ export function createProject(files: Files): string {
   const folder = temporaryFolder('lint');
   writeFiles(folder, files);
   return folder;
+}
+
+/** The real system in a new project, without the machine's settings and without Ansible. */
+export function systemWith(files: Files, env: Readonly<Record<string, string>> = {}): System {
+  const cwd = createProject(files);
+  return { ...nodeSystem, cwd, env: { HOME: cwd, ...env } };
 }
 
 export async function listFindings(

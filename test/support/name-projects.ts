@@ -7,6 +7,8 @@ import { nodeSystem, overlay } from '../../src/base/platform/system.js';
 import { temporaryFolder } from './ansible.js';
 import { writeFiles, type Files } from './repository.js';
 
+export type Texts = Readonly<Record<string, string>>;
+
 export function open(files: Files): Project {
   const cwd = temporaryFolder('names');
   writeFiles(cwd, files);
@@ -14,7 +16,7 @@ export function open(files: Files): Project {
   return openProject(all, { inventories: [join(cwd, 'hosts')], root: all.system.realPath(cwd) });
 }
 
-export const play = (fields: string): Files => ({ 'site.yml': `- {hosts: all, ${fields}}\n` });
-export const task = (text: string): Files => ({ 'roles/app/tasks/main.yml': `- ${text}\n` });
-export const template = (text: string): Files => ({ 'roles/app/templates/a.j2': `${text}\n` });
+export const play = (fields: string): Texts => ({ 'site.yml': `- {hosts: all, ${fields}}\n` });
+export const task = (text: string): Texts => ({ 'roles/app/tasks/main.yml': `- ${text}\n` });
+export const template = (text: string): Texts => ({ 'roles/app/templates/a.j2': `${text}\n` });
 export const vault = '$ANSIBLE_VAULT;1.1;AES256\n3030\n';

@@ -1,5 +1,6 @@
 /** Whether the values of a file matter to more hosts than those that the inventory lists for it. */
 import { memo } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { listCreated } from '../playbooks/run-time.js';
@@ -19,11 +20,8 @@ export function relateGroups(groups: readonly GroupLinks[], use: FileUse): Group
     new Map<string, ReadonlySet<string>>(),
     new Map<string, boolean>(),
   ];
-  const collect = (outer: string): ReadonlySet<string> => {
-    const names = new Set([outer]);
-    for (const name of names) for (const child of children.get(name) ?? []) names.add(child);
-    return names;
-  };
+  const collect = (outer: string): ReadonlySet<string> =>
+    reachableFrom([outer], (name) => children.get(name));
   const mayGrow = (group: string): boolean =>
     group === 'all' || group === 'ungrouped'
       ? listCreated(use.project).some(({ kind }) => kind === 'host')

@@ -12,7 +12,7 @@ import type { PlayVarsKind, VarsKind } from '../../inventory/resolve/layer.js';
 import { itemsOf, mapsOf, textOf } from './fields.js';
 import { fitsPattern, hasFixedText, isTemplated, toPattern } from './name-pattern.js';
 import { listParameters, nameOfRoleEntry } from './roles.js';
-import { listAssigned, readTasks, type Task } from './tasks.js';
+import { listAssigned, readTasks, taskSections, type Task } from './tasks.js';
 
 export interface Definition {
   /** `file` is a map of variables that nothing is known to load, and `inventory` any file with hosts. */
@@ -118,7 +118,7 @@ function addPlay(add: Add, play: MapNode): void {
   for (const prompt of mapsOf(nodeAt(play, 'vars_prompt')))
     addName(add, nodeAt(prompt, 'name'), 'vars_prompt');
   addRoleEntries(add, nodeAt(play, 'roles'));
-  for (const key of ['pre_tasks', 'tasks', 'post_tasks', 'handlers']) {
+  for (const key of taskSections) {
     const list = nodeAt(play, key);
     if (list !== undefined) addTasks(add, readTasks(list));
   }

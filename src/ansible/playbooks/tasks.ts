@@ -67,6 +67,9 @@ export const readTasks = oncePerObject((list: Node): readonly Task[] => {
   return tasks;
 });
 
+/** The keys of a play that hold tasks. */
+export const taskSections: readonly string[] = ['pre_tasks', 'tasks', 'post_tasks', 'handlers'];
+
 /** In the order in which Ansible loads them, which decides between two imported roles. */
 export function tasksOfPlay({ node }: Play): readonly Task[] {
   return ['handlers', 'pre_tasks', 'post_tasks', 'tasks'].flatMap((key) => {

@@ -3,6 +3,7 @@
  * its fixed text fits, or if it names a group that an earlier task may have put the host into.
  */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -127,17 +128,9 @@ function openJoins(inventory: ReadInventory): Pick<PlayMatcher, 'fits'> & {
   leadsTo: (join: Join, part: string) => boolean;
 } {
   const parents = once(() => findParents([...inventory.groups.values()]));
-  const follow = (
-    start: readonly string[],
-    next: (name: string) => readonly string[] | undefined,
-  ): Set<string> => {
-    const names = new Set(start);
-    for (const name of names) for (const other of next(name) ?? []) names.add(other);
-    return names;
-  };
   const ancestors = new Map<string, ReadonlySet<string>>();
   const listAbove = (names: readonly string[]): ReadonlySet<string> =>
-    memo(ancestors, names.join('\n'), () => follow(names, (name) => parents().get(name)));
+    memo(ancestors, names.join('\n'), () => reachableFrom(names, (name) => parents().get(name)));
   const fits: PlayMatcher['fits'] = (join, group) => {
     if (join.group === group || join.parents.includes(group)) return true;
     if (join.group !== undefined || group === 'all' || group === 'ungrouped') return false;
@@ -177,7 +170,7 @@ function openJoins(inventory: ReadInventory): Pick<PlayMatcher, 'fits'> & {
         join.patterns.some((own) => compileGlob(part)(own.join('')))
       );
     const below = memo(descendants, part, () =>
-      follow([part], (name) => inventory.groups.get(name)?.children),
+      reachableFrom([part], (name) => inventory.groups.get(name)?.children),
     );
     return [...below].some((group) => fits(join, group));
   };

@@ -5,6 +5,7 @@
 import { dirname } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 import type { System } from '../../base/platform/system.js';
 import type { PlaySettings } from './play-settings.js';
 import { listParentFolders } from './play-settings.js';
@@ -36,8 +37,7 @@ export function rankGroups(
     if (name !== 'all') for (const host of hosts) memo(direct, host, () => []).push(name);
   const rankGroup = createRanker(groups, parents);
   const rank = (own: readonly string[]): readonly RankedGroup[] => {
-    const names = new Set(own);
-    for (const name of names) for (const parent of parents.get(name) ?? []) names.add(parent);
+    const names = reachableFrom(own, (name) => parents.get(name));
     return [...names].map(rankGroup).sort(byPrecedence);
   };
   const lists = new Map<string, readonly RankedGroup[]>();

@@ -6,6 +6,7 @@
 import { textsIn } from '../../base/secrecy/redact-text.js';
 import { findKey, type Node } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import type { FileDefinitions } from './inventory.js';
 import { listParts } from '../../formats/yaml/walk.js';
@@ -35,9 +36,7 @@ function wordsOfSecretTypes(files: readonly FileExports[]): ReadonlySet<string> 
   const typesByWord = new Map<string, string[]>();
   for (const { key, value } of files.flatMap((file) => file.types))
     for (const word of wordsIn(value)) memo(typesByWord, word, () => []).push(key);
-  const words = new Set([marker]);
-  for (const word of words) for (const name of typesByWord.get(word) ?? []) words.add(name);
-  return words;
+  return reachableFrom([marker], (word) => typesByWord.get(word));
 }
 
 function wordsIn(type: Node): readonly string[] {

@@ -26,7 +26,7 @@ export interface LintedFiles {
   /** The texts of the inventory, also of the sources that were not run. They may name variables. */
   readonly sources: readonly Source[];
   readonly scanned: readonly LintedFile[];
-  /** The playbooks and files of tasks, which only matter for their ignore comments. */
+  /** Playbooks, files of tasks, and the variables files of plays and roles. Only their ignore comments matter. */
   readonly scanTasks: () => readonly LintedFile[];
   /** What they set for the known hosts. If an inventory is missing or unread, all variables files count. */
   readonly listLayers: () => readonly Layer[];

@@ -1,16 +1,10 @@
 /** Projects that are broken or hostile: the answer says what it does not know, and stays in the project. */
 import { expect } from 'chai';
-import { nodeSystem, type System } from '../../../src/base/platform/system.js';
 import { temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
+import { systemWith } from '../../support/lint-findings.js';
 import { writeFiles, type Files } from '../../support/repository.js';
 import { vaultText } from '../../support/vault.js';
-
-function systemWith(files: Files, env: Record<string, string> = {}): System {
-  const cwd = temporaryFolder('project');
-  writeFiles(cwd, files);
-  return { ...nodeSystem, cwd, env: { HOME: cwd, ...env } };
-}
 
 /** Returns a function that asks for `port`, which is 1 in the inventory. */
 function project(files: Files, env: Record<string, string> = {}) {

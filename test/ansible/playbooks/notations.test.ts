@@ -6,19 +6,15 @@ import { openFiles } from '../../../src/ansible/files/files.js';
 import type { Project } from '../../../src/ansible/playbooks/model.js';
 import { openProject } from '../../../src/ansible/playbooks/project.js';
 import { memorySystem } from '../../support/memory-system.js';
+import { play, task, template, type Texts } from '../../support/name-projects.js';
 
-type Files = Readonly<Record<string, string>>;
-type Row = readonly [title: string, files: Files, expected: readonly string[]];
+type Row = readonly [title: string, files: Texts, expected: readonly string[]];
 
-function open(files: Files): Project {
+function open(files: Texts): Project {
   const texts = Object.entries(files).map(([path, text]) => [`/p/${path}`, text] as const);
   const all = openFiles(memorySystem(Object.fromEntries(texts), { cwd: '/p' }));
   return openProject(all, { inventories: ['/p/hosts'], root: '/p' });
 }
-
-const play = (fields: string): Files => ({ 'site.yml': `- {hosts: all, ${fields}}\n` });
-const task = (text: string): Files => ({ 'roles/app/tasks/main.yml': `- ${text}\n` });
-const template = (text: string): Files => ({ 'roles/app/templates/a.j2': `${text}\n` });
 
 const reads: readonly Row[] = [
   ['`debug` as key=value', task('debug: var=app_port'), ['name']],

@@ -3,24 +3,18 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { openFiles } from '../../../src/ansible/files/files.js';
-import { nodeSystem, type System } from '../../../src/base/platform/system.js';
 import { formatLocation } from '../../../src/base/source/position.js';
 import { lintWithoutHosts } from '../../../src/tools/lint/lint-project.js';
 import { runCommandLine } from '../../support/command-line.js';
 import {
-  createProject,
   expectFindings,
   listFindings,
+  systemWith,
   type LintRow,
 } from '../../support/lint-findings.js';
 import type { Files } from '../../support/repository.js';
 import { vaultText } from '../../support/vault.js';
 import { fileRows, mail, play, task, value } from './vars-file-rows.js';
-
-function systemWith(files: Files): System {
-  const cwd = createProject(files);
-  return { ...nodeSystem, cwd, env: { HOME: cwd } };
-}
 
 const inventory = (tags: string, more = ''): Files => ({
   'inventory.yaml': `tags: {${tags}}\nhosts: [{name: web1, tags: [web]}]\n${more}`,

@@ -6,9 +6,9 @@ import { openFiles } from '../../../src/ansible/files/files.js';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import { isIgnoredByGit } from '../../../src/tools/lint/plays/ignore-files.js';
 import {
-  createProject,
   expectFindings,
   listFindings,
+  systemWith,
   type LintRow,
 } from '../../support/lint-findings.js';
 import { testRepository, type Files } from '../../support/repository.js';
@@ -193,8 +193,7 @@ describe('lint of values that do not arrive', () => {
   }))
     for (const [title, files, expected] of rows)
       it(`${subject}: ${title}`, async () => {
-        const cwd = createProject({ 'inventory.yaml': inventory, ...files });
-        const system = { ...nodeSystem, cwd, env: { HOME: cwd } };
+        const system = systemWith({ 'inventory.yaml': inventory, ...files });
         expectFindings(await listFindings(system, ['-i', 'inventory.yaml']), expected);
       });
 

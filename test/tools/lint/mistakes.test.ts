@@ -1,6 +1,5 @@
 /** The rules of `lint` on misspelled names and on templates that must fail. */
-import { nodeSystem } from '../../../src/base/platform/system.js';
-import { createProject, expectFindings, listFindings } from '../../support/lint-findings.js';
+import { expectFindings, listFindings, systemWith } from '../../support/lint-findings.js';
 import type { Files } from '../../support/repository.js';
 import { base, newCoreRows, play, templateRows, unreadRows } from './template-rows.js';
 
@@ -270,8 +269,7 @@ describe('lint finds mistakes', () => {
   ] as const)
     for (const [title, files, expected] of rows)
       it(`${subject}: ${title}`, async () => {
-        const cwd = createProject({ ...base, ...files });
-        const system = { ...nodeSystem, cwd, env: { HOME: cwd } };
+        const system = systemWith({ ...base, ...files });
         const findings = await listFindings(system, ['inventory.yaml']);
         expectFindings(
           findings.filter(({ code }) => codes.test(code)),

@@ -192,9 +192,10 @@ function listWarnedGaps(
   const { project } = plays;
   if (!isWhole) return project.gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit');
   const listInPlay = (play: Play): readonly Gap[] => {
-    const own = [...hosts].filter((host) => plays.appliesTo(play, host) !== 'no');
-    const gaps = own.length === 0 ? [] : contentsOf(project, play).gaps;
+    const isOwn = (host: string): boolean => plays.appliesTo(play, host) !== 'no';
+    const gaps = [...hosts].some(isOwn) ? contentsOf(project, play).gaps : [];
     if (!gaps.some(({ kind }) => kind === 'templated')) return gaps;
+    const own = [...hosts].filter(isOwn);
     const open = new Set(
       own.flatMap((host) => listOwnGaps(plays, play, host)).map(({ span }) => span),
     );

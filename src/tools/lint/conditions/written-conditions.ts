@@ -4,10 +4,9 @@ import { listProjectFiles } from '../../../ansible/playbooks/all-files.js';
 import { itemsOf, mapsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import type { Gap, ParsedFile } from '../../../ansible/playbooks/project-files.js';
-import { readTasks } from '../../../ansible/playbooks/tasks.js';
+import { readTasks, taskSections } from '../../../ansible/playbooks/tasks.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Source } from '../../../base/source/source.js';
-
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 
@@ -20,7 +19,6 @@ export interface Conditions {
 }
 
 const keywords = ['when', 'changed_when', 'failed_when', 'until'];
-const sections = ['pre_tasks', 'tasks', 'post_tasks', 'handlers'];
 
 /** The files that may have plays, tasks or the dependencies of a role. */
 export const listTaskSources = oncePerObject((project: Project): readonly Source[] => {
@@ -70,7 +68,7 @@ function listInFile(root: Node): readonly Conditions[] {
     ...listInTasks(root, nodeAt(root, 'dependencies'), []),
     ...plays.flatMap((play) => [
       ...listInTasks(undefined, nodeAt(play, 'roles'), [play]),
-      ...sections.flatMap((key) => listInTasks(nodeAt(play, key), undefined, [play])),
+      ...taskSections.flatMap((key) => listInTasks(nodeAt(play, key), undefined, [play])),
     ]),
   ];
 }

@@ -19,6 +19,7 @@ import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { openDoubts } from '../precedence/doubts.js';
+import { isLoadedByPlay } from '../precedence/overrides.js';
 import { asHint, unlessRefuted } from '../seriousness.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { findLosses, type Loss } from './play-losses.js';
@@ -45,7 +46,7 @@ export function findOverriddenByPlay(
     );
   return variables.flatMap((variable) => {
     const loss = losses.get(variable);
-    if (loss === undefined || isLoadedAgain(use, variable)) return [];
+    if (loss === undefined || isLoadedByPlay(variable, use)) return [];
     const isUsed =
       loss.isUsedByAPlay ||
       isLinked(use, variable) ||
@@ -86,10 +87,6 @@ function doubtFinder(
     const reader = ofValue === undefined ? memo(readers, name, findReader) : undefined;
     return reader === undefined ? ofValue : ofPlay(reader);
   };
-}
-
-function isLoadedAgain(use: FileUse, { layer, entry }: Variable): boolean {
-  return layer.kind.endsWith('_vars') && use.findReader(entry.source.path)?.span !== undefined;
 }
 
 /** Other hosts may get the value through the other name of its file. */

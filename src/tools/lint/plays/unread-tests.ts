@@ -6,17 +6,17 @@ import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { openPlays } from '../../../ansible/plays/open-plays.js';
-import { memo, once } from '../../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { holdsAnchor } from '../removal-edits.js';
 import type { Variable } from './inventory-variables.js';
 
 const minRelatedLength = 4;
 
+type VariableTest = (variable: Pick<Variable, 'name' | 'entry'>) => boolean;
+
 /** Returns a function that says whether no file of the project reads a variable. A missing role may. */
-export function unreadTester(
-  files: LintedFiles,
-): (variable: Pick<Variable, 'name' | 'entry'>) => boolean {
+export const unreadTester = oncePerObject((files: LintedFiles): VariableTest => {
   const { project } = files.use;
   // A lookup makes a map of a file, and may use all its keys.
   const lookedUp = once(
@@ -32,7 +32,7 @@ export function unreadTester(
     memo(verdicts, name, isUnread) &&
     !holdsAnchor(entry) &&
     !lookedUp().has(project.files.system.realPath(entry.source.path));
-}
+});
 
 /** Returns a function that says whether a play of a host has a role or task file that could not be read. */
 export function missingCodeTester(

@@ -1,9 +1,10 @@
 /** Which unread source could refute a finding about a value. One that cannot touch its groups, hosts or variable does not. */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import type { GroupRelations } from '../../../ansible/file-use/other-uses.js';
-import { rankAllGroups } from '../../../ansible/vars-files/precedence.js';
+import { findParents, rankAllGroups } from '../../../ansible/vars-files/precedence.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
+import { reachableFrom } from '../../../base/data/reachable.js';
 import type { Layer, RankedGroup, VarsKind } from '../../../inventory/resolve/layer.js';
 import type { LintedFiles, LintedHosts, UnreadSource } from '../inputs.js';
 import type { Override } from './overrides.js';
@@ -25,17 +26,18 @@ export interface OverrideContext {
 }
 
 export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts): Doubts {
-  const groups = once(() => inventory.listGroups());
-  const links = once(() =>
-    groups().flatMap(({ name, children }) => children.map((child) => [name, child] as const)),
+  const children = once(
+    () => new Map(inventory.listGroups().map((group) => [group.name, group.children])),
   );
-  const listBelow = closureLister(links, 0);
-  const listAbove = closureLister(links, 1);
+  const parents = once(() => findParents(inventory.listGroups()));
+  const above = new Map<string, readonly string[]>();
+  const listAbove = (group: string): readonly string[] =>
+    memo(above, group, () => [...reachableFrom([group], (name) => parents().get(name))]);
   const listInline = (group: RankedGroup): readonly Layer[] =>
     inventory.listGroupLayers(group, inventory.readSettings(undefined));
   const setters = once(() =>
     groupedBy(
-      [...files.listLayers(), ...rankAllGroups(groups()).flatMap(listInline)]
+      [...files.listLayers(), ...rankAllGroups(inventory.listGroups()).flatMap(listInline)]
         .filter(({ name }) => name !== undefined && name !== 'all')
         .flatMap(({ name = '', vars }) => vars.entries.map(({ key }) => ({ key, name }))),
       ({ key }) => key,
@@ -44,7 +46,9 @@ export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts)
   const growing = oncePerObject((_source: UnreadSource) => new Map<string, boolean>());
   const mayFill = (source: UnreadSource, group: string): boolean =>
     memo(growing(source), group, () =>
-      listBelow(group).some((name) => source.mayProvide('group_vars', name)),
+      [...reachableFrom([group], (name) => children().get(name))].some((name) =>
+        source.mayProvide('group_vars', name),
+      ),
     );
   return {
     ofMembers: (kind, name) =>
@@ -66,20 +70,4 @@ export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts)
       return gaps.find((source) => source.mayChangeKnownHosts && mayRefute(source))?.label;
     },
   };
-}
-
-/** Returns a function that lists a group and all that the links lead to from their end `from`. */
-function closureLister(
-  listLinks: () => readonly (readonly [string, string])[],
-  from: 0 | 1,
-): (group: string) => readonly string[] {
-  const links = once(() => groupedBy(listLinks(), (link) => link[from]));
-  const closures = new Map<string, readonly string[]>();
-  return (group) =>
-    memo(closures, group, () => {
-      const names = new Set([group]);
-      for (const name of names)
-        for (const link of links().get(name) ?? []) names.add(link[from === 0 ? 1 : 0]);
-      return [...names];
-    });
 }

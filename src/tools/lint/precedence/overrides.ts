@@ -123,8 +123,10 @@ function listReplacements(layers: readonly Layer[], low: Setting): readonly Sett
 
 /** A play that loads one of the two files decides for itself which value wins. */
 export function isLoaded({ high, low }: Override, use: FileUse): boolean {
-  return [high, low].some(
-    ({ layer, entry }) =>
-      layer.kind.endsWith('_vars') && use.findReader(entry.source.path)?.span !== undefined,
-  );
+  return isLoadedByPlay(high, use) || isLoadedByPlay(low, use);
+}
+
+/** Whether the value is in `group_vars` or `host_vars`, and a play loads that file again. */
+export function isLoadedByPlay({ layer, entry }: Setting, use: FileUse): boolean {
+  return layer.kind.endsWith('_vars') && use.findReader(entry.source.path)?.span !== undefined;
 }

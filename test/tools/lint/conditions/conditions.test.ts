@@ -2,12 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { nodeSystem, type System } from '../../../../src/base/platform/system.js';
 import { runCommandLine } from '../../../support/command-line.js';
 import {
-  createProject,
   expectFindings,
   listFindings,
+  systemWith,
   type LintRow,
   type ReportedFinding,
 } from '../../../support/lint-findings.js';
@@ -215,11 +214,6 @@ const rows: readonly LintRow[] = [
     [],
   ],
 ];
-
-function systemWith(files: Files): System {
-  const cwd = createProject(files);
-  return { ...nodeSystem, cwd, env: { HOME: cwd } };
-}
 
 describe('conditions in a project', () => {
   for (const [title, files, expected] of rows)

@@ -1,10 +1,5 @@
 /** Forms of conditions, what `lint` says of each, and one playbook that has them all. */
-import { nodeSystem } from '../../../../src/base/platform/system.js';
-import {
-  createProject,
-  listFindings,
-  type ReportedFinding,
-} from '../../../support/lint-findings.js';
+import { listFindings, systemWith, type ReportedFinding } from '../../../support/lint-findings.js';
 
 /**
  * - `sound`: no finding, and it works on all versions.
@@ -178,8 +173,7 @@ const lines = playbook.split('\n');
 
 /** The findings for each form. */
 export async function lintForms(): Promise<readonly (readonly ReportedFinding[])[]> {
-  const cwd = createProject({ 'site.yml': playbook });
-  const findings = await listFindings({ ...nodeSystem, cwd, env: { HOME: cwd } }, []);
+  const findings = await listFindings(systemWith({ 'site.yml': playbook }), []);
   const formAt = (line = 0): string | undefined =>
     lines
       .slice(0, line)
