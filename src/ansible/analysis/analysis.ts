@@ -23,14 +23,20 @@ export interface Analysis {
   listEnvironments(folder: string): Promise<readonly Environment[]>;
   /**
    * Reads an environment with the settings of its `ansible.cfg`, and merges its sources as Ansible does.
-   * The diagnostics are those of loading.
+   * The diagnostics are those of loading. `loadTyped` takes the place of `openTyped`, which reads states.
    */
-  open(environment: Environment, options: OpenOptions): Promise<Outcome<OpenInventory>>;
+  open(
+    environment: Environment,
+    options: OpenOptions,
+    loadTyped?: LoadTyped,
+  ): Promise<Outcome<OpenInventory>>;
   openTyped(path: string): Promise<Outcome<OpenInventory>>;
   openUnconverted(request: UnconvertedRequest): Promise<Outcome<OpenInventory>>;
   /** With `text` in place of what the disk has. Without it, the file is read again, and may be new or gone. */
   change(path: string, text?: string): Analysis;
 }
+
+type LoadTyped = (files: Files, path: string) => Outcome<OpenInventory>;
 
 export type OpenOptions = Omit<UnconvertedRequest, 'sources' | 'standIns'>;
 
@@ -48,19 +54,23 @@ export function createAnalysis(
     files.keep(createAnalysis, path, () => createAnalysis(machine, files.withConfig(path), kept));
   const analysis: Analysis = {
     files,
-    open(environment, options) {
+    open(environment, options, loadTyped) {
       const {
         sources,
         typed: [typed],
         config,
       } = environment;
       if (config !== undefined)
-        return withConfig(config).open({ ...environment, config: undefined }, options);
+        return withConfig(config).open({ ...environment, config: undefined }, options, loadTyped);
       const request = { ...options, sources };
       if (typed === undefined) return analysis.openUnconverted(request);
-      if (sources.every((source) => source === typed)) return analysis.openTyped(typed);
-      return files.keep(loadMixed, JSON.stringify([typed, request]), async () =>
-        loadMixed(await analysis.openTyped(typed), request, kept),
+      const openOwn = (): Promise<Outcome<OpenInventory>> =>
+        loadTyped ? Promise.resolve(loadTyped(files, typed)) : analysis.openTyped(typed);
+      if (sources.every((source) => source === typed)) return openOwn();
+      return files.keep(
+        loadMixed,
+        JSON.stringify([typed, request, loadTyped === undefined]),
+        async () => loadMixed(await openOwn(), request, kept),
       );
     },
     listEnvironments: (folder) =>

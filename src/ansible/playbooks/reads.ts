@@ -2,7 +2,7 @@
  * Finds where the tasks, templates and variables of a scope read a variable. A file is parsed only if
  * its text has the name, or computes one. A read through `hostvars` is kept apart, since it ignores the play.
  */
-import { sep } from 'node:path';
+import { basename, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { readsIn, readsInTemplate, type Reads } from './file-reads.js';
@@ -89,8 +89,11 @@ export function listReadsInFiles(
   project: Project,
   scope: TaskScope,
   name: string,
+  only?: Source,
 ): readonly Span[] {
-  return listOtherFiles(project, scope).flatMap((path) => readsInFile(project, path, name));
+  return listOtherFiles(project, scope)
+    .filter((path) => only === undefined || basename(path) === basename(only.path))
+    .flatMap((path) => readsInFile(project, path, name));
 }
 
 function listOtherFiles(project: Project, scope: TaskScope): readonly string[] {

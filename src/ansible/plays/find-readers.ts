@@ -3,7 +3,7 @@
  * no task is known to read, such as the `vars/` of a role, belongs to the start of its role or play.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { Span } from '../../base/source/source.js';
+import type { Source, Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { readsIn } from '../playbooks/file-reads.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
@@ -27,10 +27,12 @@ export interface Reader {
   readonly spans: readonly Span[];
 }
 
-/** In the order of the run. */
-export function findReaders(run: Run, play: Play, name: string): readonly Reader[] {
+/** In the order of the run. With `only`, just the reads in that file. */
+export function findReaders(run: Run, play: Play, name: string, only?: Source): readonly Reader[] {
   const { project } = run;
-  const { filter, inFiles } = memo(searches(project), name, () => openSearch(project, name));
+  const { filter, inFiles } = memo(searches(project), `${name} ${only?.path ?? ''}`, () =>
+    openSearch(project, name, only),
+  );
   const { steps } = walkSteps(run, play, filter);
   const inTemplates = new Map(steps.map((step) => [step, listRendered(run, step, name)]));
   const rendered = new Set([...inTemplates.values()].flat().map(({ source }) => source));
@@ -38,7 +40,7 @@ export function findReaders(run: Run, play: Play, name: string): readonly Reader
     const others = step.task
       ? (inTemplates.get(step) ?? [])
       : inFiles(step).filter(({ source }) => !rendered.has(source));
-    const spans = [...listOwn(step, name), ...others];
+    const spans = [...listOwn(step, name), ...others].filter(isIn(project, only));
     return spans.length === 0 ? [] : { step, spans };
   });
 }
@@ -50,12 +52,17 @@ interface Search {
 
 const searches = oncePerObject((_project: Project) => new Map<string, Search>());
 
-function openSearch(project: Project, name: string): Search {
+function isIn({ files: { system } }: Project, only: Source | undefined): (span: Span) => boolean {
+  return ({ source }) =>
+    only === undefined || system.realPath(source.path) === system.realPath(only.path);
+}
+
+function openSearch(project: Project, name: string, only: Source | undefined): Search {
   const byFiles = new Map<unknown, readonly Span[]>();
   const inFiles: Search['inFiles'] = (scope) =>
-    memo(byFiles, keyOfFiles(scope), () => listReadsInFiles(project, scope, name));
+    memo(byFiles, keyOfFiles(scope), () => listReadsInFiles(project, scope, name, only));
   const isWhole = (scope: TaskScope): boolean => inFiles(scope).length > 0;
-  const test = mayReadByName(name);
+  const test = only ? (text: string) => text === only.text : mayReadByName(name);
   const accepts = (step: Step): boolean =>
     step.kind !== 'file' &&
     (step.task === undefined ||

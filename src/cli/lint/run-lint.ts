@@ -30,7 +30,7 @@ import {
 } from './lint-environment.js';
 import { finishReport, type LintReport } from './lint-report.js';
 import { lintAllTyped, lintTyped, type TypedSettings } from './lint-typed.js';
-import { reconcileReports } from './reconcile-reports.js';
+import { reconcileReports } from '../../tools/lint/reconcile-reports.js';
 
 export interface LintRequest extends CommandRequest, TypedSettings {
   readonly format: 'text' | 'json' | 'sarif' | 'github';

@@ -18,6 +18,8 @@ export interface ObservedDisk {
   readonly system: System;
   /** The paths that have changed since `system` first accessed them, or since they were last returned. */
   changedAmong(paths: readonly string[]): readonly string[];
+  /** All that `system` has accessed. */
+  listPaths(): readonly string[];
 }
 
 export function observeDisk(system: System): ObservedDisk {
@@ -37,6 +39,7 @@ export function observeDisk(system: System): ObservedDisk {
       const answers = memo(answersByPath, path, () => new Map<Question, Answer>());
       if (!answers.has(question)) answers.set(question, answer);
     }),
+    listPaths: () => [...answersByPath.keys()],
     changedAmong: (paths) => paths.filter(hasChanged),
   };
 }

@@ -7,13 +7,20 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { someNames } from '../../base/text/some-names.js';
-import type { LintReport } from './lint-report.js';
+
+/** What `lint` has found in one inventory. */
+export interface EnvironmentFindings {
+  readonly file: string;
+  readonly diagnostics: readonly Diagnostic[];
+  /** The paths of the variables files that its hosts get. */
+  readonly varsFiles?: readonly string[];
+}
 
 /** Makes the findings of the inventories agree about the files that they share. */
-export function reconcileReports(
+export function reconcileReports<Report extends EnvironmentFindings>(
   system: System,
-  reports: readonly LintReport[],
-): readonly LintReport[] {
+  reports: readonly Report[],
+): readonly Report[] {
   return reports.length < 2 ? reports : wordAlike(system, spareNeededFiles(system, reports));
 }
 
@@ -21,7 +28,10 @@ export function reconcileReports(
  * Drops the findings that call a file unused although another inventory reads it. The rule knows
  * only the words in the files of the others, and not the hosts of their sources or scripts.
  */
-function spareNeededFiles(system: System, reports: readonly LintReport[]): readonly LintReport[] {
+function spareNeededFiles<Report extends EnvironmentFindings>(
+  system: System,
+  reports: readonly Report[],
+): readonly Report[] {
   // A link to a file has a name, and so an owner, of its own.
   const locate = (path: string): string => join(system.realPath(dirname(path)), basename(path));
   const needed = once(() => {
@@ -44,7 +54,10 @@ const namingHosts: ReadonlySet<Code> = new Set<Code>([
 ]);
 
 /** Gives the findings about the same lines the words of the first, so that they are printed once. */
-function wordAlike(system: System, reports: readonly LintReport[]): readonly LintReport[] {
+function wordAlike<Report extends EnvironmentFindings>(
+  system: System,
+  reports: readonly Report[],
+): readonly Report[] {
   const identify = ({ code, span, related }: Diagnostic): string =>
     [span, ...related.map((place) => place.span)]
       .map(({ source, start }) => `${code} ${start} ${system.realPath(source.path)}`)

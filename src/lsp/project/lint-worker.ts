@@ -1,0 +1,52 @@
+/**
+ * Lints the workspace whenever it is asked to. A large project takes seconds, so this runs in a thread of its own.
+ * Loads late: that thread starts from this file.
+ */
+import { nodeSystem, type System } from '../../base/platform/system.js';
+import { crashText } from '../../base/secrecy/crash-text.js';
+import { lintWorkspace, type WorkspaceFindings } from './lint-workspace.js';
+import {
+  openWorkspace,
+  type FileChange,
+  type Workspace,
+  type WorkspaceSettings,
+} from './workspace.js';
+
+export interface LintRequest {
+  /** Set if it starts again. */
+  readonly settings: WorkspaceSettings | undefined;
+  readonly changes: readonly FileChange[];
+  /** True to look for changes on disk, and to lint only if there are any. */
+  readonly isPoll: boolean;
+}
+
+/** Has neither if nothing has changed. */
+export interface LintAnswer {
+  readonly findings?: WorkspaceFindings;
+  /** Without the message of the exception, which may quote a secret. */
+  readonly crash?: string;
+}
+
+export function openLinter(system: System): (request: LintRequest) => Promise<LintAnswer> {
+  let workspace: Workspace | undefined;
+  return async ({ settings, changes, isPoll }) => {
+    try {
+      if (settings !== undefined) workspace = openWorkspace(system, settings);
+      for (const change of changes) workspace?.change(change);
+      if (workspace === undefined || (isPoll && !workspace.poll())) return {};
+      return { findings: await lintWorkspace(await workspace.snapshot()) };
+    } catch (error) {
+      return { crash: crashText(error, system.env) };
+    }
+  };
+}
+
+export function serveLint(): void {
+  const { parentPort } = process.getBuiltinModule('node:worker_threads');
+  const lint = openLinter(nodeSystem);
+  parentPort?.on('message', (request: LintRequest) => {
+    void lint(request).then((answer) => {
+      parentPort.postMessage(answer);
+    });
+  });
+}

@@ -1,0 +1,190 @@
+/** What a variable is in some steps, for each group of hosts that see the same. */
+import {
+  explainLeaves,
+  foldValue,
+  type Contribution,
+  type Leaf,
+} from '../../ansible/layers/fold.js';
+import { layersOf } from '../../ansible/layers/host-layers.js';
+import { findSpellings } from '../../ansible/layers/spellings.js';
+import type { Gap } from '../../ansible/playbooks/project-files.js';
+import { templateAt } from '../../ansible/playbooks/resolve-name.js';
+import { withOwnLayer } from '../../ansible/plays/hidden-values.js';
+import { narrowTo } from '../../ansible/plays/open-plays.js';
+import { findUncertainty, type PossibleValue } from '../../ansible/plays/possible-values.js';
+import type { Step } from '../../ansible/plays/run.js';
+import { withTasks, type Task } from '../../ansible/plays/with-tasks.js';
+import { containsTemplate } from '../../ansible/templates/convert-value.js';
+import { evaluateValue } from '../../ansible/templates/evaluate-value.js';
+import type { Evaluator } from '../../ansible/templates/evaluator.js';
+import { memo } from '../../base/data/memo.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Span } from '../../base/source/source.js';
+import type { Keyring } from '../../formats/vault/keyring.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import type { OpenEnvironment } from './open-environment.js';
+import type { Places } from './places-of-file.js';
+
+/** Where a value comes from. Hosts with the same layers share one. */
+export interface Origin {
+  /** The merged value as it is written; undefined if nothing sets it. */
+  readonly written: Node | undefined;
+  /** Highest first. Each has its whole value at the keys. */
+  readonly winners: readonly Contribution[];
+  readonly losers: readonly Contribution[];
+  /** The files that could not be read, and would win. */
+  readonly rivals: readonly Layer[];
+  readonly possible: readonly PossibleValue[];
+  readonly gaps: readonly Gap[];
+}
+
+export interface Sighting {
+  readonly host: string;
+  /** Undefined in the inventory. */
+  readonly step: Step | undefined;
+  /** False if the play only may run on the host. */
+  readonly isCertain: boolean;
+  readonly origin: Origin;
+  /** With its templates evaluated; undefined for `omit`, and for a key that the value lacks. */
+  readonly result: Node | undefined;
+  /** True if a task may set something that the templates read. */
+  readonly isOpen: boolean;
+}
+
+/** The server has no password. */
+const noKeyring: Keyring = {
+  isConfigured: false,
+  encrypt: () => Promise.reject(new Error('the server encrypts nothing')),
+  decrypt: () => Promise.reject(new Error('the server decrypts nothing')),
+};
+
+export function listSightings(
+  { inventory, playbookDir }: OpenEnvironment,
+  places: Places,
+  keys: readonly [string, ...string[]],
+  span: Span,
+): Promise<readonly Sighting[]> {
+  const [name, ...below] = keys;
+  const options = { playbooks: [], playbookDir, openKeyring: () => noKeyring };
+  const plays = narrowTo(places.plays, name);
+  const key = findSpellings(places.shown.inventory).nameInInventory(name);
+  const byName = templateAt(span, `{{ ${name} }}`);
+  return withTasks(inventory, places.shown, options, (listTasks, openStep) =>
+    [...places.hostsByStep].flatMap(([step, hosts]) => {
+      const view = step ? plays.view(step, hosts).value : { ...places.shown, hosts };
+      const [origins, numbers] = [
+        new Map<string, Origin & { readonly whole: Node | undefined }>(),
+        new Map<unknown, number>(),
+      ];
+      return view.hosts.map((host: ResolvedHost): Sighting => {
+        const all = layersOf(host, view.inventory);
+        const layers = all.filter(
+          ({ vars, isUnread }) => isUnread === true || findEntry(vars, key),
+        );
+        const run = step && plays.runOf(host.host.name);
+        const parts = [
+          ...layers.map(({ vars }) => vars),
+          step && run?.listLayers(step, name),
+          step && run?.viewJoinable(step),
+        ];
+        const origin = memo(
+          origins,
+          parts.map((part) => memo(numbers, part, () => numbers.size)).join(),
+          () => {
+            const own = step ? withOwnLayer(inventory, layers, name, step) : layers;
+            const { values = [], gaps = [] } = step ? findUncertainty(plays, step, host, key) : {};
+            return { ...describeLeaves(own, [key, ...below]), possible: values, gaps };
+          },
+        );
+        const openTask = (): Task | undefined => (step ? openStep(step, host) : listTasks(host)[0]);
+        const isCertain = step === undefined || run?.appliesTo(step.play) === 'yes';
+        return {
+          host: host.host.name,
+          step,
+          isCertain,
+          origin,
+          ...evaluate(origin.whole ?? byName, keys, openTask),
+        };
+      });
+    }),
+  );
+}
+
+function describeLeaves(
+  layers: readonly Layer[],
+  [key = '', ...below]: readonly string[],
+): Omit<Origin, 'possible' | 'gaps'> & { readonly whole: Node | undefined } {
+  const whole = foldValue(layers, key);
+  const inner = explainLeaves(layers, [key, ...below]);
+  const leaves = inner.some(({ winners }) => winners.length > 0)
+    ? inner
+    : explainLeaves(layers, [key]);
+  const list = (pick: (leaf: Leaf) => readonly Contribution[]): readonly Contribution[] => {
+    const byLayer = new Map(
+      leaves
+        .flatMap(pick)
+        .reverse()
+        .map((own) => [own.layer, own]),
+    );
+    return layers.toReversed().flatMap((layer) => {
+      const [own, value] = [byLayer.get(layer), findEntry(layer.vars, key)?.value];
+      const node = (value && descend(value, below)) ?? value;
+      return own && node
+        ? { ...own, node, span: node.source === own.span.source ? node : own.span }
+        : [];
+    });
+  };
+  const winners = list((leaf) => leaf.winners);
+  const losers = list((leaf) => leaf.losers).filter(
+    ({ layer }) => !winners.some((own) => own.layer === layer),
+  );
+  const rivals = [...new Set(leaves.flatMap((leaf) => leaf.rivals ?? []))];
+  const unread = whole ? rivals : layers.filter(({ isUnread }) => isUnread);
+  return {
+    whole,
+    written: whole && (descend(whole, below) ?? whole),
+    winners,
+    losers,
+    rivals: unread,
+  };
+}
+
+/** A secret, or a value that is not known, stands for all its keys. */
+export function descend(node: Node, keys: readonly string[]): Node | undefined {
+  const [key, ...rest] = keys;
+  if (key === undefined || isSensitive(node) || node.kind === 'unknown' || node.kind === 'vault')
+    return node;
+  const child = node.kind === 'map' ? findEntry(node, key)?.value : undefined;
+  return child && descend(child, rest);
+}
+
+function evaluate(
+  whole: Node,
+  [name = '', ...below]: readonly string[],
+  openTask: () => Task | undefined,
+): Pick<Sighting, 'result' | 'isOpen'> {
+  const part = descend(whole, below);
+  const task = containsTemplate(part ?? whole) ? openTask() : undefined;
+  if (task === undefined) return { result: part, isOpen: false };
+  const start = part ? { node: part, path: [name, ...below] } : { node: whole, path: [name] };
+  const { value, notes, obstacles } = evaluateValue(
+    hidingPasswords(task.evaluator),
+    task.scope,
+    start,
+  );
+  const isOpen = obstacles.length === 0 && notes.some(({ kind }) => kind === 'setter');
+  return { result: value && (part ? value : descend(value, below)), isOpen };
+}
+
+/** What was computed from an unencrypted password is a secret too. */
+function hidingPasswords(evaluator: Evaluator): Evaluator {
+  return {
+    ...evaluator,
+    evaluate(...question) {
+      const evaluation = evaluator.evaluate(...question);
+      return evaluation.hasPassword ? { ...evaluation, isSecret: true } : evaluation;
+    },
+  };
+}

@@ -1,0 +1,110 @@
+/** The variable that is read or set at a place in a file of a project. */
+import { findDefinitions, type Definition } from '../../ansible/analysis/definitions.js';
+import { readsIn, readsInTemplate } from '../../ansible/playbooks/file-reads.js';
+import { isTemplateFile } from '../../ansible/playbooks/reads.js';
+import { positionAt } from '../../base/source/position.js';
+import type { Source, Span } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import type { ProjectView } from './open-environment.js';
+
+export interface VariableAt {
+  /** The name, and the keys up to the word at the cursor. */
+  readonly keys: readonly [string, ...string[]];
+  /** That word. */
+  readonly span: Span;
+  /** Where the name itself starts. */
+  readonly start: number;
+  /** Set if the variable is set here. */
+  readonly definition?: Definition;
+  /** True if it is read from `hostvars`, which lacks the variables of plays. */
+  readonly isFromHostvars?: boolean;
+}
+
+export function listSources({ opened }: ProjectView): readonly Source[] {
+  return opened?.inventory.sourceFiles ?? [];
+}
+
+/** Undefined for a template, and for text that is not valid YAML. */
+export function parseDocument({ project }: ProjectView, source: Source): Node | undefined {
+  const parsed = isTemplateFile(source.path) ? undefined : project.files.all.parse(source);
+  return parsed?.ok === true ? parsed.value : undefined;
+}
+
+/** Longer paths of keys are not followed. */
+const maxLength = 500;
+
+export function wordAt(source: Source, offset: number, letter = /\w/): Span {
+  let [start, end] = [offset, offset];
+  while (offset - start < maxLength && letter.test(source.text.charAt(start - 1))) start--;
+  while (end - offset < maxLength && letter.test(source.text.charAt(end))) end++;
+  return { source, start, end };
+}
+
+/** The words of a path such as `db['main'].port` that ends at `end`, each with its start. */
+export function listChain(text: string, end: number): readonly (readonly [string, number])[] {
+  const from = Math.max(0, end - maxLength);
+  const chain = /(?<!\w)\w+(?:\.\w+|\[\\?["']\w+\\?["']\])*(?:\[\\?["']\w+)?$/.exec(
+    text.slice(from, end),
+  );
+  const start = from + (chain?.index ?? 0);
+  return Array.from(chain?.[0].matchAll(/\w+/g) ?? [], (match) => [match[0], start + match.index]);
+}
+
+export function findVariableAt(
+  view: ProjectView,
+  source: Source,
+  offset: number,
+): VariableAt | undefined {
+  const span = wordAt(source, offset);
+  if (span.start === span.end) return undefined;
+  const root = parseDocument(view, source);
+  return findRead(span, root) ?? findSet(view, span, root);
+}
+
+function findRead(span: Span, root: Node | undefined): VariableAt | undefined {
+  const { source } = span;
+  // The lines of an INI file may be one long string in YAML.
+  const reads =
+    root?.kind === 'map' || root?.kind === 'list' ? readsIn(root) : readsInTemplate(source);
+  const chain = listChain(source.text, span.end);
+  for (const [index, [name, start]] of [...chain.entries()].reverse()) {
+    const use = reads.find(name).find((own) => own.span.start <= start && start < own.span.end);
+    if (use?.how !== 'name' && use?.how !== 'hostvars') continue;
+    const keys = [name, ...chain.slice(index + 1).map(([key]) => key)] as const;
+    return { keys, span, start, isFromHostvars: use.how === 'hostvars' };
+  }
+  return undefined;
+}
+
+function findSet(view: ProjectView, span: Span, root: Node | undefined): VariableAt | undefined {
+  const { source } = span;
+  const lineOf = ({ start }: Span): number => positionAt(source, start).line;
+  const word = source.text.slice(span.start, span.end);
+  const steps = root ? pathAt(root, span.start) : [];
+  const isOnKey = (steps.at(-1)?.entry?.end ?? -1) >= span.end;
+  const inMaps = (isOnKey ? steps : []).flatMap(({ entry }, index) => {
+    const keys = steps.slice(index + 1).map(({ key }) => key);
+    return entry && keys.every((key) => typeof key === 'string')
+      ? { name: entry.key, at: entry as Span, keys }
+      : [];
+  });
+  for (const { name, at, keys } of [{ name: word, at: span, keys: [] }, ...inMaps.reverse()]) {
+    const definition = findDefinitions(view.project, name, listSources(view)).definitions.find(
+      (own) => own.span.source.path === source.path && isAt(own, at, lineOf),
+    );
+    if (definition !== undefined)
+      return { keys: [name, ...keys], span, start: at.start, definition };
+  }
+  return undefined;
+}
+
+/** A definition in an inventory has only the place of its value, or of its whole line. */
+function isAt({ key, span }: Definition, at: Span, lineOf: (span: Span) => number): boolean {
+  if (key !== undefined) return key.start <= at.start && at.start <= key.end;
+  const gap = span.source.text.slice(at.end, span.start);
+  return (
+    (span.start <= at.start && at.start <= span.end && lineOf(span) === lineOf(at)) ||
+    /^["']?\s*:\s*$/.test(gap)
+  );
+}

@@ -1,0 +1,144 @@
+/**
+ * The Ansible projects in the editor's folders, with its unsaved texts: one analysis, which changes with
+ * each edit, and their environments. The server has one for its answers, and `lint` has another.
+ */
+import { basename, delimiter, resolve } from 'node:path';
+import { openAnalysis, type Analysis } from '../../ansible/analysis/analysis.js';
+import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
+import { findKind } from '../../ansible/files/file-kind.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { observeDisk } from '../session/observe-disk.js';
+
+export interface WorkspaceSettings {
+  readonly folders: readonly string[];
+  /** False if no program may be started. */
+  readonly isTrusted: boolean;
+  /** The folder of Ansible's programs; empty to use the `PATH`. */
+  readonly ansiblePath: string;
+  /** The name of the one environment that counts; empty for all. */
+  readonly environment: string;
+  /** The path of an inventory that no search finds. */
+  readonly inventory: string | undefined;
+}
+
+/** With a text, an unsaved edit. Without one, the disk has changed, or the document was closed. */
+export interface FileChange {
+  readonly path: string;
+  readonly text?: string;
+  readonly isClosed?: boolean;
+}
+
+export interface NamedEnvironment extends Environment {
+  readonly name: string;
+}
+
+/** The workspace at one moment. */
+export interface Snapshot {
+  readonly analysis: Analysis;
+  readonly settings: WorkspaceSettings;
+  readonly all: readonly NamedEnvironment[];
+  /** Those that the setting selects. */
+  readonly chosen: readonly NamedEnvironment[];
+}
+
+export interface Workspace {
+  change(change: FileChange): void;
+  /** Looks for changes on disk that the editor has not reported. True if there are any. */
+  poll(): boolean;
+  snapshot(): Promise<Snapshot>;
+}
+
+/** After more changes on disk, as from a checkout, it is quicker to start again. */
+const maxChanges = 30;
+
+export function openWorkspace(machine: System, settings: WorkspaceSettings): Workspace {
+  const disk = observeDisk(confine(machine, settings));
+  const [buffers, edited, saved] = [
+    new Map<string, string>(),
+    new Set<string>(),
+    new Set<string>(),
+  ];
+  let analysis = openAnalysis(disk.system);
+  let environments: Promise<readonly NamedEnvironment[]> | undefined;
+  const catchUp = (): void => {
+    if ([...saved].some((path) => !isOnlyContent(path))) environments = undefined;
+    if (saved.size > maxChanges) analysis = openAnalysis(disk.system);
+    else for (const path of saved) analysis = analysis.change(path);
+    for (const path of saved.size > 0 ? buffers.keys() : edited) {
+      const [text, read] = [buffers.get(path), analysis.files.saved().read(path)];
+      // An editor may show the plain text of an encrypted file.
+      if (text === undefined || (read.ok && isVaultText(read.value.text))) continue;
+      const shown = analysis.files.read(path);
+      if (!shown.ok || shown.value.text !== text) analysis = analysis.change(path, text);
+    }
+    saved.clear();
+    edited.clear();
+  };
+  return {
+    change({ path, text, isClosed }) {
+      if (text !== undefined) buffers.set(path, text);
+      if (isClosed === true) buffers.delete(path);
+      (text === undefined ? saved : edited).add(path);
+    },
+    poll() {
+      const paths = disk.changedAmong(disk.listPaths());
+      for (const path of paths) saved.add(path);
+      return paths.length > 0;
+    },
+    async snapshot() {
+      catchUp();
+      const own = analysis;
+      const all = await (environments ??= listEnvironments(own, settings));
+      const named = all.filter(({ name }) => name === settings.environment);
+      return { analysis: own, settings, all, chosen: named.length > 0 ? named : all };
+    },
+  };
+}
+
+/** No change of such a file adds or removes an environment. */
+function isOnlyContent(path: string): boolean {
+  return (
+    /[/\\](?:roles[/\\].+[/\\]|(?:group|host)_vars[/\\])/.test(path) &&
+    basename(path) !== 'ansible.cfg'
+  );
+}
+
+function confine(machine: System, { folders, isTrusted, ansiblePath }: WorkspaceSettings): System {
+  const cwd = folders[0] ?? machine.cwd;
+  if (!isTrusted) {
+    const run: System['run'] = () =>
+      Promise.resolve({ failure: 'missing', detail: 'the workspace is not trusted' });
+    return overlay(machine, { cwd, env: { ...machine.env, PATH: '' }, run });
+  }
+  const own = resolve(
+    cwd,
+    ansiblePath.replace(/^~(?=[/\\])/, () => machine.env.HOME ?? '~'),
+  );
+  const paths = [...(ansiblePath === '' ? [] : [own]), machine.env.PATH ?? ''];
+  return overlay(machine, { cwd, env: { ...machine.env, PATH: paths.join(delimiter) } });
+}
+
+async function listEnvironments(
+  analysis: Analysis,
+  { folders, inventory }: WorkspaceSettings,
+): Promise<readonly NamedEnvironment[]> {
+  const { files } = analysis;
+  const { cwd } = files.system;
+  const lists = await Promise.all(
+    (folders.length > 0 ? folders : [cwd]).map((folder) => analysis.listEnvironments(folder)),
+  );
+  const all = lists.flat();
+  const source = inventory === undefined ? undefined : files.read(inventory);
+  if (inventory !== undefined && !all.some(({ sources }) => sources.includes(inventory))) {
+    const isTyped = source?.ok === true && findKind(source.value) !== 'static';
+    all.unshift({
+      sources: [inventory],
+      typed: isTyped ? [inventory] : [],
+      origin: 'named',
+      config: undefined,
+    });
+  }
+  const byName = new Map(all.map((own) => [describeEnvironment(cwd, own), own]));
+  return [...byName].map(([name, environment]) => ({ ...environment, name }));
+}
