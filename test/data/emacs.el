@@ -45,4 +45,12 @@
   (eglot-rename "vpc")
   (find-file (expand-file-name "db/inventory.yaml" root))
   (say "renamed%s" (go-to-last-line))
+
+  (dolist (file (split-string (getenv "HOVERED_FILES")))
+    (find-file (expand-file-name file root))
+    (wait-for file #'eglot-managed-p)
+    (search-forward "_po")
+    (let ((answer (format "%S" (jsonrpc-request (eglot-current-server) :textDocument/hover
+                                                (eglot--TextDocumentPositionParams)))))
+      (say "%s shows %s" file (if (string-match "80[0-9][0-9]" answer) (match-string 0 answer) answer))))
   (say "servers %d" (seq-count #'process-id (process-list))))

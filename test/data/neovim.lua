@@ -1,4 +1,5 @@
--- Prints what a user of Neovim sees with the recipe from the manual: diagnostics, a completed reference, a jump, a rename.
+-- Prints what a user of Neovim sees with the recipe from the manual: diagnostics, a completed reference, a jump, a rename,
+-- and a hover in each of the files in `HOVERED_FILES`.
 local function say(line) io.stdout:write(line .. '\n') end
 
 -- Keys are only read while the editor is idle, so waiting yields to it.
@@ -36,6 +37,17 @@ local session = coroutine.create(function()
   vim.lsp.buf.rename('vpc')
   wait('the rename', function() return last_line('db/inventory.yaml') ~= '' end)
   say('renamed' .. last_line('db/inventory.yaml'))
+
+  for file in vim.env.HOVERED_FILES:gmatch('%S+') do
+    vim.cmd('hide edit ' .. file)
+    wait('the server in ' .. file, function() return vim.lsp.buf_is_attached(0, clients()[1].id) end)
+    vim.fn.search('_port')
+    local answer
+    local params = vim.lsp.util.make_position_params(0, 'utf-16')
+    vim.lsp.buf_request(0, 'textDocument/hover', params, function(_, hover) answer = vim.inspect(hover) end)
+    wait('the hover', function() return answer end)
+    say(file .. ' shows ' .. (answer:match('80%d%d') or answer))
+  end
   say('servers ' .. #clients())
 end)
 

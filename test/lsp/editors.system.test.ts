@@ -6,7 +6,7 @@ import { run } from '../../scripts/tools/ansible-core.mjs';
 import { findEmacs } from '../../scripts/tools/emacs.mjs';
 import { findNeovim, findRecentNeovim, type Neovim } from '../../scripts/tools/neovim.mjs';
 import { defaultSettings } from '../../src/lsp/session/settings.js';
-import { projectRoot, temporaryFolder, tool } from '../support/ansible.js';
+import { ansibleVersions, projectRoot, temporaryFolder, tool } from '../support/ansible.js';
 import { files } from '../support/editor-fleet.js';
 import { useEditors } from '../support/protocol-editor.js';
 
@@ -14,6 +14,10 @@ const page = readFileSync(join(projectRoot, 'docs/editors.md'), 'utf8');
 
 function sectionOf(heading: string): string {
   return page.split(`# ${heading}\n`)[1]?.split('\n##')[0] ?? expect.fail(`no section ${heading}`);
+}
+
+function codeIn(text: string): string {
+  return /```\w+\n([^]*?)```/.exec(text)?.[1] ?? expect.fail('no code block');
 }
 
 /** The cells of a section's table, without its header. */
@@ -28,33 +32,49 @@ function rowsOf(heading: string): string[][] {
 
 const consumer =
   'upstreams: {network: {source: ../network}}\nvariables: {id: string}\nhosts: [{name: a}]\nvars:\n  id: ';
-const inventories = {
-  network: 'exports:\n  vpc_id: {type: string}\n  port: {type: port}\nhosts: []\n',
-  web: `${consumer}\n`,
-  db: `${consumer}"\${network.vpc_id}"\n`,
+const repository = {
+  'network/inventory.yaml': 'exports:\n  vpc_id: {type: string}\n  port: {type: port}\nhosts: []\n',
+  'web/inventory.yaml': `${consumer}\n`,
+  'db/inventory.yaml': `${consumer}"\${network.vpc_id}"\n`,
+  'site/ansible.cfg': '[defaults]\ninventory = hosts, inventory/more.ini\n',
+  'site/hosts': '[web]\nweb1 http_port=8001\n',
+  'site/inventory/more.ini': '[web]\nweb1 admin_port=8002\n',
+  'site/group_vars/web': 'proxy_port: 8003\n',
+  'site/site.yml': '- hosts: web\n  roles: [web]\n',
+  'site/roles/web/tasks/main.yml':
+    '- template: {src: site.conf.j2, dest: /a}\n- template: {src: index.html, dest: /b}\n',
+  'site/roles/web/templates/site.conf.j2': 'listen {{ http_port }}\n',
+  'site/roles/web/templates/index.html': '<p>{{ proxy_port }}</p>\n',
 };
 
-/**
- * Runs an editor in a repository of three inventories, with the first code block of a section in
- * the file `recipeName`.
- */
+/** The value that a hover shows in each kind of file that has no YAML extension. */
+const hovers = {
+  'site/hosts': 8001,
+  'site/inventory/more.ini': 8002,
+  'site/group_vars/web': 8003,
+  'site/roles/web/templates/site.conf.j2': 8001,
+  'site/roles/web/templates/index.html': 8003,
+};
+
+/** Runs an editor in a repository of three typed inventories and an unconverted project, with the files of `setUp`. */
 async function expectSession(
   { command, env }: Neovim,
   args: readonly string[],
-  heading: string,
-  recipeName: string,
+  setUp: Readonly<Record<string, string>>,
 ): Promise<void> {
   const folder = temporaryFolder('editor');
   await run('git', ['init', '--quiet'], { cwd: folder });
-  for (const [name, text] of Object.entries(inventories)) {
-    mkdirSync(join(folder, name));
-    writeFileSync(join(folder, name, 'inventory.yaml'), text);
+  for (const [name, text] of Object.entries({ ...repository, ...setUp })) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
   }
-  writeFileSync(join(folder, recipeName), /```\w+\n([^]*?)```/.exec(sectionOf(heading))?.[1] ?? '');
-  const PATH = [dirname(tool), dirname(process.execPath), process.env.PATH].join(delimiter);
+  const ansible = (await ansibleVersions()).at(-1) ?? expect.fail('no Ansible');
+  const PATH = [dirname(tool), dirname(process.execPath), ansible.programs, process.env.PATH].join(
+    delimiter,
+  );
   const { stdout, stderr } = await run(command, [...args], {
     cwd: folder,
-    env: { ...env, PATH, HOME: folder },
+    env: { ...env, PATH, HOME: folder, HOVERED_FILES: Object.keys(hovers).join(' ') },
   });
   expect(stdout.trim().split('\n'), stderr).to.deep.equal([
     'diagnostic on line 1',
@@ -63,6 +83,7 @@ async function expectSession(
     'completed  id: "${network.vpc_id}"',
     'defined on line 2 of network/inventory.yaml',
     'renamed  id: "${network.vpc}"',
+    ...Object.entries(hovers).map(([file, value]) => `${file} shows ${value}`),
     'servers 1',
   ]);
 }
@@ -70,23 +91,30 @@ async function expectSession(
 describe('the recipes for editors', function () {
   this.timeout(300_000);
 
+  const script = join(projectRoot, 'test/data/neovim.lua');
+  const neovimArgs = ['--headless', '-n', '-i', 'NONE', '-u', 'init.lua', '-S', script];
+
   for (const [heading, find] of [
     ['Neovim 0.11 and newer', findRecentNeovim],
     ['Neovim 0.7 to 0.10', findNeovim],
   ] as const)
     it(`work in ${heading}`, async () => {
-      const args = [
-        '--headless',
-        '-n',
-        '-i',
-        'NONE',
-        '-u',
-        'init.lua',
-        '-S',
-        join(projectRoot, 'test/data/neovim.lua'),
-      ];
-      await expectSession(await find(), args, heading, 'init.lua');
+      await expectSession(await find(), neovimArgs, { 'init.lua': codeIn(sectionOf(heading)) });
     });
+
+  it('work in Neovim with the entry for nvim-lspconfig', async () => {
+    const name = 'lsp/inventory_script.lua';
+    const entry = readFileSync(join(projectRoot, 'editors/nvim-lspconfig', name), 'utf8');
+    await expectSession(await findRecentNeovim(), neovimArgs, {
+      [`.config/nvim/${name}`]: entry,
+      'init.lua': codeIn(entry.replace(/^--- ?/gm, '')),
+    });
+  });
+
+  it('are the same for Helix as the entry for its registry', () => {
+    const entry = readFileSync(join(projectRoot, 'editors/helix/languages.toml'), 'utf8');
+    expect(codeIn(sectionOf('Helix'))).to.equal(entry);
+  });
 
   it('work in Emacs', async () => {
     const emacs = await findEmacs();
@@ -97,7 +125,7 @@ describe('the recipes for editors', function () {
       '--load',
       join(projectRoot, 'test/data/emacs.el'),
     ];
-    await expectSession(emacs, args, 'Emacs', 'init.el');
+    await expectSession(emacs, args, { 'init.el': codeIn(sectionOf('Emacs')) });
   });
 });
 

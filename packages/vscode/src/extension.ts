@@ -1,6 +1,7 @@
 /** Entry point of the extension: starts the language server and registers the commands. */
 import { commands, window, workspace, type ExtensionContext } from 'vscode';
 import { createInventory, diffAgainstHead, explainAtCursor, openReport } from './commands.js';
+import { selectEnvironment, showEnvironment } from './environments.js';
 import { lensCommands } from './lenses.js';
 import { Problems } from './problems.js';
 import { contributeSchema } from './red-hat.js';
@@ -30,6 +31,7 @@ export async function activate(context: ExtensionContext): Promise<Api> {
     'inventoryScript.report': (resource) => openReport(server, reports, resource),
     'inventoryScript.validate': () => validateWorkspace(server, problems),
     'inventoryScript.create': () => createInventory(server),
+    'inventoryScript.selectEnvironment': () => selectEnvironment(server),
     'inventoryScript.suggest': () => server.suggest(),
     'inventoryScript.restart': () => server.restart(),
     'inventoryScript.showLog': () => {
@@ -42,6 +44,7 @@ export async function activate(context: ExtensionContext): Promise<Api> {
     views,
     reports,
     showStatus(server),
+    showEnvironment(server),
     workspace.onDidGrantWorkspaceTrust(() => server.restart()),
     workspace.onDidChangeConfiguration((change) => server.configure(change)),
   );

@@ -3,12 +3,13 @@
  */
 import { existsSync } from 'node:fs';
 import { CancellationError, languages, window, workspace, type Uri } from 'vscode';
-import { documentSelector, type Server } from './server.js';
+import { yamlSelector } from './selectors.js';
+import type { Server } from './server.js';
 
 /** Saves the modified files that belong to an inventory. */
 export async function saveInventories(server: Server): Promise<void> {
   for (const document of workspace.textDocuments) {
-    if (!document.isDirty || languages.match(documentSelector, document) === 0) continue;
+    if (!document.isDirty || languages.match(yamlSelector, document) === 0) continue;
     if ((await server.inventories(document.uri)).length > 0) await document.save();
   }
 }

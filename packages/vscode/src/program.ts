@@ -1,12 +1,14 @@
 /** Chooses which installation of inventory-script runs. Does not depend on the editor's API. */
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
 
 export interface Program {
   readonly origin: 'bundled' | 'workspace' | 'setting';
   /** An absolute path, or a name on the `PATH`. */
   readonly path: string;
+  /** The folder of Ansible's programs, which goes first on the `PATH`. */
+  readonly ansibleFolder?: string;
 }
 
 export interface Environment {
@@ -15,14 +17,17 @@ export interface Environment {
   readonly folders: readonly string[];
   /** The value of `inventoryScript.path`. */
   readonly setting: string;
+  /** The value of `inventoryScript.ansiblePath`. */
+  readonly ansiblePath: string;
   readonly isTrusted: boolean;
 }
 
-/** The setting wins over the workspace's `node_modules`. An untrusted workspace always gets the bundled program. */
+/** The setting wins over the workspace's `node_modules`. An untrusted workspace always gets the bundled program, and no Ansible. */
 export function chooseProgram({
   extensionPath,
   folders,
   setting,
+  ansiblePath,
   isTrusted,
 }: Environment): Program {
   const bundled: Program = {
@@ -30,16 +35,19 @@ export function chooseProgram({
     path: join(extensionPath, 'server/bin/inventory-script'),
   };
   if (!isTrusted) return bundled;
-  if (setting !== '')
-    return { origin: 'setting', path: expandPath(setting, folders[0] ?? homedir()) };
+  const base = folders[0] ?? homedir();
+  const ansible = ansiblePath === '' ? {} : { ansibleFolder: expandPath(ansiblePath, base) };
+  if (setting !== '') {
+    const path = /[/\\]/.test(setting) ? expandPath(setting, base) : setting;
+    return { origin: 'setting', path, ...ansible };
+  }
   const path = folders
     .map((folder) => join(folder, 'node_modules/inventory-script/bin/inventory-script'))
     .find((candidate) => existsSync(candidate));
-  return path === undefined ? bundled : { origin: 'workspace', path };
+  return { ...(path === undefined ? bundled : { origin: 'workspace', path }), ...ansible };
 }
 
 function expandPath(setting: string, folder: string): string {
-  if (!/[/\\]/.test(setting)) return setting;
   return resolve(
     folder,
     setting.replace(/^~(?=[/\\])/, homedir).replace(/^\$\{workspaceFolder\}/, '.'),
@@ -51,10 +59,11 @@ function expandPath(setting: string, folder: string): string {
  * machine does not need one.
  */
 export function commandLine(
-  { origin, path }: Program,
+  { origin, path, ansibleFolder }: Program,
   words: readonly string[],
 ): { command: string; args: string[]; env: NodeJS.ProcessEnv } {
-  const env = { ...process.env, NODE_OPTIONS: '', NO_COLOR: '1', FORCE_COLOR: undefined };
+  const PATH = [ansibleFolder, process.env.PATH].filter(Boolean).join(delimiter);
+  const env = { ...process.env, PATH, NODE_OPTIONS: '', NO_COLOR: '1', FORCE_COLOR: undefined };
   return origin === 'setting'
     ? { command: path, args: [...words], env }
     : {

@@ -12,7 +12,8 @@ import {
   type WebviewPanel,
 } from 'vscode';
 import { folderOf, run } from './run.js';
-import { documentSelector, type Server } from './server.js';
+import { yamlSelector } from './selectors.js';
+import type { Server } from './server.js';
 
 /**
  * The page navigates by URL fragment, but a webview only scrolls when such a link is clicked. This
@@ -36,7 +37,7 @@ export class Reports implements Disposable {
   readonly #panels = new Map<string, WebviewPanel>();
   #refreshes = Promise.resolve();
   readonly #listener = workspace.onDidSaveTextDocument((document) => {
-    if (this.#panels.size === 0 || languages.match(documentSelector, document) === 0) return;
+    if (this.#panels.size === 0 || languages.match(yamlSelector, document) === 0) return;
     this.#refreshes = this.#refreshes
       .then(() => this.#refresh(document.uri))
       .catch(() => {

@@ -1,23 +1,27 @@
 /** Starts, restarts and queries the language server. */
 import {
   EventEmitter,
+  languages,
   Uri,
   workspace,
   type ConfigurationChangeEvent,
   type ExtensionContext,
   type LogOutputChannel,
+  type TextDocument,
 } from 'vscode';
-import { LanguageClient, RevealOutputChannelOn, State } from 'vscode-languageclient/node';
+import {
+  LanguageClient,
+  RevealOutputChannelOn,
+  State,
+  type DynamicFeature,
+  type StaticFeature,
+} from 'vscode-languageclient/node';
 import { lensCommands } from './lenses.js';
 import type { Problems } from './problems.js';
 import { chooseProgram, serverCommandLine, type Program } from './program.js';
+import { projectSelector, yamlSelector } from './selectors.js';
 import { showError } from './show-error.js';
 import { completionMiddleware, suggestIfUseful, triggerSuggest } from './suggestions.js';
-
-export const documentSelector = ['yaml', 'ansible'].map((language) => ({
-  scheme: 'file',
-  language,
-}));
 
 export type Status =
   | { readonly state: 'disabled' | 'starting' | 'failed' }
@@ -29,8 +33,25 @@ export type Status =
       readonly startMilliseconds: number;
     };
 
-/** Only logs its errors. The library would show several notifications for one failure, none of them with a remedy. */
-class QuietClient extends LanguageClient {
+/**
+ * The features that only typed inventories have. If they were registered for all files of a project, the
+ * editor would, for example, ask which of two formatters to use for an HTML file in `templates/`.
+ */
+const typedFeatures =
+  /^textDocument\/(?:formatting|rangeFormatting|rename|semanticTokens|codeLens|inlayHint|documentSymbol|documentHighlight)$/;
+
+class Client extends LanguageClient {
+  override registerFeature(feature: StaticFeature | DynamicFeature<unknown>): void {
+    if ('registrationType' in feature && typedFeatures.test(feature.registrationType.method)) {
+      const initialize = feature.initialize.bind(feature);
+      feature.initialize = (capabilities) => {
+        initialize(capabilities, yamlSelector);
+      };
+    }
+    super.registerFeature(feature);
+  }
+
+  /** Only logs. The library would show several notifications for one failure, none of them with a remedy. */
   override error(message: string, data?: unknown): void {
     super.error(message, data, false);
   }
@@ -55,10 +76,12 @@ export class Server {
 
   /** The program that the current settings select. */
   program(): Program {
+    const settings = workspace.getConfiguration('inventoryScript');
     return chooseProgram({
       extensionPath: this.context.extensionPath,
       folders: workspace.workspaceFolders?.map(({ uri }) => uri.fsPath) ?? [],
-      setting: workspace.getConfiguration('inventoryScript').get<string | null>('path') ?? '',
+      setting: settings.get<string | null>('path') ?? '',
+      ansiblePath: settings.get<string | null>('ansiblePath') ?? '',
       isTrusted: workspace.isTrusted,
     });
   }
@@ -79,10 +102,10 @@ export class Server {
     return this.#restarts;
   }
 
-  /** Applies changed settings. Only those that select the program need a restart. */
+  /** Applies changed settings. Only those that say how the program starts need a restart. */
   async configure(change: ConfigurationChangeEvent): Promise<void> {
     if (!change.affectsConfiguration('inventoryScript')) return;
-    const needsRestart = ['path', 'enable'].some((key) =>
+    const needsRestart = ['path', 'ansiblePath', 'enable'].some((key) =>
       change.affectsConfiguration(`inventoryScript.${key}`),
     );
     if (needsRestart) await this.restart();
@@ -103,20 +126,37 @@ export class Server {
    * if the server is not running.
    */
   async inventories(file?: Uri): Promise<Uri[]> {
-    await this.#restarts;
-    if (this.#client?.isRunning() !== true)
-      throw new Error(
-        'The language server is not running. Check the settings inventoryScript.enable and inventoryScript.path.',
-      );
-    const uris = await this.#client.sendRequest<string[]>('inventoryScript/inventories', {
+    const client = await this.#runningClient();
+    const uris = await client.sendRequest<string[]>('inventoryScript/inventories', {
       uri: file?.toString(),
     });
     return uris.map((uri) => Uri.parse(uri));
   }
 
+  /** Whether the document is a YAML file of a typed inventory. False if the server is not running. */
+  async isInventoryFile(document: TextDocument): Promise<boolean> {
+    if (languages.match(yamlSelector, document) === 0) return false;
+    return (await this.inventories(document.uri).catch(() => [])).length > 0;
+  }
+
+  /** The names of the workspace's environments. Rejects if the server is not running. */
+  async environments(): Promise<string[]> {
+    const client = await this.#runningClient();
+    return await client.sendRequest<string[]>('inventoryScript/environments');
+  }
+
   /** Opens the completion menu in the active editor, if the server has suggestions. */
   suggest(): Promise<void> {
     return suggestIfUseful(this.#client);
+  }
+
+  async #runningClient(): Promise<LanguageClient> {
+    await this.#restarts;
+    if (this.#client?.isRunning() !== true)
+      throw new Error(
+        'The language server is not running. Check the settings inventoryScript.enable and inventoryScript.path.',
+      );
+    return this.#client;
   }
 
   async #start(): Promise<void> {
@@ -146,20 +186,21 @@ export class Server {
     const { command, args, env } = serverCommandLine(program);
     // Shortens every start after the first.
     env.NODE_COMPILE_CACHE = Uri.joinPath(this.context.globalStorageUri, 'compiled').fsPath;
-    return new QuietClient(
+    return new Client(
       'inventoryScript',
       'inventory-script',
       { command, args, options: { env } },
       {
-        documentSelector,
+        documentSelector: projectSelector,
         outputChannel: this.log,
         revealOutputChannelOn: RevealOutputChannelOn.Never,
         initializationOptions: {
           commands: [...Object.keys(lensCommands), triggerSuggest],
+          isTrusted: workspace.isTrusted,
         },
         initializationFailedHandler: () => false,
         middleware: {
-          ...completionMiddleware,
+          ...completionMiddleware((document) => this.isInventoryFile(document)),
           handleDiagnostics: (uri, diagnostics) => {
             this.problems.setLive(uri, diagnostics);
           },

@@ -1,20 +1,20 @@
 /** Shows the state of the server in the status bar, and enables menu items while a file of an inventory is active. */
 import { commands, Disposable, languages, LanguageStatusSeverity, window, workspace } from 'vscode';
-import { documentSelector, type Server } from './server.js';
+import { yamlSelector } from './selectors.js';
+import type { Server } from './server.js';
 
 export function showStatus(server: Server): Disposable {
-  const item = languages.createLanguageStatusItem('inventoryScript.server', documentSelector);
+  const item = languages.createLanguageStatusItem('inventoryScript.server', yamlSelector);
   item.name = item.text = 'inventory-script';
   item.command = { title: 'Show Log', command: 'inventoryScript.showLog' };
   const updateMenus = async (): Promise<void> => {
     const document = window.activeTextEditor?.document;
-    const isYaml = document !== undefined && languages.match(documentSelector, document) > 0;
-    const inventories = isYaml ? await server.inventories(document.uri).catch(() => []) : [];
+    const isInventoryFile = document !== undefined && (await server.isInventoryFile(document));
     if (document === window.activeTextEditor?.document)
       await commands.executeCommand(
         'setContext',
         'inventoryScript.isInventoryFile',
-        inventories.length > 0,
+        isInventoryFile,
       );
   };
   return Disposable.from(

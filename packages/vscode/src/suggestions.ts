@@ -1,5 +1,12 @@
 /** Client-side completion: decides when the menu opens, and offers a template for empty files. */
-import { commands, CompletionItem, CompletionItemKind, SnippetString, window } from 'vscode';
+import {
+  commands,
+  CompletionItem,
+  CompletionItemKind,
+  SnippetString,
+  window,
+  type TextDocument,
+} from 'vscode';
 import type { LanguageClient, Middleware } from 'vscode-languageclient/node';
 import snippets from '../snippets.json' with { type: 'json' };
 
@@ -27,19 +34,24 @@ export async function suggestIfUseful(client: LanguageClient | undefined): Promi
     await commands.executeCommand(triggerSuggest);
 }
 
-export const completionMiddleware: Middleware = {
-  async provideCompletionItem(...parameters) {
-    const [document, position, context, token, next] = parameters;
-    const result = await next(document, position, context, token);
-    const items = itemsOf(result);
-    for (const { command } of items)
-      if (command?.command === triggerSuggest) command.command = 'inventoryScript.suggest';
-    // A snippet with a prefix would be offered at every position of every YAML file.
-    if (items.length > 0 && document.lineCount <= 2 && /^\w*\s*$/.test(document.getText()))
-      items.push(templateItem());
-    return result;
-  },
-};
+export function completionMiddleware(
+  isInventoryFile: (document: TextDocument) => Promise<boolean>,
+): Middleware {
+  return {
+    async provideCompletionItem(...parameters) {
+      const [document, position, context, token, next] = parameters;
+      const result = await next(document, position, context, token);
+      const items = itemsOf(result);
+      for (const { command } of items)
+        if (command?.command === triggerSuggest) command.command = 'inventoryScript.suggest';
+      // A snippet with a prefix would be offered at every position of every YAML file.
+      const isEmpty = document.lineCount <= 2 && /^\w*\s*$/.test(document.getText());
+      if (items.length > 0 && isEmpty && (await isInventoryFile(document)))
+        items.push(templateItem());
+      return result;
+    },
+  };
+}
 
 type Completions<Item> = Item[] | { readonly items: Item[] } | null | undefined;
 

@@ -1,15 +1,16 @@
 /** Which program the extension runs. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { temporaryFolder } from '../../../test/support/ansible.js';
-import { chooseProgram } from '../src/program.js';
+import { chooseProgram, commandLine } from '../src/program.js';
 
 const environment = {
   extensionPath: '/extension',
   folders: ['/fleet'],
   setting: '',
+  ansiblePath: '',
   isTrusted: true,
 };
 
@@ -29,6 +30,24 @@ describe('the program that the extension runs', () => {
       expect(chooseProgram({ ...environment, setting, isTrusted: false }).origin).to.equal(
         'bundled',
       );
+    });
+  }
+
+  for (const [ansiblePath, folder] of Object.entries({
+    tools: '/fleet/tools',
+    '.venv/bin': '/fleet/.venv/bin',
+    '/opt/ansible/bin': '/opt/ansible/bin',
+    '~/.local/bin': join(homedir(), '.local/bin'),
+  })) {
+    it(`looks for Ansible in ${ansiblePath} first, except in an untrusted workspace`, () => {
+      const searched = (changes: object): string | undefined =>
+        commandLine(chooseProgram({ ...environment, ansiblePath, ...changes }), ['diff']).env.PATH;
+      const both = [folder, process.env.PATH].join(delimiter);
+      expect([{}, { setting: 'other' }, { isTrusted: false }].map(searched)).to.deep.equal([
+        both,
+        both,
+        process.env.PATH,
+      ]);
     });
   }
 

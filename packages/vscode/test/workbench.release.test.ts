@@ -1,10 +1,8 @@
 /**
- * The packaged extension in a real VS Code. All tests share one window on a copy of `fixtures/fleet`, which starts in Restricted
- * Mode. `UPDATE_GOLDEN=1` also updates the screenshots in `images/`.
+ * The packaged extension in a real VS Code. The tests of a suite share one window on a copy of a fixture, which starts in
+ * Restricted Mode. `UPDATE_GOLDEN=1` also updates the screenshots in `images/`.
  */
-import { execFileSync } from 'node:child_process';
 import {
-  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -15,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import type {
   CodeAction,
@@ -27,28 +25,29 @@ import type {
 } from 'vscode';
 import { launch, projectRoot, type Cleanups } from './support/launch.js';
 import { eventually, Workbench } from './support/workbench.js';
+import { createFleet, createShop } from './support/workspaces.js';
 
 const web = 'web/inventory.yaml';
 const notification = '.notification-list-item';
 
-describe('the extension in VS Code', function () {
-  this.timeout(300_000);
+let home: string;
+let folder: string;
+let workbench: Workbench;
+
+/** Gives the current suite a window on a new folder, which `fill` creates. */
+function useWindow(name: string, fill: (folder: string) => unknown): void {
   const cleanups: Cleanups = [];
-  let home: string;
-  let folder: string;
-  let workbench: Workbench;
 
   before(async () => {
     home = realpathSync(mkdtempSync(join(tmpdir(), 'workbench-')));
     cleanups.push(() => {
       rmSync(home, { recursive: true, force: true, maxRetries: 10 });
     });
-    folder = createWorkspace(home);
+    folder = join(home, name);
+    await fill(folder);
     const { page, probe } = await launch(home, folder, cleanups);
     workbench = new Workbench(page, probe);
     await workbench.command('workbench.action.closeSidebar');
-    await workbench.open(web);
-    await workbench.expectServer('bundled');
   });
 
   afterEach(async function () {
@@ -61,6 +60,74 @@ describe('the extension in VS Code', function () {
 
   after(async () => {
     for (const cleanup of cleanups.reverse()) await cleanup();
+  });
+}
+
+describe('the extension in an unconverted project', function () {
+  this.timeout(300_000);
+  const template = 'roles/nginx/templates/nginx.conf.j2';
+  const groupVars = 'group_vars/live';
+  useWindow('shop', createShop);
+
+  it('answers in a template that is opened first, as plain text, and starts no program', async () => {
+    await workbench.open(template, '{{ nginx_w');
+    const language = await workbench.evaluate(({ editor }) => editor().document.languageId);
+    expect(language).to.equal('plaintext');
+    expect(await workbench.expectHover(/defaults\/main\.yml:1/)).not.to.contain('shop1');
+    expect(existsSync(join(home, 'started'))).to.equal(false);
+  });
+
+  describe('that is trusted', () => {
+    before(async () => {
+      await workbench.trust();
+      await workbench.reset();
+      await workbench.command('workbench.action.toggleStatusbarVisibility');
+    });
+
+    it('shows the value on each host, with the Ansible that the setting names', async () => {
+      await workbench.open(template, '{{ nginx_w');
+      await workbench.expectHover(/`8` on 4 hosts[^]*`16` on 1 host: `shop1`[^]*`2` on 2 hosts/);
+      await workbench.command('editor.action.showHover');
+      await workbench.sees('.monaco-hover', 'shop1');
+      await workbench.picture('project');
+    });
+
+    it('shows a finding of lint for unsaved text in group_vars', async () => {
+      await workbench.replace(groupVars, '8\n', '8\nnginx_prot: 8080\n');
+      await workbench.expectProblems(groupVars, ['lint/unread-variable']);
+    });
+
+    it('answers in an inventory without an extension', async () => {
+      await workbench.open('production', 'nginx_w');
+      await workbench.expectHover(/Wins.*`shop1`/);
+    });
+
+    it('chooses an environment in the status bar, as long as there are several', async () => {
+      const item = workbench.page.locator('.statusbar-item[id$="inventoryScript.environment"]');
+      await workbench.open(template, '{{ nginx_w');
+      await item.getByText('All environments').click();
+      await workbench.page.locator('.quick-input-list').getByText('staging').click();
+      await item.getByText('staging').waitFor();
+      const settings = readFileSync(join(folder, '.vscode/settings.json'), 'utf8');
+      expect(settings).to.contain('"inventoryScript.environment": "staging"');
+      await eventually(async () => {
+        expect(await workbench.expectHover(/`2` on 2 hosts/)).not.to.contain('shop1');
+      });
+      rmSync(join(folder, 'staging'));
+      await workbench.command('inventoryScript.restart');
+      await workbench.expectHover(/shop1/);
+      await item.waitFor({ state: 'hidden' });
+    });
+  });
+});
+
+describe('the extension in VS Code', function () {
+  this.timeout(300_000);
+  useWindow('fleet', createFleet);
+
+  before(async () => {
+    await workbench.open(web);
+    await workbench.expectServer('bundled');
   });
 
   it('is smaller than 3 MB', () => {
@@ -222,10 +289,7 @@ describe('the extension in VS Code', function () {
 
   describe('in a trusted workspace', () => {
     before(async () => {
-      await workbench.command('workbench.trust.manage');
-      await workbench.page
-        .locator('.workspace-trust-editor .monaco-button', { hasText: /^Trust$/ })
-        .dispatchEvent('click');
+      await workbench.trust();
       await workbench.expectServer('workspace');
       await workbench.reset();
       // The remaining tests are about the program in the package.
@@ -334,27 +398,3 @@ describe('the extension in VS Code', function () {
     });
   });
 });
-
-/**
- * A Git repository with the fixture, and a program in its `node_modules` that writes its command to
- * the file `started`.
- */
-function createWorkspace(home: string): string {
-  const folder = join(home, 'fleet');
-  cpSync(new URL('fixtures/fleet', import.meta.url), folder, { recursive: true });
-  const identity = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org'];
-  for (const words of [['init'], ['add', '.'], ['commit', '-m', 'Add the fleet']])
-    execFileSync('git', [...identity, ...words], {
-      cwd: folder,
-      env: { PATH: process.env.PATH },
-      stdio: 'pipe',
-    });
-  const program = join(folder, 'node_modules/inventory-script/bin/inventory-script');
-  mkdirSync(dirname(program), { recursive: true });
-  writeFileSync(
-    program,
-    `require('fs').writeFileSync(${JSON.stringify(join(folder, 'started'))}, process.argv[2]);
-    require(${JSON.stringify(join(projectRoot, 'bin/inventory-script'))});`,
-  );
-  return folder;
-}

@@ -6,7 +6,7 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
@@ -39,6 +39,7 @@ const settings = {
   'extensions.autoCheckUpdates': false,
   'files.autoSave': 'off',
   'files.refactoring.autoSave': false,
+  'git.enabled': false,
   'security.workspace.trust.banner': 'never',
   'security.workspace.trust.startupPrompt': 'never',
   'workbench.activityBar.location': 'hidden',
@@ -72,7 +73,10 @@ const testExtensions = {
   },
 };
 
-/** Opens `folder` in Restricted Mode. All state is kept in `home`, and the package is `extension.vsix` there. */
+/**
+ * Opens `folder` in Restricted Mode. All state is kept in `home`: the package is `extension.vsix` there,
+ * and its folder `bin` is first on the `PATH`.
+ */
 export async function launch(
   home: string,
   folder: string,
@@ -122,7 +126,7 @@ async function startServer(home: string, cleanups: Cleanups): Promise<string> {
   await execute(process.execPath, [join(projectRoot, 'scripts/release/package-vscode.mjs'), vsix]);
   await writeProfile(home);
   const env = {
-    PATH: process.env.PATH,
+    PATH: [join(home, 'bin'), process.env.PATH].join(delimiter),
     HOME: home,
     TMPDIR: home,
     EXTENSIONS_GALLERY: '{}',

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
+import type { Hover, MarkdownString } from 'vscode';
 import type { MessageConnection } from 'vscode-languageserver-protocol';
 import { maxWaitMilliseconds, projectRoot } from './launch.js';
 import type { host } from './probe.js';
@@ -120,6 +121,29 @@ export class Workbench {
         originOrState,
       );
     });
+  }
+
+  /** Leaves Restricted Mode. */
+  async trust(): Promise<void> {
+    await this.command('workbench.trust.manage');
+    await this.page
+      .locator('.workspace-trust-editor .monaco-button', { hasText: /^Trust$/ })
+      .dispatchEvent('click');
+  }
+
+  /** Waits until the hovers at the cursor match `pattern`, and returns their text. */
+  async expectHover(pattern: RegExp): Promise<string> {
+    let text = '';
+    await eventually(async () => {
+      text = await this.evaluate(async ({ atCursor }) =>
+        (await atCursor<Hover[]>('vscode.executeHoverProvider'))
+          .flatMap(({ contents }) => contents)
+          .map((part) => (part as MarkdownString).value)
+          .join('\n'),
+      );
+      expect(text).to.match(pattern);
+    });
+    return text;
   }
 
   /** The text of the active editor. */
