@@ -15,11 +15,13 @@ import { hasOwnSection } from '../inventory/load/recognize.js';
 import { nodeSystem, overlay, type System } from '../base/platform/system.js';
 import { connect, type Channel } from './protocol/channel.js';
 import { Client } from './protocol/client.js';
-import { toDiagnostic } from './protocol/convert.js';
 import { followWorkspace } from './protocol/follow-workspace.js';
 import { guardHandlers } from './protocol/guard-handlers.js';
 import { observeDisk } from './session/observe-disk.js';
 import { createPaths, type Paths } from './protocol/paths.js';
+import { diagnosticsPublisher } from './protocol/publish-diagnostics.js';
+import type { RequestContext } from './protocol/request-context.js';
+import { Projects } from './project/projects.js';
 import { RequestQueue } from './protocol/request-queue.js';
 import { Scheduler, type ScheduledWork } from './session/scheduler.js';
 import { serveFeatures, capabilities } from './protocol/serve-features.js';
@@ -44,7 +46,7 @@ export function serveConnection(
   { inventory, version }: ServerOptions,
 ): void {
   const scheduler: Scheduler = new Scheduler(
-    workAfterEdit(() => ({ connection, documents, client, paths, session, requests })),
+    workAfterEdit(() => ({ client, session, requests, publish })),
   );
   const requests = new RequestQueue(scheduler);
   const onCrash = (error: unknown): void => {
@@ -59,6 +61,20 @@ export function serveConnection(
     (path) => session.nameOf(path),
   );
   let session: Session = createSession(system, { inventory });
+  const projects: Projects = new Projects(system, {
+    onFindings() {
+      // Otherwise the analysis that is under way publishes them.
+      if (scheduler.isCurrent()) publish();
+    },
+    onMissingAnsible() {
+      client.warn(describeMissingAnsible(client.isTrusted));
+    },
+    onCrash(text) {
+      client.log('error', `internal error: ${text}`);
+    },
+  });
+  const context = { session: () => session, projects, documents, paths, client };
+  const publish = diagnosticsPublisher({ ...context, connection });
   connection.onInitialize((params): InitializeResult => {
     client.initialize(params);
     const folders = foldersOf(params, paths);
@@ -73,16 +89,16 @@ export function serveConnection(
       scheduler.restart();
       client.refresh();
     };
-    followWorkspace({ connection, client, session, paths, disk, inventory, onChange });
+    followWorkspace({ connection, client, session, projects, paths, disk, inventory, onChange });
   });
-  followDocuments(documents, paths, () => session, scheduler);
+  followDocuments(documents, context, scheduler);
   documents.onDidOpen(({ document }) => {
     if (hasOwnSection(document.getText()))
       client.inBackground(
         client.withProgress('Checking the inventory', () => scheduler.caughtUp()),
       );
   });
-  serveFeatures(connection, system, { session: () => session, documents, paths, client });
+  serveFeatures(connection, system, context);
   documents.listen(connection);
   connection.listen();
 }
@@ -104,26 +120,28 @@ function initializeResult(client: Client, version: string): InitializeResult {
  */
 function followDocuments(
   documents: TextDocuments<TextDocument>,
-  paths: Paths,
-  session: () => Session,
+  { paths, session, projects }: Pick<RequestContext, 'paths' | 'session' | 'projects'>,
   scheduler: Scheduler,
 ): void {
   documents.onDidChangeContent(({ document }) => {
     const path = paths.open(document.uri);
     if (path === undefined) return;
     session().put(path, document.getText());
+    projects.change({ path, text: document.getText() });
     scheduler.restart();
   });
   documents.onDidClose(({ document }) => {
     const path = paths.close(document.uri);
     if (path === undefined) return;
     session().close(path);
+    projects.change({ path, isClosed: true });
     scheduler.restart();
   });
   documents.onDidSave(({ document }) => {
     const path = paths.pathOf(document.uri);
     if (path === undefined) return;
     session().touch([path]);
+    projects.change({ path });
     scheduler.restart();
   });
 }
@@ -138,12 +156,10 @@ function foldersOf(params: InitializeParams, paths: Paths): string[] {
 }
 
 interface Server {
-  readonly connection: Connection;
-  readonly documents: TextDocuments<TextDocument>;
   readonly client: Client;
-  readonly paths: Paths;
   readonly session: Session;
   readonly requests: RequestQueue;
+  readonly publish: () => void;
 }
 
 function workAfterEdit(server: () => Server): ScheduledWork {
@@ -151,7 +167,7 @@ function workAfterEdit(server: () => Server): ScheduledWork {
   return {
     *analyse() {
       yield* server().session.analyse();
-      publishDiagnostics(server());
+      server().publish();
     },
     *answer() {
       const { session, requests } = server();
@@ -166,7 +182,7 @@ function workAfterEdit(server: () => Server): ScheduledWork {
     },
     *idle(isLarge) {
       yield* server().session.lint();
-      publishDiagnostics(server());
+      server().publish();
       while (isLarge && warmUpsLeft-- > 0) yield* server().session.warmUp();
     },
     onError(error) {
@@ -175,16 +191,11 @@ function workAfterEdit(server: () => Server): ScheduledWork {
   };
 }
 
-function publishDiagnostics({ connection, documents, paths, session }: Server): void {
-  for (const [path, diagnostics] of session.update()) {
-    const uri = paths.uriOf(path);
-    const version = documents.get(uri)?.version;
-    void connection.sendDiagnostics({
-      uri,
-      ...(version === undefined ? {} : { version }),
-      diagnostics: diagnostics.map((diagnostic) => toDiagnostic(diagnostic, paths)),
-    });
-  }
+function describeMissingAnsible(isTrusted: boolean): string {
+  const lost = 'so the hosts of INI and YAML inventories, and their values, are not known';
+  return isTrusted
+    ? `Ansible was not found, ${lost}. Install ansible-core, or name its folder in the setting inventoryScript.ansiblePath.`
+    : `Ansible is not started in a workspace that you do not trust, ${lost}.`;
 }
 
 /**

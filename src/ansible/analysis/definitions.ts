@@ -35,16 +35,20 @@ export interface ProjectDefinitions {
   readonly gaps: readonly Gap[];
 }
 
-/** `inventory` has the files of the inventory, which count also if they are outside the project. */
+/**
+ * Without a name, it parses all files and lists every variable. `inventory` has the files of the
+ * inventory, which count also if they are outside the project.
+ */
 export function findDefinitions(
   project: Project,
-  name: string,
+  name: string | undefined,
   inventory: readonly Source[] = [],
 ): ProjectDefinitions {
   const { system } = project.files;
   const loaded = listLoaded(project);
   const paths = new Map<string, string>();
-  for (const path of indexNames(project).list(name, computesDefinitions))
+  const index = indexNames(project);
+  for (const path of name === undefined ? index.paths : index.list(name, computesDefinitions))
     if (!paths.has(system.realPath(path)) || system.realPath(path) === path)
       paths.set(system.realPath(path), path);
   // A play can also load a file that no walk finds, such as a hidden one.
@@ -89,11 +93,12 @@ export function findSetFor({ files, root }: Project, name: string, host: string)
 
 const nothing: ProjectDefinitions = { definitions: [], gaps: [] };
 
-function searchFile(project: Project, path: string, name: string): ProjectDefinitions {
+function searchFile(project: Project, path: string, name: string | undefined): ProjectDefinitions {
   const { files } = project;
   const purpose = findPurpose(project, path);
   if (purpose === undefined) return nothing;
-  const mayDefine = (text: string): boolean => text.includes(name) || computesDefinitions(text);
+  const mayDefine = (text: string): boolean =>
+    text.includes(name ?? '') || computesDefinitions(text);
   const source = files.readIf(path, (text) => !isVaultText(text));
   if (source !== undefined && !mayDefine(source.text)) return nothing;
   const inInventory = source && purpose.kind === 'file' && searchInventory(project, source, name);
@@ -114,7 +119,7 @@ function searchFile(project: Project, path: string, name: string): ProjectDefini
 function searchInventory(
   project: Project,
   source: Source,
-  name: string,
+  name: string | undefined,
 ): readonly Definition[] | undefined {
   const kind = findKind(source);
   if (kind !== 'typed' && kind !== 'static' && kind !== 'dynamic') return undefined;

@@ -11,6 +11,8 @@ import { listFilesOfPlays } from '../playbooks/reads.js';
 import { wordSearcher } from '../playbooks/word-search.js';
 
 export interface NameIndex {
+  /** All files that it searches. */
+  readonly paths: readonly string[];
   /**
    * The files that have the name, or whose text passes `test`, or that cannot be searched. It may find
    * too many, but never too few. Documentation does not count.
@@ -43,6 +45,7 @@ export const indexNames = oncePerObject((project: Project): NameIndex => {
     texts.flatMap((text, index) => (text === undefined || test(text) ? index : [])),
   );
   return {
+    paths,
     listWords,
     list: (name, test) =>
       [...new Set([...search(name), ...passing(test)])]

@@ -24,3 +24,8 @@ export function describeEnvironment(
     .map((source) => (isAbsolute(source) ? displayName(cwd, source) : source))
     .join(', ');
 }
+
+/** Whether it has a source that is not one of its typed inventories. */
+export function isMixed({ sources, typed }: Environment): boolean {
+  return sources.some((source) => !typed.includes(source));
+}

@@ -55,3 +55,7 @@ export function isHiddenByAnsible(
 export function isOwnName(name: string): boolean {
   return isSetOnTop(name, 'role') || ofHost.has(name) || ofSource.has(name);
 }
+
+export function listOwnNames(): readonly string[] {
+  return [ofRun, ofTask, ofRole, ofHost, ofSource].flatMap((own) => [...own]);
+}

@@ -15,6 +15,7 @@ import { listParameters, nameOfRoleEntry } from './roles.js';
 import { listAssigned, readTasks, taskSections, type Task } from './tasks.js';
 
 export interface Definition {
+  readonly name: string;
   /** `file` is a map of variables that nothing is known to load, and `inventory` any file with hosts. */
   readonly kind: VarsKind | PlayVarsKind | 'inventory' | 'file';
   /** The group, host or role that it belongs to. */
@@ -29,10 +30,10 @@ export interface Definition {
   readonly isComputed?: boolean;
 }
 
-/** Gives the definitions of a name, in the order of the text. */
-export type Definitions = (name: string) => readonly Definition[];
+/** Gives the definitions of a name, in the order of the text. Without a name, all whose name is written down. */
+export type Definitions = (name?: string) => readonly Definition[];
 
-type Add = (name: string, definition: Definition) => void;
+type Add = (name: string, definition: Omit<Definition, 'name'>) => void;
 
 /** For a playbook, a file of tasks, or a map of variables. */
 export const definitionsIn = oncePerObject((root: Node): Definitions =>
@@ -75,19 +76,22 @@ export const definitionsInIni = oncePerObject((source: Source): Definitions =>
 
 function collect(read: (add: Add) => void): Definitions {
   const byName = new Map<string, Definition[]>();
-  const computed: (readonly [readonly string[], Definition])[] = [];
+  const computed: (readonly [readonly string[], Omit<Definition, 'name'>])[] = [];
   read((name, definition) => {
-    if (!isTemplated(name)) memo(byName, name, () => []).push(definition);
+    if (!isTemplated(name)) memo(byName, name, () => []).push({ ...definition, name });
     else if (definition.kind === 'set_fact' && hasFixedText(toPattern(name)))
       computed.push([toPattern(name), { ...definition, value: undefined, isComputed: true }]);
   });
   return (name) =>
-    [
-      ...(byName.get(name) ?? []),
-      ...computed.flatMap(([pattern, definition]) =>
-        fitsPattern(pattern, name) ? definition : [],
-      ),
-    ].sort((a, b) => a.span.start - b.span.start);
+    (name === undefined
+      ? [...byName.values()].flat()
+      : [
+          ...(byName.get(name) ?? []),
+          ...computed.flatMap(([pattern, definition]) =>
+            fitsPattern(pattern, name) ? { ...definition, name } : [],
+          ),
+        ]
+    ).sort((a, b) => a.span.start - b.span.start);
 }
 
 function addEntries(

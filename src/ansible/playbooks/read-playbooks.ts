@@ -115,7 +115,7 @@ function keepFirstAndLast(plays: readonly Play[]): readonly Play[] {
   );
 }
 
-function locatePlaybook(
+export function locatePlaybook(
   files: ProjectFiles,
   target: Node,
   folder: PlaybookFolder,

@@ -1,6 +1,6 @@
 /** `lint` and `lint --fix` for inventories in our format. */
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
-import type { Environment } from '../../ansible/environments/environment.js';
+import { isMixed, type Environment } from '../../ansible/environments/environment.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
@@ -13,6 +13,7 @@ import { everything } from '../../inventory/resolve/select.js';
 import { validatePath, type Resolution } from '../../pipeline.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { editedFiles, type EditedFiles } from '../../tools/fix/edited-files.js';
+import { adaptRules } from '../../tools/lint/adapt-rules.js';
 import { fixInventory, type FixRun } from '../../tools/lint/fix.js';
 import { findingsWithAdopted } from '../../tools/lint/lint.js';
 import type { Neighbours, ProjectRules } from '../../tools/lint/linted.js';
@@ -26,9 +27,9 @@ import {
   openProjectsOf,
   type PlaybookChoice,
 } from '../../tools/lint/plays/open-project.js';
+import { mergeOtherSources } from '../../tools/lint/other-sources.js';
 import { readConfiguredLevels } from '../../tools/lint/settings.js';
 import { writeFixed } from '../files/write-fixed.js';
-import { mergeOtherSources, type OtherSources } from './lint-mixed.js';
 import { applyStrict, summarize, type LintReport } from './lint-report.js';
 
 export interface TypedSettings extends PlaybookChoice {
@@ -143,7 +144,7 @@ async function check(
 ): Promise<LintReport> {
   const { valid, loaded } = resolution;
   const others =
-    valid && environment?.sources.some((source) => !environment.typed.includes(source)) === true
+    valid && environment && isMixed(environment)
       ? await mergeOtherSources(files, resolution, environment, reading)
       : undefined;
   const options = lintOptionsFor(system, resolution, consumers, peers);
@@ -165,21 +166,6 @@ async function check(
     describe: (left) => [`${name}: ${summarize(valid, left)}${valid ? hint : ''}`],
     varsFiles: adapted.list(),
   };
-}
-
-/** Gives the rules the other sources, and notes which variables files they read for the hosts. */
-function adaptRules(
-  original: ProjectRules,
-  { merged, warnings = [] }: Partial<OtherSources> = {},
-): { readonly project: ProjectRules; readonly list: () => readonly string[] } {
-  let read: ReadonlyMap<string, unknown> | undefined;
-  const openInputs: ProjectRules['openInputs'] = (resolution) => {
-    const { files, ...inputs } = original.openInputs(resolution, merged);
-    read = inputs.hosts?.inventory.varsFiles;
-    const listUnread = (): readonly Diagnostic[] => [...warnings, ...files.listUnread()];
-    return { ...inputs, files: { ...files, listUnread } };
-  };
-  return { project: { ...original, openInputs }, list: () => [...(read?.keys() ?? [])] };
 }
 
 /** Says why parts of the inventory were not judged; empty if all were. */

@@ -38,7 +38,7 @@ export function fixesFor(
   ].map((fix) => ({ ...fix, edits: fix.edits.map(withLineEnds) }));
 }
 
-function suggestionFixes({ suggestions = [] }: Diagnostic): QuickFix[] {
+export function suggestionFixes({ suggestions = [] }: Diagnostic): QuickFix[] {
   return suggestions.map((suggestion, index) => ({
     title: titleOf(suggestion),
     edits: [{ span: suggestion.span, text: suggestion.replacement }],

@@ -11,7 +11,7 @@ import type { QuickFix } from './edits.js';
 
 export function removalsFor(
   diagnostic: Diagnostic,
-  { resolution }: Analysis,
+  { resolution }: Pick<Analysis, 'resolution'>,
   findings: readonly Finding[],
 ): QuickFix[] {
   const { documents } = resolution.loaded.workspace;

@@ -1,16 +1,10 @@
 /**
  * Completes expressions and templates: variables, keys after `.`, filters after `|` and tests after
- * `is`. Inside a string in a comparison, suggests the other operand's possible values. Inserts a
- * placeholder at the cursor to determine what kind of word belongs there.
+ * `is`. Inside a string in a comparison, suggests the other operand's possible values.
  */
 import { builtInVariables } from '../../inventory/expr/built-in-variables.js';
 import { comparedNames, type ComparedName } from '../../inventory/expr/compared-names.js';
-import {
-  scanJinja,
-  type JinjaForm,
-  type JinjaToken,
-  type ValueKeys,
-} from '../../inventory/expr/scan-jinja.js';
+import type { JinjaForm, ValueKeys } from '../../inventory/expr/scan-jinja.js';
 import { serviceGroup, variableName } from '../../inventory/model/safe-name.js';
 import { sshVariables } from '../../inventory/model/transport-names.js';
 import { declaredTypeAt, listedStrings } from '../../inventory/types/type-at.js';
@@ -20,18 +14,9 @@ import { groups, hostNames, names } from './complete-names.js';
 import { takesReference } from './complete-reference.js';
 import { keyOffers, type KeyOffer } from './complete-variables.js';
 import { pluginDescriptions } from '../language/descriptions.js';
+import { findCursor, followsOperand, placeholder, type JinjaCode } from './jinja-cursor.js';
 import { assignedStrings } from './variable-names.js';
 import type { CompletionTarget } from './completion-target.js';
-
-const placeholder = '__cursor__';
-
-/** The code around the cursor, with the placeholder in it. */
-interface JinjaCode {
-  readonly text: string;
-  readonly form: JinjaForm;
-  /** The token with the placeholder. */
-  readonly token: JinjaToken;
-}
 
 /** Returns undefined unless the cursor is in an expression or in the code part of a template. */
 export function completeExpression(
@@ -43,9 +28,9 @@ export function completeExpression(
   if (form === undefined) return undefined;
   const { before, word, quote } = target;
   const after = word.slice(before.length);
-  const text = unescaped(before + placeholder + after, quote);
-  const token = scanJinja(text, form).find((scanned) => scanned.text.includes(placeholder));
-  if (token === undefined) return undefined;
+  const code = findCursor(unescaped(before + placeholder + after, quote), form);
+  if (code === undefined) return undefined;
+  const { token } = code;
   const isString = token.kind === 'string';
   const typed = token.text.slice(isString ? 1 : 0, token.text.indexOf(placeholder));
   const [rest = ''] = (isString ? /^[\w.-]*/ : /^\w*/).exec(after) ?? [];
@@ -56,13 +41,12 @@ export function completeExpression(
     start: cursor - typed.length,
     end: cursor + rest.length,
   };
-  if (isString) return stringCandidates(context, wordTarget, { text, form, token });
+  if (isString) return stringCandidates(context, wordTarget, code);
   if (token.kind === 'filter' || token.kind === 'test')
     return pluginDescriptions(token.kind).map(({ name, signature, description }) =>
       candidate(wordTarget, 'function', name, { detail: signature, documentation: description }),
     );
-  if (token.keys === undefined || token.kind === 'number' || followsOperand({ text, form, token }))
-    return [];
+  if (token.keys === undefined || token.kind === 'number' || followsOperand(code)) return [];
   return readableKeys(context, token.keys)
     .filter(({ label }) => /^[A-Za-z_]\w*$/.test(label))
     .map((offer) => candidate(wordTarget, 'variable', offer.label, offer));
@@ -88,13 +72,6 @@ function formAt(
 function unescaped(text: string, quote: CompletionTarget['quote']): string {
   if (quote === undefined) return text;
   return text.replaceAll(quote === '"' ? '\\"' : "''", quote);
-}
-
-/** Whether an operator is expected at the cursor, rather than a variable. */
-function followsOperand({ text, form, token }: JinjaCode): boolean {
-  const previous = scanJinja(text.slice(0, token.start), form).at(-1);
-  if (previous === undefined || text.slice(previous.end, token.start).trim() !== '') return false;
-  return previous.kind === 'operator' ? ')]}'.includes(previous.text) : previous.kind !== 'keyword';
 }
 
 /** Returns the candidates for the last key in `keys`. */

@@ -1,4 +1,6 @@
-/** Searches the definitions of all inventories by name. */
+/** Searches the definitions of all inventories, and the variables of projects, by name. */
+import type { Definition } from '../../ansible/analysis/definitions.js';
+import { memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import { shortName } from './lenses.js';
@@ -8,8 +10,8 @@ export interface WorkspaceName {
   readonly name: string;
   readonly kind: NameKind;
   readonly span: Span;
-  /** The short name of the first inventory that has the definition. */
-  readonly inventory: string;
+  /** The short name of the first inventory that has the definition, or else its file. */
+  readonly owner: string;
 }
 
 const maxSymbols = 500;
@@ -22,18 +24,31 @@ const maxSymbols = 500;
 export function workspaceSymbols(
   query: string,
   inventories: readonly InventoryIndex[],
+  variables: readonly Definition[],
 ): readonly WorkspaceName[] {
   const matches = new Map<string, WorkspaceName & { readonly rank: number }>();
+  const add = ({ name, kind, span }: Omit<WorkspaceName, 'owner'>, owner: string): void => {
+    const rank = rankOf(name.toLowerCase(), query.toLowerCase());
+    if (rank === undefined || name === '' || name === '*') return;
+    const key = `${span.start} ${name} ${span.source.path}`;
+    memo(matches, key, () => ({
+      name,
+      kind,
+      span,
+      owner,
+      rank: 2 * rank + Number(kind === 'host'),
+    }));
+  };
   for (const names of inventories) {
-    const inventory = shortName(names.path);
-    for (const { name, kind, span } of definitionsOf(names)) {
-      const rank = rankOf(name.toLowerCase(), query.toLowerCase());
-      if (rank === undefined || name === '' || name === '*') continue;
-      const key = `${span.start} ${name} ${span.source.path}`;
-      if (!matches.has(key))
-        matches.set(key, { name, kind, span, inventory, rank: 2 * rank + Number(kind === 'host') });
-    }
+    const owner = shortName(names.path);
+    for (const definition of definitionsOf(names)) add(definition, owner);
   }
+  const typed = new Set(
+    inventories.flatMap(({ drafts }) => drafts.map(({ source }) => source.path)),
+  );
+  for (const { name, key, span } of variables)
+    if (!typed.has(span.source.path))
+      add({ name, kind: 'variable', span: key ?? span }, span.source.name);
   return [...matches.values()].sort((a, b) => a.rank - b.rank).slice(0, maxSymbols);
 }
 
@@ -41,7 +56,7 @@ export function workspaceSymbols(
  * Yields all definitions, including variables that are declared, composed, or set by the inventory
  * or a tag.
  */
-function* definitionsOf(names: InventoryIndex): Generator<Omit<WorkspaceName, 'inventory'>> {
+function* definitionsOf(names: InventoryIndex): Generator<Omit<WorkspaceName, 'owner'>> {
   yield* names.mentions().filter(({ isDefinition }) => isDefinition);
   for (const { variables, vars, tags, ansible } of names.definitions) {
     const layers = [vars, ...tags.map((tag) => tag.vars)];

@@ -6,7 +6,7 @@ import { describePlay, lineOf } from '../../ansible/playbooks/model.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { withoutUnsafeMarks } from '../../ansible/templates/evaluate-value.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import type { Span } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
@@ -131,15 +131,9 @@ export function describeValues(sightings: readonly Sighting[], keys: readonly st
       .map((line) => `\n- ${line}`)
       .join(''),
   );
-  const textOf = oncePerObject((origin: Origin) =>
-    new Map<Node | undefined, string>().set(origin.written, ''),
-  );
-  const describe = (sighting: Sighting): string => {
-    const texts = textOf(sighting.origin);
-    const text = texts.get(sighting.result) || resultText(sighting, keys);
-    texts.set(sighting.result, text);
-    return text;
-  };
+  const textsOf = oncePerObject((_origin: Origin) => new Map<Node | undefined, string>());
+  const describe = (sighting: Sighting): string =>
+    memo(textsOf(sighting.origin), sighting.result, () => resultText(sighting, keys));
   const groups = [
     ...groupedBy(
       sightings,
@@ -148,11 +142,11 @@ export function describeValues(sightings: readonly Sighting[], keys: readonly st
   ].sort((a, b) => b.length - a.length);
   const count = (list: readonly Sighting[]): number => new Set(list.map(({ host }) => host)).size;
   const isAmbiguous = groups.reduce((sum, own) => sum + count(own), 0) > count(sightings);
-  const said = new Set<string>();
+  const shown = new Set<string>();
   const blocks = groups.slice(0, maxGroups).map((own) => {
     const lines = linesOf(own[0].origin);
     const head = `${describe(own[0])} on ${hostsText(own)}${scopeText(own, isAmbiguous)}`;
-    return said.size === said.add(lines).size ? head : head + lines;
+    return shown.size === shown.add(lines).size ? head : head + lines;
   });
   const rest = groups.slice(maxGroups);
   return [
@@ -164,7 +158,7 @@ export function describeValues(sightings: readonly Sighting[], keys: readonly st
 }
 
 /** On which hosts a definition wins, and where it loses. `isHere` says whether a value is that of the definition. */
-export function describeFate(
+export function describeWinsAndLosses(
   sightings: readonly Sighting[],
   keys: readonly string[],
   isHere: (span: Span) => boolean,

@@ -4,11 +4,10 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';
-import { code, describeDefinitions, describeFate, describeValues } from './hover-text.js';
+import { code, describeDefinitions, describeWinsAndLosses, describeValues } from './hover-text.js';
 import { lacksAnsible, type OpenEnvironment, type ProjectView } from './open-environment.js';
-import { findPlaces } from './places-of-file.js';
-import { listSightings, type Sighting } from './sightings.js';
-import { findVariableAt, listSources, type VariableAt } from './variable-at.js';
+import { seeVariable } from './sightings.js';
+import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
 
 export interface ProjectHover {
   readonly span: Span;
@@ -18,43 +17,11 @@ export interface ProjectHover {
 /** The others are only named. */
 const maxEnvironments = 3;
 
-/** Undefined for a file that cannot be read, or is encrypted on disk. */
-export function readDocument({ project }: ProjectView, path: string): Source | undefined {
-  return project.files.readIf(path, (text) => !text.startsWith('$ANSIBLE_VAULT'));
-}
-
-/** The variable at an offset, as the first view sees it that knows one there. */
-export function locateVariable(
-  views: readonly ProjectView[],
-  path: string,
-  offsetIn: (source: Source) => number,
-): { readonly view: ProjectView; readonly variable: VariableAt } | undefined {
-  for (const view of views) {
-    const source = readDocument(view, path);
-    const variable = source && findVariableAt(view, source, offsetIn(source));
-    if (variable !== undefined) return { view, variable };
-  }
-  return undefined;
-}
-
-export async function seeVariable(
-  opened: OpenEnvironment,
-  variable: VariableAt,
-): Promise<{ readonly sightings: readonly Sighting[]; readonly isCutShort: boolean }> {
-  const { keys, span } = variable;
-  const places = findPlaces(opened, span.source, variable);
-  return {
-    sightings: await listSightings(opened, places, keys, span),
-    isCutShort: places.isCutShort,
-  };
-}
-
 export async function hoverInProject(
   views: readonly ProjectView[],
-  path: string,
-  offsetIn: (source: Source) => number,
+  cursor: Cursor,
 ): Promise<ProjectHover | undefined> {
-  const { view, variable } = locateVariable(views, path, offsetIn) ?? {};
+  const { view, variable } = locateVariable(views, cursor) ?? {};
   if (view === undefined || variable === undefined) return undefined;
   const parts: { readonly name: string; readonly text: string }[] = [];
   const notes = new Set<string>();
@@ -90,7 +57,9 @@ async function describeIn(opened: OpenEnvironment, variable: VariableAt): Promis
     system.realPath(source.path) === system.realPath(definition.span.source.path) &&
     Math.min(variable.start, definition.span.start) <= start &&
     start <= definition.span.end;
-  const text = definition ? describeFate(sightings, keys, isHere) : describeValues(sightings, keys);
+  const text = definition
+    ? describeWinsAndLosses(sightings, keys, isHere)
+    : describeValues(sightings, keys);
   return isCutShort && text !== '' ? `${text}\n\nMore tasks read it than were looked at.` : text;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Lints the workspace whenever it is asked to. A large project takes seconds, so this runs in a thread of its own.
+ * Lints the workspace whenever it has changed. A large project takes seconds, so this runs in a thread of its own.
  * Loads late: that thread starts from this file.
  */
 import { nodeSystem, type System } from '../../base/platform/system.js';
@@ -8,6 +8,7 @@ import { lintWorkspace, type WorkspaceFindings } from './lint-workspace.js';
 import {
   openWorkspace,
   type FileChange,
+  type Snapshot,
   type Workspace,
   type WorkspaceSettings,
 } from './workspace.js';
@@ -16,8 +17,6 @@ export interface LintRequest {
   /** Set if it starts again. */
   readonly settings: WorkspaceSettings | undefined;
   readonly changes: readonly FileChange[];
-  /** True to look for changes on disk, and to lint only if there are any. */
-  readonly isPoll: boolean;
 }
 
 /** Has neither if nothing has changed. */
@@ -29,12 +28,16 @@ export interface LintAnswer {
 
 export function openLinter(system: System): (request: LintRequest) => Promise<LintAnswer> {
   let workspace: Workspace | undefined;
-  return async ({ settings, changes, isPoll }) => {
+  let linted: Snapshot['analysis'] | undefined;
+  return async ({ settings, changes }) => {
     try {
       if (settings !== undefined) workspace = openWorkspace(system, settings);
       for (const change of changes) workspace?.change(change);
-      if (workspace === undefined || (isPoll && !workspace.poll())) return {};
-      return { findings: await lintWorkspace(await workspace.snapshot()) };
+      workspace?.poll();
+      const snapshot = await workspace?.snapshot();
+      if (snapshot === undefined || snapshot.analysis === linted) return {};
+      linted = snapshot.analysis;
+      return { findings: await lintWorkspace(snapshot) };
     } catch (error) {
       return { crash: crashText(error, system.env) };
     }

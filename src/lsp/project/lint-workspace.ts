@@ -1,14 +1,20 @@
-/** The findings of `lint` in all projects of the workspace. Those of a typed inventory alone are left to its session. */
+/** The findings of `lint` in all projects of the workspace. */
+import { isMixed } from '../../ansible/environments/environment.js';
 import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
+import { withoutPlainSecrets } from '../../base/diagnostics/conceal-plain.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { isNowhere, spanOf } from '../../base/source/source.js';
+import { isNowhere, spanOf, type Span } from '../../base/source/source.js';
+import { adaptRules } from '../../tools/lint/adapt-rules.js';
 import { lintUnconverted, lintWithoutHosts } from '../../tools/lint/lint-project.js';
 import { findingsWithAdopted } from '../../tools/lint/lint.js';
 import { lintOptionsFor } from '../../tools/lint/neighbours.js';
+import { describeOtherSources } from '../../tools/lint/other-sources.js';
 import { openLintedProject, openProjectRules } from '../../tools/lint/plays/open-project.js';
 import { reconcileReports, type EnvironmentFindings } from '../../tools/lint/reconcile-reports.js';
-import { isOfProject } from '../../tools/lint/run-rules.js';
 import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
+import type { QuickFix } from '../actions/edits.js';
+import { removalsFor } from '../actions/lint-fixes.js';
+import { maxFindings } from '../session/linting.js';
 import {
   lacksAnsible,
   openEnvironment,
@@ -17,13 +23,22 @@ import {
 } from './open-environment.js';
 import type { Snapshot } from './workspace.js';
 
+export interface ProjectFinding extends Diagnostic {
+  /** What `lint --fix` would do. */
+  readonly removals: readonly QuickFix[];
+}
+
 export interface WorkspaceFindings {
-  readonly diagnostics: readonly Diagnostic[];
+  readonly findings: readonly ProjectFinding[];
+  /** The files of the typed inventories that were linted. */
+  readonly typedFiles: readonly string[];
   readonly lacksAnsible: boolean;
 }
 
-/** More are of no use in an editor. */
-const maxFindings = 1000;
+interface Report extends EnvironmentFindings {
+  readonly typedFiles?: readonly string[];
+  readonly listRemovals?: (diagnostic: Diagnostic) => readonly QuickFix[];
+}
 
 export async function lintWorkspace({
   analysis,
@@ -31,74 +46,103 @@ export async function lintWorkspace({
   settings,
 }: Snapshot): Promise<WorkspaceFindings> {
   const { files } = analysis;
-  const reports: EnvironmentFindings[] = [];
+  const reports: Report[] = [];
   let isMissing = false;
   for (const environment of chosen) {
     const opened = await openEnvironment(analysis, environment);
-    if (opened.inventory.format !== 'typed' && lacksAnsible(opened)) isMissing = true;
-    else reports.push(lintEnvironment(opened));
+    isMissing ||= lacksAnsible(opened);
+    if (opened.inventory.format === 'typed') reports.push(lintTyped(opened));
+    else if (!lacksAnsible(opened)) reports.push(lintOthers(opened));
   }
   const choice = { playbooks: [], playbookDir: undefined };
-  const all =
-    reports.length === 0
-      ? settings.folders.flatMap((folder) => lintWithoutHosts(files, folder, choice))
-      : reconcileReports(files.system, reports).flatMap(({ diagnostics }) => diagnostics);
-  const placed = mostSeriousFirst(all.filter(({ span }) => !isNowhere(span)));
-  return { diagnostics: placed.slice(0, maxFindings).map(withoutNodes), lacksAnsible: isMissing };
+  if (reports.length === 0)
+    for (const file of settings.folders)
+      reports.push({ file, diagnostics: lintWithoutHosts(files, file, choice) });
+  const all = reconcileReports(files.system, reports).flatMap(({ diagnostics, listRemovals }) =>
+    diagnostics
+      .filter(({ span }) => !isNowhere(span))
+      .map((diagnostic) => ({ ...diagnostic, list: () => listRemovals?.(diagnostic) ?? [] })),
+  );
+  const distinct = new Map(all.map((finding) => [identify(finding), finding]));
+  return {
+    findings: mostSeriousFirst([...distinct.values()])
+      .slice(0, maxFindings)
+      .flatMap((finding) =>
+        withoutPlainSecrets([finding]).map((own) => toFinding(own, finding.list())),
+      ),
+    typedFiles: reports.flatMap(({ typedFiles = [] }) => typedFiles),
+    lacksAnsible: isMissing,
+  };
 }
 
-function lintEnvironment(opened: OpenEnvironment): EnvironmentFindings {
-  const { environment, inventory, resolved, diagnostics: read, playbookDir } = opened;
-  const { files, isSound, format, path } = inventory;
-  const choice = { playbooks: [], playbookDir };
-  const describe = (diagnostics: readonly Diagnostic[], seen = inventory): EnvironmentFindings => ({
-    file: environment.name,
-    diagnostics,
-    varsFiles: [...seen.varsFiles.keys()],
+function identify({ code, message, span: { source, start } }: Diagnostic): string {
+  return [code, start, source.path, message].join('\n');
+}
+
+function lintOthers({
+  environment,
+  inventory,
+  resolved,
+  diagnostics,
+  playbookDir,
+}: OpenEnvironment): Report {
+  const project = openLintedProject(inventory.files, environment.sources, {
+    playbooks: [],
+    playbookDir,
   });
-  if (format !== 'typed') {
-    const project = openLintedProject(files, environment.sources, choice);
-    return describe(
-      sortDiagnostics(
-        inventory,
-        isSound ? lintUnconverted(inventory, resolved, project, read) : read,
-      ),
-    );
-  }
+  const findings = inventory.isSound
+    ? lintUnconverted(inventory, resolved, project, diagnostics)
+    : diagnostics;
+  return {
+    file: environment.name,
+    diagnostics: sortDiagnostics(inventory, findings),
+    varsFiles: [...inventory.varsFiles.keys()],
+  };
+}
+
+/** The errors of a typed inventory are left to its session, which has them sooner. */
+function lintTyped({ environment, inventory, diagnostics, playbookDir }: OpenEnvironment): Report {
+  const { files, path } = inventory;
   const resolution = validateTyped(files, path);
-  const rules = openProjectRules(files, [path], choice);
-  const project = { ...rules, openInputs: () => rules.openInputs(resolution, inventory) };
-  const own = new Set(resolution.loaded.workspace.documents.map(({ source }) => source.path));
-  const options = { ...lintOptionsFor(files.system, resolution, []), project };
-  const findings = resolution.valid ? findingsWithAdopted(resolution, options) : [];
-  return describe(
-    findings
-      .map(({ diagnostic }) => diagnostic)
-      .filter(({ code, span }) => isOfProject(code) || !own.has(span.source.path)),
+  if (!resolution.valid) return { file: environment.name, diagnostics: [] };
+  const own = new Set([...resolution.diagnostics, ...inventory.unreadSources]);
+  const ofMerging = {
+    value: inventory,
+    diagnostics: diagnostics.filter((other) => !own.has(other)),
+  };
+  const others = isMixed(environment) ? describeOtherSources(ofMerging, environment) : undefined;
+  const { project, list } = adaptRules(
+    openProjectRules(files, [path], { playbooks: [], playbookDir }),
+    others,
   );
+  const findings = findingsWithAdopted(resolution, {
+    ...lintOptionsFor(files.system, resolution, []),
+    project,
+  });
+  return {
+    file: environment.name,
+    diagnostics: [...findings.map(({ diagnostic }) => diagnostic), ...(others?.gaps ?? [])],
+    varsFiles: list(),
+    typedFiles: resolution.loaded.workspace.documents.map(({ source }) => source.path),
+    listRemovals: (diagnostic) => removalsFor(diagnostic, { resolution }, findings),
+  };
 }
 
 /** A span may be a syntax node with all that is below it, and another thread gets a copy. */
-function withoutNodes({
-  code,
-  severity,
-  message,
-  help,
-  span,
-  related,
-  suggestions = [],
-}: Diagnostic): Diagnostic {
-  const own = <T extends Pick<Diagnostic, 'span'>>(part: T): T => ({
+function toFinding(diagnostic: Diagnostic, removals: readonly QuickFix[]): ProjectFinding {
+  const { code, severity, message, help, span, related, suggestions = [] } = diagnostic;
+  const plain = <T extends { readonly span: Span }>(part: T): T => ({
     ...part,
     span: spanOf(part.span),
   });
-  return own({
+  return plain({
     code,
     severity,
     message,
-    ...(help && { help }),
+    ...(help !== undefined && { help }),
     span,
-    related: related.map(own),
-    suggestions: suggestions.map(own),
+    related: related.map(plain),
+    suggestions: suggestions.map(plain),
+    removals,
   });
 }

@@ -45,8 +45,13 @@ export function isOfInventory({ inventory }: OpenEnvironment, { path }: Source):
   );
 }
 
-/** With `variable`, only the steps that read it there. If it is set there, all that read it. */
-export function findPlaces(opened: OpenEnvironment, source: Source, variable?: VariableAt): Places {
+/** At a variable, only the steps that read it there, or if it is set there, all that read it. At an offset, only its play. */
+export function findPlaces(
+  opened: OpenEnvironment,
+  source: Source,
+  at?: VariableAt | number,
+): Places {
+  const variable = typeof at === 'number' ? undefined : at;
   const { inventory, resolved } = opened;
   const project = opened.project();
   const plays = openPlays(project, inventory, resolved);
@@ -69,7 +74,7 @@ export function findPlaces(opened: OpenEnvironment, source: Source, variable?: V
   const owners = isOwn ? listOwners(shown, source, variable, project) : [];
   if (owners.length > 0) hostsByStep.set(undefined, [...owners]);
   const isEverywhere = owners.length > 0 && variable?.definition !== undefined;
-  const listSteps = stepLister(source, use, variable, isEverywhere);
+  const listSteps = stepLister(source, use, at, isEverywhere);
   let isCutShort = false;
   for (const play of isEverywhere ? project.plays : (use?.users.filter(isPlay) ?? []))
     for (const host of isEverywhere ? owners : shown.hosts) {
@@ -120,9 +125,10 @@ function listOwners(
 function stepLister(
   source: Source,
   use: FileUse | undefined,
-  variable: VariableAt | undefined,
+  at: VariableAt | number | undefined,
   needsReader: boolean,
 ): (run: Run, play: Play) => readonly Step[] {
+  const [variable, offset] = typeof at === 'number' ? [undefined, at] : [at, at?.start];
   const isInRole = (step: Pick<Step, 'use'>): boolean =>
     use?.role !== undefined && step.use?.role.path === use.role;
   const starts = once((): StepFilter => ({
@@ -145,9 +151,9 @@ function stepLister(
   };
   return (run, play) => {
     const isOtherPlay =
-      play.node.source === source && variable !== undefined && !isAround(play.node, variable.start);
+      play.node.source === source && offset !== undefined && !isAround(play.node, offset);
     const readers =
-      isOtherPlay && variable.definition?.kind !== 'set_fact' ? [] : listReaders(run, play);
+      isOtherPlay && variable?.definition?.kind !== 'set_fact' ? [] : listReaders(run, play);
     if (readers.length > 0 || needsReader || isOtherPlay) return readers;
     return use?.role === undefined
       ? [startOfPlay(run.project, play)]
@@ -155,6 +161,7 @@ function stepLister(
   };
 }
 
-function isAround({ start, end }: Span, offset: number): boolean {
-  return start <= offset && offset <= end;
+/** A play reaches up to the next one, since what is being typed at its end is not part of its node. */
+export function isAround({ source, start, end }: Span, offset: number): boolean {
+  return start <= offset && !/^ {0,2}- /m.test(source.text.slice(end, offset).replace(/^.*/, ''));
 }

@@ -1,9 +1,9 @@
 /** Keeps the server's workspace, and that of `lint`, in step with the editor. Nothing is read before a file of a project is open. */
 import { once } from '../../base/data/memo.js';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { mayBeOfProject } from './ansible-files.js';
 import { startLinter } from './lint-thread.js';
+import type { WorkspaceFindings } from './lint-workspace.js';
 import { lacksAnsible, openViews, type ProjectView } from './open-environment.js';
 import {
   openWorkspace,
@@ -14,24 +14,33 @@ import {
 } from './workspace.js';
 
 export interface ProjectListener {
-  onFindings(diagnostics: readonly Diagnostic[]): void;
-  /** Called once, unless the settings change. */
-  onMissingAnsible(isTrusted: boolean): void;
+  onFindings(): void;
+  /** Called once, unless the folder of Ansible changes. */
+  onMissingAnsible(): void;
   onCrash(text: string): void;
 }
 
 /** Milliseconds without an edit before `lint` starts. */
 const lintPause = 300;
 
+const noFindings: WorkspaceFindings = { findings: [], typedFiles: [], lacksAnsible: false };
+
 export class Projects {
-  private settings: WorkspaceSettings | undefined;
-  private isLinted = true;
+  /** Those of the last run of `lint`, which may be about older texts. */
+  linted = noFindings;
+  private settings: WorkspaceSettings = {
+    folders: [],
+    isTrusted: false,
+    ansiblePath: '',
+    environment: '',
+    inventory: undefined,
+  };
+  private isLinted = false;
   private workspace: Workspace | undefined;
-  private readonly texts = new Map<string, string>();
   /** The open documents that may belong to a project. */
-  private readonly members = new Set<string>();
-  /** What the linter has not been told; undefined if it has to start again. */
-  private unsent: FileChange[] | undefined;
+  private readonly texts = new Map<string, string>();
+  /** The last change of each file that the linter has not been told; undefined if it has to start again. */
+  private unsent: Map<string, FileChange> | undefined;
   private timer: NodeJS.Timeout | undefined;
   private isBusy = false;
   private hasWarned = false;
@@ -45,62 +54,58 @@ export class Projects {
   configure(settings: WorkspaceSettings, isLinted: boolean): void {
     if (JSON.stringify([settings, isLinted]) === JSON.stringify([this.settings, this.isLinted]))
       return;
-    this.hasWarned &&= settings.ansiblePath === this.settings?.ansiblePath;
+    this.hasWarned &&= settings.ansiblePath === this.settings.ansiblePath;
     [this.settings, this.isLinted, this.workspace, this.unsent] = [
       settings,
       isLinted,
       undefined,
       undefined,
     ];
-    if (!isLinted) this.listener.onFindings([]);
+    this.report(noFindings);
     this.schedule();
   }
 
   change(change: FileChange): void {
     const { path, text, isClosed } = change;
-    if (text !== undefined && !this.members.has(path)) {
-      if (!mayBeOfProject(this.system, path, text)) return;
-      this.members.add(path);
-    }
+    if (text !== undefined && !this.has(path) && !mayBeOfProject(this.system, path, text)) return;
     if (text !== undefined) this.texts.set(path, text);
-    if (isClosed === true && !this.members.delete(path)) return;
-    if (isClosed === true) this.texts.delete(path);
+    if (isClosed === true && !this.texts.delete(path)) return;
     this.workspace?.change(change);
-    // Only the last of several edits counts.
-    if (
-      text !== undefined &&
-      this.unsent?.at(-1)?.path === path &&
-      this.unsent.at(-1)?.text !== undefined
-    )
-      this.unsent.pop();
-    this.unsent?.push(change);
+    const isOnDisk = text === undefined && isClosed !== true;
+    this.unsent?.set(`${String(isOnDisk)} ${path}`, change);
     this.schedule();
   }
 
-  /** For an editor that reports no changes on disk. */
+  /** Looks for changes on disk that the editor has not reported. */
   poll(): void {
     this.workspace?.poll();
-    if (!this.isBusy && this.timer === undefined && this.unsent?.length === 0) void this.lint(true);
+    if (this.timer === undefined && this.unsent !== undefined) void this.lint();
   }
 
   has(path: string): boolean {
-    return this.members.has(path);
+    return this.texts.has(path);
+  }
+
+  /** Undefined unless the file is open. */
+  textOf(path: string): string | undefined {
+    return this.texts.get(path);
   }
 
   snapshot(): Promise<Snapshot> {
-    const { settings = noSettings } = this;
     if (this.workspace === undefined) {
-      this.workspace = openWorkspace(this.system, settings);
+      this.workspace = openWorkspace(this.system, this.settings);
       for (const [path, text] of this.texts) this.workspace.change({ path, text });
     }
     return this.workspace.snapshot();
   }
 
-  /** Without a path, the views of all projects. */
-  async open(path?: string): Promise<readonly ProjectView[]> {
-    const views = await openViews(await this.snapshot(), path);
-    if (views.some(({ opened }) => opened?.inventory.format === 'ansible' && lacksAnsible(opened)))
-      this.warn();
+  /** Without a path, the views of all projects. `edit` gives another state of the files. */
+  async open(
+    path?: string,
+    edit = (snapshot: Snapshot): Snapshot => snapshot,
+  ): Promise<readonly ProjectView[]> {
+    const views = await openViews(edit(await this.snapshot()), path);
+    if (views.some(({ opened }) => opened && lacksAnsible(opened))) this.warn();
     return views;
   }
 
@@ -110,45 +115,41 @@ export class Projects {
   }
 
   private warn(): void {
-    if (!this.hasWarned) this.listener.onMissingAnsible(this.settings?.isTrusted === true);
+    if (!this.hasWarned) this.listener.onMissingAnsible();
     this.hasWarned = true;
+  }
+
+  private report(findings: WorkspaceFindings): void {
+    if (findings === this.linted) return;
+    this.linted = findings;
+    this.listener.onFindings();
+    if (findings.lacksAnsible) this.warn();
   }
 
   private schedule(): void {
     clearTimeout(this.timer);
     this.timer = undefined;
-    if (!this.isLinted || this.settings === undefined || (this.members.size === 0 && !this.unsent))
-      return;
+    if (!this.isLinted || (this.texts.size === 0 && this.unsent === undefined)) return;
     this.timer = setTimeout(() => {
       this.timer = undefined;
-      if (!this.isBusy) void this.lint(false);
+      void this.lint();
     }, lintPause).unref();
   }
 
-  private async lint(isPoll: boolean): Promise<void> {
-    const { unsent } = this;
-    const changes = unsent ?? [...this.texts].map(([path, text]) => ({ path, text }));
-    [this.unsent, this.isBusy] = [[], true];
-    const answer = await this.linter()({
-      settings: unsent ? undefined : this.settings,
-      changes,
-      isPoll,
-    });
+  private async lint(): Promise<void> {
+    if (this.isBusy || !this.isLinted) return;
+    const { unsent, settings } = this;
+    const changes = unsent
+      ? [...unsent.values()]
+      : [...this.texts].map(([path, text]) => ({ path, text }));
+    const next = new Map<string, FileChange>();
+    [this.unsent, this.isBusy] = [next, true];
+    const answer = await this.linter()({ settings: unsent ? undefined : settings, changes });
     this.isBusy = false;
+    const isCurrent = this.unsent === next;
     if (answer === undefined) this.unsent = undefined;
     if (answer?.crash !== undefined) this.listener.onCrash(answer.crash);
-    if (answer?.findings?.lacksAnsible === true) this.warn();
-    // Findings about an older text would be in the wrong places.
-    if (this.unsent?.length !== 0) this.schedule();
-    else if (answer?.findings && this.isLinted)
-      this.listener.onFindings(answer.findings.diagnostics);
+    if (answer?.findings && isCurrent) this.report(answer.findings);
+    if (answer === undefined || !isCurrent || next.size > 0) this.schedule();
   }
 }
-
-const noSettings: WorkspaceSettings = {
-  folders: [],
-  isTrusted: false,
-  ansiblePath: '',
-  environment: '',
-  inventory: undefined,
-};

@@ -25,7 +25,8 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import type { OpenEnvironment } from './open-environment.js';
-import type { Places } from './places-of-file.js';
+import { findPlaces, type Places } from './places-of-file.js';
+import type { VariableAt } from './variable-at.js';
 
 /** Where a value comes from. Hosts with the same layers share one. */
 export interface Origin {
@@ -59,6 +60,19 @@ const noKeyring: Keyring = {
   encrypt: () => Promise.reject(new Error('the server encrypts nothing')),
   decrypt: () => Promise.reject(new Error('the server decrypts nothing')),
 };
+
+/** In the steps that read a variable at its place; for a definition, in all that read it. */
+export async function seeVariable(
+  opened: OpenEnvironment,
+  variable: VariableAt,
+): Promise<{ readonly sightings: readonly Sighting[]; readonly isCutShort: boolean }> {
+  const { keys, span } = variable;
+  const places = findPlaces(opened, span.source, variable);
+  return {
+    sightings: await listSightings(opened, places, keys, span),
+    isCutShort: places.isCutShort,
+  };
+}
 
 export function listSightings(
   { inventory, playbookDir }: OpenEnvironment,

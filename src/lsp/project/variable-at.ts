@@ -2,6 +2,7 @@
 import { findDefinitions, type Definition } from '../../ansible/analysis/definitions.js';
 import { readsIn, readsInTemplate } from '../../ansible/playbooks/file-reads.js';
 import { isTemplateFile } from '../../ansible/playbooks/reads.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -19,6 +20,16 @@ export interface VariableAt {
   readonly definition?: Definition;
   /** True if it is read from `hostvars`, which lacks the variables of plays. */
   readonly isFromHostvars?: boolean;
+}
+
+export interface Cursor {
+  readonly path: string;
+  readonly offsetIn: (source: Source) => number;
+}
+
+/** Undefined for a file that cannot be read, or is encrypted on disk. */
+export function readDocument({ project }: ProjectView, path: string): Source | undefined {
+  return project.files.readIf(path, (text) => !isVaultText(text));
 }
 
 export function listSources({ opened }: ProjectView): readonly Source[] {
@@ -42,7 +53,7 @@ export function wordAt(source: Source, offset: number, letter = /\w/): Span {
 }
 
 /** The words of a path such as `db['main'].port` that ends at `end`, each with its start. */
-export function listChain(text: string, end: number): readonly (readonly [string, number])[] {
+function listChain(text: string, end: number): readonly (readonly [string, number])[] {
   const from = Math.max(0, end - maxLength);
   const chain = /(?<!\w)\w+(?:\.\w+|\[\\?["']\w+\\?["']\])*(?:\[\\?["']\w+)?$/.exec(
     text.slice(from, end),
@@ -51,15 +62,20 @@ export function listChain(text: string, end: number): readonly (readonly [string
   return Array.from(chain?.[0].matchAll(/\w+/g) ?? [], (match) => [match[0], start + match.index]);
 }
 
-export function findVariableAt(
-  view: ProjectView,
-  source: Source,
-  offset: number,
-): VariableAt | undefined {
-  const span = wordAt(source, offset);
-  if (span.start === span.end) return undefined;
-  const root = parseDocument(view, source);
-  return findRead(span, root) ?? findSet(view, span, root);
+/** As the first view sees it that knows a variable there. */
+export function locateVariable(
+  views: readonly ProjectView[],
+  { path, offsetIn }: Cursor,
+): { readonly view: ProjectView; readonly variable: VariableAt } | undefined {
+  for (const view of views) {
+    const source = readDocument(view, path);
+    const span = source && wordAt(source, offsetIn(source));
+    if (span === undefined || span.start === span.end) continue;
+    const root = parseDocument(view, span.source);
+    const variable = findRead(span, root) ?? findSet(view, span, root);
+    if (variable !== undefined) return { view, variable };
+  }
+  return undefined;
 }
 
 function findRead(span: Span, root: Node | undefined): VariableAt | undefined {

@@ -8,6 +8,7 @@ import { describeEnvironment, type Environment } from '../../ansible/environment
 import { findKind } from '../../ansible/files/file-kind.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { observeDisk } from '../session/observe-disk.js';
 
 export interface WorkspaceSettings {
@@ -22,7 +23,7 @@ export interface WorkspaceSettings {
   readonly inventory: string | undefined;
 }
 
-/** With a text, an unsaved edit. Without one, the disk has changed, or the document was closed. */
+/** With a text, an unsaved edit. Without one, the disk may have changed, or the document was closed. */
 export interface FileChange {
   readonly path: string;
   readonly text?: string;
@@ -44,13 +45,16 @@ export interface Snapshot {
 
 export interface Workspace {
   change(change: FileChange): void;
-  /** Looks for changes on disk that the editor has not reported. True if there are any. */
-  poll(): boolean;
+  /** Looks for changes on disk that the editor has not reported. A large project needs several calls. */
+  poll(): void;
   snapshot(): Promise<Snapshot>;
 }
 
 /** After more changes on disk, as from a checkout, it is quicker to start again. */
 const maxChanges = 30;
+
+/** Keeps a poll to a few milliseconds. */
+const pathsPerPoll = 400;
 
 export function openWorkspace(machine: System, settings: WorkspaceSettings): Workspace {
   const disk = observeDisk(confine(machine, settings));
@@ -61,6 +65,10 @@ export function openWorkspace(machine: System, settings: WorkspaceSettings): Wor
   ];
   let analysis = openAnalysis(disk.system);
   let environments: Promise<readonly NamedEnvironment[]> | undefined;
+  let unpolled: string[] = [];
+  const lookAt = (paths: readonly string[]): void => {
+    for (const path of disk.changedAmong(paths)) saved.add(path);
+  };
   const catchUp = (): void => {
     if ([...saved].some((path) => !isOnlyContent(path))) environments = undefined;
     if (saved.size > maxChanges) analysis = openAnalysis(disk.system);
@@ -77,14 +85,16 @@ export function openWorkspace(machine: System, settings: WorkspaceSettings): Wor
   };
   return {
     change({ path, text, isClosed }) {
+      if (text === undefined) lookAt(pathAndParents(path));
+      else edited.add(path);
       if (text !== undefined) buffers.set(path, text);
-      if (isClosed === true) buffers.delete(path);
-      (text === undefined ? saved : edited).add(path);
+      if (isClosed === true && buffers.delete(path)) analysis = analysis.change(path);
     },
     poll() {
-      const paths = disk.changedAmong(disk.listPaths());
-      for (const path of paths) saved.add(path);
-      return paths.length > 0;
+      if (unpolled.length === 0) unpolled = [...disk.listPaths()];
+      lookAt(unpolled.splice(-pathsPerPoll));
+      // One change, as from a checkout, seldom comes alone.
+      if (saved.size > 0) lookAt(disk.listPaths());
     },
     async snapshot() {
       catchUp();

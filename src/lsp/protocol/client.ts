@@ -2,7 +2,9 @@
 import {
   CodeLensRefreshRequest,
   DidChangeConfigurationNotification,
+  MessageType,
   ResponseError,
+  ShowMessageNotification,
   WorkDoneProgress,
   WorkDoneProgressCreateRequest,
   type ClientCapabilities,
@@ -26,6 +28,8 @@ import {
 export class Client {
   capabilities: ClientCapabilities = {};
   settings: Settings = defaultSettings;
+  /** False if the user does not trust the workspace, so that no program may be started. */
+  isTrusted = true;
   /** The settings from `initializationOptions`, which the configuration overrides. */
   private initialSettings = defaultSettings;
   private commands: readonly unknown[] = [];
@@ -40,6 +44,7 @@ export class Client {
     const options: unknown = params.initializationOptions;
     const commands = propertyOf(options, 'commands');
     this.capabilities = params.capabilities;
+    this.isTrusted = propertyOf(options, 'isTrusted') !== false;
     this.commands = Array.isArray(commands) ? commands : [];
     this.settings = this.initialSettings = this.settingsFrom(options);
   }
@@ -89,6 +94,16 @@ export class Client {
   log(level: LogLevel, message: string): void {
     if (logLevels.indexOf(level) <= logLevels.indexOf(this.settings.logLevel))
       this.connection.console[level === 'debug' ? 'log' : level](message);
+  }
+
+  /** Shows a message that needs no answer. */
+  warn(message: string): void {
+    this.inBackground(
+      this.connection.sendNotification(ShowMessageNotification.type, {
+        type: MessageType.Warning,
+        message,
+      }),
+    );
   }
 
   /** Logs an unexpected exception without its message, which may quote a secret. */

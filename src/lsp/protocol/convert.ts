@@ -68,6 +68,12 @@ export function toLocation(span: Span, uris: Uris): Location {
   return { uri: uris.uriOf(span.source.path), range: rangeOf(span) };
 }
 
+/** Each place once, in the order in which they first occur. */
+export function toLocations(spans: readonly Span[], uris: Uris): Location[] {
+  const distinct = new Map(spans.map((span) => [`${span.start} ${span.source.path}`, span]));
+  return [...distinct.values()].map((span) => toLocation(span, uris));
+}
+
 export function toWorkspaceEdit(edits: readonly Edit[], paths: Uris): WorkspaceEdit {
   const changes: Record<string, TextEdit[]> = {};
   for (const { span, text } of edits)
@@ -122,13 +128,13 @@ const outlineKinds: Readonly<Record<NameKind, OutlineSymbol['kind']>> = {
 };
 
 export function toWorkspaceSymbol(
-  { name, kind, span, inventory }: WorkspaceName,
+  { name, kind, span, owner }: WorkspaceName,
   uris: Uris,
 ): SymbolInformation {
   return {
     name,
     kind: symbolKinds[outlineKinds[kind]],
     location: toLocation(span, uris),
-    containerName: `${kind} in ${inventory}`,
+    containerName: `${kind} in ${owner}`,
   };
 }

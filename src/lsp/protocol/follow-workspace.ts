@@ -1,16 +1,18 @@
-/** Keeps a session in sync with the editor's folders and settings, and with files on disk. */
+/** Keeps the session and the projects in sync with the editor's folders and settings, and with files on disk. */
 import { resolve } from 'node:path';
 import { DidChangeWatchedFilesNotification, type Connection } from 'vscode-languageserver/node';
 import type { Client } from './client.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { ObservedDisk } from '../session/observe-disk.js';
 import type { Paths } from './paths.js';
+import type { Projects } from '../project/projects.js';
 import type { Session } from '../session/session.js';
 
 export interface WorkspaceContext {
   readonly connection: Connection;
   readonly client: Client;
   readonly session: Session;
+  readonly projects: Projects;
   readonly paths: Paths;
   readonly disk: ObservedDisk;
   /** The inventory given on the command line. The editor setting overrides it. */
@@ -33,15 +35,29 @@ export function followWorkspace(workspace: WorkspaceContext): void {
   });
 }
 
-function applySettings({ client, session, paths, disk, inventory }: WorkspaceContext): void {
+function applySettings({
+  client,
+  session,
+  projects,
+  paths,
+  disk,
+  inventory,
+}: WorkspaceContext): void {
   const { settings } = client;
   const path = settings.inventory === '' ? inventory : resolve(paths.home(), settings.inventory);
   if (path !== undefined && disk.system.kindOf(path) === undefined)
     client.log('error', `inventoryScript.inventory: ${path} does not exist`);
   session.configure({ inventory: path, lint: settings.lint });
+  const { environment, ansiblePath } = settings;
+  const { isTrusted } = client;
+  projects.configure(
+    { folders: session.folders(), isTrusted, ansiblePath, environment, inventory: path },
+    settings.lint,
+  );
 }
 
-function followFolders({ connection, client, session, paths, onChange }: WorkspaceContext): void {
+function followFolders(workspace: WorkspaceContext): void {
+  const { connection, client, session, paths, onChange } = workspace;
   if (client.capabilities.workspace?.workspaceFolders !== true) return;
   connection.workspace.onDidChangeWorkspaceFolders(({ added, removed }) => {
     const removedFolders = new Set(removed.map(({ uri }) => paths.folderOf(uri)));
@@ -49,6 +65,7 @@ function followFolders({ connection, client, session, paths, onChange }: Workspa
       ...session.folders().filter((folder) => !removedFolders.has(folder)),
       ...added.flatMap(({ uri }) => paths.folderOf(uri) ?? []),
     ]);
+    applySettings(workspace);
     onChange();
   });
 }
@@ -61,6 +78,7 @@ function followFiles({
   connection,
   client,
   session,
+  projects,
   paths,
   disk,
   onChange,
@@ -72,14 +90,17 @@ function followFiles({
     onChange();
   };
   connection.onDidChangeWatchedFiles(({ changes }) => {
-    touch(changes.flatMap(({ uri }) => paths.pathOf(uri) ?? []));
+    const changedPaths = changes.flatMap(({ uri }) => paths.pathOf(uri) ?? []);
+    for (const path of changedPaths) projects.change({ path });
+    const dependencies = new Set(session.dependencies());
+    touch(changedPaths.filter((path) => /\.ya?ml$/.test(path) || dependencies.has(path)));
   });
   let isWatching = false;
   if (client.capabilities.workspace?.didChangeWatchedFiles?.dynamicRegistration === true)
     client.inBackground(
       connection.client
         .register(DidChangeWatchedFilesNotification.type, {
-          watchers: [{ globPattern: '**/*.{yaml,yml}' }],
+          watchers: [{ globPattern: '**/*' }],
         })
         .then(() => (isWatching = true)),
     );
@@ -90,11 +111,13 @@ function followFiles({
   const timer = setInterval(() => {
     try {
       touch(disk.changedAmong(session.dependencies().filter((path) => !isWatched(path))));
+      projects.poll();
     } catch (error) {
       client.logCrash(error);
     }
   }, pollMilliseconds).unref();
   connection.onShutdown(() => {
     clearInterval(timer);
+    projects.stop();
   });
 }

@@ -8,9 +8,14 @@ import {
   type ServerCapabilities,
 } from 'vscode-languageserver/node';
 import type { RequestContext } from './request-context.js';
-import { toDiagnostic, toWorkspaceEdit } from './convert.js';
+import { withoutPlainSecrets } from '../../base/diagnostics/conceal-plain.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Span } from '../../base/source/source.js';
+import { toDiagnostic, toWorkspaceEdit, type Uris } from './convert.js';
+import { isReplaced } from './publish-diagnostics.js';
+import type { QuickFix } from '../actions/edits.js';
 import { fixAll } from '../actions/fix-all.js';
-import { fixesFor } from '../actions/fixes.js';
+import { fixesFor, suggestionFixes } from '../actions/fixes.js';
 import { removalsFor, ignoreFixesFor } from '../actions/lint-fixes.js';
 import { unitOffset } from './positions.js';
 import type { LocatedDocument } from '../session/session.js';
@@ -30,7 +35,10 @@ export function serveActions(connection: Connection, requestContext: RequestCont
     const actions =
       isRequested(CodeActionKind.QuickFix) === false
         ? []
-        : locatedFiles.flatMap((located) => quickFixes(requestContext, located, range));
+        : [
+            ...projectFixes(requestContext, textDocument.uri, range),
+            ...locatedFiles.flatMap((located) => quickFixes(requestContext, located, range)),
+          ];
     // "Fix all" revalidates the inventory, which is too slow to do on every cursor move.
     const wantsAll = isRequested(fixAllKind) ?? triggerKind === CodeActionTriggerKind.Invoked;
     const edits = wantsAll ? fixAll(session(), locatedFiles) : [];
@@ -50,27 +58,55 @@ export function serveActions(connection: Connection, requestContext: RequestCont
 }
 
 function quickFixes(
-  { session, paths }: RequestContext,
+  { session, projects, paths }: RequestContext,
   { analysis, draft: { source } }: LocatedDocument,
   range: Range,
 ): CodeAction[] {
-  const [start, end] = [unitOffset(source, range.start), unitOffset(source, range.end)];
   const findings = session().findings(analysis);
   return [...analysis.resolution.diagnostics, ...findings.map(({ diagnostic }) => diagnostic)]
-    .filter(
-      ({ span }) => span.source.path === source.path && span.start <= end && span.end >= start,
-    )
+    .filter(({ span }) => span.source.path === source.path && overlaps(span, range))
+    .filter((diagnostic) => !isReplaced(projects, diagnostic))
     .flatMap((diagnostic) =>
-      [
+      toActions(diagnostic, paths, [
         ...fixesFor(diagnostic, analysis, session().analyses()),
         ...removalsFor(diagnostic, analysis, findings),
-        ...ignoreFixesFor(diagnostic),
-      ].map(({ title, edits, isPreferred }) => ({
-        title,
-        kind: CodeActionKind.QuickFix,
-        isPreferred,
-        diagnostics: [toDiagnostic(diagnostic, paths)],
-        edit: toWorkspaceEdit(edits, paths),
-      })),
+      ]),
     );
+}
+
+/** A finding has no fixes while it is about an older text. */
+function projectFixes(
+  { session, projects, paths }: RequestContext,
+  uri: string,
+  range: Range,
+): CodeAction[] {
+  const path = paths.pathOf(uri);
+  const isCurrent = ({ span: { source } }: Pick<Diagnostic, 'span'>): boolean =>
+    (projects.textOf(session().nameOf(source.path)) ?? source.text) === source.text;
+  return projects.linted.findings
+    .filter(({ span }) => session().nameOf(span.source.path) === path && overlaps(span, range))
+    .filter(isCurrent)
+    .flatMap((finding) =>
+      toActions(
+        finding,
+        paths,
+        [...suggestionFixes(finding), ...finding.removals].filter(({ edits }) =>
+          edits.every(isCurrent),
+        ),
+      ),
+    );
+}
+
+function overlaps({ source, start, end }: Span, range: Range): boolean {
+  return start <= unitOffset(source, range.end) && end >= unitOffset(source, range.start);
+}
+
+function toActions(diagnostic: Diagnostic, paths: Uris, fixes: readonly QuickFix[]): CodeAction[] {
+  return [...fixes, ...ignoreFixesFor(diagnostic)].map(({ title, edits, isPreferred }) => ({
+    title,
+    kind: CodeActionKind.QuickFix,
+    isPreferred,
+    diagnostics: withoutPlainSecrets([diagnostic]).map((own) => toDiagnostic(own, paths)),
+    edit: toWorkspaceEdit(edits, paths),
+  }));
 }

@@ -3,6 +3,7 @@ import {
   InlayHintKind,
   MarkupKind,
   type Connection,
+  type Hover,
   type ServerCapabilities,
 } from 'vscode-languageserver/node';
 import type { System } from '../../base/platform/system.js';
@@ -11,7 +12,11 @@ import type { Span } from '../../base/source/source.js';
 import type { RequestContext } from './request-context.js';
 import { complete } from '../complete/complete.js';
 import { toCompletions } from './completion-items.js';
-import { toLocation, toSymbol } from './convert.js';
+import { askProject } from './ask-project.js';
+import { completeInProject } from '../project/completion.js';
+import { findDefinitionsAt } from '../project/definition.js';
+import { hoverInProject } from '../project/hover.js';
+import { toLocations, toSymbol } from './convert.js';
 import { hoverAt } from '../navigate/hover.js';
 import { definitionsAt, linksIn } from '../navigate/navigate.js';
 import { hintsIn, outlineOf } from '../navigate/outline.js';
@@ -42,24 +47,16 @@ export const capabilities: ServerCapabilities = {
 export function serveFeatures(
   connection: Connection,
   system: System,
-  {
-    session,
-    documents,
-    paths,
-    client,
-  }: Pick<RequestContext, 'session' | 'documents' | 'paths' | 'client'>,
+  context: Omit<RequestContext, 'locateAll' | 'first'>,
 ): void {
   const locateAll = (uri: string): readonly LocatedDocument[] => {
-    const path = paths.pathOf(uri);
-    return path === undefined ? [] : session().locate(path);
+    const path = context.paths.pathOf(uri);
+    return path === undefined ? [] : context.session().locate(path);
   };
   const requestContext: RequestContext = {
+    ...context,
     locateAll,
     first: (uri) => locateAll(uri)[0],
-    session,
-    documents,
-    paths,
-    client,
   };
   serveFormatting(connection, requestContext);
   serveCursorRequests(connection, system, requestContext);
@@ -73,21 +70,30 @@ export function serveFeatures(
 function serveCursorRequests(
   connection: Connection,
   system: System,
-  { locateAll, session, documents, paths, client }: RequestContext,
+  requestContext: RequestContext,
 ): void {
-  connection.onCompletion(({ textDocument, position }) => {
+  const { locateAll, session, projects, documents, paths, client } = requestContext;
+  connection.onCompletion(async ({ textDocument, position }) => {
     const path = paths.pathOf(textDocument.uri);
     const document = documents.get(textDocument.uri);
     const [located] = path === undefined ? [] : session().locateCached(path);
-    if (document === undefined || located === undefined) return [];
-    const candidates = complete(
-      { system, located, analyses: session().analyses() },
-      document.getText(),
-      document.offsetAt(position),
-    );
-    return toCompletions(candidates, document, client);
+    if (document === undefined || path === undefined) return [];
+    const [text, offset] = [document.getText(), document.offsetAt(position)];
+    if (located !== undefined)
+      return toCompletions(
+        complete({ system, located, analyses: session().analyses() }, text, offset),
+        document,
+        client,
+      );
+    const candidates = await completeInProject(projects, path, offset);
+    return toCompletions(document.getText() === text ? candidates : [], document, client);
   });
-  connection.onHover(({ textDocument, position }) => {
+  connection.onHover(async (params) => {
+    const { textDocument, position } = params;
+    if (locateAll(textDocument.uri).length === 0) {
+      const hover = await askProject(requestContext, params, hoverInProject);
+      return hover && toHover(hover.text, hover.span);
+    }
     const hovers = locateAll(textDocument.uri).flatMap((locatedFile) => {
       const hover = hoverAt(
         locatedFile,
@@ -104,31 +110,27 @@ function serveCursorRequests(
       texts.size < 2
         ? first?.text
         : hovers.map((hover) => `*${hover.inventory}*\n\n${hover.text}`).join('\n\n---\n\n');
-    return first && value !== undefined
-      ? { contents: { kind: MarkupKind.Markdown, value }, range: rangeOf(first.span) }
-      : undefined;
+    return first && value !== undefined ? toHover(value, first.span) : undefined;
   });
-  connection.onDefinition(({ textDocument, position }) =>
-    distinct(
-      locateAll(textDocument.uri).flatMap((located) =>
-        definitionsAt(
-          system,
-          located,
-          unitOffset(located.draft.source, position),
-          session().analyses(),
-        ),
-      ),
-    ).map((span) => toLocation(span, paths)),
-  );
+  connection.onDefinition(async (params) => {
+    const locatedFiles = locateAll(params.textDocument.uri);
+    const spans =
+      locatedFiles.length === 0
+        ? await askProject(requestContext, params, findDefinitionsAt)
+        : locatedFiles.flatMap((located) =>
+            definitionsAt(
+              system,
+              located,
+              unitOffset(located.draft.source, params.position),
+              session().analyses(),
+            ),
+          );
+    return toLocations(spans ?? [], paths);
+  });
 }
 
-/** Removes duplicate locations. */
-function distinct(spans: readonly Span[]): readonly Span[] {
-  return [
-    ...new Map(
-      spans.map((span) => [`${span.start} ${span.end} ${span.source.path}`, span]),
-    ).values(),
-  ];
+function toHover(value: string, span: Span): Hover {
+  return { contents: { kind: MarkupKind.Markdown, value }, range: rangeOf(span) };
 }
 
 function serveFiles(

@@ -2,22 +2,23 @@
 import {
   DocumentHighlightKind,
   LSPErrorCodes,
-  MessageType,
   ReferencesRequest,
   RenameRequest,
   ResponseError,
-  ShowMessageNotification,
   WorkspaceSymbolRequest,
   type Connection,
   type ServerCapabilities,
   type TextDocumentPositionParams,
   type WorkDoneProgressParams,
 } from 'vscode-languageserver/node';
-import { fail } from '../../base/data/result.js';
-import { shorten } from '../../base/text/shorten.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { formatLocation } from '../../base/source/position.js';
+import { findReferencesAt, listDefinitions } from '../project/definition.js';
+import { listInProjects } from '../project/typed-names.js';
+import { askProject } from './ask-project.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import type { RequestContext } from './request-context.js';
-import { toLocation, toWorkspaceEdit, toWorkspaceSymbol } from './convert.js';
+import { toLocations, toWorkspaceEdit, toWorkspaceSymbol } from './convert.js';
 import { isKeyMention } from '../navigate/mentions.js';
 import { mentionAt, mentionsOf } from '../navigate/navigate.js';
 import { rename, renameableAt } from '../actions/rename.js';
@@ -35,15 +36,24 @@ export const nameCapabilities: ServerCapabilities = {
 };
 
 export function serveNames(connection: Connection, requestContext: RequestContext): void {
-  const { paths } = requestContext;
+  const { paths, projects, client, session } = requestContext;
   connection.onRequest(ReferencesRequest.type, async (params) => {
+    const { includeDeclaration } = params.context;
+    if (requestContext.first(params.textDocument.uri) === undefined) {
+      const spans = await askProject(requestContext, params, (views, cursor) =>
+        findReferencesAt(views, cursor, includeDeclaration),
+      );
+      return toLocations(spans ?? [], paths);
+    }
     const mention = answerAt(requestContext, params, mentionAt);
     if (mention === undefined) return [];
-    return await search(requestContext, params, (inventories) =>
-      mentionsOf(mention, inventories)
-        .filter(({ isDefinition }) => params.context.includeDeclaration || !isDefinition)
-        .map(({ span }) => toLocation(span, paths)),
-    );
+    return await search(requestContext, params, async (inventories) => {
+      const own = mentionsOf(mention, inventories).filter(
+        ({ isDefinition }) => includeDeclaration || !isDefinition,
+      );
+      const others = await listInProjects(projects, mention, inventories, includeDeclaration);
+      return toLocations([...own.map(({ span }) => span), ...others], paths);
+    });
   });
   connection.onDocumentHighlight((params) =>
     answerAt(requestContext, params, (located, offset) => {
@@ -64,30 +74,45 @@ export function serveNames(connection: Connection, requestContext: RequestContex
   });
   connection.onRequest(RenameRequest.type, async (params) => {
     const mention = answerAt(requestContext, params, renameableAt);
-    const renaming =
-      mention === undefined
-        ? fail('there is nothing to rename here')
-        : await search(requestContext, params, (inventories) =>
-            rename(mention, params.newName, inventories, requestContext.session().withOpenTexts()),
-          );
+    if (mention === undefined)
+      return new ResponseError(LSPErrorCodes.RequestFailed, 'there is nothing to rename here');
+    const [renaming, inProjects] = await search(
+      requestContext,
+      params,
+      async (inventories) =>
+        [
+          rename(mention, params.newName, inventories, session().withOpenTexts()),
+          await listInProjects(projects, mention, inventories, true),
+        ] as const,
+    );
     if (!renaming.ok) return new ResponseError(LSPErrorCodes.RequestFailed, renaming.error);
     const { edits, remainingUses } = renaming.value;
-    if (remainingUses.length > 0)
-      await connection.sendNotification(ShowMessageNotification.type, {
-        type: MessageType.Warning,
-        message: `The old name may still be used in ${shorten(remainingUses.join(', '), 400)}.`,
-      });
+    const firstInFiles = [...groupedBy(inProjects, ({ source }) => source.path).values()];
+    const places = [...firstInFiles.map(([span]) => formatLocation(span)), ...remainingUses];
+    if (places.length > 0) client.warn(`The old name may still be used in ${listPlaces(places)}.`);
     return toWorkspaceEdit(edits, paths);
   });
   serveWorkspace(connection, requestContext);
 }
 
+const maxPlaces = 12;
+
+function listPlaces(places: readonly string[]): string {
+  const rest = places.length > maxPlaces ? ` and ${places.length - maxPlaces} more places` : '';
+  return places.slice(0, maxPlaces).join(', ') + rest;
+}
+
 function serveWorkspace(connection: Connection, requestContext: RequestContext): void {
-  const { paths, locateAll, session } = requestContext;
+  const { paths, locateAll, session, projects } = requestContext;
   connection.onRequest(WorkspaceSymbolRequest.type, (params) =>
-    search(requestContext, params, (inventories) =>
-      workspaceSymbols(params.query, inventories).map((name) => toWorkspaceSymbol(name, paths)),
+    search(requestContext, params, async (inventories) =>
+      workspaceSymbols(params.query, inventories, listDefinitions(await projects.open())).map(
+        (name) => toWorkspaceSymbol(name, paths),
+      ),
     ),
+  );
+  connection.onRequest('inventoryScript/environments', async () =>
+    (await projects.snapshot()).all.map(({ name }) => name),
   );
   connection.onRequest('inventoryScript/inventories', (params: unknown) => {
     const uri = propertyOf(params, 'uri');
@@ -116,7 +141,7 @@ function answerAt<T>(
 function search<T>(
   { client, session }: RequestContext,
   { workDoneToken }: WorkDoneProgressParams,
-  feature: (inventories: readonly InventoryIndex[]) => T,
+  feature: (inventories: readonly InventoryIndex[]) => T | Promise<T>,
 ): Promise<T> {
   return client.withProgress(
     'Searching inventories',

@@ -10,11 +10,11 @@ import { lintSteps } from '../../tools/lint/lint.js';
 import { withLintLevel, readSettings } from '../../tools/lint/settings.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
-import type { Source, Span } from '../../base/source/source.js';
 import type { Analysis } from './analysis.js';
+import { shiftDiagnostics } from './shift-diagnostics.js';
 
 /** The maximum number of findings per inventory. More are of no use in an editor. */
-const maxFindings = 1000;
+export const maxFindings = 1000;
 
 export interface Linting {
   /**
@@ -74,57 +74,10 @@ function mostSevere(findings: readonly Finding[]): readonly Finding[] {
   return findings.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxFindings);
 }
 
-/**
- * Shifts earlier findings to their positions in the edited files, dropping those in a changed
- * range.
- */
 function shiftFindings(findings: readonly Finding[], { drafts }: Analysis): readonly Finding[] {
-  if (findings.length === 0) return findings;
-  const currentSources = new Map(drafts.map(({ source }) => [source.path, source]));
-  const changes = new Map<Source, TextChange | undefined>();
-  const move = (span: Span): Span | undefined => {
-    if (!changes.has(span.source))
-      changes.set(span.source, changeOf(span.source, currentSources.get(span.source.path)));
-    const change = changes.get(span.source);
-    if (change === undefined) return undefined;
-    const { source, from, to, shift } = change;
-    if (span.end < from) return { source, start: span.start, end: span.end };
-    return span.start >= to
-      ? { source, start: span.start + shift, end: span.end + shift }
-      : undefined;
-  };
-  return findings.flatMap(({ diagnostic }) => {
-    const span = move(diagnostic.span);
-    if (span === undefined) return [];
-    const related = diagnostic.related.flatMap((note) => {
-      const movedSpan = move(note.span);
-      return movedSpan === undefined ? [] : [{ ...note, span: movedSpan }];
-    });
-    return [{ diagnostic: { ...diagnostic, span, related }, fix: undefined }];
-  });
-}
-
-/** An edit: the range `from`..`to` was replaced, and everything after it moved by `shift`. */
-interface TextChange {
-  readonly source: Source;
-  readonly from: number;
-  readonly to: number;
-  readonly shift: number;
-}
-
-function changeOf({ text: before }: Source, source: Source | undefined): TextChange | undefined {
-  if (source === undefined) return undefined;
-  const { text: after } = source;
-  if (before === after) return { source, from: before.length + 1, to: before.length, shift: 0 };
-  const shorterLength = Math.min(before.length, after.length);
-  let from = 0;
-  while (from < shorterLength && before.charCodeAt(from) === after.charCodeAt(from)) from++;
-  let suffixLength = 0;
-  while (
-    suffixLength < shorterLength - from &&
-    before.charCodeAt(before.length - 1 - suffixLength) ===
-      after.charCodeAt(after.length - 1 - suffixLength)
-  )
-    suffixLength++;
-  return { source, from, to: before.length - suffixLength, shift: after.length - before.length };
+  const sources = new Map(drafts.map(({ source }) => [source.path, source]));
+  return shiftDiagnostics(
+    findings.map(({ diagnostic }) => diagnostic),
+    ({ path }) => sources.get(path),
+  ).map((diagnostic) => ({ diagnostic, fix: undefined }));
 }

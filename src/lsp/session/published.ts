@@ -31,7 +31,7 @@ export function byFile(
   );
 }
 
-function keyOf({ code, severity, span, message }: Diagnostic): string {
+export function keyOf({ code, severity, span, message }: Diagnostic): string {
   return `${span.start} ${span.end} ${severity} ${code} ${message}`;
 }
 

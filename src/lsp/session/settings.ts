@@ -3,6 +3,10 @@
 export interface Settings {
   /** The inventory, relative to the first workspace folder; empty to search for it. */
   readonly inventory: string;
+  /** The name of the one environment whose values and findings are shown; empty for all. */
+  readonly environment: string;
+  /** The folder of Ansible's programs; empty to use the `PATH`. */
+  readonly ansiblePath: string;
   readonly lint: boolean;
   readonly codeLens: boolean;
   readonly inlayHints: boolean;
@@ -18,6 +22,8 @@ export const settingsSection = 'inventoryScript';
 
 export const defaultSettings: Settings = {
   inventory: '',
+  environment: '',
+  ansiblePath: '',
   lint: true,
   codeLens: true,
   inlayHints: true,

@@ -84,15 +84,6 @@ const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/undefined-variable',
 ];
 
-/** Whether a finding in a typed inventory needs more than that inventory. */
-export function isOfProject(code: Code): boolean {
-  return (
-    needingPlaybooks.includes(code) ||
-    needingAllHosts.includes(code) ||
-    /^lint\/(?:replaced-by-ansible|missing-prefix|not-checked)$/.test(code)
-  );
-}
-
 const needingFiles: readonly (Code | undefined)[] = [
   'import/replaced-map',
   'lint/missing-prefix',

@@ -60,7 +60,7 @@ const seriousCodes: readonly Code[] = [
 ];
 
 /** Sorts by severity, and then by what is lost. Other findings keep their order. */
-export function mostSeriousFirst(findings: readonly Diagnostic[]): readonly Diagnostic[] {
+export function mostSeriousFirst<T extends Diagnostic>(findings: readonly T[]): readonly T[] {
   const rank = ({ code }: Diagnostic): number =>
     seriousCodes.includes(code) ? seriousCodes.indexOf(code) : seriousCodes.length;
   return findings.toSorted(

@@ -1,6 +1,6 @@
 /**
- * Opens the project around an inventory for the command `lint`. The editor does not read playbooks.
- * Loads late: only the command needs it.
+ * Opens the project around an inventory for `lint`.
+ * Loads late: `validate` does not need it.
  */
 import { dirname } from 'node:path';
 import { openFileUse, type FileUse } from '../../../ansible/file-use/file-use.js';

@@ -9,11 +9,11 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { loadMixed } from '../../ansible/unconverted/load-mixed.js';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Resolution } from '../../pipeline.js';
-import { asHint } from '../../tools/lint/seriousness.js';
-import { readConfiguredLevels, withLintLevel } from '../../tools/lint/settings.js';
+import { asHint } from './seriousness.js';
+import { readConfiguredLevels, withLintLevel } from './settings.js';
 
 export interface OtherSources {
   /** Undefined if Ansible has read none of them. */
@@ -28,12 +28,20 @@ export interface OtherSources {
 export async function mergeOtherSources(
   files: Files,
   { loaded, resolved }: Resolution,
-  { sources, typed }: Environment,
+  environment: Environment,
   options: OpenOptions,
 ): Promise<OtherSources> {
-  const { system } = files;
   const alone = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
-  const { value, diagnostics } = await loadMixed(alone, { ...options, sources }, new Map());
+  const request = { ...options, sources: environment.sources };
+  return describeOtherSources(await loadMixed(alone, request, new Map()), environment);
+}
+
+/** The diagnostics are those of merging. */
+export function describeOtherSources(
+  { value, diagnostics }: Outcome<OpenInventory>,
+  { sources, typed }: Environment,
+): OtherSources {
+  const { system } = value.files;
   const levels = readConfiguredLevels(system);
   const isLeftOut = ({ code }: Diagnostic): boolean => code === 'ansible/uncertain-value';
   const lacksAnsible = value.merged === undefined && findAnsible(system) === undefined;

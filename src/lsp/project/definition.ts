@@ -1,0 +1,99 @@
+/** Where a name in a file of a project leads, and where a variable is read. */
+import { findDefinitions, type Definition } from '../../ansible/analysis/definitions.js';
+import { findWrittenUses } from '../../ansible/analysis/uses.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { spanOf, type Source, type Span } from '../../base/source/source.js';
+import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import type { ProjectView } from './open-environment.js';
+import { findTargets } from './targets.js';
+import { seeVariable, type Origin } from './sightings.js';
+import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
+
+/** For a variable, the places that win on most hosts come first, then those that lose, then the others. */
+export async function findDefinitionsAt(
+  views: readonly ProjectView[],
+  cursor: Cursor,
+): Promise<readonly Span[]> {
+  const targets = views.flatMap((view) => findTargets(view, cursor, 'group'));
+  const { variable } = targets.length > 0 ? {} : (locateVariable(views, cursor) ?? {});
+  if (variable === undefined)
+    return targets.length > 0
+      ? targets
+      : views.flatMap((view) => findTargets(view, cursor, 'file'));
+  const origins: (readonly [Origin, number])[] = [];
+  for (const opened of views.flatMap((view) => view.opened ?? [])) {
+    const { sightings } = await seeVariable(opened, variable);
+    for (const [origin, { length }] of groupedBy(sightings, (own) => own.origin))
+      origins.push([origin, length]);
+  }
+  origins.sort(([, left], [, right]) => right - left);
+  const ranked = (['winners', 'possible', 'losers'] as const).flatMap((part) =>
+    origins.flatMap(([origin]) => origin[part].map(({ span }) => span)),
+  );
+  const definitions = listDefinitions(views, variable.keys[0]);
+  const byFile = groupedBy(definitions, ({ span }) => span.source.path);
+  const toName = (span: Span): Span => {
+    const own = byFile.get(span.source.path)?.find((definition) => isPartOf(span, definition));
+    return own ? nameOf(own, variable) : spanOf(span);
+  };
+  return [...ranked.map(toName), ...definitions.map((definition) => nameOf(definition, variable))];
+}
+
+function isPartOf({ start }: Span, { key, span }: Definition): boolean {
+  return Math.min(key?.start ?? span.start, span.start) <= start && start <= span.end;
+}
+
+/** The innermost of the keys that a definition has. */
+function nameOf({ key, span, value }: Definition, { keys }: Pick<VariableAt, 'keys'>): Span {
+  let [entry, node]: [Entry | undefined, Node | undefined] = [undefined, value];
+  for (const name of keys.slice(1)) {
+    const inner: Entry | undefined = node?.kind === 'map' ? findEntry(node, name) : undefined;
+    [entry, node] = [inner ?? entry, inner?.value];
+  }
+  return spanOf(entry ?? key ?? span);
+}
+
+/** Environments of one project share its files. */
+function listSearches(
+  views: readonly ProjectView[],
+): readonly (readonly [ProjectView['project'], readonly Source[]])[] {
+  return [...groupedBy(views, ({ project }) => project.root).values()].map((own) => [
+    own[0].project,
+    own.flatMap(listSources),
+  ]);
+}
+
+/** Without a name, those of all variables. */
+export function listDefinitions(
+  views: readonly ProjectView[],
+  name?: string,
+): readonly Definition[] {
+  return listSearches(views).flatMap(
+    ([project, sources]) => findDefinitions(project, name, sources).definitions,
+  );
+}
+
+/** The places that read a variable, and with `withDefinitions` those that set it. */
+export function listReferences(
+  views: readonly ProjectView[],
+  name: string,
+  withDefinitions: boolean,
+): readonly Span[] {
+  return [
+    ...(withDefinitions ? listDefinitions(views, name) : []).map((own) =>
+      nameOf(own, { keys: [name] }),
+    ),
+    ...listSearches(views)
+      .flatMap(([project, sources]) => findWrittenUses(project, name, sources))
+      .flatMap(({ how, span }) => (how === 'word' ? [] : span)),
+  ];
+}
+
+export function findReferencesAt(
+  views: readonly ProjectView[],
+  cursor: Cursor,
+  withDefinitions: boolean,
+): readonly Span[] {
+  const { variable } = locateVariable(views, cursor) ?? {};
+  return variable ? listReferences(views, variable.keys[0], withDefinitions) : [];
+}
