@@ -1,4 +1,5 @@
 /** The handlers that a notification reaches. */
+import { join } from 'node:path';
 import { itemsOf, textOf } from '../../ansible/playbooks/fields.js';
 import type { Place } from '../../ansible/playbooks/locate-files.js';
 import type { Play, Project } from '../../ansible/playbooks/model.js';
@@ -37,11 +38,20 @@ export function findHandlers(
     (place.role ? listPart(project.files, place.role, 'handlers') : [])
       .filter(isTaskFile)
       .flatMap((path) => search(place, project.files.parseIf(path).root));
-  return readings.flatMap(({ play, ...place }) => [
+  const reached = readings.flatMap(({ play, ...place }) => [
     ...searchRole(place),
     ...(play ? search({ ...place, role: undefined }, nodeAt(play.node, 'handlers'), play) : []),
     ...(play ? contentsOf(project, play).scopes : []).flatMap(({ use }) =>
       searchRole({ ...place, role: use?.role }),
     ),
   ]);
+  if (reached.length > 0) return reached;
+  // Projects share handlers in this folder, and often import them by a path that only their own machine has.
+  const { files, root, openFolder } = project;
+  return files
+    .listFiles(join(root, 'handlers'))
+    .filter(isTaskFile)
+    .flatMap((file) =>
+      search({ project, folder: openFolder(root), file }, files.parseIf(file).root),
+    );
 }

@@ -1,205 +1,235 @@
-/** Words what a variable is on each host as Markdown that fits on a screen. It hides what the text of `diff` hides. */
+/** Words what a variable is on each host, so that it fits on a screen. */
 import type { Definition } from '../../ansible/analysis/definitions.js';
 import type { Contribution } from '../../ansible/layers/fold.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { describePlay, lineOf } from '../../ansible/playbooks/model.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
-import { withoutUnsafeMarks } from '../../ansible/templates/evaluate-value.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import type { Span } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
-import { namesText } from '../../base/text/fold-ranges.js';
-import { shorten } from '../../base/text/shorten.js';
-import { escapeControls } from '../../base/text/terminal.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { displaySide } from '../../tools/diff/display.js';
+import {
+  code,
+  countHosts,
+  hostsText,
+  limited,
+  prose,
+  valueText,
+  withBullets,
+} from './hover-parts.js';
 import type { Origin, Sighting } from './sightings.js';
 
-const [maxGroups, maxLines, maxValueLength, maxHostNames] = [4, 2, 100, 4];
-
-/** Other people's text must not become a link or an image. */
-export function code(text: string): string {
-  const plain = escapeControls(text).replaceAll('\n', ' ');
-  const longest = Math.max(
-    0,
-    ...(plain.match(/`+/g) ?? []).map(({ length }) => length).slice(0, 1000),
-  );
-  const [fence, gap] = ['`'.repeat(longest + 1), longest > 0 ? ' ' : ''];
-  return fence + gap + plain + gap + fence;
+export interface Wording {
+  readonly keys: readonly string[];
+  /** How many results may be shown. */
+  readonly room: number;
 }
 
-function prose(text: string): string {
-  return escapeControls(shorten(text, 200)).replace(/[[\]<>*\\]/g, '\\$&');
-}
+const maxPlaces = 4;
 
-/** A value is as secret as the others that stand in its place. */
-function valueText(
-  node: Node,
-  keys: readonly string[],
-  others: readonly (Node | undefined)[],
-): string {
-  const secret = others.find((other) => other !== undefined && holdsSensitive(other));
-  return code(shorten(displaySide(withoutUnsafeMarks(node), secret, keys).words, maxValueLength));
-}
+type Sightings = readonly Sighting[];
 
-function listValues({ winners, losers, possible }: Origin): readonly (Node | undefined)[] {
-  return [
-    ...[...winners, ...losers].map(({ node }) => node),
+function show(node: Node, { winners, losers, possible }: Origin, keys: readonly string[]): string {
+  const others = [
+    ...[...winners, ...losers].map((own) => own.node),
     ...possible.map(({ value }) => value),
   ];
+  return valueText(node, keys, others);
 }
 
-function placeText({ span, layer }: Pick<Contribution, 'span' | 'layer'>): string {
+function placeText({ span, layer }: Contribution): string {
   return `${code(lineOf(span))} (${prose(describeLayer(layer))})`;
 }
 
-function hostsText(sightings: readonly Sighting[]): string {
-  const names = [...new Set(sightings.map(({ host }) => host))];
-  return `${counted(names.length, 'host')}: ${code(shorten(namesText(names, maxHostNames), 160))}`;
+function resultText({ result, obstacle, origin, step }: Sighting, keys: readonly string[]): string {
+  const { written, possible, gaps, rivals } = origin;
+  const isWhole = gaps.length + rivals.length === 0;
+  const notSet = `not set${step ? '' : ' by the inventory'}${isWhole ? '' : ', as far as it could be read,'}`;
+  if (written === undefined && possible.length > 0) return 'decided by a run';
+  if (result !== undefined && (result.kind !== 'unknown' || obstacle === undefined))
+    return show(result, origin, keys);
+  if (obstacle === undefined)
+    return written?.kind === 'string' && keys.length === 1 ? 'omitted' : notSet;
+  if (written === undefined && obstacle.kind === 'undefined') return notSet;
+  return `not known (${prose(obstacle.message.replace(/^not known: /, ''))})`;
 }
 
-function limited(lines: readonly string[], noun: string, max = maxLines): readonly string[] {
-  return lines.length > max + 1
-    ? [...lines.slice(0, max), `and ${lines.length - max} more ${noun}`]
-    : lines;
-}
-
-function resultText({ result, origin, isOpen }: Sighting, keys: readonly string[]): string {
-  if (origin.written === undefined && origin.possible.length > 0) return 'decided by a run';
-  if (result === undefined)
-    return origin.written?.kind === 'string' && keys.length === 1 ? 'omitted' : 'not set';
-  if (
-    result.kind === 'unknown' &&
-    origin.written === undefined &&
-    result.obstacle?.includes('not defined') === true
-  )
-    return 'not set';
-  if (result.kind === 'unknown' && result.obstacle !== undefined)
-    return `not known (${prose(result.obstacle)})`;
-  return (
-    valueText(result, keys, listValues(origin)) +
-    (isOpen ? ', unless a task sets what it reads,' : '')
+/** The places that win on most hosts come first. */
+function listWinners(own: Sightings, keys: readonly string[]): readonly string[] {
+  const linesOf = oncePerObject((origin: Origin) => {
+    const { written, winners } = origin;
+    const template =
+      written && containsTemplate(written) ? ` as ${show(written, origin, keys)}` : '';
+    return winners.map(
+      (winner, index) => `set in ${placeText(winner)}${index === 0 ? template : ''}`,
+    );
+  });
+  const byLine = largestFirst(
+    own.flatMap(({ host, origin }) => linesOf(origin).map((line) => ({ host, line }))),
+    ({ line }) => line,
+  );
+  const total = countHosts(own);
+  return byLine.map(([line, hosts]) =>
+    countHosts(hosts) === total ? line : `${line}, on ${countHosts(hosts)} of them`,
   );
 }
 
-function originLines(origin: Origin, keys: readonly string[]): readonly string[] {
-  const { written, winners, losers, rivals, possible, gaps } = origin;
-  const show = (node: Node): string => valueText(node, keys, listValues(origin));
-  const template = written && containsTemplate(written) ? ` as ${show(written)}` : '';
-  const unread = [
-    ...new Set([...rivals.map(({ vars }) => vars.source.name), ...gaps.map(({ name }) => name)]),
-  ];
-  return [
-    ...limited(
-      winners.map((winner, index) => `set in ${placeText(winner)}${index === 0 ? template : ''}`),
-      'places',
+function largestFirst<T extends { readonly host: string }>(
+  list: readonly T[],
+  keyOf: (item: T) => string,
+): readonly (readonly [string, readonly T[]])[] {
+  return [...groupedBy(list, keyOf)]
+    .map(([key, own]) => ({ key, own, count: countHosts(own) }))
+    .sort((a, b) => b.count - a.count || b.own.length - a.own.length)
+    .map(({ key, own }) => [key, own]);
+}
+
+/** What was replaced on any of these hosts, and what a run may change. */
+function listOthers(own: Sightings, keys: readonly string[], max: number): readonly string[] {
+  const origins = [...new Set(own.map(({ origin }) => origin))].slice(0, 100);
+  const losers = origins.flatMap((origin) =>
+    origin.losers.map(
+      (loser) => `replaces ${show(loser.node, origin, keys)} in ${placeText(loser)}`,
     ),
-    ...limited(
-      losers.map((loser) => `replaces ${show(loser.node)} in ${placeText(loser)}`),
-      'replaced values',
-    ),
-    ...limited(
-      possible.map(
-        ({ value, span, origin: how }) =>
-          `may be ${value && value.kind !== 'unknown' && keys.length === 1 ? `${show(value)} from` : 'set in'} ${code(lineOf(span))} (${prose(how)})`,
-      ),
-      'possible values',
-    ),
-    ...(unread.length === 0
-      ? []
-      : [
-          `may be set in what was not read: ${limited(unread.map(code), 'files and roles').join(', ')}`,
-        ]),
-  ];
+  );
+  const possible = origins.flatMap((origin) =>
+    origin.possible.map(({ value, span, origin: how }) => {
+      const isShown = value !== undefined && value.kind !== 'unknown' && keys.length === 1;
+      return `may be ${isShown ? `${show(value, origin, keys)} from` : 'set in'} ${code(lineOf(span))} (${prose(how)})`;
+    }),
+  );
+  const notes = [...new Set(own.flatMap((sighting) => sighting.notes))];
+  return [...limited(losers, max), ...limited(possible, max), ...limited(notes.map(prose), 1)];
 }
 
 /** Names the plays if a host has several values here, or if the plays only may run. */
-function scopeText(own: readonly Sighting[], isAmbiguous: boolean): string {
-  const plays = [...new Set(own.flatMap(({ step }) => step?.play ?? []))];
-  const [first] = plays;
+function scopeText(own: Sightings, isAmbiguous: boolean): string {
+  const plays = [...new Set(own.flatMap(({ step }) => step?.play.node ?? []))];
+  const first = own.find(({ step }) => step !== undefined)?.step?.play;
   const isCertain = own.some((sighting) => sighting.isCertain);
   if (first === undefined || (isCertain && !isAmbiguous)) return '';
   const more = plays.length > 1 ? ` and ${plays.length - 1} more` : '';
   return `, in ${prose(describePlay(first))}${more}${isCertain ? '' : ', if it runs there'}`;
 }
 
-export function describeValues(sightings: readonly Sighting[], keys: readonly string[]): string {
-  const linesOf = oncePerObject((origin: Origin) =>
-    originLines(origin, keys)
-      .map((line) => `\n- ${line}`)
-      .join(''),
+type Results = readonly (readonly [string, Sightings])[];
+
+function groupResults(sightings: Sightings, keys: readonly string[]): Results {
+  const texts = oncePerObject((_origin: Origin) => new Map<Node | undefined, string>());
+  return largestFirst(sightings, (own) =>
+    memo(texts(own.origin), own.result, () => resultText(own, keys)),
   );
-  const textsOf = oncePerObject((_origin: Origin) => new Map<Node | undefined, string>());
-  const describe = (sighting: Sighting): string =>
-    memo(textsOf(sighting.origin), sighting.result, () => resultText(sighting, keys));
-  const groups = [
-    ...groupedBy(
-      sightings,
-      (sighting) => `${describe(sighting)}\n${linesOf(sighting.origin)}`,
-    ).values(),
-  ].sort((a, b) => b.length - a.length);
-  const count = (list: readonly Sighting[]): number => new Set(list.map(({ host }) => host)).size;
-  const isAmbiguous = groups.reduce((sum, own) => sum + count(own), 0) > count(sightings);
-  const shown = new Set<string>();
-  const blocks = groups.slice(0, maxGroups).map((own) => {
-    const lines = linesOf(own[0].origin);
-    const head = `${describe(own[0])} on ${hostsText(own)}${scopeText(own, isAmbiguous)}`;
-    return shown.size === shown.add(lines).size ? head : head + lines;
+}
+
+function describeRest(rest: Results): readonly string[] {
+  const hosts = hostsText(rest.flatMap(([, own]) => own));
+  return rest.length === 0 ? [] : [`and ${counted(rest.length, 'other result')} on ${hosts}`];
+}
+
+export function describeValues(sightings: Sightings, { keys, room }: Wording): string {
+  const results = groupResults(sightings, keys);
+  const isAmbiguous =
+    results.reduce((sum, [, own]) => sum + countHosts(own), 0) > countHosts(sightings);
+  const max = results.length > 2 ? 1 : 2;
+  let previous = '';
+  const blocks = results.slice(0, room).map(([text, own]) => {
+    const lines = [...limited(listWinners(own, keys), max + 1), ...listOthers(own, keys, max)];
+    const isRepeated = lines.length > 0 && previous === lines.join();
+    previous = lines.join();
+    const head = `${text} on ${hostsText(own)}${scopeText(own, isAmbiguous)}`;
+    return isRepeated ? `${head}, from the same place` : withBullets(head, lines);
   });
-  const rest = groups.slice(maxGroups);
-  return [
-    ...blocks,
-    ...(rest.length === 0
-      ? []
-      : [`and ${counted(rest.length, 'other result')} on ${hostsText(rest.flat())}`]),
-  ].join('\n\n');
+  return [...blocks, ...describeRest(results.slice(room))].join('\n\n');
 }
 
 /** On which hosts a definition wins, and where it loses. `isHere` says whether a value is that of the definition. */
 export function describeWinsAndLosses(
-  sightings: readonly Sighting[],
-  keys: readonly string[],
+  sightings: Sightings,
+  { keys, room }: Wording,
   isHere: (span: Span) => boolean,
 ): string {
-  const has = (list: readonly { readonly span: Span }[]): boolean =>
-    list.some(({ span }) => isHere(span));
-  const wins = sightings.filter(({ origin }) => has(origin.winners));
-  const may = sightings.filter(({ origin }) => !has(origin.winners) && has(origin.possible));
-  const lost = sightings.filter(({ origin }) => has(origin.losers));
-  const lostInInventory = new Set(lost.flatMap(({ host, step }) => (step ? [] : host)));
-  const losses = groupedBy(
-    lost.filter(({ host, step }) => step === undefined || !lostInInventory.has(host)),
-    ({
-      origin: {
-        winners: [winner],
-      },
-    }) => (winner ? placeText(winner) : 'a removal'),
-  );
-  const inInventory = wins.filter(({ step }) => step === undefined);
-  const lossLines = [...losses].map(([place, own]) => {
-    const { origin } = own[0];
-    const value =
-      origin.winners[0] && `${valueText(origin.winners[0].node, keys, listValues(origin))} in `;
-    const isPartial = wins.some(({ host }) => host === own[0].host);
-    return `**Loses** on ${hostsText(own)}${scopeText(own, isPartial)}\n- to ${value ?? ''}${place}`;
+  const having = (part: 'winners' | 'losers' | 'possible'): Sightings => {
+    const has = oncePerObject((origin: Origin) => origin[part].some(({ span }) => isHere(span)));
+    return sightings.filter(({ origin }) => has(origin));
+  };
+  const [wins, may] = [having('winners'), having('possible')];
+  const losses = describeLosses(having('losers'), new Set(wins.map(({ host }) => host)), {
+    keys,
+    room,
   });
   return [
-    ...(wins.length === 0
-      ? []
-      : [`**Wins** and is ${describeValues(inInventory.length > 0 ? inInventory : wins, keys)}`]),
-    ...(may.length === 0 ? [] : [`**May win** on ${hostsText(may)}`]),
-    ...limited(lossLines, 'losses', maxGroups - 1),
+    ...(wins.length === 0 ? [] : [describeWins(wins, { keys, room })]),
+    ...(may.length === 0 ? [] : [`**May win** on ${hostsText(may)}${scopeText(may, true)}`]),
+    ...losses,
   ].join('\n\n');
 }
 
-/** For a file that no host is known to reach. */
-export function describeDefinitions(definitions: readonly Definition[], name: string): string {
-  const values = definitions.map(({ value }) => value);
-  const lines = definitions.map(({ value, span, kind, owner }) => {
-    const where = `${code(lineOf(span))} (${prose(kind.replaceAll('_', ' ') + (owner ? ` of ${owner}` : ''))})`;
-    return `- ${value ? `${valueText(value, [name], values)} in` : 'set in'} ${where}`;
+/** The results are listed if they are not what the line itself says. */
+function describeWins(wins: Sightings, { keys, room }: Wording): string {
+  const inPlays = new Set(wins.flatMap(({ host, step }) => (step ? host : [])));
+  const seen = wins.filter(({ host, step }) => step !== undefined || !inPlays.has(host));
+  const isPlain = ({ origin: { written, winners } }: Sighting): boolean =>
+    winners.length === 1 && written !== undefined && !containsTemplate(written);
+  const results = seen.every(isPlain) ? [] : groupResults(seen, keys);
+  return withBullets(`**Wins** on ${hostsText(wins)}`, [
+    ...results
+      .slice(0, room)
+      .map(([text, own]) => `is ${text}${results.length > 1 ? ` on ${hostsText(own)}` : ''}`),
+    ...describeRest(results.slice(room)),
+    ...listOthers(seen, keys, 2),
+  ]);
+}
+
+/** A value that loses in the inventory is not listed again for each play. */
+function describeLosses(
+  all: Sightings,
+  winning: ReadonlySet<string>,
+  { keys, room }: Wording,
+): readonly string[] {
+  const inInventory = new Set(all.flatMap(({ host, step }) => (step ? [] : host)));
+  const lost = all.filter(({ host, step }) => step === undefined || !inInventory.has(host));
+  const describeWinner = oncePerObject((origin: Origin) => {
+    const [winner] = origin.winners;
+    return winner
+      ? `to ${show(winner.node, origin, keys)} in ${placeText(winner)}`
+      : 'to a removal';
   });
-  return limited(lines, 'places', maxGroups).join('\n');
+  const lines = largestFirst(lost, ({ origin }) => describeWinner(origin)).map(
+    ([winner, own], index, { length }) => {
+      const hosts = length > 1 && index < room ? ` on ${hostsText(own)}` : '';
+      return (
+        winner +
+        hosts +
+        scopeText(
+          own,
+          own.some(({ host }) => winning.has(host)),
+        )
+      );
+    },
+  );
+  return lost.length === 0
+    ? []
+    : [withBullets(`**Loses** on ${hostsText(lost)}`, limited(lines, room))];
+}
+
+/** The files and roles that could not be read, and may set the variable. */
+export function listUnread(sightings: Sightings): readonly string[] {
+  return [...new Set(sightings.map(({ origin }) => origin))].flatMap(({ rivals, gaps }) => [
+    ...rivals.map(({ vars }) => vars.source.name),
+    ...gaps.map(({ name }) => name),
+  ]);
+}
+
+/** For a variable of which no host is known to have a value here. */
+export function listPlaces(definitions: readonly Definition[]): readonly string[] {
+  const values = definitions.map(({ value }) => value);
+  const lines = definitions.slice(0, maxPlaces).map(({ name, value, span, kind, owner }) => {
+    const what =
+      kind.replace(/_(?!vars$|fact$|host$)/g, ' ') + (owner === undefined ? '' : ` of ${owner}`);
+    const where = code(lineOf(span)) + (kind === 'file' ? '' : ` (${prose(what)})`);
+    return `${value ? `${valueText(value, [name], values)} in` : 'set in'} ${where}`;
+  });
+  const rest = definitions.length - maxPlaces;
+  return rest > 0 ? [...lines, `and ${counted(rest, 'more place')}`] : lines;
 }

@@ -4,14 +4,25 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';
-import { code, describeDefinitions, describeWinsAndLosses, describeValues } from './hover-text.js';
+import { code, limited, withBullets } from './hover-parts.js';
+import {
+  describeValues,
+  describeWinsAndLosses,
+  listPlaces,
+  listUnread,
+  type Wording,
+} from './hover-text.js';
 import { lacksAnsible, type OpenEnvironment, type ProjectView } from './open-environment.js';
-import { seeVariable } from './sightings.js';
+import { seeVariable, type Seen, type Sighting } from './sightings.js';
 import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
 
 export interface ProjectHover {
   readonly span: Span;
   readonly text: string;
+}
+
+interface Part extends Seen {
+  readonly opened: OpenEnvironment;
 }
 
 /** The others are only named. */
@@ -23,50 +34,83 @@ export async function hoverInProject(
 ): Promise<ProjectHover | undefined> {
   const { view, variable } = locateVariable(views, cursor) ?? {};
   if (view === undefined || variable === undefined) return undefined;
-  const parts: { readonly name: string; readonly text: string }[] = [];
-  const notes = new Set<string>();
-  for (const opened of views.flatMap((own) => own.opened ?? [])) {
-    const text = await describeIn(opened, variable);
-    if (text !== '') parts.push({ name: opened.environment.name, text });
-    for (const note of listNotes(opened)) notes.add(note);
-  }
-  const alike = [...groupedBy(parts, ({ text }) => text)];
-  const titleOf = (own: readonly { readonly name: string }[]): string =>
-    own.map(({ name }) => code(name)).join(', ');
-  const blocks = alike
-    .slice(0, maxEnvironments)
-    .map(([text, own]) => (views.length > 1 ? `*In ${titleOf(own)}*\n\n${text}` : text));
-  const others = alike.slice(maxEnvironments).flatMap(([, own]) => own);
-  if (others.length > 0)
-    blocks.push(
-      `Also in ${titleOf(others.slice(0, 6))}${others.length > 6 ? ' and more' : ''}. The setting \`environment\` chooses one.`,
-    );
-  const body =
-    blocks.length > 0 ? blocks.join('\n\n---\n\n') : describeWithoutHosts(view, variable);
-  const head = `**variable** ${code(pathText(variable.keys))}`;
-  return { span: variable.span, text: [head, body, ...[...notes].slice(0, 3)].join('\n\n') };
+  const all = views.flatMap(({ opened }) => opened ?? []);
+  // A script that a search has come across is seldom meant, if there are other inventories.
+  const meant = all.filter(({ environment }) => environment.isOnlyDynamic !== true);
+  const environments = meant.length > 0 ? meant : all;
+  const seen: Part[] = [];
+  for (const opened of environments)
+    seen.push({ opened, ...(await seeVariable(opened, variable)) });
+  const isRun = seen.some(({ reach, sightings }) => reach !== 'none' && sightings.length > 0);
+  const parts = seen.map((part) =>
+    isRun && part.reach === 'none' ? { ...part, sightings: [] } : part,
+  );
+  const blocks = describeParts(parts, variable);
+  const sightings = parts.flatMap((part) => part.sightings);
+  const unread = limited(listUnread(sightings).map(code), 2).join(', ');
+  const isUnset = ({ origin, obstacle }: Sighting): boolean =>
+    origin.written === undefined && origin.possible.length === 0 && obstacle?.kind === 'undefined';
+  const text = [
+    `**variable** ${code(pathText(variable.keys))}`,
+    ...(isRun || blocks.length === 0
+      ? []
+      : ['No play is known to run this file, so these values are from the inventory alone.']),
+    blocks.join('\n\n---\n\n') ||
+      `No host is known to ${variable.definition ? 'get this value' : 'reach this place'}.`,
+    ...(blocks.length === 0 || sightings.every(isUnset) ? [describeElsewhere(view, variable)] : []),
+    ...(isRun || blocks.length === 0 || sightings.every(isUnset)
+      ? []
+      : describeInPlays(view, variable)),
+    ...(unread === '' ? [] : [`It may be set in what could not be read: ${unread}.`]),
+    ...(parts.some(({ reach }) => reach === 'cut short')
+      ? ['More tasks read it than were looked at.']
+      : []),
+    ...[...new Set(environments.flatMap(listNotes))].slice(0, 3),
+  ];
+  return { span: variable.span, text: text.join('\n\n') };
 }
 
-async function describeIn(opened: OpenEnvironment, variable: VariableAt): Promise<string> {
-  const { keys, definition } = variable;
-  const { sightings, isCutShort } = await seeVariable(opened, variable);
-  if (sightings.length === 0) return '';
+/** Environments with the same text share it. */
+function describeParts(parts: readonly Part[], variable: VariableAt): readonly string[] {
+  const reached = parts.filter(({ sightings }) => sightings.length > 0);
+  const wording = { keys: variable.keys, room: [5, 3][reached.length - 1] ?? 2 };
+  const alike = [...groupedBy(reached, (part) => describePart(part, variable, wording))].filter(
+    ([text]) => text !== '',
+  );
+  const titleOf = (own: readonly Part[]): string =>
+    limited(
+      own.map(({ opened }) => code(opened.environment.name)),
+      6,
+    ).join(', ');
+  const others = alike.slice(maxEnvironments).flatMap(([, own]) => own);
+  return [
+    ...alike
+      .slice(0, maxEnvironments)
+      .map(([text, own]) => (parts.length > 1 ? `*In ${titleOf(own)}*\n\n${text}` : text)),
+    ...(others.length === 0
+      ? []
+      : [`Also in ${titleOf(others)}. The setting \`environment\` chooses one.`]),
+  ];
+}
+
+function describePart(
+  { opened, sightings }: Part,
+  { definition, start: from }: VariableAt,
+  wording: Wording,
+): string {
+  if (definition === undefined) return describeValues(sightings, wording);
   const { system } = opened.inventory.files;
-  const isHere = ({ source, start }: Span): boolean =>
-    definition !== undefined &&
-    system.realPath(source.path) === system.realPath(definition.span.source.path) &&
-    Math.min(variable.start, definition.span.start) <= start &&
-    start <= definition.span.end;
-  const text = definition
-    ? describeWinsAndLosses(sightings, keys, isHere)
-    : describeValues(sightings, keys);
-  return isCutShort && text !== '' ? `${text}\n\nMore tasks read it than were looked at.` : text;
+  const { source, start, end } = definition.span;
+  const isHere = (span: Span): boolean =>
+    Math.min(from, start) <= span.start &&
+    span.start <= end &&
+    system.realPath(span.source.path) === system.realPath(source.path);
+  return describeWinsAndLosses(sightings, wording, isHere);
 }
 
 function listNotes(opened: OpenEnvironment): readonly string[] {
   const { inventory, diagnostics } = opened;
-  if (inventory.format !== 'typed' && lacksAnsible(opened))
-    return ['The hosts are not known without Ansible.'];
+  if (lacksAnsible(opened)) return ['The hosts are not known without Ansible.'];
   const saved = inventory.files.saved();
   const isEdited = ({ path }: Source): boolean => {
     const [before, now] = [saved.read(path), inventory.files.read(path)];
@@ -91,12 +135,21 @@ function listNotes(opened: OpenEnvironment): readonly string[] {
   ];
 }
 
-function describeWithoutHosts(view: ProjectView, { keys: [name], definition }: VariableAt): string {
+function describeElsewhere(view: ProjectView, { keys: [name] }: VariableAt): string {
   const { definitions } = findDefinitions(view.project, name, listSources(view));
-  const reason = definition
-    ? 'No host is known to get this value.'
-    : 'No host is known to reach this place.';
   return definitions.length === 0
-    ? `${reason} Nothing in the project sets the variable.`
-    : `${reason}\n\n${describeDefinitions(definitions, name)}`;
+    ? 'No file of the project that could be read sets it.'
+    : withBullets('The project sets it in these places:', listPlaces(definitions));
+}
+
+function describeInPlays(
+  { project }: ProjectView,
+  { keys: [name] }: VariableAt,
+): readonly string[] {
+  const others = findDefinitions(project, name).definitions.filter(
+    ({ kind }) => !/^(?:group_vars|host_vars|inventory|file)$/.test(kind),
+  );
+  return others.length === 0
+    ? []
+    : [withBullets('Roles and plays set it in these places:', listPlaces(others))];
 }

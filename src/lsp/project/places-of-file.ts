@@ -5,13 +5,15 @@ import { findDirectUse, type FileUse } from '../../ansible/analysis/loaded-place
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import type { Play, Project } from '../../ansible/playbooks/model.js';
+import { listCreated } from '../../ansible/playbooks/run-time.js';
 import { findReaders } from '../../ansible/plays/find-readers.js';
 import { openPlays, type Plays } from '../../ansible/plays/open-plays.js';
 import type { Run, Step } from '../../ansible/plays/run.js';
 import { startOfPlay } from '../../ansible/plays/steps.js';
 import { walkSteps, type StepFilter } from '../../ansible/plays/walk-steps.js';
-import { memo, once } from '../../base/data/memo.js';
+import { memo } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
+import type { Entry } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { OpenEnvironment } from './open-environment.js';
 import type { VariableAt } from './variable-at.js';
@@ -22,12 +24,16 @@ export interface Places {
   readonly shown: ResolvedInventory;
   /** `undefined` stands for the inventory without a play. The hosts are those of `shown`. */
   readonly hostsByStep: ReadonlyMap<Step | undefined, readonly ResolvedHost[]>;
-  /** True if steps were left out. */
-  readonly isCutShort: boolean;
+  /** `cut short` if steps were left out, and `none` if no play is known to run the file: the hosts then have only their inventory. */
+  readonly reach: 'whole' | 'cut short' | 'none';
 }
+
+type StepLister = (run: Run, play: Play) => readonly Step[];
 
 /** Each step costs a view of its hosts. */
 const maxSteps = 200;
+
+const inVarsFolder = /^(.*)[/\\](?:group|host)_vars[/\\]/;
 
 /** A template outside a role is found only through the tasks that name it. */
 export function findUse(project: Project, path: string): FileUse | undefined {
@@ -38,22 +44,18 @@ export function findUse(project: Project, path: string): FileUse | undefined {
   );
 }
 
-export function isOfInventory({ inventory }: OpenEnvironment, { path }: Source): boolean {
-  return (
-    /[/\\](?:group|host)_vars[/\\]/.test(path) ||
-    inventory.sourceFiles.some((own) => own.path === path)
-  );
-}
-
-/** At a variable, only the steps that read it there, or if it is set there, all that read it. At an offset, only its play. */
+/**
+ * At a variable, the steps that read it there, or if it is set there, all that read it. If there are
+ * none, and at an offset, the starts of the roles or plays that have the place.
+ */
 export function findPlaces(
   opened: OpenEnvironment,
   source: Source,
   at?: VariableAt | number,
 ): Places {
-  const variable = typeof at === 'number' ? undefined : at;
   const { inventory, resolved } = opened;
   const project = opened.project();
+  const [variable, offset] = typeof at === 'number' ? [undefined, at] : [at, at?.start];
   const plays = openPlays(project, inventory, resolved);
   const playbookDir = findPlaybookDir(opened, source);
   const shown = inventory.files.keep(
@@ -62,29 +64,70 @@ export function findPlaces(
     () => viewAsPlay(inventory, resolved, { playbookDir }).value,
   );
   const hostsByStep = new Map<Step | undefined, ResolvedHost[]>();
-  if (variable?.isFromHostvars === true)
-    return {
-      plays,
-      shown,
-      hostsByStep: hostsByStep.set(undefined, [...shown.hosts]),
-      isCutShort: false,
-    };
-  const use = findUse(project, source.path);
-  const isOwn = isOfInventory(opened, source);
-  const owners = isOwn ? listOwners(shown, source, variable, project) : [];
-  if (owners.length > 0) hostsByStep.set(undefined, [...owners]);
-  const isEverywhere = owners.length > 0 && variable?.definition !== undefined;
-  const listSteps = stepLister(source, use, at, isEverywhere);
-  let isCutShort = false;
-  for (const play of isEverywhere ? project.plays : (use?.users.filter(isPlay) ?? []))
-    for (const host of isEverywhere ? owners : shown.hosts) {
-      if (plays.appliesTo(play, host.host.name) === 'no') continue;
-      for (const step of listSteps(plays.runOf(host.host.name), play))
-        if (hostsByStep.size < maxSteps || hostsByStep.has(step))
-          memo(hostsByStep, step, () => []).push(host);
-        else isCutShort = true;
+  let reach: Places['reach'] = 'whole';
+  const add = (
+    among: readonly Play[],
+    hosts: readonly ResolvedHost[],
+    listSteps: StepLister,
+  ): void => {
+    for (const play of among)
+      for (const host of hosts.filter((own) => plays.appliesTo(play, own.host.name) !== 'no'))
+        for (const step of listSteps(plays.runOf(host.host.name), play))
+          if (hostsByStep.size < maxSteps || hostsByStep.has(step))
+            memo(hostsByStep, step, () => []).push(host);
+          else reach = 'cut short';
+  };
+  if (variable?.isFromHostvars === true) hostsByStep.set(undefined, [...shown.hosts]);
+  else if (
+    inVarsFolder.test(source.path) ||
+    inventory.sourceFiles.some(({ path }) => path === source.path)
+  ) {
+    const owners = listOwners(shown, source, variable, project);
+    if (owners.length > 0) hostsByStep.set(undefined, [...owners]);
+    // Any host may join a group while a play runs.
+    const mayJoin = owners.length === 0 && listCreated(project).length > 0;
+    if (variable && (variable.definition || mayJoin))
+      add(project.plays, mayJoin ? shown.hosts : owners, readerLister(source, variable));
+  }
+  if (hostsByStep.size === 0) {
+    const use = findUse(project, source.path);
+    const own = listPlaysAt(use, source, offset);
+    const isLasting = /^(?:set_fact|register|add_host|include_vars)$/.test(
+      variable?.definition?.kind ?? '',
+    );
+    if (variable) add(isLasting ? project.plays : own, shown.hosts, readerLister(source, variable));
+    if (hostsByStep.size === 0) add(own, shown.hosts, startLister(use));
+    if (
+      hostsByStep.size === 0 &&
+      variable?.definition === undefined &&
+      use?.kind !== 'playbook' &&
+      !inVarsFolder.test(source.path)
+    ) {
+      // Plays name a role of this name, but Ansible's settings for finding it are not in the project.
+      const named = shown.hosts.filter(({ host }) =>
+        own.some((play) => plays.appliesTo(play, host.name) !== 'no'),
+      );
+      hostsByStep.set(undefined, own.length > 0 ? named : [...shown.hosts]);
+      reach = 'none';
     }
-  return { plays, shown, hostsByStep, isCutShort };
+  }
+  return { plays, shown, hostsByStep, reach };
+}
+
+/** In a playbook, only the play at the offset counts, or those that it imports with `vars`. */
+export function listPlaysAt(
+  use: FileUse | undefined,
+  source: Source,
+  offset: number | undefined,
+): readonly Play[] {
+  const plays = use?.users.filter(isPlay) ?? [];
+  if (use?.kind !== 'playbook' || offset === undefined) return plays;
+  // What is being typed at the end of a play is not yet part of its node.
+  const isAround = (span: Span): boolean =>
+    span.source.text === source.text &&
+    span.start <= offset &&
+    !/\n {0,2}- /.test(source.text.slice(span.end - 1, offset));
+  return plays.filter(({ node, importVars }) => [node, ...importVars].some(isAround));
 }
 
 /** The variables folders beside a playbook count only for its plays. */
@@ -92,7 +135,7 @@ function findPlaybookDir(
   { project, playbookDir }: OpenEnvironment,
   { path }: Source,
 ): string | undefined {
-  const parent = /^(.*)[/\\](?:group|host)_vars[/\\]/.exec(path)?.[1] ?? dirname(path);
+  const parent = inVarsFolder.exec(path)?.[1] ?? dirname(path);
   return project().plays.some(({ folder }) => folder.path === parent) ? parent : playbookDir;
 }
 
@@ -106,62 +149,34 @@ function listOwners(
   const target = system.realPath(source.path);
   const answers = new Map<object, boolean>();
   const isHere = (span: Span): boolean => system.realPath(span.source.path) === target;
-  const isAround = (entry: Span & { readonly value: Span }): boolean =>
-    variable === undefined ||
-    (Math.min(entry.start, entry.value.start) <= variable.span.end &&
-      variable.start <= entry.value.end);
-  const isWhole = /[/\\](?:group|host)_vars[/\\]/.test(source.path);
+  const hasCursor = ({ start, value }: Entry): boolean =>
+    isHere(value) &&
+    (variable === undefined ||
+      (Math.min(start, value.start) <= variable.span.end && variable.start <= value.end));
+  const isWhole = inVarsFolder.test(source.path);
   return shown.hosts.filter((host) =>
     layersOf(host, shown.inventory).some(({ vars }) =>
-      memo(answers, vars, () =>
-        isWhole
-          ? isHere(vars)
-          : vars.entries.some((entry) => isHere(entry.value) && isAround(entry)),
-      ),
+      memo(answers, vars, () => (isWhole ? isHere(vars) : vars.entries.some(hasCursor))),
     ),
   );
 }
 
-function stepLister(
-  source: Source,
-  use: FileUse | undefined,
-  at: VariableAt | number | undefined,
-  needsReader: boolean,
-): (run: Run, play: Play) => readonly Step[] {
-  const [variable, offset] = typeof at === 'number' ? [undefined, at] : [at, at?.start];
-  const isInRole = (step: Pick<Step, 'use'>): boolean =>
-    use?.role !== undefined && step.use?.role.path === use.role;
-  const starts = once((): StepFilter => ({
+function readerLister(source: Source, { keys: [name], start, definition }: VariableAt): StepLister {
+  const isHere = (span: Span): boolean =>
+    definition !== undefined || (span.start <= start && start < span.end);
+  return (run, play) =>
+    findReaders(run, play, name, definition ? undefined : source)
+      .filter(({ spans }) => spans.some(isHere))
+      .map(({ step }) => step);
+}
+
+function startLister(use: FileUse | undefined): StepLister {
+  if (use?.role === undefined) return (run, play) => [startOfPlay(run.project, play)];
+  const isInRole = (step: Pick<Step, 'use'>): boolean => step.use?.role.path === use.role;
+  const filter: StepFilter = {
     test: () => false,
     isWhole: isInRole,
     accepts: (step) => step.kind === 'role' && isInRole(step),
-  }));
-  const listReaders = (run: Run, play: Play): readonly Step[] => {
-    if (variable === undefined) return [];
-    const {
-      keys: [name],
-      start,
-      definition,
-    } = variable;
-    const isHere = (span: Span): boolean =>
-      definition !== undefined || (span.start <= start && start < span.end);
-    return findReaders(run, play, name, definition ? undefined : source)
-      .filter(({ spans }) => spans.some(isHere))
-      .map(({ step }) => step);
   };
-  return (run, play) => {
-    const isOtherPlay =
-      play.node.source === source && offset !== undefined && !isAround(play.node, offset);
-    const readers =
-      isOtherPlay && variable?.definition?.kind !== 'set_fact' ? [] : listReaders(run, play);
-    if (readers.length > 0 || needsReader || isOtherPlay) return readers;
-    return use?.role === undefined
-      ? [startOfPlay(run.project, play)]
-      : walkSteps(run, play, starts()).steps;
-  };
-}
-
-/** A play reaches up to the next one, since what is being typed at its end is not part of its node. */
-export function isAround({ source, start, end }: Span, offset: number): boolean {
-  return start <= offset && !/^ {0,2}- /m.test(source.text.slice(end, offset).replace(/^.*/, ''));
+  return (run, play) => walkSteps(run, play, filter).steps;
 }

@@ -82,6 +82,11 @@ export class Projects {
     if (this.timer === undefined && this.unsent !== undefined) void this.lint();
   }
 
+  /** False before the first request, which has to read much more than later ones. */
+  isOpen(): boolean {
+    return this.workspace !== undefined;
+  }
+
   has(path: string): boolean {
     return this.texts.has(path);
   }

@@ -6,6 +6,7 @@ import {
   type Leaf,
 } from '../../ansible/layers/fold.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
+import { isOwnName } from '../../ansible/layers/own-names.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import type { Gap } from '../../ansible/playbooks/project-files.js';
 import { templateAt } from '../../ansible/playbooks/resolve-name.js';
@@ -17,6 +18,8 @@ import { withTasks, type Task } from '../../ansible/plays/with-tasks.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { evaluateValue } from '../../ansible/templates/evaluate-value.js';
 import type { Evaluator } from '../../ansible/templates/evaluator.js';
+import { findRunTimeObstacle } from '../../ansible/templates/run-time-names.js';
+import type { Obstacle } from '../../ansible/templates/template-inventory.js';
 import { memo } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Span } from '../../base/source/source.js';
@@ -50,8 +53,14 @@ export interface Sighting {
   readonly origin: Origin;
   /** With its templates evaluated; undefined for `omit`, and for a key that the value lacks. */
   readonly result: Node | undefined;
-  /** True if a task may set something that the templates read. */
-  readonly isOpen: boolean;
+  /** Why the result, or a part of it, is not known. */
+  readonly obstacle?: Obstacle | undefined;
+  /** What could make a run see another result. */
+  readonly notes: readonly string[];
+}
+
+export interface Seen extends Pick<Places, 'reach'> {
+  readonly sightings: readonly Sighting[];
 }
 
 /** The server has no password. */
@@ -62,15 +71,12 @@ const noKeyring: Keyring = {
 };
 
 /** In the steps that read a variable at its place; for a definition, in all that read it. */
-export async function seeVariable(
-  opened: OpenEnvironment,
-  variable: VariableAt,
-): Promise<{ readonly sightings: readonly Sighting[]; readonly isCutShort: boolean }> {
+export async function seeVariable(opened: OpenEnvironment, variable: VariableAt): Promise<Seen> {
   const { keys, span } = variable;
   const places = findPlaces(opened, span.source, variable);
   return {
     sightings: await listSightings(opened, places, keys, span),
-    isCutShort: places.isCutShort,
+    reach: places.reach,
   };
 }
 
@@ -84,7 +90,7 @@ export function listSightings(
   const options = { playbooks: [], playbookDir, openKeyring: () => noKeyring };
   const plays = narrowTo(places.plays, name);
   const key = findSpellings(places.shown.inventory).nameInInventory(name);
-  const byName = templateAt(span, `{{ ${name} }}`);
+  const describeUnset = unsetDescriber(keys, span);
   return withTasks(inventory, places.shown, options, (listTasks, openStep) =>
     [...places.hostsByStep].flatMap(([step, hosts]) => {
       const view = step ? plays.view(step, hosts).value : { ...places.shown, hosts };
@@ -119,7 +125,7 @@ export function listSightings(
           step,
           isCertain,
           origin,
-          ...evaluate(origin.whole ?? byName, keys, openTask),
+          ...(origin.whole ? evaluate(origin.whole, keys, openTask) : describeUnset(openTask)),
         };
       });
     }),
@@ -174,22 +180,42 @@ export function descend(node: Node, keys: readonly string[]): Node | undefined {
   return child && descend(child, rest);
 }
 
+type Evaluated = Pick<Sighting, 'result' | 'obstacle' | 'notes'>;
+
+/** Only Ansible's own variables have a value without being set. */
+function unsetDescriber(
+  [name, ...below]: readonly [string, ...string[]],
+  span: Span,
+): (openTask: () => Task | undefined) => Evaluated {
+  const obstacle = findRunTimeObstacle(name, { get: () => undefined }) ?? {
+    kind: 'undefined',
+    message: '',
+  };
+  const template = templateAt(span, `{{ ${name}${below.map((key) => `['${key}']`).join('')} }}`);
+  if (isOwnName(name) || name === 'ansible_host')
+    return (openTask) => evaluate(template, [name], openTask);
+  return () => ({ result: undefined, obstacle, notes: [] });
+}
+
 function evaluate(
   whole: Node,
   [name = '', ...below]: readonly string[],
   openTask: () => Task | undefined,
-): Pick<Sighting, 'result' | 'isOpen'> {
+): Evaluated {
   const part = descend(whole, below);
   const task = containsTemplate(part ?? whole) ? openTask() : undefined;
-  if (task === undefined) return { result: part, isOpen: false };
+  if (task === undefined) return { result: part, notes: [] };
   const start = part ? { node: part, path: [name, ...below] } : { node: whole, path: [name] };
   const { value, notes, obstacles } = evaluateValue(
     hidingPasswords(task.evaluator),
     task.scope,
     start,
   );
-  const isOpen = obstacles.length === 0 && notes.some(({ kind }) => kind === 'setter');
-  return { result: value && (part ? value : descend(value, below)), isOpen };
+  return {
+    result: value && (part ? value : descend(value, below)),
+    obstacle: obstacles[0],
+    notes: notes.flatMap(({ kind, text }) => (kind === 'gap' ? [] : text)),
+  };
 }
 
 /** What was computed from an unencrypted password is a secret too. */

@@ -1,11 +1,11 @@
 /** The roles, files, handlers, groups and hosts that a name in a playbook, task or template stands for. */
 import { basename, dirname } from 'node:path';
-import { isPlay } from '../../ansible/analysis/file-users.js';
+import { guessMissingRoles } from '../../ansible/analysis/guess-roles.js';
 import { Outline } from '../../ansible/ask/outline/outline.js';
 import { textOf } from '../../ansible/playbooks/fields.js';
 import { locate, locateForTask, type Place } from '../../ansible/playbooks/locate-files.js';
 import type { RoleSearch } from '../../ansible/playbooks/locations.js';
-import type { Play, Project, RoleUse } from '../../ansible/playbooks/model.js';
+import type { Play, Project, Role, RoleUse } from '../../ansible/playbooks/model.js';
 import { listNamedTargets } from '../../ansible/playbooks/named-targets.js';
 import type { Gap } from '../../ansible/playbooks/project-files.js';
 import { locatePlaybook } from '../../ansible/playbooks/read-playbooks.js';
@@ -15,18 +15,19 @@ import {
   readRoleEntries,
   readRoleTask,
 } from '../../ansible/playbooks/roles.js';
+import { canCreate, listCreated } from '../../ansible/playbooks/run-time.js';
 import { contentsOf, linksOf, locateTasks } from '../../ansible/playbooks/scopes.js';
 import { includesTasks, nameOfFile, readTasks, type Task } from '../../ansible/playbooks/tasks.js';
 import { spanOf, startOf, textAt, type Source, type Span } from '../../base/source/source.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Node } from '../../formats/yaml/node.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { pathAt, type PathStep } from '../../formats/yaml/path-at.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { scanInventories } from '../../tools/lint/written/scanned-file.js';
 import { findHandlers } from './handlers.js';
 import type { OpenEnvironment, ProjectView } from './open-environment.js';
-import { findUse, isAround } from './places-of-file.js';
+import { findUse, listPlaysAt } from './places-of-file.js';
 import { parseDocument, readDocument, wordAt, type Cursor } from './variable-at.js';
 
 /** One way in which Ansible reads the file. */
@@ -93,6 +94,9 @@ function findGroup({ project, inventory }: OpenEnvironment, word: Span): readonl
   return [
     ...typed.map(({ span }) => span),
     ...(headings.length > 0 ? headings : mentions).map(({ item }) => spanOf(item)),
+    ...listCreated(project()).flatMap((created) =>
+      canCreate(created, name) ? spanOf(created.span) : [],
+    ),
   ];
 }
 
@@ -100,28 +104,25 @@ const rolePart = /^(.*)[/\\](?:tasks|handlers|meta|templates|vars|defaults)[/\\]
 
 /** A file that no play reaches is read as if a playbook at the root did. */
 function listReadings(project: Project, source: Source, offset: number): readonly Reading[] {
-  const { users = [], role: home } = findUse(project, source.path) ?? {};
+  const fileUse = findUse(project, source.path);
   const file = source.path;
-  const readings = users
-    .filter(isPlay)
-    .filter(({ node }) => node.source !== source || isAround(node, offset))
-    .map((play): Reading => {
-      const use = contentsOf(project, play).scopes.find(
-        (scope) => scope.use?.role.path === home,
-      )?.use;
-      return {
-        project,
-        folder: play.folder,
-        role: use?.role,
-        file,
-        play,
-        search: linksOf(project, play, use).search,
-      };
-    });
-  if (readings.length > 0) return readings;
   const path = rolePart.exec(file)?.[1];
   const role =
     path === undefined ? undefined : { name: basename(path), path, collection: undefined };
+  const readings = listPlaysAt(fileUse, source, offset).map((play): Reading => {
+    const use = contentsOf(project, play).scopes.find(
+      (scope) => scope.use?.role.path === fileUse?.role,
+    )?.use;
+    return {
+      project,
+      folder: play.folder,
+      role: use?.role ?? (fileUse?.role === undefined ? undefined : role),
+      file,
+      play,
+      search: linksOf(project, play, use).search,
+    };
+  });
+  if (readings.length > 0) return readings;
   const folder = project.openFolder(role ? project.root : dirname(file));
   return [{ project, folder, role, file, search: { folder, collections: [] } }];
 }
@@ -148,7 +149,7 @@ function locateInYaml(reading: Reading, root: Node, steps: readonly PathStep[]):
   const [list, entry] = steps.slice(root.kind === 'list' ? 1 : 0);
   if (isRoleName(list, entry)) {
     const own = list?.key === 'roles' ? search : { ...search, parent: role };
-    return listEntrances(project, readRoleEntries(project.files, entry.node, own));
+    return listEntrances(reading, readRoleEntries(project.files, entry.node, own));
   }
   if (list?.key === 'vars_files') return locate(reading, 'vars', node.value).paths;
   if (shortPluginName(String(key)) === 'import_playbook')
@@ -177,7 +178,7 @@ function locateOfTask(reading: Reading, task: Task): readonly string[] {
   const { project, search } = reading;
   const { action, args } = task;
   if (action.endsWith('_role'))
-    return listEntrances(project, readRoleTask(project.files, task, search));
+    return listEntrances(reading, readRoleTask(project.files, task, search));
   if (includesTasks(task)) return locateTasks(reading, task, search.resolve).paths;
   if (action === 'include_vars')
     return locateForTask(reading, 'vars', nameOfFile(task), task).paths;
@@ -187,13 +188,18 @@ function locateOfTask(reading: Reading, task: Task): readonly string[] {
     : locateForTask(reading, action === 'template' ? 'templates' : 'files', name, task).paths;
 }
 
-/** The file with which each role starts. */
-function listEntrances({ files }: Project, uses: readonly (RoleUse | Gap)[]): readonly string[] {
-  return uses.flatMap((use) =>
-    'role' in use
-      ? (['tasks', 'meta', 'defaults', 'vars', 'handlers'] as const)
-          .flatMap((part) => findRoleFiles(files, use.role, part, use.args))
-          .slice(0, 1)
-      : [],
-  );
+/** The file with which each role starts. One that Ansible's settings do not find may be in `roles/` all the same. */
+function listEntrances(
+  { project, play }: Reading,
+  uses: readonly (RoleUse | Gap)[],
+): readonly string[] {
+  const listFirst = (role: Role, args?: MapNode): readonly string[] =>
+    (['tasks', 'meta', 'defaults', 'vars', 'handlers'] as const)
+      .flatMap((part) => findRoleFiles(project.files, role, part, args))
+      .slice(0, 1);
+  return uses.flatMap((use) => {
+    if ('role' in use) return listFirst(use.role, use.args);
+    const [path] = play ? guessMissingRoles(project, play, [use]) : [];
+    return path === undefined ? [] : listFirst({ name: use.name, path, collection: undefined });
+  });
 }

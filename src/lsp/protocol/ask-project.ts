@@ -7,14 +7,18 @@ import type { RequestContext } from './request-context.js';
 
 /** Undefined if the file belongs to no project. */
 export async function askProject<T>(
-  { projects, paths }: RequestContext,
+  { projects, paths, client }: RequestContext,
   { textDocument, position }: TextDocumentPositionParams,
   feature: (views: readonly ProjectView[], cursor: Cursor) => T | Promise<T>,
 ): Promise<T | undefined> {
   const path = paths.pathOf(textDocument.uri);
   if (path === undefined || !projects.has(path)) return undefined;
-  return await feature(await projects.open(path), {
-    path,
-    offsetIn: (source) => unitOffset(source, position),
-  });
+  const answer = async (): Promise<T> =>
+    await feature(await projects.open(path), {
+      path,
+      offsetIn: (source) => unitOffset(source, position),
+    });
+  return await (projects.isOpen()
+    ? answer()
+    : client.withProgress('Reading the Ansible project', answer));
 }
