@@ -42,11 +42,11 @@ ${table(['ansible-core', ...headings, 'growth'], rows)}`;
 }
 
 /** Returns an environment whose `ansible-inventory` is that of this core. */
-function provideCore({ work, env: base, ansibleEnv }, ansible) {
+export function provideCore({ work, env: base, ansibleEnv }, ansible) {
   const { command, args, env } = commandOf(ansible, 'ansible-inventory');
   const folder = join(work, `core-${ansible.version}`);
   const words = [command, ...args].map((word) => `'${word}'`).join(' ');
-  mkdirSync(folder);
+  mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'ansible-inventory'), `#!/bin/sh\nexec ${words} "$@"\n`, {
     mode: 0o755,
   });

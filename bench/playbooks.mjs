@@ -21,7 +21,7 @@ export function measurePlaybooks({ work, tool, env }, rounds) {
   writeFileSync(script, walk);
   const measureProject = (roleCount) => {
     const folder = join(work, `playbooks-${roleCount}`);
-    generate(folder, roleCount);
+    generateRoles(folder, roleCount);
     const explain = (...args) => ({
       command: ['sh', '-c', 'cd "$0" && exec "$@"', folder, tool, 'explain', 'web1', ...args],
       env,
@@ -55,7 +55,7 @@ are ${limit} times what a script needs to walk and read the files, and ten times
 ${table(['project', 'walk and read', 'one role reads it', 'every role reads it', 'with `--playbook`'], rows)}`;
 }
 
-function generate(folder, roleCount) {
+export function generateRoles(folder, roleCount) {
   const write = (path, text) => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);

@@ -20,6 +20,7 @@ import { measureNetbox } from './netbox.mjs';
 import { measureOrdinary } from './ordinary.mjs';
 import { drawPlays } from './picture.mjs';
 import { measurePlaybooks } from './playbooks.mjs';
+import { measureProjectEditor } from './project-editor.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureServices } from './services.mjs';
 import { measureSources } from './sources.mjs';
@@ -77,6 +78,7 @@ const parts = {
   diff: diffTable,
   templates: () => measureTemplates(bench, rounds),
   editor: editorTable,
+  'project-editor': () => measureProjectEditor(bench, rounds),
   errors: faultsTable,
 };
 if (positionals.some((name) => !Object.hasOwn(parts, name))) {

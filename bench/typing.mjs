@@ -3,17 +3,12 @@
  * press sends the change and a request for completion, followed by the requests that editors send
  * automatically. The text is broken most of the time.
  */
-import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import {
-  createProtocolConnection,
-  StreamMessageReader,
-  StreamMessageWriter,
-} from 'vscode-languageserver-protocol/node';
+import { startServer } from './language-client.mjs';
 
 const typed =
   '  - name: typed.example.org\n    transport: {type: ssh, host: "10.9.9.9"}\n    tags: [site1, role1, nope]';
@@ -26,29 +21,9 @@ export async function measureTyping(program, text, pauseBefore) {
   const folder = mkdtempSync(join(tmpdir(), 'typing-'));
   const path = join(folder, 'inventory.yaml');
   writeFileSync(path, text);
-  const server = spawn(process.execPath, [program, 'lsp', '--stdio'], {
-    cwd: folder,
-    stdio: ['pipe', 'pipe', 'inherit'],
-  });
-  const connection = createProtocolConnection(
-    new StreamMessageReader(server.stdout),
-    new StreamMessageWriter(server.stdin),
-  );
-  const diagnosticsThat = (isExpected) =>
-    new Promise((resolve) => {
-      connection.onNotification('textDocument/publishDiagnostics', ({ diagnostics }) => {
-        if (isExpected(diagnostics)) resolve(performance.now());
-      });
-    });
+  const { connection, diagnosticsThat, stop } = await startServer(program, folder);
   try {
-    connection.listen();
     const uri = pathToFileURL(path).href;
-    await connection.sendRequest('initialize', {
-      processId: process.pid,
-      rootUri: pathToFileURL(folder).href,
-      capabilities: {},
-    });
-    await connection.sendNotification('initialized', {});
     const opened = diagnosticsThat(() => true);
     await connection.sendNotification('textDocument/didOpen', {
       textDocument: { uri, languageId: 'yaml', version: 0, text },
@@ -65,8 +40,7 @@ export async function measureTyping(program, text, pauseBefore) {
     );
     return { completions, diagnostics: (await reported) - lastKey };
   } finally {
-    connection.dispose();
-    server.kill();
+    stop();
     rmSync(folder, { recursive: true });
   }
 }

@@ -77,7 +77,11 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   ],
   'node:tty': ['cli/terminal/output.ts', 'base/platform/machine-secrets.ts'],
   'node:readline': ['base/platform/machine-secrets.ts'],
-  'node:worker_threads': ['cli/terminal/progress.ts'],
+  'node:worker_threads': [
+    'lsp/project/lint-thread.ts',
+    'lsp/project/lint-worker.ts',
+    'cli/terminal/progress.ts',
+  ],
   'node:http': ['base/platform/http-request.ts'],
   'node:https': ['base/platform/http-request.ts', 'base/platform/proxy-request.ts'],
   'node:zlib': ['tools/cache', 'base/platform/http-request.ts'],
@@ -85,6 +89,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:sea': ['base/platform/version.ts'],
   'node:module': ['base/platform/lazy-package.ts', 'cli/parts.ts'],
   'node:util': ['cli/arguments/quick-parse.ts', 'base/diagnostics', 'cli/terminal/painter.ts'],
+  'node:v8': ['lsp/project/lint-thread.ts'],
   'node:os': ['tools/cache', 'base/platform/machine.ts'],
   'node:child_process': ['base/platform/system.ts', 'base/platform/machine-secrets.ts'],
 };

@@ -14,6 +14,8 @@ const start = "require(require('node:worker_threads').workerData).serveLint()";
 export function startLinter(system: System): Linter {
   const here = once(() => openLinter(system));
   if (typeof inventoryScriptBuild !== 'string') return here();
+  // Each edit leaves a whole analysis behind. By default, a heap grows to four times what is in use before it is collected.
+  process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=30');
   const { Worker } = process.getBuiltinModule('node:worker_threads');
   // In the build, this URL lies in a folder beside the built files.
   const workerData = fileURLToPath(new URL('../lint-worker.cjs', import.meta.url));

@@ -1,11 +1,12 @@
 /** Where a file of a project is evaluated: in which steps of its plays, and for which hosts. */
-import { dirname } from 'node:path';
+import { dirname, sep } from 'node:path';
 import { isPlay, openFileUses } from '../../ansible/analysis/file-users.js';
 import { findDirectUse, type FileUse } from '../../ansible/analysis/loaded-places.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import type { Play, Project } from '../../ansible/playbooks/model.js';
 import { listCreated } from '../../ansible/playbooks/run-time.js';
+import { contentsOf } from '../../ansible/playbooks/scopes.js';
 import { findReaders } from '../../ansible/plays/find-readers.js';
 import { openPlays, type Plays } from '../../ansible/plays/open-plays.js';
 import type { Run, Step } from '../../ansible/plays/run.js';
@@ -38,6 +39,18 @@ const inVarsFolder = /^(.*)[/\\](?:group|host)_vars[/\\]/;
 /** A template outside a role is found only through the tasks that name it. */
 export function findUse(project: Project, path: string): FileUse | undefined {
   const target = project.files.system.realPath(path);
+  // This is the usual case, and needs no walk of the project.
+  const inRoles = project.plays
+    .flatMap((play) => contentsOf(project, play).scopes)
+    .filter(({ use }) => use !== undefined && target.startsWith(use.role.path + sep));
+  const role = inRoles
+    .map(({ use }) => use?.role.path ?? '')
+    .sort((a, b) => b.length - a.length)[0];
+  if (
+    role !== undefined &&
+    /^[/\\](?:defaults|vars|tasks|handlers|meta|templates)[/\\]/.test(target.slice(role.length))
+  )
+    return { users: [...new Set(inRoles.map(({ play }) => play))], kind: 'content', role };
   const search = (): ReturnType<typeof openFileUses> => openFileUses(project, []);
   return (
     findDirectUse(project, target) ?? project.files.all.keep(project, 'file uses', search)(target)
