@@ -50,7 +50,10 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:tls': ['base/platform/proxy-request.ts'],
   'node:stream': ['inventory/state/s3/transport.ts'],
   'vscode-languageserver/node': ['lsp'],
-  'vscode-languageserver-textdocument': ['lsp/server.ts', 'lsp/protocol/text-documents.ts'],
+  'vscode-languageserver-textdocument': [
+    'lsp/protocol/follow-documents.ts',
+    'lsp/protocol/text-documents.ts',
+  ],
   '@hpcc-js/wasm-graphviz': ['cli/graph/graphviz.ts'],
   chokidar: ['cli/watch/watch-files.ts'],
   papaparse: ['inventory/host-sources/read-csv.ts'],

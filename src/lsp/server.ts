@@ -2,7 +2,6 @@
  * Connects a session to the language server protocol. Every answer is computed from the current files.
  * Loads late: only `lsp` needs it.
  */
-import type { TextDocument } from 'vscode-languageserver-textdocument';
 import {
   TextDocuments,
   TextDocumentSyncKind,
@@ -15,12 +14,12 @@ import { hasOwnSection } from '../inventory/load/recognize.js';
 import { nodeSystem, overlay, type System } from '../base/platform/system.js';
 import { connect, type Channel } from './protocol/channel.js';
 import { Client } from './protocol/client.js';
+import { followDocuments } from './protocol/follow-documents.js';
 import { followWorkspace } from './protocol/follow-workspace.js';
 import { guardHandlers } from './protocol/guard-handlers.js';
 import { observeDisk } from './session/observe-disk.js';
 import { createPaths, type Paths } from './protocol/paths.js';
 import { diagnosticsPublisher } from './protocol/publish-diagnostics.js';
-import type { RequestContext } from './protocol/request-context.js';
 import { Projects } from './project/projects.js';
 import { RequestQueue } from './protocol/request-queue.js';
 import { Scheduler, type ScheduledWork } from './session/scheduler.js';
@@ -91,7 +90,9 @@ export function serveConnection(
     };
     followWorkspace({ connection, client, session, projects, paths, disk, inventory, onChange });
   });
-  followDocuments(documents, context, scheduler);
+  followDocuments(documents, context, system, () => {
+    scheduler.restart();
+  });
   documents.onDidOpen(({ document }) => {
     if (hasOwnSection(document.getText()))
       client.inBackground(
@@ -113,37 +114,6 @@ function initializeResult(client: Client, version: string): InitializeResult {
     },
     serverInfo: { name: 'inventory-script', version },
   };
-}
-
-/**
- * Keeps the session's documents in sync with the client, and schedules an analysis on each change.
- */
-function followDocuments(
-  documents: TextDocuments<TextDocument>,
-  { paths, session, projects }: Pick<RequestContext, 'paths' | 'session' | 'projects'>,
-  scheduler: Scheduler,
-): void {
-  documents.onDidChangeContent(({ document }) => {
-    const path = paths.open(document.uri);
-    if (path === undefined) return;
-    session().put(path, document.getText());
-    projects.change({ path, text: document.getText() });
-    scheduler.restart();
-  });
-  documents.onDidClose(({ document }) => {
-    const path = paths.close(document.uri);
-    if (path === undefined) return;
-    session().close(path);
-    projects.change({ path, isClosed: true });
-    scheduler.restart();
-  });
-  documents.onDidSave(({ document }) => {
-    const path = paths.pathOf(document.uri);
-    if (path === undefined) return;
-    session().touch([path]);
-    projects.change({ path });
-    scheduler.restart();
-  });
 }
 
 /** The client's workspace folders. Older clients only send one. */

@@ -16,6 +16,7 @@ import {
   type WorkspaceEdit,
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
+import type { System } from '../../src/base/platform/system.js';
 import { serveConnection } from '../../src/lsp/server.js';
 import { validatePath } from '../../src/pipeline.js';
 import { memorySystem, type MemoryEntry } from './memory-system.js';
@@ -34,27 +35,13 @@ export interface EditorOptions {
 export const uriOf = (name: string): string => `file:///fleet/${name}`;
 const nameOf = (uri: string): string => uri.slice(uriOf('').length);
 
-export class ProtocolEditor {
-  capabilities: ServerCapabilities = {};
-  /** The name of the open file. */
-  readonly name: string;
-  readonly position: Position;
-  private readonly texts: Record<string, string>;
-  private readonly disk: Map<string, MemoryEntry>;
+/** A connection to a server in the same process, which records what the server sends. */
+export class ServerConnection {
   private readonly connection;
   private readonly messages: { readonly method: string; readonly params: unknown }[] = [];
   private readonly events = new EventEmitter();
 
-  constructor(files: Files, answers: EditorOptions['answers'] = {}) {
-    const entries = Object.entries(files);
-    const [name = '', marked = ''] =
-      entries.find(([, text]) => text.includes('|>')) ?? entries[0] ?? [];
-    this.name = name;
-    this.texts = { ...files, [name]: marked.replace('|>', '') };
-    this.position = this.document(name).positionAt(marked.indexOf('|>'));
-    const system = memorySystem({}, { cwd: '/fleet' });
-    this.disk = system.files as Map<string, MemoryEntry>;
-    for (const [file, text] of Object.entries(this.texts)) this.write(file, text);
+  constructor(system: System, answers: EditorOptions['answers'] = {}) {
     const [up, down] = [new PassThrough(), new PassThrough()];
     serveConnection(
       system,
@@ -81,14 +68,8 @@ export class ProtocolEditor {
     this.connection.listen();
   }
 
-  /** Sends a request about the cursor. */
-  ask<T>(method: string, params: object = {}): Promise<T> {
-    const { name, position } = this;
-    return this.connection.sendRequest(method, {
-      textDocument: { uri: uriOf(name) },
-      position,
-      ...params,
-    });
+  request<T>(method: string, params: object = {}): Promise<T> {
+    return this.connection.sendRequest(method, params);
   }
 
   shutDown(): Promise<void> {
@@ -109,6 +90,46 @@ export class ProtocolEditor {
   /** Waits until the latest message with this method meets a condition. */
   async next<T>(method: string, isExpected: (params: T) => boolean = () => true): Promise<T> {
     return await this.until(() => this.received<T>(method).slice(-1).find(isExpected));
+  }
+
+  async until<T>(probe: () => T | undefined): Promise<T> {
+    for (;;) {
+      const result = probe();
+      if (result !== undefined) return result;
+      await once(this.events, 'message');
+    }
+  }
+}
+
+export class ProtocolEditor extends ServerConnection {
+  capabilities: ServerCapabilities = {};
+  /** The name of the open file. */
+  readonly name: string;
+  readonly position: Position;
+  private readonly texts: Record<string, string>;
+  private readonly disk: Map<string, MemoryEntry>;
+
+  constructor(files: Files, answers: EditorOptions['answers'] = {}) {
+    const system = memorySystem({}, { cwd: '/fleet' });
+    super(system, answers);
+    const entries = Object.entries(files);
+    const [name = '', marked = ''] =
+      entries.find(([, text]) => text.includes('|>')) ?? entries[0] ?? [];
+    this.name = name;
+    this.texts = { ...files, [name]: marked.replace('|>', '') };
+    this.position = this.document(name).positionAt(marked.indexOf('|>'));
+    this.disk = system.files as Map<string, MemoryEntry>;
+    for (const [file, text] of Object.entries(this.texts)) this.write(file, text);
+  }
+
+  /** Sends a request about the cursor. */
+  ask<T>(method: string, params: object = {}): Promise<T> {
+    const { name, position } = this;
+    return this.request(method, {
+      textDocument: { uri: uriOf(name) },
+      position,
+      ...params,
+    });
   }
 
   /** Waits until the diagnostics of the open file have codes that meet a condition. */
@@ -144,14 +165,6 @@ export class ProtocolEditor {
     for (const [uri, edits] of Object.entries(changes))
       texts[nameOf(uri)] = TextDocument.applyEdits(this.document(nameOf(uri)), edits);
     return texts;
-  }
-
-  private async until<T>(probe: () => T | undefined): Promise<T> {
-    for (;;) {
-      const result = probe();
-      if (result !== undefined) return result;
-      await once(this.events, 'message');
-    }
   }
 }
 

@@ -2,6 +2,7 @@
 import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
+import { hideSecrets } from '../language/hide-secrets.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 
@@ -41,7 +42,15 @@ export function assignedKeys(names: InventoryIndex, keys: ValueKeys): readonly s
 /** The distinct strings at a path. */
 export function assignedStrings(names: InventoryIndex, keys: ValueKeys): readonly string[] {
   return distinct(
-    assignedValues(names, keys).flatMap((node) => (node.kind === 'string' ? node.value : [])),
+    assignedValues(names, keys).flatMap((node) =>
+      node.kind === 'string' &&
+      hideSecrets(
+        node,
+        keys.map((key) => key ?? 0),
+      ) === node
+        ? node.value
+        : [],
+    ),
   );
 }
 

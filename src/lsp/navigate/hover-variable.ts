@@ -28,6 +28,7 @@ import { typeText } from '../../inventory/types/type.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
 import type { Analysis } from '../session/analysis.js';
 import { paragraphs, variableDescription } from '../language/descriptions.js';
+import { hideSecrets } from '../language/hide-secrets.js';
 import { maxValueLength } from '../language/parts.js';
 import type { LocatedDocument } from '../session/session.js';
 import { assignedKeys } from '../complete/variable-names.js';
@@ -109,7 +110,7 @@ function valuesText(analysis: Analysis, uses: readonly Use[]): string | undefine
       ({ span }) => loaded.workspace.upstreams?.originsAt(span) ?? [],
     );
     const rivals = leaf.rivals === undefined ? '' : `, ${rivalsText(leaf)}`;
-    const line = `\`${pathText(keys)}\` ${outcomeText(leaf)}  \n${originText(decidingIn(leaf))}${rivals}${origins.map((origin) => `  \n${originLine(origin)}`).join('')}`;
+    const line = `\`${pathText(keys)}\` ${outcomeText(leaf, keys)}  \n${originText(decidingIn(leaf))}${rivals}${origins.map((origin) => `  \n${originLine(origin)}`).join('')}`;
     memo(groups, line, () => []).push(host.host.name);
   }
   if (groups.size === 0) return undefined;
@@ -122,11 +123,12 @@ function valuesText(analysis: Analysis, uses: readonly Use[]): string | undefine
   ].join('\n\n');
 }
 
-function outcomeText(leaf: Leaf): string {
+function outcomeText(leaf: Leaf, keys: Use['keys']): string {
+  const value = leaf.value && hideSecrets(leaf.value, keys);
   if (leaf.outcome === 'nothing') return 'is not set';
   return leaf.outcome === 'map'
     ? 'is a map'
-    : `= \`${shorten(valueText(leaf, true), maxValueLength)}\``;
+    : `= \`${shorten(valueText({ ...leaf, value }, true), maxValueLength)}\``;
 }
 
 export function originLine(origin: ExportOrigin): string {

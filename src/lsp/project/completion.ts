@@ -12,7 +12,6 @@ import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { startOf, type Source } from '../../base/source/source.js';
-import { counted } from '../../base/text/counted.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { variableName } from '../../inventory/model/safe-name.js';
@@ -110,12 +109,8 @@ async function listOffers(
 }
 
 function listGroups(opened: OpenEnvironment | undefined): readonly Offer[] {
-  return (opened?.inventory.listGroups() ?? []).map(({ name, hosts }) => ({
-    label: name,
-    kind: 'tag',
-    detail: hosts.length === 0 ? 'group' : `group of ${counted(hosts.length, 'host')}`,
-    rank: 1,
-  }));
+  const names = (opened?.inventory.listGroups() ?? []).map(({ name }) => name);
+  return ['all', ...names].map((label) => ({ label, kind: 'tag', detail: 'group', rank: 1 }));
 }
 
 function offer(label: string, detail: string, rank: number): Offer {

@@ -7,7 +7,13 @@ import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import type { ProjectView } from './open-environment.js';
 import { findTargets } from './targets.js';
 import { seeVariable, type Origin } from './sightings.js';
-import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
+import {
+  isInDefinition,
+  listSources,
+  locateVariable,
+  type Cursor,
+  type VariableAt,
+} from './variable-at.js';
 
 /** For a variable, the places that win on most hosts come first, then those that lose, then the others. */
 export async function findDefinitionsAt(
@@ -33,14 +39,14 @@ export async function findDefinitionsAt(
   const definitions = listDefinitions(views, variable.keys[0]);
   const byFile = groupedBy(definitions, ({ span }) => span.source.path);
   const toName = (span: Span): Span => {
-    const own = byFile.get(span.source.path)?.find((definition) => isPartOf(span, definition));
+    const own = byFile
+      .get(span.source.path)
+      ?.find((definition) =>
+        isInDefinition({ definition, start: (definition.key ?? definition.span).start }, span),
+      );
     return own ? nameOf(own, variable) : spanOf(span);
   };
   return [...ranked.map(toName), ...definitions.map((definition) => nameOf(definition, variable))];
-}
-
-function isPartOf({ start }: Span, { key, span }: Definition): boolean {
-  return Math.min(key?.start ?? span.start, span.start) <= start && start <= span.end;
 }
 
 /** The innermost of the keys that a definition has. */

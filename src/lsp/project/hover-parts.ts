@@ -1,13 +1,13 @@
 /** The values, places and hosts in a hover, as Markdown. A value is hidden if the text of `diff` hides it. */
 import { withoutUnsafeMarks } from '../../ansible/templates/evaluate-value.js';
 import { maxOf } from '../../base/data/arrays.js';
-import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { displaySide } from '../../tools/diff/display.js';
+import { displayNode } from '../../tools/diff/display.js';
+import { hideSecrets } from '../language/hide-secrets.js';
 
 const [maxValueLength, maxHostNames] = [100, 4];
 
@@ -29,14 +29,17 @@ export function prose(text: string): string {
     .join('');
 }
 
-/** A value is as secret as the others that stand in its place. */
 export function valueText(
   node: Node,
   keys: readonly string[],
   others: readonly (Node | undefined)[],
 ): string {
-  const secret = others.find((other) => other !== undefined && holdsSensitive(other));
-  return code(shorten(displaySide(withoutUnsafeMarks(node), secret, keys).words, maxValueLength));
+  return code(
+    shorten(
+      displayNode(hideSecrets(withoutUnsafeMarks(node), keys, others), keys).words,
+      maxValueLength,
+    ),
+  );
 }
 
 export function countHosts(list: readonly { readonly host: string }[]): number {

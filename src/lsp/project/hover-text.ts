@@ -153,8 +153,10 @@ export function describeWinsAndLosses(
     const has = oncePerObject((origin: Origin) => origin[part].some(({ span }) => isHere(span)));
     return sightings.filter(({ origin }) => has(origin));
   };
-  const [wins, may] = [having('winners'), having('possible')];
-  const losses = describeLosses(having('losers'), new Set(wins.map(({ host }) => host)), {
+  const wins = having('winners');
+  const winning = new Set(wins.map(({ host }) => host));
+  const may = having('possible').filter(({ host }) => !winning.has(host));
+  const losses = describeLosses(having('losers'), winning, {
     keys,
     room,
   });

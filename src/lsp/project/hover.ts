@@ -14,7 +14,13 @@ import {
 } from './hover-text.js';
 import { lacksAnsible, type OpenEnvironment, type ProjectView } from './open-environment.js';
 import { seeVariable, type Seen, type Sighting } from './sightings.js';
-import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
+import {
+  isInDefinition,
+  listSources,
+  locateVariable,
+  type Cursor,
+  type VariableAt,
+} from './variable-at.js';
 
 export interface ProjectHover {
   readonly span: Span;
@@ -93,18 +99,12 @@ function describeParts(parts: readonly Part[], variable: VariableAt): readonly s
   ];
 }
 
-function describePart(
-  { opened, sightings }: Part,
-  { definition, start: from }: VariableAt,
-  wording: Wording,
-): string {
-  if (definition === undefined) return describeValues(sightings, wording);
+function describePart({ opened, sightings }: Part, variable: VariableAt, wording: Wording): string {
+  if (variable.definition === undefined) return describeValues(sightings, wording);
   const { system } = opened.inventory.files;
-  const { source, start, end } = definition.span;
+  const target = system.realPath(variable.span.source.path);
   const isHere = (span: Span): boolean =>
-    Math.min(from, start) <= span.start &&
-    span.start <= end &&
-    system.realPath(span.source.path) === system.realPath(source.path);
+    system.realPath(span.source.path) === target && isInDefinition(variable, span);
   return describeWinsAndLosses(sightings, wording, isHere);
 }
 

@@ -1,5 +1,6 @@
 /** The findings of `lint` in all projects of the workspace. */
 import { isMixed } from '../../ansible/environments/environment.js';
+import type { Files } from '../../ansible/files/files.js';
 import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
 import { withoutPlainSecrets } from '../../base/diagnostics/conceal-plain.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -60,7 +61,7 @@ export async function lintWorkspace({
       reports.push({ file, diagnostics: lintWithoutHosts(files, file, choice) });
   const all = reconcileReports(files.system, reports).flatMap(({ diagnostics, listRemovals }) =>
     diagnostics
-      .filter(({ span }) => !isNowhere(span))
+      .filter((diagnostic) => !isNowhere(diagnostic.span) && !isSyntaxError(files, diagnostic))
       .map((diagnostic) => ({ ...diagnostic, list: () => listRemovals?.(diagnostic) ?? [] })),
   );
   const distinct = new Map(all.map((finding) => [identify(finding), finding]));
@@ -73,6 +74,17 @@ export async function lintWorkspace({
     typedFiles: reports.flatMap(({ typedFiles = [] }) => typedFiles),
     lacksAnsible: isMissing,
   };
+}
+
+/** In playbooks and roles, these are left to the server that knows Ansible's modules. */
+function isSyntaxError(files: Files, { code, span: { source } }: Diagnostic): boolean {
+  const file = code === 'lint/not-checked' ? files.read(source.path) : undefined;
+  return (
+    file?.ok === true &&
+    /\.ya?ml$/.test(source.path) &&
+    !/(?:group|host)_vars[/\\]/.test(source.path) &&
+    !files.parse(file.value).ok
+  );
 }
 
 function identify({ code, message, span: { source, start } }: Diagnostic): string {

@@ -10,14 +10,14 @@ import { contentsOf } from '../../ansible/playbooks/scopes.js';
 import { findReaders } from '../../ansible/plays/find-readers.js';
 import { openPlays, type Plays } from '../../ansible/plays/open-plays.js';
 import type { Run, Step } from '../../ansible/plays/run.js';
-import { startOfPlay } from '../../ansible/plays/steps.js';
+import { endOfPlay, startOfPlay } from '../../ansible/plays/steps.js';
 import { walkSteps, type StepFilter } from '../../ansible/plays/walk-steps.js';
 import { memo } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { OpenEnvironment } from './open-environment.js';
-import type { VariableAt } from './variable-at.js';
+import { isInDefinition, type VariableAt } from './variable-at.js';
 
 export interface Places {
   readonly plays: Plays;
@@ -109,7 +109,15 @@ export function findPlaces(
       variable?.definition?.kind ?? '',
     );
     if (variable) add(isLasting ? project.plays : own, shown.hosts, readerLister(source, variable));
-    if (hostsByStep.size === 0) add(own, shown.hosts, startLister(use));
+    const listStarts = startLister(use);
+    // What a task sets is there only after it.
+    const listBoth: StepLister = (run, play) => [
+      ...listStarts(run, play),
+      endOfPlay(project, play),
+    ];
+    const isLate =
+      isLasting || (variable?.definition && /[/\\]vars[/\\](?!main\b)/.test(source.path));
+    if (hostsByStep.size === 0) add(own, shown.hosts, isLate === true ? listBoth : listStarts);
     if (
       hostsByStep.size === 0 &&
       variable?.definition === undefined &&
@@ -162,10 +170,11 @@ function listOwners(
   const target = system.realPath(source.path);
   const answers = new Map<object, boolean>();
   const isHere = (span: Span): boolean => system.realPath(span.source.path) === target;
-  const hasCursor = ({ start, value }: Entry): boolean =>
+  const hasCursor = ({ value }: Entry): boolean =>
     isHere(value) &&
     (variable === undefined ||
-      (Math.min(start, value.start) <= variable.span.end && variable.start <= value.end));
+      isInDefinition(variable, value) ||
+      (value.start <= variable.start && variable.start <= value.end));
   const isWhole = inVarsFolder.test(source.path);
   return shown.hosts.filter((host) =>
     layersOf(host, shown.inventory).some(({ vars }) =>

@@ -124,3 +124,14 @@ function isAt({ key, span }: Definition, at: Span, lineOf: (span: Span) => numbe
     /^["']?\s*:\s*$/.test(gap)
   );
 }
+
+/** Whether a span in its file starts in a definition. That of an INI file ends with the name. */
+export function isInDefinition(
+  { start: name, definition }: Pick<VariableAt, 'start' | 'definition'>,
+  { source, start }: Span,
+): boolean {
+  if (definition === undefined || start < Math.min(name, definition.span.start)) return false;
+  return (
+    start <= definition.span.end || /^\s*=\s*$/.test(source.text.slice(definition.span.end, start))
+  );
+}

@@ -119,7 +119,7 @@ async function askHosts(run: Run, name: string, ...flags: string[]) {
   };
 }
 
-function readExplanation({ stdout, stderr }: CommandOutput, name: string, folder: string) {
+export function readExplanation({ stdout, stderr }: CommandOutput, name: string, folder: string) {
   if (stdout === '' && !stderr.includes('has no variable'))
     throw new Error(`explain failed: ${stderr}`);
   const { leaves = [], plays = [], unread = [] } = JSON.parse(stdout || '{}') as Explanation;

@@ -1,0 +1,217 @@
+import { expect } from 'chai';
+import { useProjectEditors } from '../../support/project-editor.js';
+import { defaults, shop, tasks, template } from './shop.js';
+
+const fromGroup = 'set in `group_vars/web.yml:1` (group_vars of web)';
+const overDefault = `replaces \`80\` in \`${defaults}:1\` (default of role nginx)`;
+const httpPort = `**variable** \`http_port\`
+
+\`8080\` on 2 hosts: \`web[1:2]\`
+- ${fromGroup}
+- ${overDefault}
+
+\`9090\` on 1 host: \`web3\`
+- set in \`host_vars/web3.yml:1\` (host_vars)
+- replaces \`8080\` in \`group_vars/web.yml:1\` (group_vars of web)
+- ${overDefault}`;
+
+const all = 'on 3 hosts: `web[1:3]`';
+
+/** The lines that are neither the heading nor items of a list. */
+const rows: readonly (readonly [title: string, file: string, place: string, lines: string[]])[] = [
+  ['before a task sets it', template, '{{ w|>orkers', [`\`2\` ${all}`]],
+  ['after a task has set it', tasks, '{{ w|>orkers', [`\`8\` ${all}`]],
+  ['a key after a dot', template, 'tls.p|>ort', [`\`443\` ${all}`]],
+  ['a key in brackets', template, "['e|>nabled", [`\`true\` ${all}`]],
+  [
+    'the map before a key',
+    template,
+    '{{ t|>ls.port',
+    [`\`{"enabled": true, "port": 443}\` ${all}`],
+  ],
+  ['a condition', tasks, 'when: tls.e|>nabled', [`\`true\` ${all}`]],
+  ['a group', template, 'groups.w|>eb', [`\`["web1", "web2", "web3"]\` ${all}`]],
+  ['`vars_files` of the first play', 'site.yml', '}} {{ m|>otd }}"}', [`\`"welcome"\` ${all}`]],
+  ['`vars` of the second play', 'site.yml', '"{{ m|>otd', ['`"careful"` on 1 host: `db1`']],
+  ['an included role', 'roles/backup/tasks/now.yml', 'b|>ackup', ['`3` on 1 host: `db1`']],
+  [
+    'a fact',
+    'site.yml',
+    '{{ a|>nsible',
+    ['not known (`ansible_distribution` is a fact) on 1 host: `db1`'],
+  ],
+  [
+    'a name that nothing sets',
+    'site.yml',
+    '{{ n|>owhere',
+    ['not set on 1 host: `db1`', 'No file of the project that could be read sets it.'],
+  ],
+  [
+    'a template, in a handler',
+    'roles/nginx/handlers/main.yml',
+    '{{ u|>rl',
+    [
+      '`"http://web1:8080"` on 1 host: `web1`',
+      '`"http://web2:8080"` on 1 host: `web2`, from the same place',
+      '`"http://web3:9090"` on 1 host: `web3`, from the same place',
+    ],
+  ],
+  [
+    '`hostvars`, which lacks the defaults of roles',
+    template,
+    '].h|>ttp_port',
+    [
+      '`8080` on 2 hosts: `web[1:2]`',
+      '`9090` on 1 host: `web3`',
+      'not set by the inventory on 1 host: `db1`',
+    ],
+  ],
+  [
+    'a role that no play uses',
+    'roles/unused/tasks/main.yml',
+    '{{ h|>ttp',
+    [
+      'No play is known to run this file, so these values are from the inventory alone.',
+      '`8080` on 2 hosts: `web[1:2]`',
+      '`9090` on 1 host: `web3`',
+      'not set by the inventory on 1 host: `db1`',
+      'Roles and plays set it in these places:',
+    ],
+  ],
+  ['a default that always loses', defaults, 'h|>ttp_port: ', [`**Loses** ${all}`]],
+  [
+    'a definition that partly wins',
+    'group_vars/web.yml',
+    'h|>ttp',
+    ['**Wins** on 2 hosts: `web[1:2]`', '**Loses** on 1 host: `web3`'],
+  ],
+  ['a key of a definition', 'group_vars/web.yml', ' p|>ort', [`**Wins** ${all}`]],
+  ['`set_fact`', tasks, '{w|>orkers: 8', [`**Wins** ${all}`]],
+  ['a file of `include_vars`', 'roles/nginx/vars/late.yml', 'i|>s_late', [`**Wins** ${all}`]],
+  [
+    'a default of a role that no play uses',
+    'roles/unused/defaults/main.yml',
+    'u|>nused',
+    ['No host is known to get this value.', 'The project sets it in these places:'],
+  ],
+];
+
+const headsOf = (hover = '') =>
+  hover.split('\n').filter((line) => !/^(?:$|- |\*\*variable)/.test(line));
+
+describe('a hover in a project', () => {
+  const start = useProjectEditors();
+
+  it('shows the value on each host, the line that wins and what it replaces', async () => {
+    const editor = await start(shop);
+    expect(await editor.hover(template, 'listen {{ |>http')).to.equal(httpPort);
+    expect(await editor.hover('site.yml', '{{ http_port|> }}')).to.equal(httpPort);
+    expect(await editor.hover(defaults, '{{ h|>ttp_port')).to.equal(httpPort);
+  });
+
+  for (const [title, file, place, lines] of rows)
+    it(`describes ${title}`, async () => {
+      expect(headsOf(await (await start(shop)).hover(file, place))).to.deep.equal(lines);
+    });
+
+  it('says to what a definition loses on each host', async () => {
+    expect(await (await start(shop)).hover(defaults, 'h|>ttp_port: ')).to.include(
+      '- to `8080` in `group_vars/web.yml:1` (group_vars of web) on 2 hosts: `web[1:2]`\n- to `9090` in `host_vars/web3.yml:1` (host_vars) on 1 host: `web3`',
+    );
+  });
+
+  it("leaves modules, keywords, a template's own names and other tools' files alone", async () => {
+    const workflow = 'jobs:\n  a: {run: "${{ http_port }}"}\n';
+    const editor = await start({ ...shop, '.github/workflows/ci.yml': workflow });
+    for (const [file, place] of [
+      [tasks, 'd|>est'],
+      [tasks, 'w|>hen'],
+      [tasks, 't|>emplate'],
+      [template, '[p|>eer]'],
+      [template, 'l|>isten'],
+      ['.github/workflows/ci.yml', 'h|>ttp'],
+    ] as const)
+      expect(await editor.hover(file, place), place).to.equal(undefined);
+  });
+
+  it('follows unsaved edits, and the disk again when the file is closed', async () => {
+    const editor = await start(shop);
+    await editor.type('host_vars/web3.yml', 'http_port: 7\n');
+    expect(await editor.hover(template, '{{ |>http')).to.include('`7` on 1 host: `web3`');
+    await editor.close('host_vars/web3.yml');
+    expect(await editor.hover(template, '{{ |>http')).to.equal(httpPort);
+    await editor.type('inventory.yaml', shop['inventory.yaml'].replace('1:3', '1:5'));
+    expect(await editor.hover(template, '{{ |>http')).to.include('`8080` on 4 hosts');
+  });
+
+  it('says what only a run decides, and what could not be read', async () => {
+    const editor = await start({
+      ...shop,
+      [tasks]:
+        '- set_fact: {http_port: 1}\n  when: ansible_os_family == "Debian"\n- debug: {msg: "{{ http_port }}"}\n',
+      'host_vars/web1.yml': '$ANSIBLE_VAULT;1.1;AES256\n3031\n',
+    });
+    const hover = await editor.hover(tasks, '{{ |>http');
+    expect(hover).to.include(`- may be \`1\` from \`${tasks}:1\``);
+    expect(hover).to.include('It may be set in what could not be read: `host_vars/web1.yml`.');
+  });
+
+  it('fits on a screen for 10,000 hosts with a value each', async () => {
+    const editor = await start({
+      ...shop,
+      'inventory.yaml': shop['inventory.yaml'].replace('1:3', '1:10000'),
+    });
+    const hover = (await editor.hover(template, '{{ u|>rl')) ?? '';
+    expect(hover).to.include('and 9995 other results on 9995 hosts: `web[6:10000]`');
+    expect(hover.split('\n').length).to.be.below(20);
+  }).timeout(60_000);
+
+  it("makes no link or image of other people's text", async () => {
+    const editor = await start({
+      ...shop,
+      'host_vars/web3.yml': 'http_port: "` ![a](http://x.invalid/a) `"\n',
+    });
+    expect(await editor.hover(template, '{{ |>http')).to.include(
+      '`` "` ![a](http://x.invalid/a) `" `` on 1 host',
+    );
+  });
+
+  describe('with several environments', () => {
+    const { 'inventory.yaml': inventory, ...rest } = shop;
+    const [production, staging] = [
+      'inventories/production/inventory.yaml',
+      'inventories/staging/inventory.yaml',
+    ];
+    const files = {
+      ...rest,
+      '.git/HEAD': '',
+      [production]: inventory,
+      [staging]:
+        'tags: {web: {}, db: {}}\nhosts: [{name: test1, tags: [web], vars: {http_port: 1}}]\n',
+    };
+    const titlesOf = (hover = '') => hover.match(/^\*In .*/gm);
+
+    it('shows each, and lists them for the picker', async () => {
+      const editor = await start(files);
+      expect(titlesOf(await editor.hover(template, '{{ |>http'))).to.deep.equal([
+        `*In \`${production}\`*`,
+        `*In \`${staging}\`*`,
+      ]);
+      expect(await editor.request('inventoryScript/environments')).to.deep.equal([
+        production,
+        staging,
+      ]);
+    });
+
+    it('shows only the one that the setting names, or all if there is none of that name', async () => {
+      const editor = await start(files, { environment: staging });
+      expect(headsOf(await editor.hover(template, '{{ |>http'))).to.deep.equal([
+        '`1` on 1 host: `test1`',
+      ]);
+      await editor.notify('workspace/didChangeConfiguration', {
+        settings: { inventoryScript: { environment: 'gone' } },
+      });
+      expect(titlesOf(await editor.hover(template, '{{ |>http'))).to.have.length(2);
+    });
+  });
+});

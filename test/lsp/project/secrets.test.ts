@@ -1,0 +1,100 @@
+import { expect } from 'chai';
+import { useProjectEditors, type ProjectEditor } from '../../support/project-editor.js';
+import { defaults, shop, template } from './shop.js';
+
+const encrypted = '$ANSIBLE_VAULT;1.1;AES256\n3031\n';
+
+/** Each secret has `hunter` in it. */
+const files = {
+  ...shop,
+  'inventory.yaml': `vars:\n  root_password: hunter1\n  login: "root:{{ root_password }}"\n  same: "{{ root_password == 'x' }}"\n${shop['inventory.yaml'].replace('web: {}', 'web: {vars: {root_password: hunter1}}')}`,
+  [defaults]: `db_password: hunter2
+dsn: "app:{{ db_password }}@db"
+mirror: https://me:hunter3@mirror.invalid/
+account: {name: app, api_token: hunter4}
+passwords: {alice: hunter5}
+broken: "{{ db_password | int(base=db_password) + [] }}"
+license: hunter6
+`,
+  'group_vars/web.yml': `db_password: hunter7\ndb_password: hunter8\nlicense: !vault |\n  ${encrypted.replaceAll('\n3', '\n  3')}`,
+  'host_vars/web3.yml': 'db_password: &word hunter9\ncopy: *word\n',
+  [template]: [
+    'db_password',
+    'dsn',
+    'mirror',
+    'account.api_token',
+    'passwords.alice',
+    'broken',
+    'license',
+    'copy',
+    'root_password',
+    'login',
+    'hidden',
+  ]
+    .map((name) => `{{ ${name} }}\n`)
+    .join(''),
+};
+
+/** All that the server answers at the start and end of each word. */
+async function askEverything(editor: ProjectEditor, names: readonly string[]): Promise<string> {
+  const answers: unknown[] = [await editor.request('workspace/symbol', { query: '' })];
+  for (const name of names)
+    for (const { index, 0: word } of editor.text(name).matchAll(/\w+/g))
+      for (const method of ['hover', 'completion', 'codeAction', 'documentSymbol'])
+        answers.push(
+          await editor.at(method, name, index + (method === 'completion' ? word.length : 0), {
+            context: { diagnostics: [] },
+          }),
+        );
+  return JSON.stringify([
+    answers,
+    editor.received('textDocument/publishDiagnostics'),
+    editor.received('window/logMessage'),
+  ]);
+}
+
+describe('secrets in the editor', () => {
+  const start = useProjectEditors();
+
+  it('appear in no answer, also not as losing values or in results', async () => {
+    const editor = await start(files, { logLevel: 'debug' });
+    await editor.type(template);
+    await editor.finding('group_vars/web.yml:1 lint/duplicate-key');
+    const all = await askEverything(editor, [
+      template,
+      'inventory.yaml',
+      'group_vars/web.yml',
+      'host_vars/web3.yml',
+    ]);
+    expect(all).to.include('group_vars of web').and.include('mirror.invalid');
+    expect(all.match(/.{0,150}hunter\d/g)).to.equal(null);
+    await editor.type(defaults, files[defaults].replace('license: hunter6\n', ''));
+    expect((await askEverything(editor, [defaults])).match(/.{0,150}hunter\d/g)).to.equal(null);
+  }).timeout(60_000);
+
+  it('stay secret in a file that is encrypted on disk, if the editor shows its plain text', async () => {
+    const editor = await start({
+      ...shop,
+      [template]: '{{ hidden }}',
+      'group_vars/all.yml': encrypted,
+    });
+    await editor.type('group_vars/all.yml', 'hidden: hunter1\nhidden: hunter2\nhunter3: 1\n');
+    const all = await askEverything(editor, [template, 'group_vars/all.yml']);
+    expect(all).to.include('It may be set in what could not be read: `group_vars/all.yml`');
+    expect(all).not.to.include('hunter');
+  });
+
+  it('stay secret in an encrypted file that a typed inventory includes', async () => {
+    const inventory = `include: [more.yaml]\nvars: {a: "{{ hidden }}"}\n${shop['inventory.yaml']}`;
+    const editor = await start({
+      ...shop,
+      [template]: '{{ hidden }}',
+      'inventory.yaml': inventory,
+      'more.yaml': encrypted,
+    });
+    await editor.type('more.yaml', 'vars: {hidden: hunter1}\n');
+    expect(await askEverything(editor, [template, 'inventory.yaml', 'more.yaml'])).not.to.include(
+      'hunter',
+    );
+  });
+});
