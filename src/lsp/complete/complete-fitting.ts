@@ -60,7 +60,7 @@ export function completeFitting(
         insert: `${opening}\${${label}}${closing}`,
         filter: word.startsWith('$') ? `\${${label}}` : label,
         detail: typeText(part.type),
-        documentation: paragraphs(describe(), partValueText(part)),
+        documentation: paragraphs(describe(), partValueText(part, label.replace(/^[^.]*\./, ''))),
         rank,
       }),
     );

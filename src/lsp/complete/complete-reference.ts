@@ -78,7 +78,7 @@ export function completeReference(
           ...insertion(partial, { name: ownExport.name }, ownExport, expected),
           documentation: paragraphs(
             referable?.describe(ownExport.name),
-            partValueText(partOfExport(ownExport)),
+            partValueText(partOfExport(ownExport), ownExport.name),
           ),
         },
       ),
@@ -107,7 +107,7 @@ function completePart(
   return partsOf(part).map(([name, childPart]) => {
     const documentation = paragraphs(
       fieldDescription(part.type, name, partial.analyses),
-      partValueText(childPart),
+      partValueText(childPart, `${exported.name}${precedingSteps}.${name}`),
     );
     if (field !== undefined && typeof name === 'string' && isWord(name))
       return referenceCandidate(

@@ -10,6 +10,7 @@ import { narrow, type TypeStep } from '../../inventory/types/narrow.js';
 import { plainType, unionOf, type Type } from '../../inventory/types/type.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import { isPlain } from '../../inventory/upstream/receivers.js';
+import { hideSecrets } from './hide-secrets.js';
 
 /** A value or a part of one. */
 export interface ValuePart {
@@ -118,9 +119,9 @@ export function partFits({ type, value, isPerRecord }: ValuePart, expected: Type
 /** Longer values are shortened. */
 export const maxValueLength = 160;
 
-/** The current value in Markdown, or why it is not shown. */
-export function partValueText(part: ValuePart): string {
-  const { value } = part;
+/** The current value in Markdown, or why it is not shown. `name` is the path that leads to it. */
+export function partValueText(part: ValuePart, name: string): string {
+  const value = part.value && hideSecrets(part.value, name.match(/[\w-]+/g) ?? []);
   if (isHidden(part)) return 'sensitive: the value is never shown';
   if (part.isPerRecord === true) return 'one value for each record';
   if (value === undefined) return 'known after apply';

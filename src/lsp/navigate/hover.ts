@@ -242,7 +242,7 @@ function aboutPart(part: ReferencePart): string {
     paragraphs(
       `\`${part.name}\`: \`${typeText(part.type)}\``,
       part.description,
-      partValueText(part),
+      partValueText(part, part.name.replace(/^[^.]*\./, '')),
     ) ?? ''
   );
 }
@@ -250,7 +250,7 @@ function aboutPart(part: ReferencePart): string {
 function exportValue(exported: OwnExport, inventory: string | undefined): string {
   return exported.value === undefined && !exported.sensitive
     ? `known after apply: \`${commandFor(inventory)(`exports ${exported.name}`)}\` shows the applied value`
-    : partValueText(partOfExport(exported));
+    : partValueText(partOfExport(exported), exported.name);
 }
 
 /** The source text of a node, without the indentation of its first line. */

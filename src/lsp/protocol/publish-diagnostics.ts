@@ -33,7 +33,8 @@ export function diagnosticsPublisher({
   const published = new Map<string, string>();
   const currentOf = (source: Source): Source => {
     const text = projects.textOf(session().nameOf(source.path)) ?? source.text;
-    return text === source.text ? source : { ...source, text };
+    // A finding about a whole file may lack its text.
+    return text === source.text || source.text === '' ? source : { ...source, text };
   };
   return () => {
     for (const [path, diagnostics] of session().update())

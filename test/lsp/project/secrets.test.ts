@@ -72,6 +72,17 @@ describe('secrets in the editor', () => {
     expect((await askEverything(editor, [defaults])).match(/.{0,150}hunter\d/g)).to.equal(null);
   }).timeout(60_000);
 
+  it('appear in no answer about the exports of an upstream', async () => {
+    const editor = await start({
+      'net/inventory.yaml': 'exports:\n  db_password: {value: hunter1}\n  db: {value: {name: app, token: hunter2}}\n',
+      'inventory.yaml':
+        'upstreams: {net: {source: net}}\nvars:\n  a: ${net.db_password}\n  b: ${net.db.token}\nhosts: []\n',
+    });
+    const all = await askEverything(editor, ['inventory.yaml', 'net/inventory.yaml']);
+    expect(all).to.include('app');
+    expect(all.match(/.{0,150}hunter\d/g)).to.equal(null);
+  });
+
   it('stay secret in a file that is encrypted on disk, if the editor shows its plain text', async () => {
     const editor = await start({
       ...shop,
