@@ -9,7 +9,7 @@ import { measureInTurn, table } from './measure.mjs';
 import { provideCore } from './ordinary.mjs';
 import { generateRoles } from './playbooks.mjs';
 
-const [roleCount, editCount, editsPerPause] = [300, +process.env.EDITS, 20];
+const [roleCount, editCount, editsPerPause] = [300, 1000, 20];
 const limits = { hover: 0.1, megabytes: 500, growth: 1.25 };
 const [defaults, groupVars, template] = [
   'roles/role7/defaults/main.yml',

@@ -89,6 +89,16 @@ describe('the extension in an unconverted project', function () {
       await workbench.expectHover(/`8` on 4 hosts[^]*`16` on 1 host: `shop1`[^]*`2` on 2 hosts/);
       await workbench.command('editor.action.showHover');
       await workbench.sees('.monaco-hover', 'shop1');
+      // A hover starts with a quarter of the editor's height, and its lower edge can be dragged.
+      const {
+        x = 0,
+        y = 0,
+        height = 0,
+      } = (await workbench.page.locator('.monaco-resizable-hover:visible').boundingBox()) ?? {};
+      await workbench.page.mouse.move(x + 100, y + height - 1);
+      await workbench.page.mouse.down();
+      await workbench.page.mouse.move(x + 100, y + height + 100, { steps: 5 });
+      await workbench.page.mouse.up();
       await workbench.picture('project');
     });
 

@@ -13,7 +13,7 @@ import { withInventoryPath } from '../inventory/with-inventory.js';
 export const lspCommand = defineCommand({
   name: 'lsp',
   summary:
-    'run the language server for editors: diagnostics, completion, hover, definitions and renaming',
+    'run the language server for editors: values on hover, findings, completion and navigation',
   operands: { FILE: operands.file },
   flags: {
     stdio: { kind: 'switch', description: 'use standard input and output (the default)' },

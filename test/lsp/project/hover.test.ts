@@ -1,19 +1,13 @@
+import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { useProjectEditors } from '../../support/project-editor.js';
 import { defaults, shop, tasks, template } from './shop.js';
 
-const fromGroup = 'set in `group_vars/web.yml:1` (group_vars of web)';
-const overDefault = `replaces \`80\` in \`${defaults}:1\` (default of role nginx)`;
-const httpPort = `**variable** \`http_port\`
-
-\`8080\` on 2 hosts: \`web[1:2]\`
-- ${fromGroup}
-- ${overDefault}
-
-\`9090\` on 1 host: \`web3\`
-- set in \`host_vars/web3.yml:1\` (host_vars)
-- replaces \`8080\` in \`group_vars/web.yml:1\` (group_vars of web)
-- ${overDefault}`;
+/** The hover that the manual quotes. */
+const httpPort = readFileSync(new URL('../../../docs/editors.md', import.meta.url), 'utf8')
+  .split('\n')
+  .flatMap((line) => (line.startsWith('>') ? line.slice(2) : []))
+  .join('\n');
 
 const all = 'on 3 hosts: `web[1:3]`';
 

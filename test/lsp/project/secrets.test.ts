@@ -74,7 +74,8 @@ describe('secrets in the editor', () => {
 
   it('appear in no answer about the exports of an upstream', async () => {
     const editor = await start({
-      'net/inventory.yaml': 'exports:\n  db_password: {value: hunter1}\n  db: {value: {name: app, token: hunter2}}\n',
+      'net/inventory.yaml':
+        'exports:\n  db_password: {value: hunter1}\n  db: {value: {name: app, token: hunter2}}\n',
       'inventory.yaml':
         'upstreams: {net: {source: net}}\nvars:\n  a: ${net.db_password}\n  b: ${net.db.token}\nhosts: []\n',
     });
