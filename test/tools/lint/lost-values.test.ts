@@ -72,6 +72,16 @@ const names: readonly LintRow[] = [
     ],
   ],
   [
+    'of which one is misspelled',
+    { ...inWeb('ssh_user: app\n'), ...reading('ssh_users') },
+    ['group_vars/web.yml:1 warning lint/unread-variable: did you mean `ssh_users`?'],
+  ],
+  [
+    'that a condition reads',
+    { ...inWeb('environment: live\n'), 'site.yml': task('ping: {}, when: environment') },
+    [replaced(1, '`environment`')],
+  ],
+  [
     'of which a missing role may read one',
     { ...inWeb('become: true\nssh_port: 2\n'), 'site.yml': play('roles: [acme.harden]') },
     [
@@ -167,6 +177,27 @@ const replacedMaps: readonly LintRow[] = [
   readRow('limits.cpu ~ limits.disk.size ~ limits ~ other.memory', harmless),
   readRow('limits.memory | default(1)', harmless),
   readRow('limits.memory if limits.memory is defined else 1', harmless),
+  readRow("limits.memory if 'memory' in limits else 1", harmless),
+  readRow("1 if 'kind' not in limits.disk else limits.disk.kind", harmless),
+  readRow("limits.memory if 'cpu' in limits else 1", [dropped('warning', '`memory`')]),
+  [
+    'that is turned off',
+    {
+      ...maps,
+      'host_vars/web1.yml': 'limits: {enabled: false}\n',
+      ...reading('limits.memory if limits.enabled else 1'),
+    },
+    [dropped('hint', '`memory`')],
+  ],
+  [
+    'of which another part is turned off',
+    {
+      ...maps,
+      'host_vars/web1.yml': 'limits: {disk: {enabled: false}}\n',
+      ...reading('limits.memory'),
+    },
+    [dropped('warning', '`memory`')],
+  ],
   ['read by a play of other hosts', { ...maps, ...reading('limits.memory', 'db') }, harmless],
   [
     'read by a value of other hosts',

@@ -27,6 +27,8 @@ const names: readonly Row[] = [
   ['a twin of a host', on('wbe1'), [unmatched('did you mean `web1`?')]],
   ['another number', on('db2'), [unmatched('did you mean `db`?')]],
   ['a changed digit', { ...withTag('site'), ...on('web2') }, []],
+  ['two letters', { 'site.yml': play('tasks: []', 'lb') + play('tasks: []', 'db') }, []],
+  ['two letters, and nothing uses the twin', on('bd'), [unmatched('did you mean `db`?')]],
   ['an exclusion', on('all:!wbe'), [unmatched('`wbe`')]],
   ['a subscript', on('db,wbe[0]'), [unmatched('`wbe`')]],
   ['a list of patterns', { 'site.yml': '- {hosts: [db, wbe], tasks: []}\n' }, [unmatched('`wbe`')]],
@@ -216,6 +218,17 @@ const variables: readonly Row[] = [
   ['both are read', { ...sets('shop_prot: 1'), ...reads('shop_port + shop_prot') }, []],
   ['a computed name', { ...sets('shop_prot: 1'), ...reads("shop_port + vars['shop_' ~ n]") }, []],
   ['a changed digit', { ...sets('shop_port1: 1'), ...reads('shop_port2') }, []],
+  ['a value that is made of its twin', sets('shop_port: "{{ shop_port1 }}"'), []],
+  [
+    'a default of a role that ansible-galaxy installed',
+    {
+      'site.yml': play('roles: [a]'),
+      'roles/a/meta/.galaxy_install_info': 'version: 1.0.0\n',
+      'roles/a/defaults/main.yml': 'shop_prot: 1\n',
+      'roles/a/tasks/main.yml': '- debug: {msg: "{{ shop_port }}"}\n',
+    },
+    [],
+  ],
   ['a short name', { ...sets('ip: 1'), ...reads('id') }, []],
   ['a private name', { ...sets('shop_port: 1'), ...reads('_shop_port') }, []],
   [

@@ -160,7 +160,6 @@ const mistakes: readonly LintRow[] = [
     },
     [
       'hosts:4 warning lint/false-as-string: `tested`',
-      'site.yml:4 warning lint/always-true-condition: `tested` (hosts:4)',
       'hosts:6 hint lint/false-as-string: `shown`',
     ],
   ],

@@ -96,6 +96,12 @@ export const templateRows: readonly TemplateRow[] = [
     [],
   ],
   [
+    'the vars of a role entry',
+    { ...role('x: 1'), ...site(`roles: [{role: app, vars: {${own}}}]`) },
+    true,
+    [itself('site.yml:1')],
+  ],
+  [
     'a role parameter',
     { ...role('x: 1'), ...site(`roles: [{role: app, ${own}}]`) },
     true,

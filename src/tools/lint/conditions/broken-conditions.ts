@@ -1,20 +1,19 @@
 /** Finds the conditions whose result is not a boolean, which ansible-core 2.19 rejects. */
-import { join, relative } from 'node:path';
 import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';
-import { lineOf, type Project } from '../../../ansible/playbooks/model.js';
+import { lineOf } from '../../../ansible/playbooks/model.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { Advice } from '../../../base/diagnostics/suggestion.js';
 import { classifyName } from '../../../base/secrecy/secret-names.js';
-import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { textAt } from '../../../base/source/source.js';
 import { counted } from '../../../base/text/counted.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { ExpressionNode } from '../../../inventory/expr/expressions.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { isThirdParty } from '../plays/third-party.js';
 import { asHint } from '../seriousness.js';
 import { inferOperand, parseLeniently, type Context } from './infer-type.js';
 import { isBroken, type Possible } from './possible-types.js';
@@ -32,8 +31,9 @@ export function findBrokenConditions(
   const findings = listConditions(project)
     .filter(({ value }) => !seen.has(value) && seen.add(value))
     .flatMap((conditions) => check(conditions, variablesOf(conditions)));
-  return findings.flatMap((finding): Foldable | [] => {
-    if (!isThirdParty(project, finding.span.source.path)) return { diagnostic: finding };
+  return findings.flatMap((own): Foldable | [] => {
+    const { diagnostic: finding } = own;
+    if (!isThirdParty(project, finding.span.source.path)) return own;
     if (finding.severity === 'hint') return [];
     const describe = ({ length }: readonly string[]): string =>
       `ansible-core 2.19 and later reject ${counted(length, 'condition')} in installed roles`;
@@ -46,23 +46,10 @@ export function findBrokenConditions(
   });
 }
 
-/** `ansible-galaxy` marks the roles that it installs. */
-function isThirdParty({ root, files }: Project, path: string): boolean {
-  const inProject = relative(root, path);
-  return (
-    (files.isInstalled(path) && /^\.\.|ansible_collections/.test(inProject)) ||
-    pathAndParents(path).some(
-      (folder) =>
-        folder.length > root.length &&
-        files.system.kindOf(join(folder, 'meta', '.galaxy_install_info')) === 'file',
-    )
-  );
-}
-
 /** Only the nearest tests are searched for one that keeps a value away, so the work stays linear. */
 const maxGuards = 20;
 
-function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Diagnostic[] {
+function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Foldable[] {
   const { keyword, value, owners } = conditions;
   const before = keyword === 'when' ? owners.slice(0, -1) : owners;
   let guards = before
@@ -70,7 +57,8 @@ function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Diag
     .flatMap((node) => parseCondition(node) ?? []);
   return itemsOf(value).flatMap((node) => {
     const expression = parseCondition(node);
-    if (expression === undefined && hasInnerTemplate(node)) return reportInnerTemplate(node);
+    if (expression === undefined && hasInnerTemplate(node))
+      return { diagnostic: reportInnerTemplate(node) };
     const possibles = expression
       ? inferOperand(expression, { lookUp, guards })
       : inferOther(node, keyword === 'that' && node === value, lookUp);
@@ -94,7 +82,9 @@ const parseCondition = oncePerObject((node: Node): ExpressionNode | undefined =>
 function hasInnerTemplate(node: Node): boolean {
   const text = node.kind === 'string' ? node.value.trim() : '';
   const code = text.replace(/'[^']*'|"[^"]*"/g, '');
-  return code.includes('{{') && !(/^\{[{%#]/.test(text) && /[}%#]\}$/.test(text));
+  if (!code.includes('{{')) return false;
+  if (!/^\{[{%#]/.test(text) || !/[}%#]\}$/.test(text)) return true;
+  return (parseLeniently(text) ?? []).filter(({ type }) => type === 'output').length > 1;
 }
 
 function reportInnerTemplate(node: Node): Diagnostic {
@@ -130,7 +120,7 @@ const typeNames: Partial<Record<Possible['type'], string>> = {
 };
 
 /** No message quotes the condition or a value, because either may hold a secret. */
-function report(node: Node, broken: readonly Possible[]): Diagnostic | undefined {
+function report(node: Node, broken: readonly Possible[]): Foldable | undefined {
   const counting = broken.filter(({ mayLose }) => mayLose !== true);
   const certain = counting.filter(({ isDoubtful }) => isDoubtful !== true);
   const cause = certain.find(({ mistake }) => mistake) ?? certain[0] ?? counting[0];
@@ -140,7 +130,11 @@ function report(node: Node, broken: readonly Possible[]): Diagnostic | undefined
   if (mistake !== undefined && certain.length > 0) {
     const [what, help] = explainMistake(cause, origin);
     const message = `${what}, which is always true before ansible-core 2.19, and an error since`;
-    return diagnostic('lint/always-true-condition', node, message, { help });
+    return {
+      diagnostic: diagnostic('lint/always-true-condition', node, message, { help }),
+      // In an INI file, the value has a finding of its own.
+      explainedBy: from ? [diagnostic('lint/false-as-string', from.span, '')] : [],
+    };
   }
   const what = `${typeNames[type] ?? ''}${origin === undefined ? '' : ` from ${origin}`}`;
   const when =
@@ -149,7 +143,7 @@ function report(node: Node, broken: readonly Possible[]): Diagnostic | undefined
   const finding = diagnostic('lint/broken-condition', node, message, {
     help: advise(node, broken),
   });
-  return certain.length === 0 ? asHint(finding) : finding;
+  return { diagnostic: certain.length === 0 ? asHint(finding) : finding };
 }
 
 function explainMistake({ type, mistake }: Possible, origin?: string): readonly [string, string] {
@@ -185,10 +179,12 @@ function advise(node: Node, broken: readonly Possible[]): Advice | string {
       : `${quote}(${inner}) is truthy${quote}`;
   // The edit would repeat a password that the condition compares with.
   const hasSecret = /["']/.test(text) && text.split(/\W+/).some((word) => classifyName(word));
+  // The place of an argument in the form `that=…` is the whole line.
+  const isInLine = /\bthat=(?!=)/.test(written);
   return {
     text: 'write `(X) is truthy`, where X is the condition, to keep its meaning',
     suggestionsAt: (span) =>
-      hasSecret || /^[&!]/.test(written)
+      hasSecret || isInLine || /^[&!]/.test(written)
         ? []
         : [{ span: { ...span, end: span.start + written.length }, replacement, isCertain: false }],
   };

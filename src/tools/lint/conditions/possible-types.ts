@@ -1,4 +1,5 @@
 /** What an expression may give, as far as it matters to a condition, and what Ansible's own names hold. */
+import { isSetOnTop } from '../../../ansible/layers/own-names.js';
 import type { Span } from '../../../base/source/source.js';
 
 export interface Possible {
@@ -99,7 +100,6 @@ const ofAnsible = typeTable({
 export function findOwnType(name: string): readonly Possible[] | undefined {
   if (name === 'groups') return [{ type: 'map', at: () => [{ type: 'list' }] }];
   if (name === 'ansible_env') return [{ type: 'map', at: () => [{ type: 'text' }] }];
-  return (
-    ofAnsible(name) ?? (/^(?:ansible_|omit$|vars$|hostvars$)/.test(name) ? unknown : undefined)
-  );
+  const isOwn = isSetOnTop(name, 'task') || /^(?:ansible_|omit$)/.test(name);
+  return ofAnsible(name) ?? (isOwn ? unknown : undefined);
 }

@@ -8,7 +8,7 @@ import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
-import type { Source } from '../../../base/source/source.js';
+import { spanOf, type Source } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node, StringNode } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
@@ -97,11 +97,11 @@ function listInline(hosts: LintedHosts | undefined): readonly (Definition & { na
   return [...new Set(layers)]
     .filter(({ kind }) => !kind.endsWith('_vars'))
     .flatMap((layer) =>
-      layer.vars.entries.map(({ key, value }) => ({
+      layer.vars.entries.map((entry) => ({
         ...rank(layer),
-        name: key,
-        span: value,
-        value,
+        name: entry.key,
+        span: spanOf(entry),
+        value: entry.value,
       })),
     );
 }

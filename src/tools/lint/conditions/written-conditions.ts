@@ -4,8 +4,9 @@ import { listProjectFiles } from '../../../ansible/playbooks/all-files.js';
 import { itemsOf, mapsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import type { Gap, ParsedFile } from '../../../ansible/playbooks/project-files.js';
+import { listDistinctScopes } from '../../../ansible/playbooks/scope-files.js';
 import { readTasks } from '../../../ansible/playbooks/tasks.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Source } from '../../../base/source/source.js';
 
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -47,10 +48,34 @@ function isData(path: string): boolean {
 }
 
 export function listConditions(project: Project): readonly Conditions[] {
+  const included = once(
+    () =>
+      new Set(
+        listDistinctScopes(project)
+          .flatMap(({ taskFiles }) => taskFiles)
+          .map((path) => project.files.system.realPath(path)),
+      ),
+  );
   return listTaskSources(project).flatMap((source) => {
     const { root } = parse(project, source);
-    return root === undefined ? [] : listInFile(root);
+    if (root === undefined) return [];
+    const isCode =
+      /(?:^|[/\\])(?:tasks|handlers|meta)[/\\]/.test(relative(project.root, source.path)) ||
+      looksLikeTasks(root) ||
+      included().has(source.path);
+    return isCode ? listInFile(root) : [];
   });
+}
+
+const keyOfAnsible =
+  /^(?:hosts|import_playbook|block|register|become|delegate_to|loop|with_\w+|\w+_when|debug|fail|shell|\w+\.\w+\.\w+)$/;
+
+/** Data, and the pipelines of other tools, have lists with the key `when` too. */
+function looksLikeTasks(root: Node): boolean {
+  return (
+    mapsOf(root).some(({ entries }) => entries.some(({ key }) => keyOfAnsible.test(key))) ||
+    readTasks(root).some(({ action }) => action !== '')
+  );
 }
 
 /** The files of tasks whose conditions cannot be read. */

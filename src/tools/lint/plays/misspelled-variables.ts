@@ -4,6 +4,7 @@ import { indexNames } from '../../../ansible/analysis/name-index.js';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
+import { listNeeded } from '../../../ansible/templates/needed-variables.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -16,6 +17,7 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, isOfInventory, type Variable } from './inventory-variables.js';
 import { listPossibleVars } from './possible-vars.js';
+import { isThirdParty } from './third-party.js';
 import { missingCodeTester, missingRoleTester, unreadTester } from './unread-tests.js';
 
 /** Shorter names, such as `ip` and `id`, are twins by chance. */
@@ -40,7 +42,9 @@ export function findMisspelled(
   const check = (variable: Variable, twin: string): Foldable | [] => {
     const { name, layer, entry } = variable;
     const isPrivate = twin === `_${name}` || name === `_${twin}`;
-    const span = isPrivate ? undefined : memo(reads, twin, () => findRead(files, twin));
+    const isMadeOfTwin = listNeeded(entry.value).some((need) => need.name === twin);
+    const span =
+      isPrivate || isMadeOfTwin ? undefined : memo(reads, twin, () => findRead(files, twin));
     const isOpen = span !== undefined && mayBeRead(variable, twin);
     if (span === undefined || (isOpen && isOfMissingRole(name))) return [];
     const message = `nothing reads \`${name}\`${isOpen ? ', unless a role that is not installed does' : ''}`;
@@ -59,6 +63,7 @@ export function findMisspelled(
   };
   return all
     .filter((variable) => twins.has(variable.name) && isUnread(variable))
+    .filter(({ entry }) => !isThirdParty(project, entry.source.path))
     .flatMap((variable) =>
       [...(twins.get(variable.name) ?? [])].flatMap((twin) => check(variable, twin)).slice(0, 1),
     );

@@ -86,6 +86,9 @@ function listUnmatched(
   return groupedBy(targets, ({ name }) => name);
 }
 
+/** Shorter names, such as `lb` and `db`, are twins by chance. */
+const minLength = 3;
+
 /** One finding for each name that has a twin. */
 function findMisspelled(
   files: LintedFiles,
@@ -108,7 +111,8 @@ function findMisspelled(
     if (candidates.length === 0) continue;
     const supply = findSupply(files.use, hosts, name, kinds);
     const unused = candidates.find((twin) => !isInUse(twin));
-    const twin = unused ?? (supply.isElsewhere ? undefined : candidates[0]);
+    const mayBeMeant = supply.isElsewhere || name.length < minLength;
+    const twin = unused ?? (mayBeMeant ? undefined : candidates[0]);
     if (twin === undefined || supply.isCreated) continue;
     const doubt = supply.unread ?? (unused === undefined ? supply.doubt : undefined);
     const isRenamed = hosts.inventory.loaded?.inventory.tags.has(name) === true;

@@ -44,22 +44,26 @@ export function keyReadFinder(
 
 const step = /\.(\w+)|\[\s*(?:\\?["']|'')([^"'\\\]]+)(?:\\?["']|'')\s*\]|\[(\d+)\]/gy;
 const guard = /^\s*(?:\|\s*(?:default|d)\b|is\s+(?:not\s+)?(?:un)?defined)/;
+const membership = /["'](\w+)\\?["']+\s+(?:not\s+)?in\s+$/;
 const maxReadLength = 300;
 
 /** A file that has a default for a key, or tests whether it is defined, does not need it. */
 function listNeeded({ use, sources }: LintedFiles, name: string): readonly WrittenRead[] {
   const reads = findWrittenUses(use.project, name, sources)
     .filter(isCertain)
-    .map(({ how, span }): WrittenRead => {
+    .flatMap(({ how, span }): readonly WrittenRead[] => {
       const rest = span.source.text.slice(span.end, span.end + maxReadLength);
       const text = rest.replace(/^["']\]/, '');
       const steps = [...text.matchAll(step)];
-      return {
-        span,
-        keys: steps.map((match) => match[1] ?? match[2] ?? match[3] ?? ''),
-        isOfAnyHost: how === 'hostvars',
-        isGuarded: guard.test(text.slice(steps.map(([written]) => written).join('').length)),
-      };
+      const keys = steps.map((match) => match[1] ?? match[2] ?? match[3] ?? '');
+      const after = text.slice(steps.map(([written]) => written).join('').length);
+      const before = span.source.text.slice(Math.max(0, span.start - maxReadLength), span.start);
+      const tested = membership.exec(before)?.[1];
+      const isOfAnyHost = how === 'hostvars';
+      const read = { span, keys, isOfAnyHost, isGuarded: guard.test(after) };
+      return tested === undefined
+        ? [read]
+        : [read, { ...read, keys: [...keys, tested], isGuarded: true }];
     });
   const identify = ({ span, keys }: WrittenRead): string => [span.source.path, ...keys].join('\n');
   const guarded = new Set(reads.filter(({ isGuarded }) => isGuarded).map(identify));

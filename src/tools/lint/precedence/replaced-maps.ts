@@ -2,12 +2,14 @@
  * Reports maps that lose keys because they are replaced whole. That is how Ansible works, and mostly
  * intended, so each variable gets one hint. It is a warning where the project needs a dropped key.
  */
+import { flagOf } from '../../../ansible/playbooks/fields.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { spanOf } from '../../../base/source/source.js';
 import { someNames } from '../../../base/text/some-names.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint, unlessRefuted } from '../seriousness.js';
@@ -37,7 +39,8 @@ export function findReplacedMaps(
     if (lost.length === 0) return [];
     const isEmptied = winner.node.kind === 'map' && winner.node.entries.length === 0;
     const isIntended = isEmptied || isLoaded(override, files.use);
-    const read = isIntended ? undefined : findRead(high.entry.key, lost, override.hosts);
+    const needed = isIntended ? [] : lost.filter((keys) => !isTurnedOff(winner.node, keys));
+    const read = findRead(high.entry.key, needed, override.hosts);
     const paths = (read ? [read.keys] : lost).map((keys) => keys.join('.'));
     return { override, lost: paths, hosts: read?.hosts ?? override.hosts, read };
   });
@@ -80,6 +83,15 @@ function report(
   const isOrderFixed = inner === undefined || outer === undefined || groups.contains(outer, inner);
   const doubt = isOrderFixed ? undefined : doubts.ofWinner(override);
   return unlessRefuted({ diagnostic: finding, fold }, doubt);
+}
+
+const switches = ['enabled', 'enable', 'active'];
+
+/** Whether a map on the way to a key has a switch such as `enabled: false`, which the readers test first. */
+function isTurnedOff(map: Node, keys: readonly string[]): boolean {
+  return keys.some((_key, depth) =>
+    switches.some((name) => flagOf(nodeAt(map, ...keys.slice(0, depth), name)) === false),
+  );
 }
 
 function listLostKeys(high: Node, low: Node): readonly (readonly string[])[] {

@@ -6,6 +6,7 @@ import { findDefinitions, type Definition } from '../../../ansible/analysis/defi
 import { findDecidingLayer } from '../../../ansible/layers/fold.js';
 import type { Project, TaskScope } from '../../../ansible/playbooks/model.js';
 import { listDistinctScopes, listTasks } from '../../../ansible/playbooks/scope-files.js';
+import type { PlayVars } from '../../../ansible/plays/play-vars.js';
 import { listNeeded } from '../../../ansible/templates/needed-variables.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -107,14 +108,19 @@ function listWinningInPlays(project: Project, linted: LintedHosts): readonly Ent
   for (const view of hasAny ? scopeViewer(project, linted)() : []) {
     if (view.certain.length === 0) continue;
     const sources = [...view.below, ...view.above];
-    const findTop = (name: string): (typeof sources)[number] | undefined =>
-      sources.findLast(({ vars, gap }) => gap !== undefined || findEntry(vars, name));
+    // Some versions apply the `vars` of a role entry a second time.
+    const findTop = (name: string, own?: PlayVars): PlayVars | undefined =>
+      sources.findLast(
+        (other) =>
+          (other.vars !== own?.vars || other.condition === undefined) &&
+          (other.gap !== undefined || findEntry(other.vars, name)),
+      );
     const lacks = ({ layers }: HostLayers, name: string): boolean =>
       !layers.some(({ isUnread }) => isUnread) && findDecidingLayer(layers, name) === undefined;
     for (const source of sources)
       for (const entry of source.condition === undefined ? listOwn(source.vars) : [])
         if (
-          findTop(entry.key) === source &&
+          findTop(entry.key, source) === source &&
           (source.kind !== 'role_defaults' || view.certain.some((host) => lacks(host, entry.key)))
         )
           winners.add(entry);

@@ -32,6 +32,11 @@ export function findIneffectiveNames(
     const findings = (isOwnName(name) ? checkOwnName : checkSetting)(name, places, files);
     return findings.map((finding) => ({
       diagnostic: finding,
+      // That finding names the variable which was meant.
+      explainedBy:
+        finding.code === 'lint/missing-prefix' && finding.severity === 'warning'
+          ? [{ ...finding, code: 'lint/unread-variable' as const }]
+          : [],
       fold: { key: name, name, describe: () => finding.message },
     }));
   });

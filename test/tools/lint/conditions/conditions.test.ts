@@ -84,6 +84,23 @@ const rows: readonly LintRow[] = [
     ),
   ],
   ['a file that a role only copies', { 'roles/app/files/ci.yml': task('group_names') }, []],
+  [
+    'lists that have no tasks',
+    {
+      'ci/steps.yml': '- {name: a, image: b, when: {event: push}}\n',
+      'roles/app/vars/jobs.yml': '- {job: a, when: 5}\n',
+    },
+    [],
+  ],
+  [
+    'tasks outside a folder `tasks`',
+    {
+      'site.yml': '- {hosts: all, tasks: [{import_tasks: a.yml}]}\n',
+      'a.yml': task('group_names'),
+      'b.yml': '- {ansible.builtin.ping: {}, when: group_names}\n',
+    },
+    [broken('a list', 'a.yml:1'), broken('a list', 'b.yml:1')],
+  ],
   ['a name that nothing sets', { ...app, [defaults]: '{}\n' }, []],
   ['a filter of a collection', { ...app, [tasks]: task('extra | acme.web.is_ready') }, []],
   [
@@ -243,6 +260,15 @@ describe('conditions in a project', () => {
         .to.include(`${defaults}:1`)
         .and.not.to.include('hunter2');
     }
+  });
+
+  it('offers no edit for an argument in the form `that=…`', async () => {
+    const findings = await listFindings(
+      systemWith({ ...app, [tasks]: '- assert: that=extra\n' }),
+      [],
+    );
+    const own = findings.filter(({ code }) => code === 'lint/broken-condition');
+    expect(own.map(({ suggestions = [] }) => suggestions)).to.deep.equal([[]]);
   });
 
   it('--fix edits no task', async () => {

@@ -104,6 +104,8 @@ export const forms: readonly Form[] = [
   ['no edit', '"{{ packages | length }}"'],
   ['no edit', 'count == {{ count }}'],
   ['no edit', '"{{ count }} == 2"'],
+  ['no edit', '"{{ count }} > {{ zero }}"'],
+  ['no edit', '["{{ flag }} and {{ flag }}"]', 'that'],
   ['no edit', '[""]'],
   ['no edit', '["{{ code }} or flag"]', 'that'],
   ['no edit', `"{{ domain | regex_search('^www') }}"`],
