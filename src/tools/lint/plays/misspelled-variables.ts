@@ -7,12 +7,13 @@ import type { Project } from '../../../ansible/playbooks/model.js';
 import { listNeeded } from '../../../ansible/templates/needed-variables.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
-import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
+import { classifyName } from '../../../base/secrecy/secret-names.js';
 import { spanOf, type Span } from '../../../base/source/source.js';
 import { didYouMean } from '../../../base/text/suggest.js';
 import { findTwins } from '../../../base/text/twins.js';
-import { findEntry, type MapNode } from '../../../formats/yaml/node.js';
+import { findEntry, type Entry, type MapNode } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, isOfInventory, type Variable } from './inventory-variables.js';
@@ -48,10 +49,11 @@ export function findMisspelled(
     const isOpen = span !== undefined && mayBeRead(variable, twin);
     if (span === undefined || (isOpen && isOfMissingRole(name))) return [];
     const message = `nothing reads \`${name}\`${isOpen ? ', unless a role that is not installed does' : ''}`;
-    const finding = diagnostic('lint/unread-variable', spanOf(entry), message, {
+    const plain = diagnostic('lint/unread-variable', spanOf(entry), message, {
       help: didYouMean(twin),
       related: [{ span, message: `\`${twin}\` is read here` }],
     });
+    const finding = hideSecret(plain, entry, twin);
     // Who sets both names in one place has not confused them.
     if (isOpen || findEntry(layer.vars, twin))
       return isOfInventory(layer) ? { diagnostic: asHint(finding) } : [];
@@ -67,6 +69,11 @@ export function findMisspelled(
     .flatMap((variable) =>
       [...(twins.get(variable.name) ?? [])].flatMap((twin) => check(variable, twin)).slice(0, 1),
     );
+}
+
+/** A misspelled name, such as `db_pasword`, does not show that its value is a secret. */
+export function hideSecret(finding: Diagnostic, { value }: Entry, meant = ''): Diagnostic {
+  return classifyName(meant) === undefined ? finding : { ...finding, secrets: [[value]] };
 }
 
 /** A play may also load a file of the inventory. */

@@ -13,7 +13,7 @@ import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { asHint } from '../seriousness.js';
-import { findMisspelled } from './misspelled-variables.js';
+import { findMisspelled, hideSecret } from './misspelled-variables.js';
 import { firstWord, missingRoleTester, unreadTester } from './unread-tests.js';
 
 interface RoleNames {
@@ -87,8 +87,6 @@ function report({ name, entry }: Variable, roles: readonly RoleNames[]): Foldabl
       ? "compare with the role's defaults, then rename or remove"
       : didYouMean(similar);
   const key = [entry.source.path, owner?.role.path, similar].join('\n');
-  return {
-    diagnostic: diagnostic('lint/unread-variable', spanOf(entry), describe([name]), { help }),
-    fold: { key, name, describe },
-  };
+  const finding = diagnostic('lint/unread-variable', spanOf(entry), describe([name]), { help });
+  return { diagnostic: hideSecret(finding, entry, similar), fold: { key, name, describe } };
 }

@@ -13,7 +13,9 @@ async function play(ansible: Ansible, text: string): Promise<readonly string[]> 
   const outputs = stdout.split(/^TASK \[form \d+\]/m).slice(1);
   expect(outputs).to.have.length(forms.length);
   return outputs.map((output) =>
-    /must have a boolean result|must be strings|Empty conditional|Template delimiters/.test(output)
+    /must have a boolean result|must be strings|Empty conditional|Template delimiters|untrusted template/.test(
+      output,
+    )
       ? 'rejected'
       : (output.match(/^(?:ok|changed|skipping|fatal|failed)(?=:)/gm) ?? []).join(),
   );
