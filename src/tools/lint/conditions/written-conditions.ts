@@ -5,10 +5,9 @@ import { itemsOf, mapsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import type { Gap, ParsedFile } from '../../../ansible/playbooks/project-files.js';
 import { listDistinctScopes } from '../../../ansible/playbooks/scope-files.js';
-import { readTasks } from '../../../ansible/playbooks/tasks.js';
+import { readTasks, taskSections } from '../../../ansible/playbooks/tasks.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Source } from '../../../base/source/source.js';
-
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 
@@ -21,7 +20,6 @@ export interface Conditions {
 }
 
 const keywords = ['when', 'changed_when', 'failed_when', 'until'];
-const sections = ['pre_tasks', 'tasks', 'post_tasks', 'handlers'];
 
 /** The files that may have plays, tasks or the dependencies of a role. */
 export const listTaskSources = oncePerObject((project: Project): readonly Source[] => {
@@ -95,7 +93,7 @@ function listInFile(root: Node): readonly Conditions[] {
     ...listInTasks(root, nodeAt(root, 'dependencies'), []),
     ...plays.flatMap((play) => [
       ...listInTasks(undefined, nodeAt(play, 'roles'), [play]),
-      ...sections.flatMap((key) => listInTasks(nodeAt(play, key), undefined, [play])),
+      ...taskSections.flatMap((key) => listInTasks(nodeAt(play, key), undefined, [play])),
     ]),
   ];
 }
