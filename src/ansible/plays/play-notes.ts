@@ -3,7 +3,7 @@ import { memo, once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { playSetterFinder } from './all-setters.js';
+import { isBrokenWith, playSetterFinder } from './all-setters.js';
 import { describeGaps, gapLead } from '../playbooks/gap-messages.js';
 import { lineOf, type Play } from '../playbooks/model.js';
 import type { Plays } from './open-plays.js';
@@ -43,11 +43,12 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
   const findPlaySetters = once(() => playSetterFinder(openPlays().project, applying()));
   const orGroups = createGroupNotes(openPlays);
   const findAll = (name: string, isSet: boolean): readonly ResultNote[] => {
+    const setters = findPlaySetters()(name, !isSet);
     const spans = [
       ...inFolders().flatMap((vars) => findEntry(vars, name)?.value ?? []),
-      ...findPlaySetters()(name, !isSet),
+      ...setters.spans,
     ];
-    return [...noteSetters(name, spans), ...gaps()];
+    return [...noteSetters(name, spans), ...noteBroken(name, setters.gaps), ...gaps()];
   };
   const ofSet = new Map<string, readonly ResultNote[]>();
   const ofUnset = new Map<string, readonly ResultNote[]>();
@@ -62,7 +63,11 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
         memo(notes, name, () => {
           const uncertainty = findUncertainty(openPlays(), scope, host, name);
           const spans = uncertainty.values.map(({ span }) => span);
-          return [...noteSetters(name, spans), ...noteGaps(uncertainty.gaps)];
+          const broken = uncertainty.gaps.filter((gap) =>
+            isBrokenWith(openPlays().project, gap, name),
+          );
+          const others = uncertainty.gaps.filter((gap) => !broken.includes(gap));
+          return [...noteSetters(name, spans), ...noteBroken(name, broken), ...noteGaps(others)];
         }),
       );
     },
@@ -70,10 +75,11 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
       memo(ofHostvars, name, () => {
         const { project } = openPlays();
         const setters = project.plays.flatMap((play) => findSetters(project, play, name));
-        return noteSetters(
-          name,
-          setters.flatMap(({ span, gap }) => (gap ? [] : span)),
+        const spans = setters.flatMap(({ span, gap }) => (gap ? [] : span));
+        const broken = setters.flatMap(({ gap }) =>
+          gap && isBrokenWith(project, gap, name) ? gap : [],
         );
+        return [...noteSetters(name, spans), ...noteBroken(name, broken)];
       }),
     ),
   };
@@ -118,6 +124,14 @@ function noteSetters(name: string, spans: readonly Span[]): readonly ResultNote[
   return [
     { kind: 'setter', subject: name, text: `a play may set \`${name}\` (${placesOf(spans)})` },
   ];
+}
+
+function noteBroken(name: string, gaps: readonly Gap[]): readonly ResultNote[] {
+  return describeGaps(gaps).map(({ text }) => ({
+    kind: 'setter',
+    subject: name,
+    text: `a play may set \`${name}\`, because ${text}`,
+  }));
 }
 
 function noteGaps(gaps: readonly Gap[]): readonly ResultNote[] {

@@ -41,7 +41,7 @@ import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-fl
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/plays/named-plays.js';
-import type { UsedVariables } from '../../ansible/plays/play-warnings.js';
+import { findUsed } from '../../tools/query/hosts/used-variables.js';
 import { once } from '../../base/data/memo.js';
 import { escapeControls } from '../../base/text/terminal.js';
 
@@ -193,16 +193,6 @@ async function runHosts(
 
 function usesValues({ format }: HostsRequest, { where }: HostsOptions): boolean {
   return where !== undefined || format !== 'names';
-}
-
-/** Tests whether the output or the condition may depend on a variable. */
-function findUsed({ where, columns, variables }: HostsOptions): UsedVariables {
-  const text = [where, ...columns].join(' ');
-  const words = new Set(text.match(/\w+/g));
-  return {
-    isUsed: (name) => variables || words.has(name) || name.startsWith('ansible_'),
-    named: text.match(/(?<=\bvars(?:\.|\[["']))\w+/g) ?? [],
-  };
 }
 
 function checkOptions({ columns, port, where }: HostsOptions): void {
