@@ -79,9 +79,30 @@ describe('outside the project,', () => {
     expect(stderr).to.include('private/port.yml` is outside the project');
   });
 
-  it('a collection is read through a link in the project', async () => {
+  it('an installed role is read from any folder of roles, if it has the files of a role', async () => {
+    const [empty, installed] = [temporaryFolder('roles'), temporaryFolder('roles')];
+    writeFiles(installed, {
+      'app/vars/main': 'port: 4242\n',
+      'app/vars/README': '',
+      'other/vars/domain': 'port: 5\n',
+    });
+    const get = project(site(`vars_files: [${installed}/app/vars/main, ${installed}/other/vars/domain]`), {
+      ANSIBLE_ROLES_PATH: `${empty}:${installed}`,
+    });
+    expect((await get()).stdout).to.equal('4242\n');
+  });
+
+  it('a named playbook brings the files beside it', async () => {
+    const other = temporaryFolder('other');
+    writeFiles(other, { ...site('vars_files: [port.yml]'), 'port.yml': 'port: 4242\n' });
+    const { stdout } = await project({})('get', ['--playbook', `${other}/site.yml`]);
+    expect(stdout).to.equal('4242\n');
+  });
+
+  for (const manifest of ['galaxy.yml', 'MANIFEST.json'])
+  it(`a collection with ${manifest} is read through a link in the project`, async () => {
     const checkout = temporaryFolder('checkout');
-    writeFiles(checkout, { 'galaxy.yml': '', 'roles/app/vars/main.yml': 'port: 4242\n' });
+    writeFiles(checkout, { [manifest]: '', 'roles/app/vars/main.yml': 'port: 4242\n' });
     const get = project({
       ...site('roles: [a.b.app]'),
       'collections/ansible_collections/a/b': { linkTo: checkout },
@@ -96,6 +117,8 @@ describe('get warns of', () => {
     ...site('roles: [app]'),
     [`roles/app/${file}`]: content,
   });
+  const chain = (link: (at: number) => readonly [string, string]): Files =>
+    Object.fromEntries(Array.from({ length: 66 }, (_, at) => link(at)));
   const cases: readonly (readonly [string, (outside: string) => Files, string])[] = [
     [
       'encrypted tasks of a role',
@@ -138,6 +161,56 @@ describe('get warns of', () => {
       'is outside the project',
     ],
     [
+      'included variables outside',
+      (outside) => site(`tasks: [{include_vars: ${outside}/main.yml}]`),
+      'is outside the project',
+    ],
+    [
+      'a first file that is outside',
+      (outside) => site(`tasks: [{include_vars: "{{ item }}", with_first_found: [${outside}/main.yml]}]`),
+      'is outside the project',
+    ],
+    [
+      'encrypted handlers of a role',
+      () => role('handlers/main.yaml', vaultText(setsPort, 'pw')),
+      'is encrypted',
+    ],
+    [
+      'a role that depends on itself',
+      () => role('meta/main.yml', 'dependencies: [app]\n'),
+      'depends on itself',
+    ],
+    [
+      'files that import each other',
+      () => ({ ...site('tasks: [{include_tasks: a.yml}]'), 'a.yml': '- import_tasks: b.yml\n', 'b.yml': '- import_tasks: a.yml\n' }),
+      '`a.yml` imports itself',
+    ],
+    [
+      'task files that are nested too deeply',
+      () => ({
+        ...site('tasks: [{include_tasks: 0.yml}]'),
+        ...chain((at) => [`${at}.yml`, `- include_tasks: ${at + 1}.yml\n`]),
+      }),
+      'task files are nested too deeply',
+    ],
+    [
+      'roles that are nested too deeply',
+      () => ({
+        ...site('roles: [r0]'),
+        ...chain((at) => [`roles/r${at}/meta/main.yml`, `dependencies: [r${at + 1}]\n`]),
+      }),
+      'roles are nested too deeply',
+    ],
+    [
+      'a play with too many tasks',
+      () => ({
+        ...site(`tasks: [{include_tasks: a.yml, loop: [${'1,'.repeat(99)}]}]`),
+        'a.yml': '- include_tasks: b.yml\n'.repeat(510),
+        'b.yml': setsPort,
+      }),
+      'too many tasks to follow',
+    ],
+    [
       'a playbook that is a map',
       () => ({ 'site.yml': 'hosts: all\n' }),
       '`site.yml` is not a list of plays',
@@ -156,6 +229,12 @@ describe('get warns of', () => {
     expect((await ask('get', flags)).stderr).to.include('is encrypted');
     expect((await ask('explain', flags)).stdout).to.not.include('hunter2');
   });
+});
+
+it('get says why a file cannot be decrypted', async () => {
+  const ask = project({ ...site('vars_files: [a.yml]'), 'a.yml': vaultText('port: 2\n', 'pw'), pw: 'other' });
+  const { stderr } = await ask('get', ['--playbook', 'site.yml', '--vault-password-file', 'pw']);
+  expect(stderr).to.include('`a.yml` cannot be decrypted');
 });
 
 describe('explain finds', () => {

@@ -16,7 +16,13 @@ configs:
   '/p/services/a.bin': '',
   '/p/services/templates/head.j2': '',
   '/p/services/pre.yml': '- import_tasks: inner.yml\n',
-  '/p/services/inner.yml': '- copy: {src: key.pub, dest: /key}\n',
+  '/p/services/inner.yml': `- copy: {src: key.pub, dest: /key}
+- copy: {src: banner, dest: /banner}
+- template: {src: motd, dest: /motd}
+`,
+  '/p/services/files/banner': '',
+  '/p/services/files/motd': '',
+  '/p/services/templates/motd': '',
   '/p/services/key.pub': '',
   '/p/roles/web/meta/main.yml': 'dependencies: [base]\n',
   '/p/roles/base/files/motd': '',
@@ -30,6 +36,9 @@ describe('an inventory with services', () => {
     ['services/pre.yml', true],
     ['services/inner.yml', true],
     ['services/key.pub', true],
+    ['services/files/banner', true],
+    ['services/templates/motd', true],
+    ['services/files/motd', false],
     ['services/removed.yml', true],
     ['roles/base/files/motd', true],
     ['roles/removed/tasks/main.yml', true],

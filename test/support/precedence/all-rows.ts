@@ -5,6 +5,7 @@ import { firstFoundRows } from './first-found.js';
 import { groupRows } from './groups.js';
 import { includeRows } from './includes.js';
 import { layerRows } from './layers.js';
+import { limitRows } from './limits.js';
 import { loadOptionRows } from './load-options.js';
 import { loadRows } from './loads.js';
 import { loopRows } from './loops.js';
@@ -31,4 +32,5 @@ export const typedRows = [
   ...groupRows,
   ...addedHostRows,
   ...patternRows,
+  ...limitRows,
 ];

@@ -1,6 +1,6 @@
 /** The variables file that `first_found` chooses. */
 import { loads } from './loads.js';
-import { files, open, play, row, tasks, withFacts } from './row.js';
+import {after, files, open, play, row, setFact, tasks, typed, withFacts} from './row.js';
 
 const first = (terms: string): string => `include_vars: "{{ item }}", with_first_found: ${terms}`;
 const lookup = (terms: string): string => `include_vars: "{{ lookup('first_found', ${terms}) }}"`;
@@ -149,5 +149,24 @@ export const firstFoundRows = [
     files('roles/r/files/a roles/r/vars/b'),
     tasks('r', `{${first('[a.yml, b.yml]')}}`),
     play('roles: [r], tasks: [SHOW]'),
+  ),
+  loads('with_first_found with an empty list and `skip`', 'UNSET', 'a', first('[{files: [], skip: true}]')),
+  row(
+    'with_first_found for tasks with an open name that no file fits',
+    'UNSET or UNREAD: UNSET',
+    typed('', 'vars: {y: a}'),
+    after(`{include_tasks: "{{ item }}", with_first_found: [{files: ["d/${open}.yml"], skip: true}]}`),
+  ),
+  row(
+    'with_first_found for tasks looks in files/',
+    'fact',
+    { 'files/t.yml': `[${setFact}]` },
+    after('{include_tasks: "{{ item }}", with_first_found: [t.yml]}'),
+  ),
+  row(
+    'with_first_found with a fact, before a name that is known',
+    'UNSET or b or os/Linux: os/Linux',
+    files('os/Linux b'),
+    withFacts(`{${first('["os/{{ ansible_system }}.yml", b.yml]')}}`),
   ),
 ];

@@ -142,4 +142,13 @@ export const otherHostRows = [
       `hosts: first, tasks: [{set_fact: {z: 1, "{{ 'X' | lower }}": fact}, delegate_to: h, delegate_facts: true}]`,
     ),
   ),
+  row('`run_once: "no"` changes nothing', 'h', twoHosts, after(set('{{ y }}', 'run_once: "no"'))),
+  row('`run_once: "on"` counts as true', 'UNSET or {{ y }}: first', twoHosts, after(set('{{ y }}', 'run_once: "on"'))),
+  row(
+    'run_once reads the vars_files of the first host',
+    'UNSET or {{ z }}: first',
+    twoHosts,
+    { 'v/first.yml': 'z: first', 'v/h.yml': 'z: h' },
+    after(set('{{ z }}', 'run_once: true'), 'vars: {z: play}, vars_files: ["v/{{ y }}.yml"]'),
+  ),
 ];

@@ -256,6 +256,22 @@ const namesAndPrompts = [
     playsIn('inner.yml', 'vars_prompt: [{name: x, default: typed, private: false}], tasks: [SHOW]'),
     { 'site.yml': '- {import_playbook: inner.yml, vars: {x: import}}' },
   ),
+  row(
+    'a name in vars_files reads the vars of the play, below a file that lacks them',
+    'a',
+    file('a'),
+    { 'other.yml': 'z: 1' },
+    play('vars: {y: a}, vars_files: [other.yml, "{{ y }}.yml"], tasks: [SHOW]'),
+  ),
+  row(
+    'a name in vars_files reads a file that only may be loaded',
+    'UNSET or v/b or v/a or UNREAD: v/b',
+    file('v/a'),
+    file('v/b'),
+    withY,
+    { 'w/a.yml': 'z: b', 'w/c.yml': 'z: a' },
+    play('vars_files: ["w/{{ hostvars.h.y }}.yml", "v/{{ z }}.yml"], tasks: [SHOW]'),
+  ),
 ];
 
 export const playRows: readonly PrecedenceRow[] = [

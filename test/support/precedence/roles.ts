@@ -171,6 +171,10 @@ const exposure = [
     { 't.yml': '[{import_role: {name: a}}]' },
     play('tasks: [SHOW, {include_tasks: t.yml}]'),
   ),
+  {
+    ...row('`private_role_vars: false` exposes an included role', 'UNSET or a/defaults: UNSET, a/defaults', defaults('a'), after('{include_role: {name: a}}')),
+    env: { ANSIBLE_PRIVATE_ROLE_VARS: 'false' },
+  },
 ];
 
 const betweenRoles = [
@@ -210,6 +214,15 @@ const betweenRoles = [
     needs('a', 'b'),
     tasks('b'),
     play('roles: [a]'),
+  ),
+  row(
+    'the vars of an indirect dependency that is named again',
+    'b/vars or c/vars: c/vars, b/vars',
+    vars('b'),
+    vars('c'),
+    needs('a', 'b, c'),
+    needs('b', 'c'),
+    play('roles: [a], tasks: [SHOW]'),
   ),
 ];
 
