@@ -59,7 +59,8 @@ export function listExposed(project: Project, play: Play): RoleSources {
             ...own,
             condition: own.condition ?? condition,
             after: use.node,
-            isCertainAfter: own.condition === undefined,
+            // Older versions do not take `private_role_vars: false` for `public: true`.
+            isCertainAfter: own.condition === undefined && isPublic === true,
           }));
     return {
       defaults: mark(defaults),

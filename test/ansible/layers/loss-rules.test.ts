@@ -5,7 +5,12 @@ import { explainLoss } from '../../../src/ansible/layers/loss-rules.js';
 import type { Layer } from '../../../src/inventory/resolve/layer.js';
 import { layerOf } from '../../support/layers.js';
 
-const group = (name: string, depth = 1, priority = 1, kind: Layer['kind'] = 'group'): Partial<Layer> => ({
+const group = (
+  name: string,
+  depth = 1,
+  priority = 1,
+  kind: Layer['kind'] = 'group',
+): Partial<Layer> => ({
   kind,
   rank: { group: { name, depth, priority } },
 });
@@ -16,12 +21,18 @@ function explain(loser: Layer, winner: Layer): ReturnType<typeof explainLoss> {
   const [leaf] = explainLeaves([loser, winner], ['x']);
   const node = loser.vars.entries[0]?.value;
   if (leaf === undefined || node === undefined) throw new Error('no value');
-  return explainLoss(leaf, { layer: loser, node, span: node });
+  return explainLoss(leaf, { layer: loser, node, span: node, isSpelled: true });
 }
 
 describe('the rule by which a value loses', () => {
   const otherFolder = '/p/plays/group_vars/b';
-  const rows: readonly (readonly [string, Partial<Layer>, Partial<Layer>, string | undefined, string?])[] = [
+  const rows: readonly (readonly [
+    string,
+    Partial<Layer>,
+    Partial<Layer>,
+    string | undefined,
+    string?,
+  ])[] = [
     ['to a deeper group', group('b'), group('a', 2), 'depth'],
     ['to a higher priority', group('b'), group('a', 1, 2), 'priority'],
     ['to a later name', group('a'), group('b'), 'alphabet'],
@@ -54,7 +65,10 @@ describe('the rule by which a value loses', () => {
     ['1', 'replace', false],
   ] as const)
     it(`${isWhole ? 'says' : 'does not say'} that ${value} is replaced whole, with \`${combines}\``, () => {
-      const loss = explain(layerOf(`x: ${value}`, group('a')), layerOf('x: 2', { ...group('b'), combines }));
+      const loss = explain(
+        layerOf(`x: ${value}`, group('a')),
+        layerOf('x: 2', { ...group('b'), combines }),
+      );
       expect(loss?.why.endsWith('replaced whole')).to.equal(isWhole);
     });
 });

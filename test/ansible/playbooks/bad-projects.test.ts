@@ -80,9 +80,12 @@ describe('outside the project,', () => {
       'app/vars/README': '',
       'other/vars/domain': 'port: 5\n',
     });
-    const get = project(site(`vars_files: [${installed}/app/vars/main, ${installed}/other/vars/domain]`), {
-      ANSIBLE_ROLES_PATH: `${empty}:${installed}`,
-    });
+    const get = project(
+      site(`vars_files: [${installed}/app/vars/main, ${installed}/other/vars/domain]`),
+      {
+        ANSIBLE_ROLES_PATH: `${empty}:${installed}`,
+      },
+    );
     expect((await get()).stdout).to.equal('4242\n');
   });
 
@@ -94,15 +97,15 @@ describe('outside the project,', () => {
   });
 
   for (const manifest of ['galaxy.yml', 'MANIFEST.json'])
-  it(`a collection with ${manifest} is read through a link in the project`, async () => {
-    const checkout = temporaryFolder('checkout');
-    writeFiles(checkout, { [manifest]: '', 'roles/app/vars/main.yml': 'port: 4242\n' });
-    const get = project({
-      ...site('roles: [a.b.app]'),
-      'collections/ansible_collections/a/b': { linkTo: checkout },
+    it(`a collection with ${manifest} is read through a link in the project`, async () => {
+      const checkout = temporaryFolder('checkout');
+      writeFiles(checkout, { [manifest]: '', 'roles/app/vars/main.yml': 'port: 4242\n' });
+      const get = project({
+        ...site('roles: [a.b.app]'),
+        'collections/ansible_collections/a/b': { linkTo: checkout },
+      });
+      expect((await get()).stdout).to.equal('4242\n');
     });
-    expect((await get()).stdout).to.equal('4242\n');
-  });
 });
 
 describe('get warns of', () => {
@@ -161,7 +164,8 @@ describe('get warns of', () => {
     ],
     [
       'a first file that is outside',
-      (outside) => site(`tasks: [{include_vars: "{{ item }}", with_first_found: [${outside}/main.yml]}]`),
+      (outside) =>
+        site(`tasks: [{include_vars: "{{ item }}", with_first_found: [${outside}/main.yml]}]`),
       'is outside the project',
     ],
     [
@@ -176,7 +180,11 @@ describe('get warns of', () => {
     ],
     [
       'files that import each other',
-      () => ({ ...site('tasks: [{include_tasks: a.yml}]'), 'a.yml': '- import_tasks: b.yml\n', 'b.yml': '- import_tasks: a.yml\n' }),
+      () => ({
+        ...site('tasks: [{include_tasks: a.yml}]'),
+        'a.yml': '- import_tasks: b.yml\n',
+        'b.yml': '- import_tasks: a.yml\n',
+      }),
       '`a.yml` imports itself',
     ],
     [
@@ -226,7 +234,11 @@ describe('get warns of', () => {
 });
 
 it('get says why a file cannot be decrypted', async () => {
-  const ask = project({ ...site('vars_files: [a.yml]'), 'a.yml': vaultText('port: 2\n', 'pw'), pw: 'other' });
+  const ask = project({
+    ...site('vars_files: [a.yml]'),
+    'a.yml': vaultText('port: 2\n', 'pw'),
+    pw: 'other',
+  });
   const { stderr } = await ask('get', ['--playbook', 'site.yml', '--vault-password-file', 'pw']);
   expect(stderr).to.include('`a.yml` cannot be decrypted');
 });

@@ -1,6 +1,11 @@
 /** The words of a file that may name other files. `*` is any text, and the folders to search follow a name. */
 import { expect } from 'chai';
-import { inRole, listNamesInTemplate, listNamesInYaml, type FileName } from '../../../src/ansible/playbooks/file-names.js';
+import {
+  inRole,
+  listNamesInTemplate,
+  listNamesInYaml,
+  type FileName,
+} from '../../../src/ansible/playbooks/file-names.js';
 import { wildcard } from '../../../src/ansible/playbooks/name-pattern.js';
 
 const source = (text: string) => ({ path: '/p/a', name: 'a', text });
@@ -38,7 +43,10 @@ describe('the names of files', () => {
     ['src: "{{ name }}"\nloop: [a]', `* ${content}, a`],
     ['src: "{{ item | lower }}"\nloop: [a]', `* ${content}, a`],
     [`a: "{{ b | default('conf/c.ini') | default('word') }}"`, 'conf/c.ini, *'],
-    ['src: "{{ playbook_dir }}/{{ role_path }}/{{ my_role_path }}/{{ inventory_dir_a }}"', `./ROLE/*/* ${content}`],
+    [
+      'src: "{{ playbook_dir }}/{{ role_path }}/{{ my_role_path }}/{{ inventory_dir_a }}"',
+      `./ROLE/*/* ${content}`,
+    ],
     ['dest: a\nwhen: b\ndestination: c\nmy_role: d', 'c, d'],
     ['path: "{{ home }}/a"\npath: b/{{ name }}', 'b/*/'],
     ['conf_dirs: a\nsource: b\ndirty: c', 'a/, b/, c'],
@@ -55,9 +63,15 @@ describe('the names of files', () => {
     ["{{ lookup('first_found', 'a') }}", 'a (files templates vars tasks)'],
     ["{{ lookup('pipe', 'cat  a') }}", 'cat  a, cat, a'],
     ['{{ q("file", "dir/" ~ name ~ ".pub", "other") }}', `dir/*.pub ${content}, other ${content}`],
-    ["{{ lookup('file', 'a' if b else 'c', errors='d') }}", `a ${content}, * ${content}, c ${content}, d ${content}`],
+    [
+      "{{ lookup('file', 'a' if b else 'c', errors='d') }}",
+      `a ${content}, * ${content}, c ${content}, d ${content}`,
+    ],
     ["{{ lookup('file', 'a/%s-{0}-{}' | format(b)) }}", `a/*-*-* ${content}`],
-    ["{{ lookup('file', 'a/' ~ (b | default('c')) ~ '.d') ~ 'e' }}", `a/**.d ${content}, c ${content}`],
+    [
+      "{{ lookup('file', 'a/' ~ (b | default('c')) ~ '.d') ~ 'e' }}",
+      `a/**.d ${content}, c ${content}`,
+    ],
     ["{{ lookup('file', playbook_dir + '/a' | lower ~ b) }}", `./a* ${content}`],
   ] as const)
     it(`in ${text}`, () => {

@@ -1,6 +1,6 @@
 /** The variables file that `first_found` chooses. */
 import { loads } from './loads.js';
-import {after, files, open, play, row, setFact, tasks, typed, withFacts} from './row.js';
+import { after, files, open, play, row, setFact, tasks, typed, withFacts } from './row.js';
 
 const first = (terms: string): string => `include_vars: "{{ item }}", with_first_found: ${terms}`;
 const lookup = (terms: string): string => `include_vars: "{{ lookup('first_found', ${terms}) }}"`;
@@ -150,12 +150,19 @@ export const firstFoundRows = [
     tasks('r', `{${first('[a.yml, b.yml]')}}`),
     play('roles: [r], tasks: [SHOW]'),
   ),
-  loads('with_first_found with an empty list and `skip`', 'UNSET', 'a', first('[{files: [], skip: true}]')),
+  loads(
+    'with_first_found with an empty list and `skip`',
+    'UNSET',
+    'a',
+    first('[{files: [], skip: true}]'),
+  ),
   row(
     'with_first_found for tasks with an open name that no file fits',
     'UNSET or UNREAD: UNSET',
     typed('', 'vars: {y: a}'),
-    after(`{include_tasks: "{{ item }}", with_first_found: [{files: ["d/${open}.yml"], skip: true}]}`),
+    after(
+      `{include_tasks: "{{ item }}", with_first_found: [{files: ["d/${open}.yml"], skip: true}]}`,
+    ),
   ),
   row(
     'with_first_found for tasks looks in files/',

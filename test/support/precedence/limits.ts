@@ -11,7 +11,11 @@ export const limitRows = [
     'a file that a guess in a guess names again',
     'last or fact or UNREAD: last',
     hostY,
-    { 'd/a.yml': `[{include_tasks: "../e/${open}.yml"}]`, 'd/b.yml': `[{include_tasks: "../e/${open}.yml"}]`, 'e/a.yml': `[${setFact}]` },
+    {
+      'd/a.yml': `[{include_tasks: "../e/${open}.yml"}]`,
+      'd/b.yml': `[{include_tasks: "../e/${open}.yml"}]`,
+      'e/a.yml': `[${setFact}]`,
+    },
     after(`{include_tasks: "d/${open}.yml"}, ${set('last')}`),
   ),
   row(

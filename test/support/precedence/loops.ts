@@ -1,5 +1,18 @@
 /** The rounds of loops, and what `set_fact` computes. */
-import {after, files, hostY, mayFail, open, play, row, set, setFact, typed, withFacts, type PrecedenceRow} from './row.js';
+import {
+  after,
+  files,
+  hostY,
+  mayFail,
+  open,
+  play,
+  row,
+  set,
+  setFact,
+  typed,
+  withFacts,
+  type PrecedenceRow,
+} from './row.js';
 
 const copies = `[${set('{{ y }}')}]`;
 const data = typed(
@@ -210,8 +223,18 @@ const computed = [
   ),
   row('set_fact with quotes in key=value', 'a b', after(`{set_fact: "y='c d' x=\\"a b\\" z=e"}`)),
   row('set_fact with single quotes in key=value', 'a b', after(`{set_fact: "x='a b' z=e"}`)),
-  row('set_fact with a name whose start and end overlap in this one', 'UNSET', hostY, after(`{set_fact: {"x${open}x": fact}}`)),
-  row('set_fact with a name whose middle and end overlap in this one', 'UNSET', hostY, after(`{set_fact: {"${open}x${open}x": fact}}`)),
+  row(
+    'set_fact with a name whose start and end overlap in this one',
+    'UNSET',
+    hostY,
+    after(`{set_fact: {"x${open}x": fact}}`),
+  ),
+  row(
+    'set_fact with a name whose middle and end overlap in this one',
+    'UNSET',
+    hostY,
+    after(`{set_fact: {"${open}x${open}x": fact}}`),
+  ),
 ];
 
 export const loopRows = [...loops, ...computed];

@@ -143,7 +143,12 @@ export const otherHostRows = [
     ),
   ),
   row('`run_once: "no"` changes nothing', 'h', twoHosts, after(set('{{ y }}', 'run_once: "no"'))),
-  row('`run_once: "on"` counts as true', 'UNSET or {{ y }}: first', twoHosts, after(set('{{ y }}', 'run_once: "on"'))),
+  row(
+    '`run_once: "on"` counts as true',
+    'UNSET or {{ y }}: first',
+    twoHosts,
+    after(set('{{ y }}', 'run_once: "on"')),
+  ),
   row(
     'run_once reads the vars_files of the first host',
     'UNSET or {{ z }}: first',

@@ -1,6 +1,18 @@
 /** The plays that apply to the host. */
 import { inGroups } from './groups.js';
-import {after, afterPlays, mayFail, mayHold, open, row, set, setFact, twoHosts, typed, type PrecedenceRow} from './row.js';
+import {
+  after,
+  afterPlays,
+  mayFail,
+  mayHold,
+  open,
+  row,
+  set,
+  setFact,
+  twoHosts,
+  typed,
+  type PrecedenceRow,
+} from './row.js';
 
 const may = (seen: string): string => `UNSET or fact: ${seen}`;
 const matches = (pattern: string, answer: string, earlier = ''): PrecedenceRow =>
@@ -153,7 +165,11 @@ export const patternRows = [
   matches('"all:!ungrouped"', 'fact', anyGroup),
   matches(`"all:!{{ ['other'] | random }}"`, may('fact')),
   matches('"all:!in_h"', may('UNSET'), byName),
-  matches('"o*"', may('UNSET'), `{add_host: {name: h, groups: "{{ item | random }}"}, loop: [[late], [other]], when: "item[0] == 'late' or flag is defined"}`),
+  matches(
+    '"o*"',
+    may('UNSET'),
+    `{add_host: {name: h, groups: "{{ item | random }}"}, loop: [[late], [other]], when: "item[0] == 'late' or flag is defined"}`,
+  ),
   ...(
     [
       ['{group_by: {key: child}}', 'fact'],
@@ -163,7 +179,10 @@ export const patternRows = [
     row(
       `a play for the parent of a group of the inventory, after ${task}`,
       answer,
-      typed('tags: {g: {}, top: {order: 1}, child: {includes: [top], order: 2}}', 'vars: {end: ld}'),
+      typed(
+        'tags: {g: {}, top: {order: 1}, child: {includes: [top], order: 2}}',
+        'vars: {end: ld}',
+      ),
       afterPlays(`hosts: all, tasks: [${task}]`, `hosts: top, tasks: [${setFact}]`),
     ),
   ),

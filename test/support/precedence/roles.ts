@@ -172,7 +172,12 @@ const exposure = [
     play('tasks: [SHOW, {include_tasks: t.yml}]'),
   ),
   {
-    ...row('`private_role_vars: false` exposes an included role', 'UNSET or a/defaults: UNSET, a/defaults', defaults('a'), after('{include_role: {name: a}}')),
+    ...row(
+      '`private_role_vars: false` exposes an included role',
+      'UNSET or a/defaults: UNSET, a/defaults',
+      defaults('a'),
+      after('{include_role: {name: a}}'),
+    ),
     env: { ANSIBLE_PRIVATE_ROLE_VARS: 'false' },
   },
 ];

@@ -1,7 +1,7 @@
 /** On a terminal, `lint` shows the lines of its findings. */
 import { expect } from 'chai';
 import { createProject } from '../../support/lint-findings.js';
-import { temporaryFolder, projectRoot, tool } from '../../support/ansible.js';
+import { tool } from '../../support/ansible.js';
 import { runOnTerminal } from '../../support/terminal.js';
 import { base, play } from './template-rows.js';
 
