@@ -33,6 +33,7 @@ import {
   type Undefined,
   type Value,
 } from './values.js';
+import { fillTerms } from './vars-lookup.js';
 
 /** Resolves names: first a template's loop and `set` variables, then the caller's variables. */
 export interface Names {
@@ -115,7 +116,7 @@ function evaluateType(names: Names, node: Exclude<Node, { type: 'constant' | 'na
 
 function evaluateCall(names: Names, node: Extract<Node, { type: 'call' }>): Value {
   const callee = evaluateNode(names, node.callee);
-  const args = evaluateArguments(names, node.args);
+  const args = fillTerms(names, node, evaluateArguments(names, node.args));
   return deferFailure(node, node, () => callValue(names.run, callee, args));
 }
 

@@ -1,10 +1,12 @@
 /** The lookup `vars`, which reads variables by their names. It is the only lookup that needs nothing but variables. */
+import { getAttribute } from './access.js';
 import type { BoundArguments } from './bind.js';
 import { truthy } from './compare.js';
 import { fail } from './error.js';
 import { checkText } from './limits.js';
+import type { Node } from './nodes.js';
 import { shortName } from './registry.js';
-import { force, type Run } from './run.js';
+import { force, type Arguments, type Run } from './run.js';
 import { holdsTemplate } from './template-markers.js';
 import { isUndefined, list, undefinedValue, type Raw, type Value } from './values.js';
 
@@ -30,6 +32,46 @@ export function lookUpVars(run: Run, args: BoundArguments, wantsList: boolean): 
     return fallback ?? undefinedValue(`'${name}' is undefined`, { name, subject: name });
   });
   return isList ? list(values) : unwrap(values.map((value) => force(run, value)));
+}
+
+/** What a term can read. The names that the template around it sets are not among them. */
+interface Variables {
+  readonly run: Run;
+  readonly lookup: (name: string) => Raw | undefined;
+}
+
+/**
+ * Ansible evaluates a template in a string literal that is a term, as in `lookup('vars', '{{ kind }}_port')`.
+ * This fills in variables and their keys. A term that still has a template is refused later.
+ */
+export function fillTerms(
+  variables: Variables,
+  { callee, args: written }: Extract<Node, { type: 'call' }>,
+  args: Arguments,
+): Arguments {
+  const [plugin] = args.positional;
+  const isLookup = callee.type === 'name' && /^(?:lookup|query|q)$/.test(callee.name);
+  if (!isLookup || typeof plugin !== 'string' || shortName(plugin) !== 'vars') return args;
+  if (variables.run.readVariable === undefined) return args;
+  const positional = args.positional.map((term, index) =>
+    typeof term === 'string' && written.positional[index]?.type === 'constant'
+      ? fillTerm(variables, term)
+      : term,
+  );
+  return { ...args, positional };
+}
+
+const placeholder = /\{\{ *([a-z_]\w*(?:\.[a-z_]\w*)*) *\}\}/gi;
+
+function fillTerm({ run, lookup }: Variables, term: string): string {
+  if (!/^\w*$/.test(term.replaceAll(placeholder, ''))) return term;
+  return term.replaceAll(placeholder, (written, path: string) => {
+    const [name = '', ...keys] = path.split('.');
+    const raw = lookup(name);
+    if (raw === undefined) return written;
+    const value = keys.reduce((own: Value, key) => getAttribute(run, own, key), force(run, raw));
+    return typeof value === 'string' || typeof value === 'bigint' ? String(value) : written;
+  });
 }
 
 /** `lookup` returns one value as it is, and joins several if all are strings. */

@@ -23,6 +23,8 @@ deep: {z: {b: "{{ nope }}"}}
 with_fact: {a: x, b: "{{ playbook_dir }}"}
 jdk: {release: "17", url: "{{ jdk.release }}.zip"}
 copied: "{{ port }}"
+part: quo
+db1_5432: found
 lacking: "{{ nope }}"
 copied_day: "{{ day }}"
 escaped: "{{ '<' | e }}"
@@ -66,6 +68,9 @@ const stable = [
   "{{ lookup('vars', 'quoted') | default('x') }}",
   "{% set quoted = 'local' %}{{ lookup('vars', 'quoted') }}",
   "{{ q('vars', 1, errors='ignore') }}",
+  "{{ lookup('vars', '{{ part }}ted') }}",
+  "{{ q('vars', '{{part}}ted', '{{ db.host }}_{{ db.port }}', default='x') }}",
+  "{% set part = 'local' %}{{ lookup('vars', '{{ part }}ted') }}",
 ];
 
 /** Known, but different up to 2.18. */
@@ -123,6 +128,9 @@ const unsupported = [
   "{{ escaped + '<' }}",
   "{{ lookup('env', 'HOME') }}",
   `{{ lookup('vars', '{{ "port" }}') }}`,
+  "{{ lookup('vars', '{{ nope }}_port', default='x') }}",
+  "{{ lookup('vars', '{{ words }}') }}",
+  "{{ lookup('vars', '{' ~ '{ part }}ted') }}",
 ];
 
 interface Result {

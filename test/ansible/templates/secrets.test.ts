@@ -17,12 +17,14 @@ const readers = {
   looked_up: ["{{ lookup('vars', 'sec' ~ 'ret') | title }}", 'Hunter2'],
   queried: ["{{ q('vars', 'otherwise', 'direct') | join('-') }}", 'x-hunter2'],
   as_name: ["{{ lookup('vars', secret, default='unnamed') | upper }}", 'UNNAMED'],
+  in_name: ["{{ lookup('vars', 'x_{{ secret }}', default='nameless') | upper }}", 'NAMELESS'],
   fallback: ["{{ by_secret[secret ~ '!'] | default('absent') | upper }}", 'ABSENT'],
 } as const;
 
 const failing = {
   failure: '{{ by_secret[secret | upper] }}',
   no_name: "{{ lookup('vars', secret | upper) }}",
+  no_filled_name: "{{ lookup('vars', 'x_{{ secret }}') }}",
   cycle: "{{ cycle if secret else '' }}",
 };
 
