@@ -2,6 +2,8 @@
 const web = 'collections/ansible_collections/acme/web/';
 const other = 'collections/ansible_collections/acme/other/';
 const include = 'include_role: {name: app}';
+const keyword = 'collections: [acme.other]';
+const file = (name: string): string => `tasks/${name}.yml`;
 
 /** The keys of each play, and the role that it runs outside any collection and inside `acme.web`. */
 const plays = {
@@ -13,6 +15,20 @@ const plays = {
   keyword_with_own: ['collections: [acme.other, acme.web], roles: [app]', 'other', 'other'],
   keyword_of_task: [`tasks: [{${include}, collections: [acme.other]}]`, 'other', 'web'],
   keyword_of_block: [`tasks: [{block: [${include}], collections: [acme.other]}]`, 'other', 'web'],
+  keyword_of_include: [`tasks: [{include_tasks: ${file('app')}, ${keyword}}]`, 'local', 'web'],
+  keyword_of_import: [`tasks: [{import_tasks: ${file('app')}, ${keyword}}]`, 'other', 'web'],
+  keyword_applied: [`tasks: [include_tasks: {file: ${file('app')}, apply: {${keyword}}}]`, 'other', 'web'],
+  keyword_around_include: [`tasks: [{block: [include_tasks: ${file('app')}], ${keyword}}]`, 'other', 'web'],
+  keyword_around_import: [`tasks: [{block: [import_tasks: ${file('app')}], ${keyword}}]`, 'other', 'web'],
+  keyword_far_above: [`tasks: [{import_tasks: ${file('outer')}, ${keyword}}]`, 'other', 'web'],
+  keyword_applied_far_above: [`tasks: [include_tasks: {file: ${file('outer')}, apply: {${keyword}}}]`, 'other', 'web'],
+  keyword_above_import: [`tasks: [{import_tasks: ${file('imports')}, ${keyword}}]`, 'other', 'web'],
+  keyword_replaced: [`collections: [acme.web], tasks: [{include_tasks: ${file('app')}, ${keyword}}]`, 'web', 'web'],
+  keyword_replaced_import: [`collections: [acme.web], tasks: [{import_tasks: ${file('app')}, ${keyword}}]`, 'other', 'web'],
+  keyword_of_play_file: [`${keyword}, tasks: [{include_tasks: ${file('app')}}]`, 'other', 'web'],
+  keyword_above_role: [`tasks: [{include_role: {name: includes}, ${keyword}}]`, 'local', 'web'],
+  keyword_in_role: ['roles: [includes_file]', 'other', 'web'],
+  without_keyword: [`tasks: [include_tasks: ${file('app')}]`, 'local', 'web'],
   keyword_of_entry: ['roles: [{role: app, collections: [acme.other]}]', 'local', 'web'],
   in_role: ['collections: [acme.other], roles: [includes]', 'local', 'web'],
   dependency: ['collections: [acme.other], roles: [depends]', 'local', 'web'],
@@ -38,12 +54,22 @@ const app = (folder: string, home: string) => ({
   [`${folder}roles/app/vars/main.yml`]: `home: ${home}`,
 });
 
+const taskFiles = (folder: string) => ({
+  [folder + file('app')]: `- ${include}`,
+  [folder + file('outer')]: '- include_tasks: app.yml',
+  [folder + file('imports')]: '- import_role: {name: app}',
+});
+
 export const collectionFiles: Readonly<Record<string, string>> = {
   'ansible.cfg': '[defaults]\nroles_path = roles\ncollections_path = collections\n',
   ...app('', 'local'),
   ...app(web, 'web'),
   ...app(other, 'other'),
   'roles/includes/tasks/main.yml': `- ${include}`,
+  ...taskFiles(''),
+  ...taskFiles(`${web}playbooks/`),
+  ...taskFiles('roles/includes_file/'),
+  'roles/includes_file/tasks/main.yml': `- {import_tasks: app.yml, ${keyword}}`,
   'roles/depends/meta/main.yml': 'dependencies: [app]',
   [`${other}roles/own_includes/tasks/main.yml`]: `- ${include}`,
   [`${other}roles/own_depends/meta/main.yml`]: 'dependencies: [app]',

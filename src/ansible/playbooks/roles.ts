@@ -64,9 +64,10 @@ export function readRoleTask(
 ): readonly (RoleUse | Gap)[] {
   const { node, args, vars } = task;
   const how = task.action === 'import_role' ? 'import_role' : 'include_role';
-  const keyword = [...task.blocks, node].flatMap((own) => nodeAt(own, 'collections') ?? []).at(-1);
-  const collections = keyword === undefined ? outer.collections : stringsIn(itemsOf(keyword));
-  const search = { ...outer, collections, isIncluded: how === 'include_role' };
+  const search = {
+    ...withCollections(outer, [...task.blocks, node]),
+    isIncluded: how === 'include_role',
+  };
   const given = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
   const written = (how === 'import_role' ? search.resolve?.(given, node) : undefined) ?? given;
   const use = (role: Role): RoleUse => ({ role, how, node, params: undefined, vars, args });
@@ -75,6 +76,18 @@ export function readRoleTask(
   if (candidates.length > 0) return candidates.map(use);
   const role = locateRole(files, written, node, search);
   return ['message' in role ? role : use(role)];
+}
+
+/** Where the tasks of a file look for roles. They inherit the keyword of `import_tasks`, but not that of an include. */
+export function searchBelow(outer: RoleSearch, { action, args, blocks, node }: Task): RoleSearch {
+  const own = action === 'include_tasks' ? mapsOf(nodeAt(args, 'apply')) : [node];
+  return withCollections(outer, [...blocks, ...own]);
+}
+
+/** The innermost keyword `collections` replaces the others. */
+function withCollections(outer: RoleSearch, nodes: readonly Node[]): RoleSearch {
+  const keyword = nodes.flatMap((node) => nodeAt(node, 'collections') ?? []).at(-1);
+  return keyword === undefined ? outer : { ...outer, collections: stringsIn(itemsOf(keyword)) };
 }
 
 /** The roles that fit the fixed text of a name, or those in the task's loop if it has all of them. */

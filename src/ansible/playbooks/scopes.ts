@@ -12,7 +12,7 @@ import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './
 import { isTemplated } from './name-pattern.js';
 import type { Gap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
-import { findRoleFiles, listPart, readMeta, readRoleEntries, readRoleTask } from './roles.js';
+import { findRoleFiles, listPart, readMeta, readRoleEntries, readRoleTask, searchBelow } from './roles.js';
 import { resolveInPlay } from './loading-names.js';
 import type { RoleSearch } from './locations.js';
 import type { Span } from '../../base/source/source.js';
@@ -203,20 +203,20 @@ function startWalk(place: Place, search: RoleSearch): Walk {
     for (const item of items) if ('message' in item) gaps.add(item);
     return items.filter((item) => 'role' in item);
   };
-  const callsIn = (tasks: readonly Task[], file: string): readonly RoleCall[] =>
+  const callsIn = (tasks: readonly Task[], file: string, own = search): readonly RoleCall[] =>
     keepLast(
       tasks.flatMap((task) => {
         const isStatic = task.action.startsWith('import_');
         if (task.action.endsWith('_role'))
-          return keep(readRoleTask(files, task, search)).map((use) => ({ use, isStatic }));
+          return keep(readRoleTask(files, task, own)).map((use) => ({ use, isStatic }));
         if (!includesTasks(task)) return [];
         const resolve = isStatic ? search.resolve : undefined;
         const { paths, isGuess, gap } = locateTasks({ ...place, file }, task, resolve);
         if (gap !== undefined) gaps.add(gap);
-        return paths.flatMap((path) => callsOfFile(path, isStatic && !isGuess));
+        return paths.flatMap((path) => callsOfFile(path, isStatic && !isGuess, searchBelow(own, task)));
       }),
     );
-  const callsOfFile = (written: string, isStatic: boolean): readonly RoleCall[] => {
+  const callsOfFile = (written: string, isStatic: boolean, inner = search): readonly RoleCall[] => {
     // Links to folders give a file endlessly many paths. The first stands for all.
     const key = join(files.system.realPath(dirname(written)), basename(written));
     const path = memo(firstPaths, key, () => written);
@@ -224,13 +224,13 @@ function startWalk(place: Place, search: RoleSearch): Walk {
     if (gap !== undefined) gaps.add(gap);
     if (gap !== undefined || open.has(path)) return [];
     taskFiles.add(path);
-    const own = memo(callsByFile, path, () => {
+    const own = memo(callsByFile, [path, ...inner.collections].join('\n'), () => {
       const parsed = files.parseIf(path, includesSomething);
       if (parsed.gap !== undefined) gaps.add(parsed.gap);
       open.set(path, isStatic);
-      const inner = parsed.root === undefined ? [] : callsIn(readTasks(parsed.root), path);
+      const found = parsed.root === undefined ? [] : callsIn(readTasks(parsed.root), path, inner);
       open.delete(path);
-      return inner;
+      return found;
     });
     return isStatic ? own : own.map(asDynamic);
   };

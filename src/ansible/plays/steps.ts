@@ -9,12 +9,12 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { flagOf, textOf } from '../playbooks/fields.js';
 import { locate, noteUnlocated, type Found } from '../playbooks/locate-files.js';
-import { privateRoleVars } from '../playbooks/locations.js';
+import { privateRoleVars, type RoleSearch } from '../playbooks/locations.js';
 import type { Play, Project, RoleUse } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { keyOfValue, textAt, withMagic } from '../playbooks/resolve-name.js';
-import { findRoleFiles, readRoleTask } from '../playbooks/roles.js';
+import { findRoleFiles, readRoleTask, searchBelow } from '../playbooks/roles.js';
 import { linksOf, locateTasks } from '../playbooks/scopes.js';
 import { includesTasks, nameOfFile, readTasks, type Task } from '../playbooks/tasks.js';
 import { findNamed, placeOf } from './find-named.js';
@@ -204,14 +204,21 @@ function toBranches(project: Project, parent: Step, choices: readonly Choice[]):
       for (const path of target.paths) add(fileStep(parent, steps.length, path), target.isKnown);
       continue;
     }
-    const { task, play, use } = parent;
-    const { search } = linksOf(project, play, use);
+    const { task } = parent;
+    const search = findSearch(project, parent);
     const isKnown = !isTemplated(textOf(nodeAt(target, 'name') ?? nodeAt(target, 'role')) ?? '');
     for (const item of task ? readRoleTask(project.files, { ...task, args: target }, search) : [])
       if ('role' in item) add(roleStep(project, parent, steps.length, item), isKnown);
       else if (gap === undefined) gaps.push(item);
   }
   return { steps, gaps };
+}
+
+/** Where a step looks for roles. Within a role or play, that depends on the tasks that lead to its file. */
+function findSearch(project: Project, { kind, parent, play, use }: Step): RoleSearch {
+  if (kind === 'role' || parent === undefined) return linksOf(project, play, use).search;
+  const outer = findSearch(project, parent);
+  return parent.task ? searchBelow(outer, parent.task) : outer;
 }
 
 function below(parent: Step, index: number): Omit<Step, 'kind' | 'node'> {
