@@ -10,6 +10,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { listCandidates, listDiffering, type ChangedFile } from './account/changed-files.js';
+import { listLonePlaybooks } from './account/lone-playbooks.js';
 import { findLostDefinitions, listRemovedNames } from './account/lost-definitions.js';
 import { listNotCompared } from './account/not-compared.js';
 import { comparePlayHosts } from './account/play-hosts.js';
@@ -40,7 +41,9 @@ export async function addPlays(
 ): Promise<Outcome<Diff>> {
   const ask = createChangeAsker(system, sides.start, options.playbooks, sides.inGit);
   const outcome = await compareWithPlays(ask, sides.start, listed, options);
-  return { ...outcome, value: await accountForOrder(ask, outcome.value) };
+  const diff = await accountForOrder(ask, outcome.value);
+  const lone = await ask((changed) => listLonePlaybooks(system, changed.sides));
+  return { ...outcome, value: { ...diff, notCompared: [...lone, ...(diff.notCompared ?? [])] } };
 }
 
 async function compareWithPlays(

@@ -258,6 +258,23 @@ describe('the files that diff does not compare, with Git', () => {
     expect(describeFiles(stdout)).to.equal('b/tasks/more.yml: web1');
   });
 
+  for (const [line, action, others] of [
+    ['a b', 'added', {}],
+    ['b a', 'removed', {}],
+    ['a b --all-playbooks', 'added', {}],
+    ['a/inventory.yaml b/inventory.yaml --playbook b/site.yml', 'added', {}],
+    ['-r a b', 'added', {}],
+    ['a b --all-playbooks', 'added', { 'outer.yml': '- hosts: db\n' }],
+  ] as const)
+    it(`include the playbooks that only one folder has, in \`diff ${line}\` ${Object.keys(others).join()}`, async () => {
+      const files = { 'a/inventory.yaml': inventory, 'b/inventory.yaml': inventory };
+      const { system } = testRepository({ ...files, ...others, 'b/site.yml': '- hosts: web\n' });
+      const { exitCode, stdout } = await runCommandLine(system(), ['diff', ...line.split(' ')]);
+      expect(exitCode).to.equal(0);
+      expect(stdout).to.include(`b/site.yml (${action})  reaches 1 host: web1`);
+      expect(stdout).not.to.match(/no differences|outer/);
+    });
+
   it('are in the comment for several inventories, which changes neither the exit code nor `equal`', async () => {
     const { commit, system } = testRepository({ ...project, 'lab/inventory.yaml': 'hosts: 1\n' });
     commit({ 'templates/macros.j2': '' });

@@ -121,14 +121,20 @@ function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
   );
   const areApart =
     roots.old !== roots.new && isWithin(roots.old, folders.old) && isWithin(roots.new, folders.new);
-  if (folders.old === folders.new || areApart) return roots;
-  const parents = mapBoth(folders, pathAndParents);
+  const copies = areApart ? undefined : findCopies(system, sides);
+  if (copies === undefined) return roots;
+  const hasPlaybooks = (key: SideKey): boolean =>
+    openProjectOf(sides[key].inventory, { root: copies[key], services: [] }).plays.length > 0;
+  return hasPlaybooks('old') && hasPlaybooks('new') ? copies : roots;
+}
+
+/** The innermost folders around the inventories whose names differ, unless one holds the other. */
+export function findCopies(system: System, sides: Both<OpenSide>): Both<string> | undefined {
+  const parents = mapBoth(sides, ({ side }) => pathAndParents(system.realPath(side.folder)));
   const depth = parents.new.findIndex(
     (folder, index) => basename(folder) !== basename(parents.old[index] ?? ''),
   );
-  const copies = mapBoth(parents, (list, key) => list[depth] ?? roots[key]);
-  const hasPlaybooks = (key: SideKey): boolean =>
-    openProjectOf(sides[key].inventory, { root: copies[key], services: [] }).plays.length > 0;
-  const areNested = isWithin(copies.old, copies.new) || isWithin(copies.new, copies.old);
-  return !areNested && hasPlaybooks('old') && hasPlaybooks('new') ? copies : roots;
+  const [old, current] = [parents.old[depth], parents.new[depth]];
+  if (old === undefined || current === undefined) return undefined;
+  return isWithin(old, current) || isWithin(current, old) ? undefined : { old, new: current };
 }
