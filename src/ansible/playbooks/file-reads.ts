@@ -41,7 +41,7 @@ export interface Reads {
   readonly open: readonly OpenRead[];
 }
 
-export interface OpenRead extends Pick<LookupRead, 'through'> {
+export interface OpenRead extends Pick<LookupRead, 'through' | 'code'> {
   readonly pattern: NamePattern;
   readonly span: Span;
 }
@@ -172,8 +172,9 @@ function listOpenReads(
   tokens: readonly JinjaToken[],
   add: (name: string, word: Word) => void,
 ): readonly OpenRead[] {
-  return listLookupReads(tokens).flatMap(({ token, pattern, through }) => {
-    if (pattern.length > 1) return { pattern, through, span: wordSpan(code, token) };
+  return listLookupReads(tokens).flatMap(({ token, ...read }) => {
+    const { pattern } = read;
+    if (pattern.length > 1) return { ...read, span: wordSpan(code, token) };
     const [name = ''] = pattern;
     const call = code.value.slice(token.start, token.start + maxCallLength);
     const offset = /^\w+$/.test(name) ? call.search(new RegExp(`\\b${name}\\b`)) : -1;

@@ -228,9 +228,9 @@ function startWalk(place: Place, search: RoleSearch): Walk {
       const parsed = files.parseIf(path, includesSomething);
       if (parsed.gap !== undefined) gaps.add(parsed.gap);
       open.set(path, isStatic);
-      const found = parsed.root === undefined ? [] : callsIn(readTasks(parsed.root), path, inner);
+      const below = parsed.root === undefined ? [] : callsIn(readTasks(parsed.root), path, inner);
       open.delete(path);
-      return found;
+      return below;
     });
     return isStatic ? own : own.map(asDynamic);
   };

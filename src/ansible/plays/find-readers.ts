@@ -16,6 +16,7 @@ import {
 } from '../playbooks/reads.js';
 import { keyOfFiles } from '../playbooks/scope-files.js';
 import { nameOfFile } from '../playbooks/tasks.js';
+import { hasComputedRead, listComputedReads } from './computed-reads.js';
 import { findNamed } from './find-named.js';
 import { listRounds } from './rounds.js';
 import type { Run, Step } from './run.js';
@@ -38,7 +39,7 @@ export function findReaders(run: Run, play: Play, name: string): readonly Reader
     const others = step.task
       ? (inTemplates.get(step) ?? [])
       : inFiles(step).filter(({ source }) => !rendered.has(source));
-    const spans = [...listOwn(step, name), ...others];
+    const spans = [...listOwn(step, name), ...listComputedReads(run, step, name), ...others];
     return spans.length === 0 ? [] : { step, spans };
   });
 }
@@ -60,6 +61,7 @@ function openSearch(project: Project, name: string): Search {
     step.kind !== 'file' &&
     (step.task === undefined ||
       (step.task.action === 'template' && isWhole(step)) ||
+      hasComputedRead(step) ||
       listOwn(step, name).length > 0);
   return { inFiles, filter: { test, isWhole, accepts } };
 }

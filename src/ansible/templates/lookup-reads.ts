@@ -12,6 +12,8 @@ export interface LookupRead {
    * - `file`: a template file, which can also read the groups and other hosts. `plugin`: so can a plugin that is not known.
    */
   readonly through: 'argument' | 'option' | 'file' | 'plugin';
+  /** A template that gives the name, if the variables alone decide it. */
+  readonly code?: string | undefined;
 }
 
 /** Only a text that matches has such reads. */
@@ -55,6 +57,17 @@ function byArgument(pattern: readonly string[]): Reading {
   return { pattern, through: 'argument' };
 }
 
+/** A name in quotes is a template itself. */
+function byTerm(term: readonly JinjaToken[]): Reading {
+  const [first] = term;
+  const isQuoted = term.length === 1 && first?.kind === 'string';
+  const code = isQuoted
+    ? first.text.slice(1, -1)
+    : `{{ ${term.map(({ text }) => text).join(' ')} }}`;
+  const isLocal = term.some(({ kind }) => kind === 'local');
+  return { ...byArgument(patternOfArgument(term)), code: isLocal ? undefined : code };
+}
+
 function readsOfCall(following: readonly JinjaToken[]): readonly Reading[] {
   const [plugin = [], ...rest] = splitArguments(following.slice(1));
   const [name = '', ...computed] = patternOfArgument(plugin);
@@ -70,8 +83,8 @@ function readsOfCall(following: readonly JinjaToken[]): readonly Reading[] {
 function readsOfVars(following: readonly JinjaToken[]): readonly Reading[] {
   const start = [1, 3].find((end) => /^(?:\[|\.get\()$/.test(textOf(following.slice(0, end))));
   if (start === undefined) return following[1]?.kind === 'property' ? [] : [byArgument(anyName)];
-  const pattern = patternOfArgument(splitArguments(following.slice(start))[0] ?? []);
-  return pattern.length > 1 ? [byArgument(pattern)] : [];
+  const read = byTerm(splitArguments(following.slice(start))[0] ?? []);
+  return read.pattern.length > 1 ? [read] : [];
 }
 
 function readsOfPlugin(
@@ -90,10 +103,9 @@ function readsOfPlugin(
   const own = terms.filter(
     (term) => !/^\*(?:query|q)\(["'][\w.]*varnames["'],[^()]*\)$/.test(textOf(term)),
   );
-  return own
-    .map(patternOfArgument)
-    .flatMap((pattern) => (name === 'vars' ? [pattern] : patternsOfExpression(pattern)))
-    .map(byArgument);
+  return name === 'vars'
+    ? own.map(byTerm)
+    : own.map(patternOfArgument).flatMap(patternsOfExpression).map(byArgument);
 }
 
 function textOf(tokens: readonly JinjaToken[]): string {
