@@ -12,7 +12,14 @@ import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './
 import { isTemplated } from './name-pattern.js';
 import type { Gap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
-import { findRoleFiles, listPart, readMeta, readRoleEntries, readRoleTask, searchBelow } from './roles.js';
+import {
+  findRoleFiles,
+  listPart,
+  readMeta,
+  readRoleEntries,
+  readRoleTask,
+  searchBelow,
+} from './roles.js';
 import { resolveInPlay } from './loading-names.js';
 import type { RoleSearch } from './locations.js';
 import type { Span } from '../../base/source/source.js';
@@ -213,7 +220,9 @@ function startWalk(place: Place, search: RoleSearch): Walk {
         const resolve = isStatic ? search.resolve : undefined;
         const { paths, isGuess, gap } = locateTasks({ ...place, file }, task, resolve);
         if (gap !== undefined) gaps.add(gap);
-        return paths.flatMap((path) => callsOfFile(path, isStatic && !isGuess, searchBelow(own, task)));
+        return paths.flatMap((path) =>
+          callsOfFile(path, isStatic && !isGuess, searchBelow(own, task)),
+        );
       }),
     );
   const callsOfFile = (written: string, isStatic: boolean, inner = search): readonly RoleCall[] => {

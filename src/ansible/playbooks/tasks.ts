@@ -88,10 +88,14 @@ export function nameOfFile({ action, operand, args }: Task): string {
   return operand ?? textOf(nodeAt(args, key) ?? nodeAt(args, 'dir')) ?? '';
 }
 
-/** Whether a task, block or import runs only with some `--tags`, or may fail and then set nothing. */
+/**
+ * Whether a task, block or import runs only with some `--tags`, or may fail and then set nothing. With the
+ * string in `run_once: "no"`, it runs for the first host alone, and the others do not get its result.
+ */
 export function isOptional(node: Node): boolean {
-  const failure = nodeAt(node, 'failed_when');
+  const [failure, once] = [nodeAt(node, 'failed_when'), nodeAt(node, 'run_once')];
   return (
+    (once?.kind === 'string' && flagOf(once) === false) ||
     stringsIn(itemsOf(nodeAt(node, 'tags'))).some((tags) => /\bnever\b|\{\{/.test(tags)) ||
     (failure !== undefined && flagOf(failure) !== false)
   );

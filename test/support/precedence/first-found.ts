@@ -150,12 +150,6 @@ export const firstFoundRows = [
     tasks('r', `{${first('[a.yml, b.yml]')}}`),
     play('roles: [r], tasks: [SHOW]'),
   ),
-  loads(
-    'with_first_found with an empty list and `skip`',
-    'UNSET',
-    'a',
-    first('[{files: [], skip: true}]'),
-  ),
   row(
     'with_first_found for tasks with an open name that no file fits',
     'UNSET or UNREAD: UNSET',

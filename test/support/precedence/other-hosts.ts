@@ -142,7 +142,12 @@ export const otherHostRows = [
       `hosts: first, tasks: [{set_fact: {z: 1, "{{ 'X' | lower }}": fact}, delegate_to: h, delegate_facts: true}]`,
     ),
   ),
-  row('`run_once: "no"` changes nothing', 'h', twoHosts, after(set('{{ y }}', 'run_once: "no"'))),
+  row(
+    '`run_once: "no"` sets it only for the first host',
+    'UNSET or fact: UNSET',
+    twoHosts,
+    after(set('fact', 'run_once: "no"')),
+  ),
   row(
     '`run_once: "on"` counts as true',
     'UNSET or {{ y }}: first',
