@@ -14,7 +14,12 @@ const hidingKinds: ReadonlySet<Gap['kind']> = new Set([
 
 /** The playbooks, roles and task files that are named, but are not among the files of the project. */
 export const listMissing = oncePerObject((project: Project): readonly Gap[] =>
-  [...project.gaps, ...project.plays.flatMap((play) => contentsOf(project, play).gaps)].filter(
+  [
+    ...new Set([
+      ...project.gaps,
+      ...project.plays.flatMap((play) => contentsOf(project, play).gaps),
+    ]),
+  ].filter(
     ({ kind, name }) =>
       // This program's own roles use no variable that users name.
       (hidingKinds.has(kind) && !name.startsWith('inventory_script.core.')) ||

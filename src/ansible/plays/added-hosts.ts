@@ -1,4 +1,5 @@
 /** The `add_host` tasks that name a host of the inventory. Each runs once, with the variables of its play's first host. */
+import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { itemsOf, stringsIn } from '../playbooks/fields.js';
@@ -90,14 +91,16 @@ export function listAdditions(
     const { named, unnamed } = indexTurns(part, adderOf);
     const isInOrder = 'play' in part || certain.has(part);
     return [
-      ...(named.get(host) ?? []).map((turn) => (isInOrder ? turn : { ...turn, isCertain: false })),
+      ...(named.get(host) ?? []).map((turn) => (isInOrder ? turn : asPossible(turn))),
       ...unnamed.flatMap(({ turn, text }) =>
-        fitsPattern(toPattern(text), host) ? { ...turn, isCertain: false } : [],
+        fitsPattern(toPattern(text), host) ? asPossible(turn) : [],
       ),
     ];
   });
   return { turns, unordered };
 }
+
+const asPossible = oncePerObject((turn: Turn): Turn => ({ ...turn, isCertain: false }));
 
 /** The variables that the `add_host` tasks of a play set, as they are written. */
 export function listAddedNames(project: Project, play: Play): readonly string[] {

@@ -94,15 +94,16 @@ function readGroupBy(turn: Turn): readonly Join[] {
   ];
 }
 
-function readAddHost(turn: Turn): readonly Join[] {
-  return resolveArguments(turn, ['groups', 'group', 'groupname'])
+/** All hosts and all later plays share a turn. */
+const readAddHost = oncePerObject((turn: Turn): readonly Join[] =>
+  resolveArguments(turn, ['groups', 'group', 'groupname'])
     .flatMap((name) =>
       name.reach === 'known'
         ? name.text.split(',').map((text) => ({ ...name, text: text.trim() }))
         : name,
     )
-    .map((name) => toJoin(turn, name));
-}
+    .map((name) => toJoin(turn, name)),
+);
 
 function toJoin(
   { step, isCertain }: Turn,

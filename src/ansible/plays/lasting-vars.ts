@@ -10,6 +10,7 @@ import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { mayBe } from '../playbooks/name-pattern.js';
 import { mapAt, undecidedAt } from '../playbooks/resolve-name.js';
 import { distinctGaps } from '../playbooks/project-files.js';
+import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
 import { keepLast } from '../playbooks/scopes.js';
 import type { VarsSource } from '../playbooks/role-order.js';
 import { findSetters, type Setter } from '../playbooks/run-time.js';
@@ -42,7 +43,8 @@ export function listLasting(run: Run, scope: TaskScope, name?: string): readonly
     ];
     if (name === undefined)
       return dropEarlierResults([...sources, ...listUnordered(run, scope, unordered, filter)]);
-    const others = [...new Set([...unordered, scope.play])].flatMap((play) =>
+    const own = maySetInHandler(run.project, scope.play, name) ? [scope.play] : [];
+    const others = [...new Set([...unordered, ...own])].flatMap((play) =>
       findSetters(run.project, play, name).filter(
         (setter) => how.test(setter.how) && (unordered.includes(play) || isInHandler(play, setter)),
       ),
@@ -83,11 +85,32 @@ function listUnordered(
     .flatMap((step) => readStep(run, step, undefined).map(asPossible));
 }
 
+const inHandlers = /[/\\]handlers[/\\]/;
+
+/** Spares the search of all tasks of the play for each name. */
+function maySetInHandler(project: Project, play: Play, name: string): boolean {
+  const test = (text: string): boolean => loads.test(text) || settersOf(project, name).test(text);
+  return listHandlerFiles(project)(play).some(
+    (path) => project.files.readIf(path, (text) => !test(text)) === undefined,
+  );
+}
+
+const listHandlerFiles = oncePerObject((project: Project) =>
+  oncePerObject((play: Play): readonly string[] => {
+    const { path } = play.node.source;
+    const paths = listDistinctScopes(project, [play]).flatMap((own) => listTaskFiles(project, own));
+    return [
+      ...(nodeAt(play.node, 'handlers') === undefined ? [] : [path]),
+      ...[path, ...paths].filter((own) => inHandlers.test(own)),
+    ];
+  }),
+);
+
 function isInHandler({ node }: Play, { task }: Setter): boolean {
   const handlers = nodeAt(node, 'handlers');
   if (task === undefined) return false;
   return (
-    /[/\\]handlers[/\\]/.test(task.source.path) ||
+    inHandlers.test(task.source.path) ||
     (handlers?.source === task.source && handlers.start <= task.start && task.start < handlers.end)
   );
 }

@@ -61,8 +61,7 @@ export function matchPlays(
       return joins().some(({ isCertain }) => isCertain) ? 'no' : 'may';
     if (hosts.has(host)) return glob === part ? 'yes' : 'may';
     const name = withoutSubscript(glob);
-    const ways =
-      name === 'all' || name === 'localhost' ? [] : joins().filter((join) => leadsTo(join, name));
+    const ways = name === 'all' || name === 'localhost' ? [] : joins().filter(leadsTo(name));
     if (ways.length === 0) return 'no';
     return name === part && ways.some(({ isCertain }) => isCertain) ? 'yes' : 'may';
   };
@@ -125,7 +124,7 @@ function withoutSubscript(part: string): string {
 
 function openJoins(inventory: ReadInventory): Pick<PlayMatcher, 'fits'> & {
   /** Whether a join can make a host one of those that a part of a pattern names. */
-  leadsTo: (join: Join, part: string) => boolean;
+  leadsTo: (part: string) => (join: Join) => boolean;
 } {
   const parents = once(() => findParents([...inventory.groups.values()]));
   const ancestors = new Map<string, ReadonlySet<string>>();
@@ -154,10 +153,13 @@ function openJoins(inventory: ReadInventory): Pick<PlayMatcher, 'fits'> & {
   const aboveJoin = oncePerObject(({ group, parents: own }: Join) =>
     listAbove([...(group === undefined ? [] : [group]), ...own]),
   );
-  const leadsTo = (join: Join, part: string): boolean =>
-    join.group !== undefined && /^[^~*?[]*$/.test(part)
-      ? aboveJoin(join).has(part)
-      : memo(answers(join), part, () => mayLeadTo(join, part));
+  const leadsTo = (part: string): ((join: Join) => boolean) => {
+    const isName = /^[^~*?[]*$/.test(part);
+    return (join) =>
+      join.group !== undefined && isName
+        ? aboveJoin(join).has(part)
+        : memo(answers(join), part, () => mayLeadTo(join, part));
+  };
   const mayLeadTo = (join: Join, part: string): boolean => {
     const above = aboveJoin(join);
     if (isPlain(part) ? above.has(part) : [...above].some((name) => matchesName(part, name)))

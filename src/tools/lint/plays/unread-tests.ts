@@ -55,7 +55,11 @@ export function missingCodeTester(
 export function missingRoleTester(project: Project): (name: string) => boolean {
   const { missing } = listRoles(project);
   const words = missing.flatMap((name) => name.toLowerCase().match(/[a-z\d]+/g) ?? []);
-  return (name) => words.some((word) => isRelated(word, firstWord(name).toLowerCase()));
+  const answers = new Map<string, boolean>();
+  return (name) =>
+    memo(answers, firstWord(name).toLowerCase(), (prefix) =>
+      words.some((word) => isRelated(word, prefix)),
+    );
 }
 
 /** The role `rabbitmqserver` may use the prefix `rabbitmq`, and the role `tomcat` the prefix `tomcat7`. */
