@@ -16,6 +16,7 @@ import {
 } from '../playbooks/reads.js';
 import { keyOfFiles } from '../playbooks/scope-files.js';
 import { nameOfFile } from '../playbooks/tasks.js';
+import { hasComputedRead, listComputedReads } from './computed-reads.js';
 import { findNamed } from './find-named.js';
 import { listRounds } from './rounds.js';
 import type { Run, Step } from './run.js';
@@ -40,7 +41,8 @@ export function findReaders(run: Run, play: Play, name: string, only?: Source): 
     const others = step.task
       ? (inTemplates.get(step) ?? [])
       : inFiles(step).filter(({ source }) => !rendered.has(source));
-    const spans = [...listOwn(step, name), ...others].filter(isIn(project, only));
+    const own = [...listOwn(step, name), ...listComputedReads(run, step, name)];
+    const spans = [...own, ...others].filter(isIn(project, only));
     return spans.length === 0 ? [] : { step, spans };
   });
 }
@@ -67,6 +69,7 @@ function openSearch(project: Project, name: string, only: Source | undefined): S
     step.kind !== 'file' &&
     (step.task === undefined ||
       (step.task.action === 'template' && isWhole(step)) ||
+      hasComputedRead(step) ||
       listOwn(step, name).length > 0);
   return { inFiles, filter: { test, isWhole, accepts } };
 }

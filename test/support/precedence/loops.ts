@@ -2,6 +2,7 @@
 import {
   after,
   files,
+  hostY,
   mayFail,
   open,
   play,
@@ -219,6 +220,20 @@ const computed = [
     '`module` is no variable',
     'none',
     after(`{action: {module: set_fact, z: 1}}, ${set("{{ module | default('none') }}")}`),
+  ),
+  row('set_fact with quotes in key=value', 'a b', after(`{set_fact: "y='c d' x=\\"a b\\" z=e"}`)),
+  row('set_fact with single quotes in key=value', 'a b', after(`{set_fact: "x='a b' z=e"}`)),
+  row(
+    'set_fact with a name whose start and end overlap in this one',
+    'UNSET',
+    hostY,
+    after(`{set_fact: {"x${open}x": fact}}`),
+  ),
+  row(
+    'set_fact with a name whose middle and end overlap in this one',
+    'UNSET',
+    hostY,
+    after(`{set_fact: {"${open}x${open}x": fact}}`),
   ),
 ];
 
