@@ -85,6 +85,8 @@ export interface RoleUse {
   readonly vars: readonly MapNode[];
   /** The arguments of the task, such as `public` and `vars_from`. */
   readonly args: MapNode | undefined;
+  /** Set for a role of a service. It is private, but its `vars` rank like those of an entry. */
+  readonly isOfService?: true;
 }
 
 /** The tasks of a play outside its roles, or those of one use of a role. */

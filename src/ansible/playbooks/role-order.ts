@@ -116,8 +116,8 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
   };
 }
 
-function isCall({ how }: RoleUse): boolean {
-  return how === 'import_role' || how === 'include_role';
+function isCall({ how, isOfService }: RoleUse): boolean {
+  return !isOfService && (how === 'import_role' || how === 'include_role');
 }
 
 export function parameters(use: RoleUse): readonly VarsSource[] {

@@ -56,6 +56,9 @@ export function readRoleEntries(
   });
 }
 
+/** Holds the `vars` in the task that stands for a role of a service. No real task has this key. */
+export const serviceVarsKey = 'vars of the service';
+
 /** Reads `import_role` or `include_role`. A loop can name several roles. */
 export function readRoleTask(
   files: ProjectFiles,
@@ -69,7 +72,9 @@ export function readRoleTask(
   const search = { ...outer, collections, isIncluded: how === 'include_role' };
   const given = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
   const written = (how === 'import_role' ? search.resolve?.(given, node) : undefined) ?? given;
-  const use = (role: Role): RoleUse => ({ role, how, node, params: undefined, vars, args });
+  const ofService = mapsOf(nodeAt(node, serviceVarsKey));
+  const entry = ofService.length > 0 && { vars: ofService, isOfService: true as const };
+  const use = (role: Role): RoleUse => ({ role, how, node, params: undefined, vars, args, ...entry });
   const candidates =
     how === 'include_role' && isTemplated(written) ? guessRoles(files, written, task, search) : [];
   if (candidates.length > 0) return candidates.map(use);

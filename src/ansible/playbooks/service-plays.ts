@@ -7,6 +7,7 @@ import type { Service } from '../../inventory/model/inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import type { ServicePlay } from './model.js';
+import { serviceVarsKey } from './roles.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 
 export function listServices(inventory: OpenInventory): readonly ServicePlay[] {
@@ -42,7 +43,7 @@ export function describeServices(
   });
 }
 
-/** Each role is included privately, without parameters. */
+/** Each role is included privately. */
 function listTasks({ components }: Service): readonly Node[] {
   const { preTasks, roles = [], postTasks } = components;
   const text = (span: Span, value: string): Node => ({ ...spanOf(span), kind: 'string', value });
@@ -58,7 +59,11 @@ function listTasks({ components }: Service): readonly Node[] {
         ];
   return [
     ...include(preTasks),
-    ...roles.map((role) => mapOf(role, 'include_role', mapOf(role, 'name', text(role, role.name)))),
+    ...roles.map((role) => {
+      const task = mapOf(role, 'include_role', mapOf(role, 'name', text(role, role.name)));
+      const vars = role.vars ? mapOf(role.vars, serviceVarsKey, role.vars).entries : [];
+      return { ...task, entries: [...task.entries, ...vars] };
+    }),
     ...include(postTasks),
   ];
 }

@@ -5,6 +5,7 @@ import type { Components, Name } from '../model/inventory.js';
 import { checkLocal } from '../model/local-path.js';
 import { taskFiles } from '../model/service-files.js';
 import { repeated } from './hosts.js';
+import { checkRoleVariables } from './variables.js';
 
 const roleName = /^\w[\w.-]*(?:\/\w[\w.-]*)*$/;
 
@@ -13,10 +14,12 @@ const reference = /\$\{\s*[\w-]+\.[^{}]*\}/;
 
 export function checkTasks(components: Components): Diagnostic[] {
   const { roles = [] } = components;
+  const withoutVars = roles.filter(({ vars }) => !vars?.entries.length);
   return [
     ...[...taskFiles(components)].flatMap(([field, file]) => checkWrittenPath(field, file)),
     ...roles.flatMap(checkRole),
-    ...repeated('check/repeated-reference', roles, (name) => `\`roles\` lists \`${name}\` twice`),
+    ...roles.flatMap(({ vars }) => (vars === undefined ? [] : checkRoleVariables(vars))),
+    ...repeated('check/repeated-reference', withoutVars, (name) => `\`roles\` lists \`${name}\` twice`),
   ];
 }
 

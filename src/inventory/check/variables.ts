@@ -66,6 +66,23 @@ function checkNames(files: readonly FileDefinitions[]): Diagnostic[] {
   ];
 }
 
+/** The `vars` of a service's role. Their names reach Ansible as they are written. */
+export function checkRoleVariables(vars: MapNode): Diagnostic[] {
+  const diagnostics: Diagnostic[] = [];
+  checkNestedKeys(vars, new Set(), diagnostics);
+  return [
+    ...diagnostics,
+    ...vars.entries.flatMap((entry) => {
+      const { key } = entry;
+      if (isGeneratedName(key)) return generatedNameError(entry);
+      if (safeName(key) === key) return checkIgnored(entry);
+      return diagnostic('check/service-task', entry, `\`${key}\` is not the name of a variable`, {
+        help: writeName(key, safeName(key)),
+      });
+    }),
+  ];
+}
+
 const reservedTexts = new WeakMap<Source, boolean>();
 
 /** A fast filter: false if the value's file cannot contain a reserved key, even an escaped one. */

@@ -9,10 +9,11 @@ import type {
   Config,
   Name,
   Process,
+  RoleEntry,
   SpecialFields,
   Template,
 } from './inventory.js';
-import { boolOf, childMap, entriesOf, nonEmptyTextAt, namesOf, textAt, textOf } from './read.js';
+import { boolOf, childMap, entriesOf, itemsOf, nameOf, nonEmptyTextAt, namesOf, textAt, textOf } from './read.js';
 
 /** What each section holds, unless it is empty. */
 const sectionKinds = new Map<string, Node['kind']>([
@@ -39,7 +40,7 @@ export function buildComponents(
     configs: map ? entriesOf(map, 'configs').map(buildConfig) : [],
     processes: map ? entriesOf(map, 'processes').map(buildProcess) : [],
     preTasks: nonEmptyTextAt(map, 'pre_tasks'),
-    roles: map ? namesOf(map, 'roles') : [],
+    roles: map ? itemsOf(map, 'roles').flatMap(buildRole) : [],
     postTasks: nonEmptyTextAt(map, 'post_tasks'),
     complete:
       complete &&
@@ -59,6 +60,13 @@ function holdsMap(node: Node): boolean {
 
 function keyOf({ key: name, source, start, end }: Entry): Name {
   return { name, source, start, end };
+}
+
+function buildRole(item: Node): RoleEntry | [] {
+  if (item.kind !== 'map') return nameOf(item) ?? [];
+  const role = findEntry(item, 'role');
+  const name = role && nameOf(role.value);
+  return name === undefined ? [] : { ...name, vars: childMap(item, 'vars') };
 }
 
 function buildBinary(entry: Entry): Binary {

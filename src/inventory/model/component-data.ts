@@ -18,6 +18,7 @@ import type {
   SpecialFields,
   Template,
 } from './inventory.js';
+import { roleVarsData } from './role-vars.js';
 
 /** Plain data with ordered keys; an undefined field is absent. */
 export type Data =
@@ -29,7 +30,7 @@ export type Data =
   | ReadonlyMap<string, Data>
   | SpecialData;
 
-/** A value that is not known yet. */
+/** A value that is not known yet, or a variable of a role. */
 export interface SpecialData {
   readonly special: Node;
 }
@@ -46,6 +47,7 @@ export function componentData(components: Components): Readonly<Record<string, D
     post_tasks: absolutePath(components.postTasks),
     pre_tasks: absolutePath(components.preTasks),
     processes: byName(components.processes, (process) => processData(process)),
+    role_vars: roleVarsData(components),
     roles: components.roles?.length ? namesOf(components.roles) : undefined,
   };
 }

@@ -1,6 +1,7 @@
 /** The definition of a service as Ansible receives it: its components, and what only the role needs. */
 import { componentData, type Data } from './component-data.js';
 import type { Components } from './inventory.js';
+import { literalRoleVars } from './role-vars.js';
 import { serviceFiles } from './service-files.js';
 
 /**
@@ -21,7 +22,7 @@ export function definitionData(components: Components): Data {
   const data = componentData(components);
   if (needsNewerRole(components)) {
     const processes = new Map([...(data.processes as ReadonlyMap<string, Data>), olderRoleStop]);
-    return { ...data, processes, source: components.path };
+    return { ...data, processes, ...literalRoleVars(components), source: components.path };
   }
   const hasRelativeNames = serviceFiles(components).some(({ config }) =>
     readsFile.test(config.template?.inline?.value ?? ''),

@@ -123,12 +123,17 @@ export interface Components {
   readonly processes: readonly Process[];
   /** A task file, relative to the declaring file. */
   readonly preTasks?: Spanned<string> | undefined;
-  readonly roles?: readonly Name[] | undefined;
+  readonly roles?: readonly RoleEntry[] | undefined;
   readonly postTasks?: Spanned<string> | undefined;
   /** False if some part could not be read (which was reported), so components may be missing. */
   readonly complete: boolean;
   /** The keys that are present, such as `binaries` or `roles`. */
   readonly kinds: readonly Name[];
+}
+
+/** An item of `roles`. Its span is that of the name. */
+export interface RoleEntry extends Name {
+  readonly vars?: MapNode | undefined;
 }
 
 /**

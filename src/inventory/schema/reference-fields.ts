@@ -1,6 +1,6 @@
 /**
  * Describes where references are allowed (`docs/format.md`, "Values of other inventories"): in
- * variables, transports, component fields and export values. They are never expanded in keys,
+ * variables, also those of roles, transports, component fields and export values. They are never expanded in keys,
  * names, file paths, sources, types, or fields that determine the shape of others.
  */
 
@@ -25,6 +25,7 @@ const config: ScannedMap = new Map<string, Scanned>([
 ]);
 
 const components: readonly (readonly [string, Scanned])[] = [
+  ['roles', anyKey(new Map([['vars', anyKey('deep')]]))],
   ['binaries', anyKey(fields('manager', 'package', 'version'))],
   ['configs', anyKey(config)],
   [

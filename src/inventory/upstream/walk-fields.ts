@@ -3,6 +3,7 @@
  * type.
  */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import { locate, type FileKind } from '../schema/locate.js';
 import type { MapNode, Node, StringNode } from '../../formats/yaml/node.js';
 import { builtIn } from '../types/type.js';
@@ -66,6 +67,9 @@ function childLocation(location: NodeLocation, key: string): NodeLocation {
   };
 }
 
+/** The `vars` of roles are part of the definition of a service, which holds no secret of an upstream. */
+const inRoles = /^(?:\/services\/[^/]*)?\/roles\//;
+
 function walkNode(walk: Walk, node: Node, scanned: Scanned, location: NodeLocation): Node {
   if (scanned === 'deep') {
     const replaced = (by: Node, name: string, result: ReferenceResult): void => {
@@ -77,6 +81,11 @@ function walkNode(walk: Walk, node: Node, scanned: Scanned, location: NodeLocati
           exported: result.exported,
         });
     };
+    if (inRoles.test(location.pointer)) {
+      const resolve: Substitution['resolve'] = (reference, text) =>
+        resolvePublic(walk, reference, text, location.pointer);
+      return substituteDeep({ ...walk, replaced, resolve, secretName: undefined }, node, new Map());
+    }
     return location.pointer.startsWith('/exports/')
       ? substituteDeep({ ...walk, replaced, secretName: undefined }, node, walk.doneInExports)
       : substituteDeep({ ...walk, replaced }, node, walk.done);
@@ -128,7 +137,8 @@ function resolvePublic(
   pointer: string,
 ): ReferenceResult {
   const result = walk.resolve(reference, node);
-  if (result.kind === 'failed' || !result.sensitive) return result;
+  if (result.kind === 'failed') return result;
+  if (!result.sensitive && !(result.kind === 'known' && holdsSensitive(result.value))) return result;
   const { start, end } = reference;
   walk.report(
     diagnostic(

@@ -1,4 +1,6 @@
 /** Compares services and secret sources, component by component, and finds the hosts that gained or lost a service. */
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { roleVars } from '../../inventory/model/role-vars.js';
 import { componentData, type Data } from '../../inventory/model/component-data.js';
 import { secretSourceData } from '../../inventory/model/secret-source-data.js';
 import type { Service } from '../../inventory/model/inventory.js';
@@ -168,6 +170,12 @@ function pathComparer(old: Side, current: Side): (oldPath: string, newPath: stri
 }
 
 function spanInService({ documents }: Side, service: Service, keys: readonly string[]): Span {
+  const [section, role = '', ...names] = keys;
+  if (section === 'role_vars') {
+    const all = roleVars(service.components);
+    const vars = all.get(role) ?? [...all.values()][0];
+    return (vars && nodeAt(vars, ...names)) ?? service;
+  }
   const base = service.file === undefined ? ['services', service.name] : [];
   return spanAtKeys(documents, service.components.path, [...base, ...keys]) ?? service;
 }

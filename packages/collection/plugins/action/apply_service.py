@@ -7,6 +7,7 @@ from typing import Any, ClassVar
 from ..plugin_utils.services.action import ServicesAction
 from ..plugin_utils.services.definitions import read_services
 from ..plugin_utils.services.modules import Result
+from ..plugin_utils.services.rendered import load_rendered
 from ..plugin_utils.services.run import Run
 from ..plugin_utils.services.steps import install_service, remove_service
 
@@ -18,6 +19,8 @@ class ActionModule(ServicesAction):
         services = read_services(run.modules.variables, run.settings)
         index = [service.name for service in services].index(str(self._task.args["service"]))
         service = services[index]
+        plan = run.modules.variables.get("services_plan", {})
+        run.contents.update(load_rendered(plan.get("rendered", {})))
         if service.is_present:
             install_service(run, service, services[:index])
         else:

@@ -5,18 +5,16 @@ from __future__ import annotations
 from ..plugin_utils.services.action import ServicesAction
 from ..plugin_utils.services.definitions import read_services
 from ..plugin_utils.services.modules import Result
+from ..plugin_utils.services.rendered import save_rendered
 from ..plugin_utils.services.run import Run
 from ..plugin_utils.services.steps import plan_services
-from ..plugin_utils.services.tasks import locate_tasks
 
 
 class ActionModule(ServicesAction):
     def perform(self, run: Run) -> Result:
         services = read_services(run.modules.variables, run.settings)
-        tasks = locate_tasks(run, services)
         plan_services(run, services)
         return {
             "services": [service.name for service in services],
-            "tasks": tasks,
-            "roles": [role for each in tasks.values() for role in each["roles"]],
+            "rendered": save_rendered(run, services),
         }

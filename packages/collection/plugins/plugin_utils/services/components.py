@@ -92,6 +92,8 @@ class Tasks:
     roles: list[str]
     post_tasks: str | None
     roles_folder: str | None
+    parameters: list[dict[str, object]]
+    """The `vars` of each role."""
 
     @property
     def has_earlier(self) -> bool:

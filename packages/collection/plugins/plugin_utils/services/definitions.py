@@ -10,6 +10,7 @@ from typing import Any
 from .components import File, Package, Process, Service, Tasks, Trigger
 from .failure import ServiceError
 from .fields import DEFINITION, OLDER_ROLE_STOP, find_unknown_fields
+from .parameters import read_parameters
 from .settings import Settings
 
 Fields = Mapping[str, Any]
@@ -120,6 +121,7 @@ def read_tasks(assignment: Fields, definition: Fields) -> Tasks:
         roles=list(definition.get("roles", [])),
         post_tasks=definition.get("post_tasks"),
         roles_folder=assignment.get("roles_folder"),
+        parameters=read_parameters(definition),
     )
 
 

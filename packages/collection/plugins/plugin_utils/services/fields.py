@@ -24,7 +24,7 @@ PROCESS: Shape = {
     "overrides": {"*": FILE},
 }
 DEFINITION: Shape = {
-    **dict.fromkeys(("source", "pre_tasks", "roles", "post_tasks")),
+    **dict.fromkeys(("source", "pre_tasks", "roles", "role_vars", "role_templates", "post_tasks")),
     "binaries": {"*": dict.fromkeys(("type", "package", "version", "manager"))},
     "configs": {"*": FILE},
     "processes": {"*": PROCESS},

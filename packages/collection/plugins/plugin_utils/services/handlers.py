@@ -1,125 +1,130 @@
 """Refuses handlers that Ansible would mix up.
 
-All hosts share the handlers of a play, and of those with one name, the last loaded counts. The
-role includes, runs and flushes one service at a time, so the last loaded are those of the current
-service. That leaves the cases in which the order does not help.
+All hosts share the handlers of a play, and of those with one name, the last loaded counts. Under
+the strategy `linear`, the services of a batch are loaded one at a time, so a service reaches its
+own handlers first. A notification that goes further may reach a role that only other hosts have.
 """
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import combinations
-from pathlib import Path
-from typing import Any
-
-from ansible.errors import AnsibleError
-from ansible.playbook.role import Role
 
 from .failure import ServiceError
 from .modules import Modules
-from .tasks import include_role
-
-# What makes equal text mean something else in another role.
-READS_ROLE_FILES = re.compile(r"include|import|script|template|copy|lookup|query|role_")
+from .role_contents import Contents, Handler
 
 
 @dataclass(frozen=True)
-class Handler:
+class LoadedService:
     name: str
-    role: str
-    meaning: str
-    """Equal for handlers that do the same."""
+    hosts: list[str]
+    contents: Contents
 
 
 @dataclass(frozen=True)
-class LoadedTasks:
-    service: str
-    handlers: list[Handler]
-    files: list[Path]
-    """Every file that may notify a handler."""
+class Candidate:
+    """A loaded handler, as one host sees it."""
+
+    handler: Handler
+    is_own: bool
+    """Whether a service of this host loaded it."""
+    may_run: bool
 
 
-def load_tasks(modules: Modules, service: str, located: Mapping[str, Any]) -> LoadedTasks:
-    """Loads the roles as Ansible will, which also finds syntax errors and missing dependencies."""
-    files = [Path(located[field]) for field in ("pre_tasks", "post_tasks") if field in located]
-    try:
-        for path in files:
-            if not isinstance(load_file(modules, path), (list, type(None))):
-                raise ServiceError(f"{service}: {path} is not a list of tasks")
-        roles = [Role.load(include_role(modules, name), modules.play) for name in located["roles"]]
-    except AnsibleError as error:
-        raise ServiceError(f"{service}: {error}") from None
-    roles += [each for role in roles for each in role.get_all_dependencies()]
-    for role in roles:
-        for part in ("tasks", "handlers"):
-            files += Path(role._role_path, part).glob("**/*.y*ml")
-    return LoadedTasks(service, [each for role in roles for each in list_handlers(role)], files)
+def is_linear(modules: Modules) -> bool:
+    return str(modules.play.strategy).endswith(("linear", "debug"))
 
 
-def load_file(modules: Modules, path: Path) -> object:
-    return modules.action._loader.load_from_file(str(path))
-
-
-def list_handlers(role: Any) -> Iterator[Handler]:
-    variables = {**role._default_vars, **role._role_vars}
-    tasks = [task for block in role._handler_blocks for task in block.get_tasks()]
-    # Within one role, too, the last one counts.
-    for name, task in {task.name: task for task in tasks if task.name}.items():
-        text = repr(sorted((str(k), repr(v)) for k, v in task.get_ds().items() if k != "name"))
-        own = repr(
-            [(word, variables[word]) for word in re.findall(r"\w+", text) if word in variables]
-        )
-        is_bound = READS_ROLE_FILES.search(text) or "{{" in own
-        yield Handler(str(name), role.get_name(), role._role_path if is_bound else text + own)
-
-
-def check_handlers(modules: Modules, services: list[LoadedTasks]) -> None:
-    strategy = str(modules.play.strategy)
-    everything = [handler for service in services for handler in service.handlers]
-    conflicts = find_conflicts(everything)
-    errors = []
-    if not strategy.endswith(("linear", "debug")):
-        errors += [
-            f"{each}, and the strategy `{strategy}` mixes them" for each in conflicts.values()
+def check_handlers(modules: Modules, services: list[LoadedService], *, has_batches: bool) -> None:
+    """The services are in their order."""
+    if is_linear(modules):
+        errors = [
+            error
+            for host in choose_hosts(services)
+            for error in find_lost_notifications(host, services, has_batches=has_batches)
         ]
-    for service in services if conflicts else []:
-        errors += [
-            f"{service.service}: {each}" for each in find_conflicts(service.handlers).values()
-        ]
-        notified = {name for path in service.files for name in list_notified(modules, path)}
-        borrowed = notified - {handler.name for handler in service.handlers}
-        errors += [
-            f"{service.service}: {conflicts[name]}, which this service notifies"
-            for name in sorted(borrowed & set(conflicts))
+    else:
+        errors = [
+            f"{duplicate}, and the strategy `{modules.play.strategy}` mixes them; "
+            "rename one of the handlers, or use `linear`"
+            for duplicate in find_duplicates(services)
         ]
     if errors:
-        raise ServiceError("\n".join(f"{error}; rename one of the handlers" for error in errors))
+        raise ServiceError("\n".join(dict.fromkeys(errors)))
 
 
-def find_conflicts(handlers: list[Handler]) -> dict[str, str]:
-    """Describes the conflicts by the name of the handler."""
-    by_name: dict[str, dict[str, str]] = {}
-    for handler in handlers:
-        by_name.setdefault(handler.name, {})[handler.meaning] = handler.role
-    return {
-        name: f"the roles `{first}` and `{second}` define different handlers named `{name}`"
-        for name, roles in by_name.items()
-        for first, second in combinations(list(roles.values())[:2], 2)
-    }
+def choose_hosts(services: list[LoadedService]) -> list[str]:
+    """Returns one host for each combination of services."""
+    indices: dict[str, list[int]] = {}
+    for index, service in enumerate(services):
+        for host in service.hosts:
+            indices.setdefault(host, []).append(index)
+    return list({tuple(own): host for host, own in reversed(indices.items())}.values())[::-1]
 
 
-def list_notified(modules: Modules, path: Path) -> Iterator[str]:
-    try:
-        pending = [load_file(modules, path)]
-    except AnsibleError:
-        return
-    while pending:
-        value = pending.pop()
-        if isinstance(value, list):
-            pending += value
-        elif isinstance(value, Mapping):
-            names = value.get("notify") or []
-            yield from map(str, names if isinstance(names, list) else [names])
-            pending += [value.get(key) for key in ("block", "rescue", "always")]
+def find_duplicates(services: list[LoadedService]) -> Iterator[str]:
+    first: dict[str, Handler] = {}
+    for handler in (each for service in services for each in service.contents.handlers):
+        other = first.setdefault(handler.name, handler)
+        if handler.name and other.use != handler.use:
+            yield describe_duplicate(other, handler)
+
+
+def find_lost_notifications(
+    host: str, services: list[LoadedService], *, has_batches: bool
+) -> Iterator[str]:
+    loaded: list[Candidate] = []
+    reached = set()
+    for service in services:
+        is_own = host in service.hosts
+        if is_own:
+            reached.update(service.contents.roles)
+        loaded += [
+            Candidate(each, is_own, each.use in reached) for each in service.contents.handlers
+        ]
+        for name in follow_notifications(service.contents, loaded) if is_own else []:
+            for rivals in list_rivals(name, loaded):
+                winners = list_winners(rivals, has_batches=has_batches)
+                lacked = next((each.handler for each in winners if not each.may_run), None)
+                others = [each for each in rivals if lacked and each.handler.use != lacked.use]
+                if lacked and others:
+                    yield (
+                        f"{service.name}: {describe_duplicate(others[0].handler, lacked)}, and on "
+                        f"{host}, `notify: {name}` would reach the one that this host lacks; "
+                        "rename one of the handlers, or add the role to this service"
+                    )
+
+
+def follow_notifications(contents: Contents, loaded: list[Candidate]) -> list[str]:
+    """Adds what the notified handlers notify in turn."""
+    names = sorted(contents.notifications)
+    for name in names:
+        for each in loaded:
+            if each.may_run and name in each.handler.names + each.handler.topics:
+                names.extend(added for added in each.handler.notifies if added not in names)
+    return names
+
+
+def list_rivals(name: str, loaded: list[Candidate]) -> Iterator[list[Candidate]]:
+    """Yields groups of which only the last runs. Newer cores group listeners by name, too."""
+    yield [each for each in loaded if name in each.handler.names]
+    listeners = [each for each in loaded if each.handler.name and name in each.handler.topics]
+    for own in dict.fromkeys(each.handler.name for each in listeners if each.is_own):
+        yield [each for each in listeners if each.handler.name == own]
+
+
+def list_winners(rivals: list[Candidate], *, has_batches: bool) -> list[Candidate]:
+    """A batch may lack the services of any other hosts, so several handlers could be the last."""
+    winners = []
+    for each in reversed(rivals):
+        winners.append(each)
+        if each.is_own or not has_batches:
+            break
+    return winners
+
+
+def describe_duplicate(first: Handler, second: Handler) -> str:
+    if first.use.path == second.use.path:
+        return f"the role `{first.role}` has the handler `{first.name}` with different `vars`"
+    return f"the roles `{first.role}` and `{second.role}` both have a handler named `{first.name}`"

@@ -56,17 +56,22 @@ def spell_role(modules: Modules, service: str, name: str, folder: str | None) ->
     return name
 
 
-def find_role(modules: Modules, name: str) -> str | None:
+def find_role(modules: Modules, name: str, collections: tuple[str, ...] = ()) -> str | None:
     try:
-        return os.path.realpath(str(include_role(modules, name).get_role_path()))
+        return os.path.realpath(str(include_role(modules, name, collections).get_role_path()))
     except AnsibleError:
         return None
 
 
-def include_role(modules: Modules, name: str) -> Any:
+def include_role(modules: Modules, name: str, collections: tuple[str, ...] = ()) -> Any:
     return RoleInclude.load(
         name,
         play=modules.play,
         variable_manager=modules.action._task.get_variable_manager(),
         loader=modules.action._loader,
+        collection_list=list(collections) or None,
     )
+
+
+def is_template(value: object) -> bool:
+    return "{{" in str(value) or "{%" in str(value)

@@ -13,6 +13,8 @@
     - services_only | length > 0
     - services_unknown | length > 0
   run_once: true
+  tags: &any_tags
+    - "{{ ['untagged'] if 'tagged' in ansible_skip_tags else ansible_run_tags | difference(ansible_skip_tags) }}"
 
 # Delegated, so that it does not depend on the connection settings of the first host.
 - name: Check the roles and task files of all hosts
@@ -21,3 +23,4 @@
   register: services_rollout
   delegate_to: localhost
   run_once: true
+  tags: *any_tags

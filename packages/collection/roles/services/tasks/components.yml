@@ -4,7 +4,7 @@
   inventory_script.core.apply_service:
     service: "{{ services_name }}"
     settings: "{{ services_settings }}"
-  loop: ["{{ services_plan.services[services_index] }}"]
+  loop: ["{{ services_plan.services[services_index | int] }}"]
   loop_control:
     loop_var: services_name
   register: services_applied
@@ -15,4 +15,4 @@
   loop: "{{ services_applied.results[0].report }}"
   loop_control:
     loop_var: services_step
-    label: "{{ services_plan.services[services_index] }}"
+    label: "{{ services_plan.services[services_index | int] }}"

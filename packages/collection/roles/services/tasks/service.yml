@@ -1,9 +1,6 @@
 ---
-# Includes with different items run one after the other, which keeps the handlers of services apart.
-- name: Choose the steps of the service
-  ansible.builtin.include_tasks: "{{ 'with-tasks.yml' if services_current else 'components.yml' }}"
-  loop: ["{{ services_next if services_next in services_plan.tasks else '' }}"]
-  loop_control:
-    loop_var: services_current
+- name: Apply the components, if the host has the service
+  ansible.builtin.import_tasks: components.yml
+  when: services_current in services_steps.own
   vars:
-    services_next: "{{ services_plan.services[services_index] }}"
+    services_index: "{{ services_steps.own[services_current].index }}"

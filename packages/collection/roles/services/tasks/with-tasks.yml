@@ -1,41 +1,62 @@
 ---
-# The condition of each block holds for its tasks. The handlers that they load inherit it,
-# so a host skips those of a role that it does not have, even if they listen to the same topic.
+# Every host of the batch runs this file. Handlers inherit the condition of the block that loads
+# them, so a host runs them if it has this service, or got their role from an earlier one.
 - name: Prepare the service
-  when: services_current in services_plan.tasks
+  when: &has_role >-
+    services_current in services_steps.present
+    or role_path | realpath in services_steps.reached[services_current] | default([])
   block:
-    # Other hosts may already have loaded the handlers of a role that this host gets later.
-    - name: Note the roles that the host has reached
-      ansible.builtin.set_fact:
-        services_reached_roles: >-
-          {{ services_reached_roles | default([]) + services_plan.tasks[services_current].roles }}
     - name: Run pre_tasks
-      ansible.builtin.include_tasks: "{{ services_plan.tasks[services_current].pre_tasks }}"
-      when: services_plan.tasks[services_current].pre_tasks is defined
+      ansible.builtin.include_tasks: "{{ services_steps.own[services_current].pre_tasks }}"
+      when: services_steps.own[services_current].pre_tasks is defined
+      tags: &any_tags
+        - "{{ ['untagged'] if 'tagged' in ansible_skip_tags else ansible_run_tags | difference(ansible_skip_tags) }}"
 
-- name: Run the roles of the service
-  when: services_role in services_plan.roles and services_role in services_reached_roles | default([])
-  block:
+    # One loop loads the handlers of all roles before the first role runs.
     - name: Run roles
       ansible.builtin.include_role:
         name: "{{ services_role }}"
         public: false
-      loop: "{{ services_plan.tasks[services_current].roles }}"
+      loop: "{{ services_steps.own[services_current].roles | default([]) }}"
       loop_control:
         loop_var: services_role
+      tags: *any_tags
 
-- name: Apply the components
-  ansible.builtin.import_tasks: components.yml
+# The roles report no change in the next run, so their handlers have to run in this one.
+- name: Apply the components, and postpone a failure
+  any_errors_fatal: false
+  block:
+    - name: Apply the components
+      ansible.builtin.import_tasks: service.yml
+  rescue:
+    - name: Postpone the failure
+      ansible.builtin.debug:
+        msg: the host fails when the handlers of {{ services_current }} have run
 
 - name: Run the handlers of the roles
   ansible.builtin.meta: flush_handlers
+  tags: *any_tags
+
+# No include may follow a flush: core 2.14 lets a host without handlers run its next task early.
+- name: Note whether the components failed
+  ansible.builtin.set_fact:
+    services_has_failed: "{{ services_applied | default({}) is failed }}"
+  tags: *any_tags
 
 - name: Finish the service
-  when: services_current in services_plan.tasks
+  when: *has_role
   block:
     - name: Run post_tasks
-      ansible.builtin.include_tasks: "{{ services_plan.tasks[services_current].post_tasks }}"
-      when: services_plan.tasks[services_current].post_tasks is defined
+      ansible.builtin.include_tasks: "{{ services_steps.own[services_current].post_tasks }}"
+      when: services_steps.own[services_current].post_tasks is defined and not services_has_failed
+      tags: *any_tags
 
 - name: Run the handlers that post_tasks notified
   ansible.builtin.meta: flush_handlers
+  tags: *any_tags
+
+- name: Fail if the components failed
+  ansible.builtin.fail:
+    msg: the service {{ services_current }} failed; the task "Apply a service" shows why
+  when: services_has_failed
+  tags: *any_tags
