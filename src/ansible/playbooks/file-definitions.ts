@@ -6,7 +6,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
-import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import type { PlayVarsKind, VarsKind } from '../../inventory/resolve/layer.js';
 import { itemsOf, mapsOf, textOf } from './fields.js';
@@ -55,11 +55,16 @@ export const definitionsInMeta = oncePerObject((root: Node): Definitions =>
 /** For an inventory in YAML or JSON, typed or not. */
 export const definitionsInInventory = oncePerObject((root: Node): Definitions =>
   collect((add) => {
+    const roleOf = new Map<Entry | undefined, string | undefined>();
     walkNodes(root, (node, entry) => {
+      for (const item of entry?.key === 'roles' ? mapsOf(node) : [])
+        roleOf.set(findEntry(item, 'vars'), textOf(nodeAt(item, 'role')));
+      const owner = entry && roleOf.get(entry);
+      const kind = owner === undefined ? 'inventory' : 'role_entry_vars';
       const hosts = entry?.key === 'hosts' ? entriesOf(node).map(({ value }) => value) : [];
       for (const map of entry?.key === 'vars' || entry?.key === 'compose' ? [node] : hosts)
         for (const { key, value } of entriesOf(map))
-          add(key.replaceAll('-', '_'), { kind: 'inventory', span: value });
+          add(key.replaceAll('-', '_'), { kind, owner, span: value });
     });
   }),
 );

@@ -74,7 +74,15 @@ export function readRoleTask(
   const written = (how === 'import_role' ? search.resolve?.(given, node) : undefined) ?? given;
   const ofService = mapsOf(nodeAt(node, serviceVarsKey));
   const entry = ofService.length > 0 && { vars: ofService, isOfService: true as const };
-  const use = (role: Role): RoleUse => ({ role, how, node, params: undefined, vars, args, ...entry });
+  const use = (role: Role): RoleUse => ({
+    role,
+    how,
+    node,
+    params: undefined,
+    vars,
+    args,
+    ...entry,
+  });
   const candidates =
     how === 'include_role' && isTemplated(written) ? guessRoles(files, written, task, search) : [];
   if (candidates.length > 0) return candidates.map(use);

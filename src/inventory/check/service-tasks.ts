@@ -19,7 +19,11 @@ export function checkTasks(components: Components): Diagnostic[] {
     ...[...taskFiles(components)].flatMap(([field, file]) => checkWrittenPath(field, file)),
     ...roles.flatMap(checkRole),
     ...roles.flatMap(({ vars }) => (vars === undefined ? [] : checkRoleVariables(vars))),
-    ...repeated('check/repeated-reference', withoutVars, (name) => `\`roles\` lists \`${name}\` twice`),
+    ...repeated(
+      'check/repeated-reference',
+      withoutVars,
+      (name) => `\`roles\` lists \`${name}\` twice`,
+    ),
   ];
 }
 

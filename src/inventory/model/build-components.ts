@@ -13,7 +13,17 @@ import type {
   SpecialFields,
   Template,
 } from './inventory.js';
-import { boolOf, childMap, entriesOf, itemsOf, nameOf, nonEmptyTextAt, namesOf, textAt, textOf } from './read.js';
+import {
+  boolOf,
+  childMap,
+  entriesOf,
+  itemsOf,
+  nameOf,
+  nonEmptyTextAt,
+  namesOf,
+  textAt,
+  textOf,
+} from './read.js';
 
 /** What each section holds, unless it is empty. */
 const sectionKinds = new Map<string, Node['kind']>([

@@ -3,7 +3,7 @@ import { holdsTemplate, mayBecomeTemplate } from '@inventory-script/jinja/templa
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { collectFromNodes, mapParts } from '../../formats/yaml/walk.js';
 import type { Data } from './component-data.js';
-import type { Components } from './inventory.js';
+import type { Components, Inventory } from './inventory.js';
 
 /** By the name of the role. Its second entry in `roles` is `NAME#2`. Omits entries without any. */
 export function roleVars({ roles = [] }: Components): ReadonlyMap<string, MapNode> {
@@ -15,6 +15,11 @@ export function roleVars({ roles = [] }: Components): ReadonlyMap<string, MapNod
       return vars?.entries.length ? [[count === 1 ? name : `${name}#${count}`, vars] as const] : [];
     }),
   );
+}
+
+/** The `vars` of the roles of all services. */
+export function listRoleVars({ services }: Inventory): readonly MapNode[] {
+  return [...services.values()].flatMap(({ components }) => [...roleVars(components).values()]);
 }
 
 /** A variable is unknown as a whole if any part of it is. */

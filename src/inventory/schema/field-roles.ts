@@ -34,11 +34,17 @@ export const hostList: FieldRoles = new Map([
   ],
 ]);
 
+const roleEntry: FieldRoles = new Map([['vars', new Map<string, FieldRole>([['*', 'free']])]]);
+
+/** The fields of a service, also in a file of its own. The `vars` of its roles are not merged. */
+export const serviceRoles: FieldRoles = new Map([['roles', new Map([['*', roleEntry]])]]);
+
 /** The roles of a file's top-level sections. Does not apply to service files. */
 export const rootRoles: FieldRoles = new Map<string, FieldRole>([
   ['vars', 'variables'],
   ['tags', new Map([['*', new Map<string, FieldRole>([['vars', 'variables']])]])],
   ['hosts', hostList],
+  ['services', new Map([['*', serviceRoles]])],
   ['host_defaults', new Map<string, FieldRole>([['transport', transport]])],
   [
     'host_sources',

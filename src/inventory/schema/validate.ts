@@ -7,7 +7,7 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { describeNode } from '../../formats/yaml/describe-node.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { FileKind } from './locate.js';
-import { roleAt, rootRoles, type FieldRole } from './field-roles.js';
+import { roleAt, rootRoles, serviceRoles, type FieldRole } from './field-roles.js';
 import { validateSections } from './validate-sections.js';
 import { toPlain, type Plain } from './plain.js';
 import * as validators from './inventory-validator.generated.js';
@@ -27,7 +27,7 @@ export function validateShape(root: Node, kind: FileKind): Diagnostic[] {
       ),
     ];
   }
-  const roles = kind === 'service_file' ? undefined : rootRoles;
+  const roles = kind === 'service_file' ? serviceRoles : rootRoles;
   const errors = runValidators(toPlain(root, roles), kind);
   const diagnostics = errors.length === 0 ? [] : describeErrors(root, kind, errors);
   if (!root.source.text.includes('!vault')) return diagnostics;

@@ -138,7 +138,8 @@ function resolvePublic(
 ): ReferenceResult {
   const result = walk.resolve(reference, node);
   if (result.kind === 'failed') return result;
-  if (!result.sensitive && !(result.kind === 'known' && holdsSensitive(result.value))) return result;
+  if (!result.sensitive && !(result.kind === 'known' && holdsSensitive(result.value)))
+    return result;
   const { start, end } = reference;
   walk.report(
     diagnostic(

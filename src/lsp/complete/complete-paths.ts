@@ -57,7 +57,8 @@ export function completePaths(context: CompletionContext, target: CompletionTarg
     system,
     located: { draft },
   } = context;
-  if (matches(stepsInService(draft.kind, target.path), ['roles', 0]))
+  const inService = stepsInService(draft.kind, target.path);
+  if (matches(inService, ['roles', 0]) || matches(inService, ['roles', 0, 'role']))
     return completeRoles(context, target);
   const pathKind = target.slot === 'value' ? pathKindAt(draft.kind, target.path) : undefined;
   if (pathKind === undefined) return [];

@@ -1,6 +1,4 @@
 /** Compares services and secret sources, component by component, and finds the hosts that gained or lost a service. */
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import { roleVars } from '../../inventory/model/role-vars.js';
 import { componentData, type Data } from '../../inventory/model/component-data.js';
 import { secretSourceData } from '../../inventory/model/secret-source-data.js';
 import type { Service } from '../../inventory/model/inventory.js';
@@ -26,6 +24,7 @@ import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
 import { displayData, displayJson, redactedDisplay, displayText } from './display.js';
 import { compareTemplates, findUnitEffects } from './templates.js';
+import { compareRoleVars } from './role-vars.js';
 import { compareServiceTasks } from './service-tasks.js';
 
 export function compareServices(
@@ -46,6 +45,7 @@ function compareDefinitions(old: Side, current: Side): Change[] {
     const changes = [
       ...compareOrder(oldService, newService),
       ...compareComponents(old, current, oldService, newService),
+      ...compareRoleVars(oldService, newService),
       ...compareTemplates(old, current, oldService, newService),
       ...compareServiceTasks(old, current, name),
     ];
@@ -111,8 +111,8 @@ function compareComponents(
       if (sensitiveByPath.get(path) !== true) sensitiveByPath.set(path, config.sensitive);
     }
   return dataDifferences(
-    componentData(oldService.components),
-    componentData(newService.components),
+    { ...componentData(oldService.components), role_vars: undefined },
+    { ...componentData(newService.components), role_vars: undefined },
     [],
     isSamePath,
   ).map(({ keys, old: before, new: after }) => ({
@@ -170,12 +170,6 @@ function pathComparer(old: Side, current: Side): (oldPath: string, newPath: stri
 }
 
 function spanInService({ documents }: Side, service: Service, keys: readonly string[]): Span {
-  const [section, role = '', ...names] = keys;
-  if (section === 'role_vars') {
-    const all = roleVars(service.components);
-    const vars = all.get(role) ?? [...all.values()][0];
-    return (vars && nodeAt(vars, ...names)) ?? service;
-  }
   const base = service.file === undefined ? ['services', service.name] : [];
   return spanAtKeys(documents, service.components.path, [...base, ...keys]) ?? service;
 }

@@ -4,12 +4,13 @@
  * name, in every layer.
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { listRoleVars } from '../../inventory/model/role-vars.js';
 import { variableLayers } from '../../inventory/model/variable-layers.js';
 import { quoteValue } from '../../formats/yaml/advice.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { textAt } from '../../base/source/source.js';
 import { plain, type Finding } from './finding.js';
-import { filesOf, type Linted } from './linted.js';
+import { filesOf, inventoryOf, type Linted } from './linted.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { listUnencrypted } from '../../base/secrecy/plain-secrets.js';
@@ -22,7 +23,11 @@ export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefin
       owner?.transport?.type === 'plugin' ? (owner.transport.options ?? []) : [],
     );
   const visited = new Set<Node>();
-  for (const layer of [...variableLayers(files), ...options]) {
+  for (const layer of [
+    ...variableLayers(files),
+    ...options,
+    ...listRoleVars(inventoryOf(linted)),
+  ]) {
     for (const entry of layer.entries) {
       const option = optionFault(entry);
       if (option !== undefined) yield plain(option);

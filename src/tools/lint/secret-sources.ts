@@ -5,6 +5,7 @@
  */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Service, Template } from '../../inventory/model/inventory.js';
+import { listRoleVars } from '../../inventory/model/role-vars.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
 import { variableLayers } from '../../inventory/model/variable-layers.js';
 import { pathFrom } from '../../base/source/path-from.js';
@@ -23,7 +24,8 @@ export function findUnusedSecretSources(linted: Linted): Finding[] {
     (template) => template.inline?.value ?? readTemplate(linted, template) ?? [],
   );
   if (texts.length < templates.length) return [];
-  const variables = variableLayers(filesOf(linted)).flatMap((layer) => textsIn(layer));
+  const layers = [...variableLayers(filesOf(linted)), ...listRoleVars(inventoryOf(linted))];
+  const variables = layers.flatMap((layer) => textsIn(layer));
   const searchedText = [...texts, ...variables].join('\n');
   if (searchedText.includes('inventory_secret_sources')) return [];
   const usesDefault = templates.length > 0 || searchedText.includes('inventory_script.core.secret');

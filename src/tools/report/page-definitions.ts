@@ -157,7 +157,10 @@ function pageTasks(components: Components, { ledger, nameOf }: DefinitionContext
       kind: 'role',
       name: escapeControls(role.name),
       location: ledger.location(role),
-      fields: [],
+      fields: (role.vars ? hidePlainSecrets(role.vars).entries : []).map(({ key, value }) => [
+        escapeControls(key),
+        fieldsOf({ special: value }, nameOf),
+      ]),
     })),
     ...[...taskFiles(components)].map(([name, { span, value }]): PageComponent => ({
       kind: 'tasks',
