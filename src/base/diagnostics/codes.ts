@@ -203,6 +203,7 @@ export const codes = {
   'resolve/duplicate-assignment': error,
   'resolve/equal-service-order': error,
   'resolve/ownership-conflict': error,
+  'resolve/shared-unit-removed': warning,
   'resolve/expression': error,
   'resolve/not-a-condition': warning,
   'resolve/expression-skipped': warning,

@@ -9,6 +9,8 @@ import type { Inventory, Service, Tag, TagService } from '../model/inventory.js'
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nameChain } from '../../base/text/name-chain.js';
 import { createHostTally, type DescribeHosts, type HostTally } from './host-list.js';
+import type { ServiceFault } from './service-fault.js';
+import { findSharedRemovals, hasSharedRemovals } from './shared-removals.js';
 import { includeChains, type TagSet } from './tag-sets.js';
 
 /** A service of a host, and the tag that assigns it. */
@@ -67,6 +69,7 @@ export function checkAssignments(
   >();
   const bySet = new Map<string, ReturnType<typeof serviceConflicts>>();
   const contested = contestedServices(inventory);
+  const mayRemoveShared = hasSharedRemovals(inventory);
   for (const [set, { names, listed, assigned }] of members) {
     if (assigned.length === 0) continue;
     const rivals =
@@ -76,6 +79,7 @@ export function checkAssignments(
     for (const fault of [
       ...duplicateAssignments(set, inventory, listed, assigned),
       ...rememberedFaults(rivals, bySet),
+      ...(mayRemoveShared ? findSharedRemovals(assigned) : noFaults),
     ]) {
       const cause = causes.get(fault.key) ?? { hosts: createHostTally(), diagnose: fault.diagnose };
       causes.set(fault.key, cause);
@@ -116,12 +120,6 @@ function rememberedFaults(
 }
 
 const noFaults: readonly ServiceFault[] = [];
-
-interface ServiceFault {
-  readonly key: string;
-  /** Builds the diagnostic from a phrase that lists the affected hosts. */
-  readonly diagnose: (hosts: string) => Diagnostic;
-}
 
 function duplicateAssignments(
   { tags }: TagSet,

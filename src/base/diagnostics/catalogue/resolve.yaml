@@ -154,6 +154,39 @@ resolve/ownership-conflict:
     hosts:
       - {name: edge1, tags: [edge]}
 
+resolve/shared-unit-removed:
+  cause: >-
+    A service is absent on a host where a present service shares its unit. Removing it would stop the unit, so the role
+    refuses the run for that host.
+  example: |
+    tags:
+      web: {services: {nginx: {state: absent}, shop: {}}}
+    services:
+      nginx:
+        order: 10
+        binaries: {main: {type: deb, package: nginx}}
+        processes: {main: {type: systemd, unit: nginx.service}}
+      shop:
+        order: 20
+        processes: {nginx: {type: systemd, unit: nginx.service, shared: true}}
+    hosts:
+      - {name: web1, tags: [web]}
+  fix: >-
+    Make the services that share the unit absent too, or keep its owner.
+  corrected: |
+    tags:
+      web: {services: {nginx: {state: absent}, shop: {state: absent}}}
+    services:
+      nginx:
+        order: 10
+        binaries: {main: {type: deb, package: nginx}}
+        processes: {main: {type: systemd, unit: nginx.service}}
+      shop:
+        order: 20
+        processes: {nginx: {type: systemd, unit: nginx.service, shared: true}}
+    hosts:
+      - {name: web1, tags: [web]}
+
 resolve/expression:
   cause: >-
     An expression cannot be evaluated on a host, and the host cannot be skipped: either `strict` is set, or the result
