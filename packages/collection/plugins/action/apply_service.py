@@ -21,5 +21,5 @@ class ActionModule(ServicesAction):
         if service.is_present:
             install_service(run, service, services[:index])
         else:
-            remove_service(run, service)
+            remove_service(run, service, services)
         return {}

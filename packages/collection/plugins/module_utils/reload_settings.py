@@ -1,9 +1,6 @@
 """Reads from a unit file or drop-in whether systemd can reload the unit."""
 
-import re
-
-CONTINUATION = re.compile(r"\\\r?\n")
-COMMENT = re.compile(r"^[ \t]*[#;].*\n?", re.MULTILINE)
+from .unit_file import list_settings
 
 
 def read_reload_settings(text):
@@ -14,12 +11,8 @@ def read_reload_settings(text):
     because it may be sensitive.
     """
     settings = {}
-    section = ""
-    for line in CONTINUATION.sub(" ", COMMENT.sub("", text)).splitlines():
-        key, _, value = (part.strip() for part in line.partition("="))
-        if key.startswith("["):
-            section = key
-        elif (section, key) in (("[Service]", "ExecReload"), ("[Unit]", "PropagatesReloadTo")):
+    for section, key, value in list_settings(text):
+        if (section, key) in (("[Service]", "ExecReload"), ("[Unit]", "PropagatesReloadTo")):
             settings[key] = value != ""
         elif (section, key) == ("[Service]", "Type"):
             settings[key] = value == "notify-reload"

@@ -6,7 +6,9 @@ short_description: Read the state of packages, files, accounts and units
 description: Private to the role C(inventory_script.core.services). Changes nothing.
 author: The inventory-script authors (!UNKNOWN)
 options:
+  root: {description: The folder that stands for the root of the files., type: str, default: ""}
   files: {description: Paths of files., type: list, elements: str, default: []}
+  owned: {description: Paths whose packages are wanted., type: list, elements: str, default: []}
   users: {description: Names of users., type: list, elements: str, default: []}
   groups: {description: Names of groups., type: list, elements: str, default: []}
   deb: {description: Names of deb packages., type: list, elements: str, default: []}
@@ -36,10 +38,11 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.reload_settings import read_reload_settings
 
 UNIT_PROPERTIES = (
-    "Id,Type,Triggers,NRestarts,"
+    "Id,Type,RemainAfterExit,Triggers,NRestarts,"
     "LoadState,ActiveState,SubState,CanReload,NeedDaemonReload,FragmentPath,DropInPaths"
 )
 SSH_SERVERS = ("sshd", "dropbear")
+UCF_REGISTRY = "/var/lib/ucf/registry"
 
 
 def inspect_file(module, path):
@@ -54,10 +57,11 @@ def inspect_file(module, path):
         kind = "missing" if os.path.isdir(ancestor) else "blocked"
         return {"kind": kind, "has_folder": ancestor == folder}
     status = os.lstat(path)
+    root = module.params["root"]
     if not stat.S_ISREG(status.st_mode):
         kind = "folder" if os.path.isdir(path) else "other"
         link = os.readlink(path) if os.path.islink(path) else None
-        return {"kind": kind, "has_folder": True, "link": link}
+        return {"kind": kind, "has_folder": True, "link": link, "is_public": is_public(path, root)}
     has_context = module.selinux_enabled() and not module.is_special_selinux_path(path)[0]
     return {
         "kind": "file",
@@ -67,7 +71,22 @@ def inspect_file(module, path):
         "uid": status.st_uid,
         "gid": status.st_gid,
         "context": module.selinux_context(path) if has_context else [],
+        "is_public": is_public(path, root),
     }
+
+
+def is_public(path, root):
+    # type: (str, str) -> bool
+    """Whether every user can read the file. The root and the folders above it do not count."""
+    path, root = os.path.realpath(path), os.path.realpath(root or "/")
+    if not os.path.isfile(path):
+        return False
+    needed = stat.S_IRGRP | stat.S_IROTH
+    while path not in (root, "/"):
+        if os.stat(path).st_mode & needed != needed:
+            return False
+        path, needed = os.path.dirname(path), stat.S_IXGRP | stat.S_IXOTH
+    return True
 
 
 def find_id(name, is_group):
@@ -82,10 +101,12 @@ def find_id(name, is_group):
 
 def query_package(module, command):
     # type: (AnsibleModule, list[str]) -> list[list[str]]
-    """Returns the state and version of each instance of a package."""
+    """Returns the first word and the rest of each line, or nothing if the query fails."""
     if module.get_bin_path(command[0]) is None:
         return []
-    code, output, _ = module.run_command(command, expand_user_and_vars=False)
+    code, output, _ = module.run_command(
+        command, environ_update={"LC_ALL": "C"}, expand_user_and_vars=False
+    )
     return [line.split(" ", 1) for line in output.splitlines()] if code == 0 else []
 
 
@@ -105,6 +126,42 @@ def inspect_rpm(module, name):
     line = "%{NAME} %|EPOCH?{%{EPOCH}}:{0}|:%{VERSION}-%{RELEASE}.%{ARCH}\\n"
     instances = query_package(module, ["rpm", "--query", "--queryformat", line, name])
     return sorted(version for _, version in instances)
+
+
+def find_owners(module, path):
+    # type: (AnsibleModule, str) -> list[str]
+    """Returns the installed packages to which a file belongs, such as `deb:openssh-server`."""
+    if not os.path.lexists(path):
+        return []
+    spellings = list_spellings(path)
+    debs = [name for each in spellings for name in ask_dpkg(module, each) + ask_ucf(each)]
+    rpms = query_package(module, ["rpm", "--query", "--file", "--queryformat", "%{NAME}\\n", path])
+    owners = {"deb:" + name.partition(":")[0] for name in debs if inspect_deb(module, name)}
+    return sorted(owners.union("rpm:" + line[0] for line in rpms))
+
+
+def list_spellings(path):
+    # type: (str) -> set[str]
+    """A package may know a file by another path, as where `/lib` is a link to `/usr/lib`."""
+    folder, name = os.path.split(path)
+    real = os.path.realpath(folder)
+    folders = (folder, real, re.sub("^/usr/", "/", real))
+    return {os.path.join(each, name) for each in folders if os.path.realpath(each) == real}
+
+
+def ask_dpkg(module, path):
+    # type: (AnsibleModule, str) -> list[str]
+    pattern = re.sub(r"([*?\[\\])", r"\\\1", path)
+    lines = query_package(module, ["dpkg-query", "--search", pattern])
+    lists = [" ".join(line).partition(": ")[0] for line in lines]
+    return [name for each in lists if "diversion " not in each for name in each.split(", ")]
+
+
+def ask_ucf(path):
+    # type: (str) -> list[str]
+    """ucf knows the configuration files that packages generate, such as `sshd_config`."""
+    lines = read_text(UCF_REGISTRY).splitlines() if os.path.isfile(UCF_REGISTRY) else []
+    return [line.split()[0] for line in lines if line.split(None, 1)[1:] == [path]]
 
 
 def find_managers(module):
@@ -134,6 +191,7 @@ def inspect_unit(module, unit):
     return {
         "name": name,
         "type": properties.get("Type", ""),
+        "remains": properties.get("RemainAfterExit") == "yes",
         "triggers": properties.get("Triggers", "").split(),
         "restarts": int(properties.get("NRestarts") or 0),
         "load_state": properties.get("LoadState", "not-found"),
@@ -185,6 +243,7 @@ def inspect_host(module):
     asked = module.params
     return {
         "files": [inspect_file(module, path) for path in asked["files"]],
+        "owned": [find_owners(module, path) for path in asked["owned"]],
         "users": [find_id(name, is_group=False) for name in asked["users"]],
         "groups": [find_id(name, is_group=True) for name in asked["groups"]],
         "deb": [inspect_deb(module, name) for name in asked["deb"]],
@@ -200,7 +259,9 @@ def main():
     # type: () -> None
     names = {"type": "list", "elements": "str", "default": []}
     options = {
+        "root": {"type": "str", "default": ""},
         "files": names,
+        "owned": names,
         "users": names,
         "groups": names,
         "deb": names,

@@ -9,6 +9,7 @@ description:
 author: The inventory-script authors (!UNKNOWN)
 options:
   folder: {description: The folder of the copies., type: path, required: true}
+  root: {description: The prefix of the paths., type: str, default: ""}
   step: {description: What to do with the copies., type: str, required: true, choices: [save, restore, discard]}
   service: {description: The service whose files are saved., type: str}
   paths: {description: The files to save. They need not exist., type: list, elements: str, default: []}
@@ -73,11 +74,13 @@ def save(module, folder):
         raise OSError("another run is changing this host, or left " + folder + " damaged")
     shutil.rmtree(folder, ignore_errors=True)
     os.makedirs(folder, 0o700)
-    paths = module.params["paths"]
+    root, paths = module.params["root"], module.params["paths"]
     for number, path in enumerate(paths):
-        if os.path.lexists(path):
-            clone(module, path, os.path.join(folder, str(number)))
-    new_folders = sorted({each for path in paths for each in list_missing_folders(path)})
+        if os.path.lexists(root + path):
+            clone(module, root + path, os.path.join(folder, str(number)))
+    new_folders = sorted(
+        {each[len(root) :] for path in paths for each in list_missing_folders(root + path)}
+    )
     draft = os.path.join(folder, "draft")
     with open(draft, "w") as file:
         json.dump({"service": module.params["service"], "paths": paths, "new": new_folders}, file)
@@ -90,7 +93,8 @@ def restore(module, folder):
     # type: (AnsibleModule, str) -> None
     with open(os.path.join(folder, INDEX)) as file:
         index = json.load(file)
-    for number, path in enumerate(index["paths"]):
+    root = module.params["root"]
+    for number, path in enumerate(root + each for each in index["paths"]):
         copy = os.path.join(folder, str(number))
         if os.path.lexists(copy):
             for missing in list_missing_folders(path):
@@ -98,7 +102,7 @@ def restore(module, folder):
             clone(module, copy, path)
         elif os.path.lexists(path):
             os.remove(path)
-    for created in reversed(index["new"]):
+    for created in reversed([root + each for each in index["new"]]):
         if os.path.isdir(created) and not os.listdir(created):
             os.rmdir(created)
     discard(module, folder)
@@ -116,6 +120,7 @@ def main():
     module = AnsibleModule(
         argument_spec={
             "folder": {"type": "path", "required": True},
+            "root": {"type": "str", "default": ""},
             "step": {"type": "str", "required": True, "choices": ["save", "restore", "discard"]},
             "service": {"type": "str"},
             "paths": {"type": "list", "elements": "str", "default": []},

@@ -21,27 +21,13 @@ import re
 
 from ansible.module_utils.basic import AnsibleModule
 
-
-def run(module, command, names):
-    # type: (AnsibleModule, str, list[str]) -> tuple[int, str]
-    code, output, errors = module.run_command(
-        command.split(" ") + names, environ_update={"LC_ALL": "C"}, expand_user_and_vars=False
-    )
-    return code, output + errors
-
-
-def simulate_deb(module, names):
-    # type: (AnsibleModule, list[str]) -> list[str]
-    code, output = run(module, "apt-get --simulate remove", names)
-    if code != 0:
-        module.fail_json(msg=output)
-    return re.findall(r"^(?:Remv|Purg) (\S+)", output, re.MULTILINE)
+from ..module_utils.transactions import run_manager, simulate_apt
 
 
 def simulate_rpm(module, names):
     # type: (AnsibleModule, list[str]) -> list[str]
     """rpm names only the packages that need these directly. dnf and yum remove those too."""
-    _, output = run(module, "rpm --erase --test --allmatches", names)
+    _, output = run_manager(module, "rpm --erase --test --allmatches", names)
     needing = re.findall(r"needed by \(installed\) (\S+)-[^-\s]+-[^-\s]+$", output, re.MULTILINE)
     added = sorted(set(needing) - set(names))
     return simulate_rpm(module, names + added) if added else names
@@ -54,8 +40,12 @@ def main():
         "names": {"type": "list", "elements": "str", "required": True},
     }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
-    simulate = simulate_deb if module.params["type"] == "deb" else simulate_rpm
-    module.exit_json(changed=False, packages=simulate(module, module.params["names"]))
+    names = module.params["names"]
+    if module.params["type"] == "deb":
+        packages = simulate_apt(module, "remove", names)
+    else:
+        packages = simulate_rpm(module, names)
+    module.exit_json(changed=False, packages=packages)
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from .components import File, Process, Service
+from .definitions import list_definitions
 from .failure import ServiceError
 from .files import is_mask
 from .packages import find_missing, select_packages
@@ -62,6 +63,8 @@ def check_services(run: Run, services: list[Service], *, is_due: bool = False) -
                 is_new = run.host.units[process.unit].load_state == "not-found"
                 may_change = installs or after_tasks or (is_new and after_packages)
                 faults += check_unit(run, process, planned, may_change)
+        else:
+            faults += check_sharers(run, service)
         for fault in faults:
             line = f"{service.name}, {fault.component}: {fault.message}"
             if fault.may_pass_later:
@@ -98,16 +101,43 @@ def check_connection(run: Run, service: Service) -> Iterator[Fault]:
     servers = run.host.ssh_units or (USUAL_SSH_UNITS if run.modules.uses_ssh else [])
     for process in service.processes if run.settings.manages_units else []:
         state = run.host.units[process.unit]
-        stops = not process.is_running and not state.is_down
-        disables = process.enabled is False and state.enablement == "enabled"
+        verb = find_shutdown(run, process)
         is_idle_socket = state.name.endswith(".socket") and state.is_down
         is_server = strip_unit(state.name) in map(strip_unit, servers) and not is_idle_socket
-        if is_server and (stops or disables):
+        if is_server and verb:
             yield Fault(
                 process.component,
-                f"refusing to {'stop' if stops else 'disable'} {process.unit}, through which this "
-                "play is connected; mark the process with `shared: true`",
+                f"refusing to {verb} {process.unit}, through which this play is connected; "
+                "mark the process with `shared: true`",
             )
+
+
+def check_sharers(run: Run, service: Service) -> Iterator[Fault]:
+    """Every present service of the host counts, selected or not."""
+    for process in service.processes if run.settings.manages_units else []:
+        verb = find_shutdown(run, process)
+        name = run.host.units[process.unit].name
+        aliases = {name, *(unit for unit, state in run.host.units.items() if state.name == name)}
+        sharers = [
+            assignment["name"]
+            for assignment, definition in list_definitions(run.modules.variables)
+            if assignment["state"] == "present"
+            and any(fields.get("unit") in aliases for fields in definition["processes"].values())
+        ]
+        if verb and sharers:
+            yield Fault(
+                process.component,
+                f"refusing to {verb} {process.unit}, which is shared with {' and '.join(sharers)}; "
+                f"make {' and '.join(sharers)} absent too, or keep {service.name}",
+            )
+
+
+def find_shutdown(run: Run, process: Process) -> str | None:
+    """Returns `stop` or `disable` if the run would do that to the unit."""
+    state = run.host.units[process.unit]
+    if not process.is_running and not state.is_down:
+        return "stop"
+    return "disable" if process.enabled is False and state.enablement == "enabled" else None
 
 
 def strip_unit(unit: str) -> str:

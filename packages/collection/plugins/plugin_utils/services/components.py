@@ -39,6 +39,8 @@ class File:
     sensitive: bool = False
     is_absent: bool = False
     """Whether it is to be removed, alone or with its service."""
+    is_declared_absent: bool = False
+    """Whether it has `state: absent` itself."""
     copy_file: str | None = None
     template_file: str | None = None
     template_text: str | None = None
@@ -50,6 +52,10 @@ class File:
     group: str | None = None
     mode: str | None = None
     selinux: str | None = None
+
+    @property
+    def goes_with_service(self) -> bool:
+        return self.is_absent and not self.is_declared_absent
 
     @property
     def is_validated_alone(self) -> bool:
@@ -119,3 +125,12 @@ class Service:
     @property
     def present_files(self) -> list[File]:
         return [file for file in self.files if not file.is_absent]
+
+    @property
+    def restarts_on_packages(self) -> bool:
+        return self.is_present and any(
+            isinstance(trigger, Package)
+            for process in self.processes
+            if process.is_running
+            for trigger in process.restart_on + process.reload_on
+        )

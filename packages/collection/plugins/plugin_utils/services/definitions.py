@@ -173,6 +173,7 @@ def read_file(component: str, fields: Fields, settings: Settings) -> File:
         fields["path"],
         sensitive,
         is_absent=fields.get("state") == "absent",
+        is_declared_absent=fields.get("state") == "absent",
         copy_file=fields.get("copy", {}).get("file"),
         validate=fields.get("validate"),
         template_file=template.get("file"),

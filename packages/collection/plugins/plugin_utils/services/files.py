@@ -7,6 +7,7 @@ import re
 import stat
 
 from .components import File, Service
+from .diffs import describe_new_lines
 from .failure import ServiceError
 from .modules import describe_failure
 from .run import Run
@@ -30,6 +31,24 @@ def find_obsolete(run: Run, service: Service) -> list[File]:
         for file in service.files
         if file.is_absent and run.host.files[file.path].exists and not is_mask(run, file)
     ]
+
+
+def spare_packaged(run: Run, service: Service, files: list[File], leaving: set[str]) -> list[File]:
+    """Returns the files that may go. `leaving` has the keys of the packages that do not stay."""
+    removable = []
+    for file in files:
+        staying = [key for key in run.host.owners.get(file.path, []) if key not in leaving]
+        if not staying:
+            removable.append(file)
+            continue
+        names = " and ".join(key.partition(":")[2] for key in staying)
+        run.report.append(f"keep {file.path}, which belongs to {names}")
+        run.warn(
+            f"{service.name}, {file.component}: {file.path} stays as it is, because it belongs to "
+            f"the package {names}; take the config out of the service, or give it `state: absent` "
+            "to delete the file"
+        )
+    return removable
 
 
 def is_mask(run: Run, file: File) -> bool:
@@ -63,6 +82,10 @@ def write_file(run: Run, service: Service, file: File) -> None:
     state = run.host.files[file.path]
     is_new_content = not run.host.has_content(file, content.data)
     shows_content = run.modules.wants_diff and is_new_content and not content.is_secret
+    hides_old_content = shows_content and state.exists and not state.is_public
+    if hides_old_content:
+        run.diffs.append(describe_new_lines(run, path, content.data))
+        shows_content = False
     attributes = {"owner": file.owner, "group": file.group, "mode": file.mode}
     attributes = {name: value for name, value in attributes.items() if value is not None}
     if file.is_validated_alone and is_new_content:
@@ -84,6 +107,7 @@ def write_file(run: Run, service: Service, file: File) -> None:
     details = [f"{name} {value}" for name, value in attributes.items()]
     details += [f"context {file.selinux}"] if file.selinux else []
     details += ["content not shown"] if content.is_secret and is_new_content else []
+    details += ["old content not shown"] if hides_old_content else []
     details += [f"replaces a link to {state.link}"] if state.link else []
     verb = "write" if is_new_content else "set the attributes of"
     run.changed_keys.add(file.key)

@@ -11,6 +11,7 @@ from .modules import Modules
 from .settings import Settings
 
 RECORD_FOLDER = "/var/lib/inventory-script/pending"
+SUCCESS_FOLDER = "/var/lib/inventory-script/succeeded"
 PREVIOUS_FOLDER = "/var/lib/inventory-script/previous"
 
 Record = dict[str, Any]
@@ -29,6 +30,8 @@ class FileState:
     context: list[str] = field(default_factory=list)
     link: str | None = None
     """The target, if it is a symbolic link."""
+    is_public: bool = False
+    """Whether every user can read its content."""
 
     @property
     def exists(self) -> bool:
@@ -40,6 +43,8 @@ class UnitState:
     name: str
     """Differs from the declared name if that is an alias."""
     type: str
+    remains: bool
+    """Whether it stays active after its program has ended."""
     triggers: list[str]
     """The units that a timer or socket starts."""
     restarts: int
@@ -60,6 +65,15 @@ class UnitState:
         return self.enablement in ("static", "indirect", "alias", "generated", "transient")
 
     @property
+    def is_daemon(self) -> bool:
+        return self.name.endswith(".service") and self.type != "oneshot"
+
+    @property
+    def is_job(self) -> bool:
+        """Whether it is inactive again after a successful start."""
+        return self.type == "oneshot" and not self.remains
+
+    @property
     def is_up(self) -> bool:
         return self.active_state in ("active", "reloading", "refreshing")
 
@@ -71,12 +85,15 @@ class UnitState:
 @dataclass(frozen=True)
 class HostState:
     files: dict[str, FileState] = field(default_factory=dict)
+    owners: dict[str, list[str]] = field(default_factory=dict)
+    """The keys of the packages to which a file belongs, if it goes with its service."""
     users: dict[str, int | None] = field(default_factory=dict)
     groups: dict[str, int | None] = field(default_factory=dict)
     versions: dict[str, list[str]] = field(default_factory=dict)
     units: dict[str, UnitState] = field(default_factory=dict)
     records: dict[str, Record | None] = field(default_factory=dict)
     """None stands for a damaged record."""
+    successes: dict[str, Record | None] = field(default_factory=dict)
     managers: list[str] = field(default_factory=list)
     ssh_units: list[str] = field(default_factory=list)
     """The units of the ssh servers that the module descends from."""
@@ -127,6 +144,7 @@ def inspect_host(modules: Modules, settings: Settings, services: list[Service]) 
     units = sorted({process.unit for process in processes})
     names = {
         "files": [file.path for file in files],
+        "owned": [file.path for file in files if file.goes_with_service],
         "users": sorted({file.owner for file in files if file.owner}),
         "groups": sorted({file.group for file in files if file.group}),
         "deb": [package.name for package in packages if package.type == "deb"],
@@ -134,11 +152,15 @@ def inspect_host(modules: Modules, settings: Settings, services: list[Service]) 
         "units": units,
         "records": [*(each.record for each in processes), *map(name_systemd_record, managed)],
     }
+    jobs = [process.record for process in processes]
     arguments: dict[str, object] = {
         **names,
+        "root": settings.root,
+        "owned": [settings.root + path for path in names["owned"]],
         "files": [settings.root + path for path in names["files"]],
         "records": [
             *(f"{settings.root}{RECORD_FOLDER}/{name}" for name in names["records"]),
+            *(f"{settings.root}{SUCCESS_FOLDER}/{name}" for name in jobs),
             f"{settings.root}{PREVIOUS_FOLDER}/files.json",
         ],
         "needs_systemd": bool(units) and settings.service_manager == "auto",
@@ -147,11 +169,13 @@ def inspect_host(modules: Modules, settings: Settings, services: list[Service]) 
     found = {kind: dict(zip(names[kind], answer[kind])) for kind in names}
     return HostState(
         files={path: FileState(**state) for path, state in found["files"].items()},
+        owners=found["owned"],
         users=found["users"],
         groups=found["groups"],
         versions={package.key: found[package.type][package.name] for package in packages},
         units={unit: UnitState(**state) for unit, state in found["units"].items()},
         records=found["records"],
+        successes=dict(zip(jobs, answer["records"][len(names["records"]) :])),
         managers=answer["managers"],
         ssh_units=answer["ssh_units"],
         unchecked=answer["records"][-1],

@@ -5,7 +5,7 @@ from __future__ import annotations
 from .components import Package, Service
 from .definitions import find_kept_packages
 from .failure import ServiceError
-from .modules import describe_failure
+from .modules import Result, describe_failure
 from .run import Run
 
 SSH_PACKAGES = ("openssh-server", "dropbear", "dropbear-bin")
@@ -47,25 +47,71 @@ def install_packages(run: Run, service: Service) -> None:
     """Uses one transaction, because exact versions can depend on each other."""
     manager, packages = select_packages(run, service)
     missing = find_missing(run, service)
-    arguments = {
-        "name": [each.spec for each in packages if each.version or each in missing],
-        "state": "present",
-        "allow_downgrade": any(package.version for package in packages),
-        "update_cache": not run.modules.is_check,
-    }
-    result = run.modules.attempt(f"ansible.legacy.{manager}", arguments)
+    specs = [each.spec for each in packages if each.version or each in missing]
+    wanted = ", ".join(package.spec for package in missing)
+    result = simulate_installation(run, str(manager), specs)
+    displaced = sorted(result.get("packages", []))
+    needed = describe_needed(run, packages[0].type, displaced)
+    if needed:
+        raise ServiceError(
+            f"{service.name}: cannot install {wanted}: that would remove {needed}; "
+            f"choose one of the packages. These would go: {', '.join(displaced)}"
+        )
+    if not result.get("failed"):
+        allows_downgrade = any(package.version for package in packages)
+        arguments = {"name": specs, "state": "present", "allow_downgrade": allows_downgrade}
+        result = run.modules.attempt(f"ansible.legacy.{manager}", arguments)
     note = ""
     if result.get("failed") and run.modules.is_check:
         # The real run updates the package lists, and may first add a repository.
         note = f" (not available yet: {' '.join(describe_failure(result).split())})"
     elif result.get("failed"):
-        specs = ", ".join(package.spec for package in missing)
-        raise ServiceError(f"cannot install {specs}: {describe_failure(result)}")
+        raise ServiceError(f"cannot install {wanted}: {describe_failure(result)}")
     elif not result.get("changed"):
         return
     for package in missing:
         run.changed_keys.add(package.key)
         run.report_change(f"install {package.spec}{note}")
+    for name in displaced:
+        run.report_change(f"uninstall {name}, to install {wanted}")
+
+
+def simulate_installation(run: Run, manager: str, specs: list[str]) -> Result:
+    """Updates the package lists first, so that the installation sees the same ones."""
+    if not run.modules.is_check:
+        result = run.modules.attempt(f"ansible.legacy.{manager}", {"update_cache": True})
+        if result.get("failed"):
+            return result
+    return run.modules.attempt(
+        "inventory_script.core.simulate_installation", {"manager": manager, "specs": specs}
+    )
+
+
+def describe_needed(run: Run, kind: str, removed: list[str]) -> str:
+    """Names the packages among these that must stay, and why. Is empty if all may go."""
+    kept = find_kept_packages(run.modules.variables)
+    reasons = []
+    for package in removed:
+        key = make_key(kind, package)
+        if key in kept:
+            reasons.append(f"{package}, which the service {kept[key]} declares")
+        elif key.partition(":")[2] in SSH_PACKAGES and run.modules.uses_ssh:
+            reasons.append(f"{package}, through which this play is connected")
+    return ", and ".join(reasons)
+
+
+def make_key(kind: str, name: str) -> str:
+    """The key of a package without its architecture."""
+    return f"{kind}:{name.partition(':')[0]}"
+
+
+def find_leaving(run: Run, services: list[Service], dependents: list[str]) -> set[str]:
+    """Returns the keys of the packages that the absent services uninstall."""
+    absent = [service for service in services if not service.is_present]
+    packages = [package for service in absent for package in select_packages(run, service)[1]]
+    return {
+        make_key(package.type, name) for package in packages for name in (package.name, *dependents)
+    }
 
 
 def find_installed(run: Run, service: Service) -> list[Package]:
@@ -84,17 +130,10 @@ def find_dependents(run: Run, service: Service) -> list[str]:
     subject = f"{service.name}: cannot uninstall {', '.join(names)}"
     if result.get("failed"):
         raise ServiceError(f"{subject}: {describe_failure(result)}")
-    kept = find_kept_packages(run.modules.variables)
-    reasons = []
-    for package in result["packages"]:
-        name = package.partition(":")[0]
-        if f"{kind}:{name}" in kept:
-            reasons.append(f"{package}, which the service {kept[f'{kind}:{name}']} declares")
-        elif name in SSH_PACKAGES and run.modules.uses_ssh:
-            reasons.append(f"{package}, through which this play is connected")
-    if reasons:
+    needed = describe_needed(run, kind, result["packages"])
+    if needed:
         raise ServiceError(
-            f"{subject}: that would remove {', and '.join(reasons)}; take the package out of "
+            f"{subject}: that would remove {needed}; take the package out of "
             f"{service.name} to keep it. These would go: {', '.join(sorted(result['packages']))}"
         )
     own = {*names, *(name.partition(":")[0] for name in names)}

@@ -7,9 +7,12 @@ Whichever run comes next finds what differs from the record, no matter who chang
 
 from __future__ import annotations
 
-from .components import Service, Trigger
+from .components import Process, Service, Trigger
 from .host import RECORD_FOLDER, Record, name_systemd_record
 from .run import Run
+
+# Marks the record of a daemon from before its start until it has settled. No trigger has this key.
+UNSETTLED = "unsettled"
 
 
 def record_triggers(run: Run, services: list[Service]) -> None:
@@ -26,6 +29,8 @@ def record_triggers(run: Run, services: list[Service]) -> None:
                 trigger.key: None if trigger.key in changed else run.host.fingerprint(trigger)
                 for trigger in triggers
             }
+            if is_marked(run, name):
+                records[name][UNSETTLED] = "yes"
     write_records(run, records)
 
 
@@ -33,6 +38,17 @@ def find_changed(run: Run, record: str, triggers: list[Trigger]) -> list[Trigger
     """Returns the triggers that changed in this task, or in a run that did not handle them."""
     unhandled = find_unhandled(run, record, triggers) if run.settings.manages_units else []
     return [each for each in triggers if each.key in run.changed_keys or each in unhandled]
+
+
+def mark_unsettled(run: Run, process: Process) -> None:
+    """Without this, the next run would accept a daemon that systemd keeps restarting."""
+    record = run.host.records[process.record]
+    if record is not None:
+        write_records(run, {process.record: {**record, UNSETTLED: "yes"}})
+
+
+def is_marked(run: Run, name: str) -> bool:
+    return UNSETTLED in (run.host.records.get(name) or {})
 
 
 def delete_record(run: Run, name: str) -> None:

@@ -2,13 +2,23 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import Any
 
-from .components import File, Service
-from .host import HostState, inspect_host
+from .components import File, Process, Service
+from .host import HostState, UnitState, inspect_host
 from .modules import Modules, Result
 from .settings import Settings
 from .templates import Content, render
+
+
+@dataclass(frozen=True)
+class Start:
+    """A daemon that was started or restarted, and its state right after that."""
+
+    process: Process
+    verb: str
+    state: UnitState
 
 
 class Run:
@@ -20,6 +30,8 @@ class Run:
         self.changed = False
         self.changed_keys: set[str] = set()
         """The packages and files that this task changed, or would change in check mode."""
+        self.unsettled: dict[str, Start] = {}
+        """By their units, the daemons that have yet to keep running for `services_settle`."""
         self.contents: dict[str, Content] = {}
         self.host = HostState()
 

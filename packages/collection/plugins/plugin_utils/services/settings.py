@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import posixpath
 from dataclasses import dataclass
 from typing import Any
@@ -18,6 +19,7 @@ SETTINGS_SPEC = {
         "package_manager": {"type": "str"},
         "service_manager": {"type": "str"},
         "restart_if_no_reload": {"type": "bool"},
+        "settle": {"type": "float"},
     },
 }
 
@@ -30,6 +32,8 @@ class Settings:
     package_manager: str
     service_manager: str
     restart_if_no_reload: bool
+    settle: float
+    """For how many seconds a daemon must keep running after its start."""
 
     @property
     def manages_units(self) -> bool:
@@ -46,6 +50,9 @@ def read_settings(values: dict[str, Any]) -> Settings:
     only = values["only"] or []
     if "" in only:
         raise ServiceError("`services_only` has an empty name; omit it to apply all services")
+    settle = values["settle"] or 0
+    if not 0 <= settle < math.inf:
+        raise ServiceError(f"`services_settle` must be 0 or more seconds, not `{settle:g}`")
     root = posixpath.normpath(folder).rstrip("/")
 
     def choose_manager(name: str) -> str:
@@ -57,4 +64,5 @@ def read_settings(values: dict[str, Any]) -> Settings:
         package_manager=choose_manager("package_manager"),
         service_manager=choose_manager("service_manager"),
         restart_if_no_reload=bool(values["restart_if_no_reload"]),
+        settle=settle,
     )

@@ -5,26 +5,32 @@ from __future__ import annotations
 from contextlib import nullcontext
 
 from .checks import check_services, render_all
-from .components import Package, Service
+from .components import Service
 from .files import (
     find_obsolete,
     find_outdated,
     remove_files,
+    spare_packaged,
     warn_of_readable_secrets,
     write_files,
 )
+from .forecast import inspect_as_due
 from .packages import (
     find_dependents,
     find_installed,
+    find_leaving,
     find_missing,
     install_packages,
     remove_packages,
     report_skipped_packages,
 )
 from .pending import delete_record, record_triggers
+from .recovery import find_endangered, recovering
 from .run import Run
+from .settle import settle
 from .tasks import report_skipped_tasks
 from .units import apply_process, find_change, reload_systemd, report_skipped_units
+from .unknowns import list_unknowns
 from .validation import restore_unchecked, validating
 
 
@@ -35,6 +41,8 @@ def plan_services(run: Run, services: list[Service]) -> None:
     restore_unchecked(run, services)
     render_all(run, services)
     run.report += [f"to be checked {line}" for line in check_services(run, services)]
+    if run.modules.is_check:
+        run.report += [f"not known with --check: {line}" for line in list_unknowns(run, services)]
     for service in services:
         warn_of_readable_secrets(run, service)
         if not service.is_present:
@@ -46,11 +54,12 @@ def plan_services(run: Run, services: list[Service]) -> None:
 
 def install_service(run: Run, service: Service, earlier: list[Service]) -> None:
     render_all(run, [service])
-    run.inspect([service])
+    inspect_as_due(run, service, earlier)
     report_skipped_tasks(run, service)
     report_skipped_packages(run, service)
     if find_missing(run, service):
-        exposed = [each for each in earlier if restarts_on_packages(run, each)]
+        is_exposing = run.settings.manages_units and not run.modules.is_check
+        exposed = [each for each in earlier if is_exposing and each.restarts_on_packages]
         if exposed:
             run.inspect([*exposed, service])
         record_triggers(run, [*exposed, service])
@@ -62,30 +71,20 @@ def install_service(run: Run, service: Service, earlier: list[Service]) -> None:
     if not run.modules.is_check:
         check_services(run, [service], is_due=True)
     outdated, obsolete = find_outdated(run, service), find_obsolete(run, service)
+    endangered = find_endangered(run, service, obsolete)
     if outdated or obsolete:
         record_triggers(run, [service])
-        with validating(run, service, outdated + obsolete):
+        with validating(run, service, outdated + obsolete, keeps_copies=bool(endangered)):
             write_files(run, service, outdated)
             remove_files(run, obsolete)
     if not run.settings.manages_units:
         report_skipped_units(run, service)
         return
-    reload_systemd(run, service)
-    for process in service.processes:
-        apply_process(run, service, process)
-
-
-def restarts_on_packages(run: Run, service: Service) -> bool:
-    return (
-        run.settings.manages_units
-        and service.is_present
-        and any(
-            isinstance(trigger, Package)
-            for process in service.processes
-            if process.is_running
-            for trigger in process.restart_on + process.reload_on
-        )
-    )
+    with recovering(run, service, endangered):
+        reload_systemd(run, service)
+        for process in service.processes:
+            apply_process(run, service, process)
+        settle(run, service)
 
 
 def handle_upgrades(run: Run, service: Service) -> None:
@@ -93,15 +92,16 @@ def handle_upgrades(run: Run, service: Service) -> None:
     run.inspect([service])
     reload_systemd(run, service)
     for process in service.processes:
-        if find_change(run, process) is None:
-            delete_record(run, process.record)
-        else:
+        if find_change(run, process) is not None:
             apply_process(run, service, process)
+        elif process.unit not in run.unsettled:
+            delete_record(run, process.record)
+    settle(run, service)
 
 
-def remove_service(run: Run, service: Service) -> None:
+def remove_service(run: Run, service: Service, services: list[Service]) -> None:
     """Nothing is removed while a unit of its own still runs. Shared units then pick up the rest."""
-    run.inspect([service])
+    inspect_as_due(run, service, services[: services.index(service)])
     report_skipped_tasks(run, service)
     report_skipped_packages(run, service)
     check_services(run, [service], is_due=True)
@@ -112,19 +112,24 @@ def remove_service(run: Run, service: Service) -> None:
     # A timer or a socket would start its service again.
     for process in sorted(own, key=lambda process: process.unit.endswith(".service")):
         apply_process(run, service, process)
-    obsolete = find_obsolete(run, service)
+    leaving = find_leaving(run, services, dependents)
+    obsolete = spare_packaged(run, service, find_obsolete(run, service), leaving)
     if obsolete or (shared and find_installed(run, service)):
         record_triggers(run, [service])
     # Only a unit that stays has to accept what is left.
     is_read = any(run.host.units[process.unit].is_up for process in shared)
-    with validating(run, service, obsolete) if obsolete and is_read else nullcontext():
+    endangered = find_endangered(run, service, obsolete)
+    validation = validating(run, service, obsolete, keeps_copies=bool(endangered))
+    with validation if obsolete and is_read else nullcontext():
         remove_files(run, obsolete)
-    if run.settings.manages_units:
-        reload_systemd(run, service)
-    else:
-        report_skipped_units(run, service)
-    remove_packages(run, service, dependents)
-    if shared:
-        run.inspect([service])
-    for process in shared:
-        apply_process(run, service, process)
+    with recovering(run, service, endangered):
+        if run.settings.manages_units:
+            reload_systemd(run, service)
+        else:
+            report_skipped_units(run, service)
+        remove_packages(run, service, dependents)
+        if shared and not run.modules.is_check:
+            run.inspect([service])
+        for process in shared:
+            apply_process(run, service, process)
+        settle(run, service)

@@ -3,19 +3,29 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 
-from .components import Process, Service
+from .components import Process, Service, Trigger
 from .failure import ServiceError
 from .host import UnitState, name_systemd_record
+from .jobs import has_succeeded, record_success
 from .journal import read_journal
 from .modules import describe_failure
-from .pending import delete_record, find_changed, list_systemd_files
+from .pending import delete_record, find_changed, is_marked, list_systemd_files, mark_unsettled
 from .reload_support import will_reload
-from .run import Run
+from .run import Run, Start
 
 SECONDS = {"h": 3600, "m": 60, "s": 1, "ms": 1e-3, "ns": 1e-9}
 MICROSECOND = 1e-6
 EXIT_TIMED_OUT = 124
+
+
+class UnitError(ServiceError):
+    """A unit did not do what it was told. The message ends with its journal."""
+
+    def __init__(self, run: Run, process: Process, message: str) -> None:
+        super().__init__(f"{message}\n{read_journal(run, process.unit)}")
+        self.process = process
 
 
 def reload_systemd(run: Run, service: Service) -> None:
@@ -39,6 +49,8 @@ def report_skipped_units(run: Run, service: Service) -> None:
 
 
 def apply_process(run: Run, service: Service, process: Process) -> None:
+    if not (service.is_present and process.is_running):
+        record_success(run, process, is_success=False)
     if run.host.units[process.unit].is_down and not process.may_start:
         if service.is_present:
             run.report.append(f"skipped: the shared unit {process.unit} is not running")
@@ -58,7 +70,8 @@ def apply_process(run: Run, service: Service, process: Process) -> None:
                 perform(run, service, other, "start", "")
     if process.enabled is False:
         set_enabled(run, service, process)
-    delete_record(run, process.record)
+    if process.unit not in run.unsettled:
+        delete_record(run, process.record)
 
 
 def find_blocking(run: Run, service: Service, process: Process) -> list[Process]:
@@ -82,15 +95,33 @@ def is_scheduled(run: Run, service: Service, process: Process) -> bool:
 
 
 def perform(run: Run, service: Service, process: Process, verb: str, reason: str) -> None:
-    if not run.modules.is_check:
-        before = run.host.units[process.unit]
-        try:
-            control_unit(run, process, verb)
-            run.inspect([service])
-            check_state(process, verb, before, run.host.units[process.unit])
-        except ServiceError as error:
-            raise ServiceError(f"{error}\n{read_journal(run, process.unit)}") from None
+    before = run.host.units[process.unit]
+    if run.modules.is_check:
+        active_state = "inactive" if verb == "stop" else "active"
+        run.host.units[process.unit] = replace(before, active_state=active_state)
+    else:
+        must_settle = run.settings.settle > 0 and before.is_daemon and verb in ("start", "restart")
+        if must_settle:
+            mark_unsettled(run, process)
+        record_success(run, process, is_success=False)
+        after = change_state(run, service, process, verb)
+        record_success(run, process, is_success=after.is_job and verb != "stop")
+        if must_settle:
+            run.unsettled[process.unit] = Start(process, verb, after)
+        elif verb == "stop":
+            run.unsettled.pop(process.unit, None)
     run.report_change(f"{process.unit}: {verb}{reason}")
+
+
+def change_state(run: Run, service: Service, process: Process, verb: str) -> UnitState:
+    before = run.host.units[process.unit]
+    try:
+        control_unit(run, process, verb)
+        run.inspect([service])
+        check_state(process, verb, before, run.host.units[process.unit])
+    except ServiceError as error:
+        raise UnitError(run, process, str(error)) from None
+    return run.host.units[process.unit]
 
 
 def set_enabled(run: Run, service: Service, process: Process) -> None:
@@ -118,11 +149,19 @@ def describe_enablement(process: Process, state: UnitState) -> str:
 
 def find_change(run: Run, process: Process) -> tuple[str, str] | None:
     """Returns what a running unit needs because of its triggers, and the reason."""
-    for verb, triggers in (("restart", process.restart_on), ("reload", process.reload_on)):
-        changed = find_changed(run, process.record, triggers) if process.is_running else []
-        if changed:
-            return verb, f", because {' and '.join(each.component for each in changed)} changed"
-    return None
+    if not process.is_running:
+        return None
+
+    def react(verb: str, triggers: list[Trigger]) -> tuple[str, str] | None:
+        changed = " and ".join(
+            each.component for each in find_changed(run, process.record, triggers)
+        )
+        return (verb, f", because {changed} changed") if changed else None
+
+    restart = react("restart", process.restart_on)
+    if not restart and is_marked(run, process.record) and process.unit not in run.unsettled:
+        return "restart", ", because it did not settle in an earlier run"
+    return restart or react("reload", process.reload_on)
 
 
 def choose_action(run: Run, service: Service, process: Process) -> tuple[str, str] | None:
@@ -133,9 +172,11 @@ def choose_action(run: Run, service: Service, process: Process) -> tuple[str, st
         return None
     if not process.is_running:
         return None if state.is_down else ("stop", "")
+    change = find_change(run, process)
+    if state.is_down and has_succeeded(run, process):
+        return None if change is None else ("start", change[1])
     if state.is_down:
         return "start", ""
-    change = find_change(run, process)
     if change is None:
         return None if is_up or not process.may_start else ("start", "")
     verb, reason = change

@@ -19,8 +19,13 @@ from .run import Run
 
 
 @contextmanager
-def validating(run: Run, service: Service, changing: list[File]) -> Iterator[None]:
-    """The body changes the files. If anything fails, the host has the previous ones again."""
+def validating(
+    run: Run, service: Service, changing: list[File], *, keeps_copies: bool = False
+) -> Iterator[None]:
+    """The body changes the files. If anything fails, the host has the previous ones again.
+
+    With `keeps_copies`, the caller must restore or discard the previous files afterwards.
+    """
     by_command = {
         file.validate: file
         for file in service.files
@@ -28,7 +33,7 @@ def validating(run: Run, service: Service, changing: list[File]) -> Iterator[Non
     }
     # The module `copy` checks a single file before it replaces it.
     needs_copies = by_command or (len(changing) > 1 and any(file.validate for file in changing))
-    if run.settings.root or run.modules.is_check or not needs_copies:
+    if run.modules.is_check or not (keeps_copies or (needs_copies and not run.settings.root)):
         yield
         for command in by_command:
             report_validation(run, command)
@@ -38,12 +43,15 @@ def validating(run: Run, service: Service, changing: list[File]) -> Iterator[Non
         yield
         for command, file in by_command.items():
             report_validation(run, command)
+            if run.settings.root:
+                continue
             result = run.modules.attempt("ansible.legacy.command", {"argv": shlex.split(command)})
             if result.get("rc") != 0:
                 raise ServiceError(describe_rejection(run, service, file, result))
     except ServiceError as error:
         raise ServiceError(f"{error}\n{roll_back(run)}") from None
-    keep_previous(run, "discard")
+    if not keeps_copies:
+        keep_previous(run, "discard")
 
 
 def roll_back(run: Run) -> str:
@@ -56,7 +64,7 @@ def roll_back(run: Run) -> str:
 
 def restore_unchecked(run: Run, services: list[Service]) -> None:
     """Undoes what an earlier run wrote but did not validate, whichever service that was."""
-    if run.settings.root or not run.host.unchecked:
+    if (run.settings.root and not run.settings.manages_units) or not run.host.unchecked:
         return
     name = run.host.unchecked["service"]
     if not run.modules.is_check:
@@ -68,7 +76,8 @@ def restore_unchecked(run: Run, services: list[Service]) -> None:
 
 
 def keep_previous(run: Run, step: str, **arguments: object) -> None:
-    arguments = {"folder": PREVIOUS_FOLDER, "step": step, **arguments}
+    root = run.settings.root
+    arguments = {"folder": root + PREVIOUS_FOLDER, "root": root, "step": step, **arguments}
     run.modules.run("inventory_script.core.previous_files", arguments)
 
 

@@ -34,3 +34,8 @@ argument_specs:
         description: Restart a unit that has C(reload_on) but cannot reload, instead of failing.
         type: bool
         default: false
+      services_settle:
+        description:
+          - The seconds to wait after a service has started or restarted daemons. The host fails unless they keep running.
+          - The default is 10 if the play has several batches, and otherwise 0.
+        type: float

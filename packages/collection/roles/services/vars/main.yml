@@ -5,3 +5,4 @@ services_settings:
   package_manager: "{{ services_package_manager }}"
   service_manager: "{{ services_service_manager }}"
   restart_if_no_reload: "{{ services_restart_if_no_reload }}"
+  settle: "{{ services_settle }}"

@@ -1,0 +1,61 @@
+/** Changes that would damage a host. The tests of a core build on each other; `damage.release.test.ts` has more. */
+import { expect } from 'chai';
+import { exampleVersions } from '../../support/ansible.js';
+import { useDamageProject } from '../../support/damage-project.js';
+import { only } from '../../support/host-project.js';
+
+for (const ansible of await exampleVersions()) {
+  describe(`a host that services could damage, with ${ansible.label}`, function () {
+    this.timeout(600_000);
+    const { apply, deploy, change, shell } = useDamageProject(ansible);
+
+    it('keeps the files that dpkg and ucf assign to a package that stays', async () => {
+      await shell('touch /etc/ssh/banner');
+      const { steps, output } = await apply(0, 'sshd');
+      expect(steps).to.have.members([
+        'keep /etc/ssh/sshd_config, which belongs to openssh-server',
+        'keep /etc/default/ssh, which belongs to openssh-server',
+        'remove /etc/ssh/banner',
+      ]);
+      expect(output).to.include('[WARNING]: sshd, config.main: /etc/ssh/sshd_config stays');
+      await shell('test -s /etc/ssh/sshd_config; test -s /etc/default/ssh');
+    });
+
+    it('gets a deleted file back if its shared unit fails without it', async () => {
+      const before = await shell('cat /etc/ssh/sshd_config');
+      change('sshd_config, template: {inline: ""}', 'sshd_config, state: absent');
+      expect((await apply(2, 'sshd')).output)
+        .to.include('cannot restart ssh.service')
+        .and.to.include('The previous files are back, and running with them again: ssh.service');
+      expect(await shell('cat /etc/ssh/sshd_config')).to.equal(before);
+      await shell('systemctl is-active ssh; test ! -e /var/lib/inventory-script/previous');
+    });
+
+    it('keeps the package of a present service that a new one would displace', async () => {
+      expect((await apply(2, 'old-clock,new-clock')).output).to.include(
+        'cannot install new-clock: that would remove old-clock, which the service old-clock declares',
+      );
+      change('      old-clock: {}\n', '');
+      expect((await apply(0, 'new-clock')).steps).to.deep.equal([
+        'install new-clock',
+        'uninstall old-clock, to install new-clock',
+      ]);
+    });
+
+    it('ends a rollout if a daemon dies soon after its start, and restarts it in the next', async () => {
+      const rollout = [...only('worker'), '-e', 'services_serial=1'];
+      await shell('touch /run/fragile');
+      expect((await deploy(2, rollout)).output)
+        .to.include('worker.service failed after its start, within the 10 s of `services_settle`')
+        .and.to.not.include('changed: [second]');
+      await shell('rm /run/fragile');
+      expect((await deploy(0, rollout)).steps).to.deep.equal([
+        'worker.service: restart, because process.main.unit_file changed',
+        'wait 10 s for worker.service',
+      ]);
+      expect(await shell('cat /var/log/waits; ls /var/lib/inventory-script/pending')).to.equal(
+        '10\n10\n',
+      );
+    });
+  });
+}
