@@ -7,9 +7,8 @@ import { rejectedFile, rivalHandlers, sharedHandler } from '../../support/role-f
 import { deploy, event, runPlay, writeRoleProject } from '../../support/service-roles.js';
 import { edit } from '../../support/services.js';
 
-const encrypted = /^value: (!vault[^]*?)^(?=\S|$(?![^]))/m.exec(
-  readFileSync(join(projectRoot, 'test/fixtures/services/secrets.yaml'), 'utf8'),
-)?.[1];
+const secrets = readFileSync(join(projectRoot, 'test/fixtures/services/secrets.yaml'), 'utf8');
+const encrypted = secrets.slice(secrets.indexOf('$ANSIBLE_VAULT')).replaceAll(' ', '');
 
 const withTemplate = {
   services: {
@@ -113,7 +112,7 @@ for (const ansible of await ansibleVersions())
         inventory: {
           upstreams: { other: { source: 'other' } },
           tags: { app: { services: { app: {} }, vars: { port: 80 } } },
-          host_sources: { list: { type: 'csv', file: 'hosts.csv' } },
+          host_sources: { list: { type: 'csv', file: 'hosts.csv', fields: { name: 'string', remark: 'string' } } },
           hosts: [{ each: 'list', name: '${list.name}', tags: ['app'], vars: { remark: '${list.remark}' } }],
         },
         files: {
@@ -130,7 +129,7 @@ for (const ansible of await ansibleVersions())
           'roles/other/tasks/main.yml': [event("{{ own | default('private') }}")],
         },
       });
-      edit(join(cwd, 'inventory.yaml'), '"ENCRYPTED"', toFlow(encrypted ?? ''));
+      edit(join(cwd, 'inventory.yaml'), '"ENCRYPTED"', `!vault ${JSON.stringify(encrypted)}`);
       const result = await runPlay(ansible, cwd, [deploy, '--vault-password-file=password', '-vvv']);
       expect(result.byHost.h1, result.output).to.deep.equal([
         'app 80 /srv, a {{ 6 * 7 }}, {{ 2 * 3 }}, 12',
@@ -140,9 +139,3 @@ for (const ansible of await ansibleVersions())
       expect(result.output).to.not.include('s3cret');
     });
   });
-
-/** A block of vault text as a quoted string. */
-function toFlow(block: string): string {
-  const lines = block.trim().split(/\n\s*/).slice(1);
-  return `!vault ${JSON.stringify(lines.join('\n'))}`;
-}
