@@ -1,8 +1,9 @@
 /** The cases for which `damage.host.test.ts` has no time. The tests of a core build on each other. */
 import { expect } from 'chai';
+import { offerPackage } from '../../../scripts/tools/debian-repository.mjs';
 import { ansibleVersions } from '../../support/ansible.js';
 import { useDamageProject } from '../../support/damage-project.js';
-import { only } from '../../support/host-project.js';
+import { only, useHostProject } from '../../support/host-project.js';
 
 for (const ansible of await ansibleVersions()) {
   describe(`more damage that services could do, with ${ansible.label}`, function () {
@@ -17,6 +18,7 @@ for (const ansible of await ansibleVersions()) {
     });
 
     it('is refused if an rpm would replace that of a present service, and else listed', async () => {
+      await shell('rpm --install /srv/rpm/noarch/old-agent*');
       expect((await apply(2, 'old-agent,new-agent')).output).to.include(
         'that would remove old-agent, which the service old-agent declares',
       );
@@ -103,6 +105,26 @@ for (const ansible of await ansibleVersions()) {
       expect(await shell('cat /var/log/waits; ls /var/lib/inventory-script/succeeded')).to.equal(
         '',
       );
+    });
+  });
+
+  describe(`--check for examples/stack on a fresh host, with ${ansible.label}`, function () {
+    this.timeout(900_000);
+    const { host, deploy } = useHostProject(ansible, 'examples/stack');
+
+    it('differs from the real run only in what it says it cannot know', async () => {
+      await offerPackage(host(), 'nginx');
+      const check = await deploy(0, ['--check']);
+      const plan = check.steps.map((step) => step.replace(/ \(not available yet.*/, ''));
+      const { steps } = await deploy(0);
+      const unknowns = check.output.match(/not known with --check: .*/g)?.join('\n') ?? '';
+      const differences = [
+        ...plan.filter((step) => !steps.includes(step)),
+        ...steps.filter((step) => !plan.includes(step)),
+      ];
+      for (const step of differences)
+        expect(unknowns, step).to.include(/^[\w.-]+(?=:)|\/\S+/.exec(step)?.[0] ?? step);
+      expect(plan).to.include('nginx.service: reload, because config.site changed');
     });
   });
 }
