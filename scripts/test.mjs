@@ -36,6 +36,7 @@ const lawCases = {
     IMPORT_RUNS: 30,
     PLAY_PROJECTS: 120,
     LAW_PROJECTS: 200,
+    SERVICE_PROJECTS: 24,
     DOCTOR_PROJECTS: 60,
   },
 };

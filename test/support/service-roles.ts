@@ -1,6 +1,6 @@
 /** Projects whose services run roles on local hosts. Their tasks only print events, or write below the project. */
 import { join } from 'node:path';
-import type { Ansible } from './ansible.js';
+import type { Ansible, RunResult } from './ansible.js';
 import { installCollection, write, writeProject } from './services.js';
 
 export const deploy = 'inventory_script.core.deploy';
@@ -65,7 +65,7 @@ export function writeRoleProject({ services, hosts, files, inventory, play }: Ro
 }
 
 export interface PlayResult {
-  readonly code: number | null;
+  readonly code: RunResult['code'];
   readonly output: string;
   /** In the order in which they were printed. */
   readonly events: readonly { readonly host: string; readonly text: string }[];

@@ -62,7 +62,7 @@
   # Only if `--start-at-task` skipped the first play.
   gather_facts: >-
     {{ hostvars is defined and lookup('ansible.builtin.config', 'DEFAULT_GATHERING') != 'explicit'
-       and hostvars.values() | selectattr('services_rollout', 'defined') | first is not defined }}
+       and ansible_play_hosts_all | length > 0 and 'services_rollout' not in hostvars[ansible_play_hosts_all[0]] }}
   serial: "{{ services_serial | default(0) }}"
   max_fail_percentage: "{{ 0 if services_serial is defined else 100 }}"
   vars:

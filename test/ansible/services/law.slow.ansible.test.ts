@@ -87,7 +87,11 @@ function describeProject(fleet: Fleet, serial: number): RoleProject {
       return hasVars[at] === true ? { role, vars } : role;
     });
     const taskFiles = { pre_tasks: `${name}-pre.yml`, post_tasks: `${name}-post.yml` };
-    return { name, hasTaskFiles, fields: { order, roles: entries, ...(hasTaskFiles && taskFiles) } };
+    return {
+      name,
+      hasTaskFiles,
+      fields: { order, roles: entries, ...(hasTaskFiles && taskFiles) },
+    };
   });
   files['plain.yml'] = (serial === 0 ? ['all'] : ['all[0:1]', 'all[2]']).flatMap((batch) =>
     services
@@ -141,7 +145,7 @@ for (const ansible of await ansibleVersions())
       const tags = seed % 4 === 2 ? ['--tags', 'config'] : [];
 
       it(`for the seed ${seed}`, async () => {
-        const [fleet] = fc.sample(arbitraryFleet, { seed, numRuns: 1, unbiased: true });
+        const [fleet] = fc.sample(arbitraryFleet, { seed, numRuns: 1 });
         if (fleet === undefined) throw new Error('no sample');
         const project = describeProject(fleet, serial);
         const cwd = writeRoleProject(project);

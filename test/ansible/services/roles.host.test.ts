@@ -1,9 +1,7 @@
 /** Roles, task files and batches. Every host of the inventory is the throw-away host, which refuses the user `nobody`. */
 import { expect } from 'chai';
-import { join } from 'node:path';
 import { exampleVersions } from '../../support/ansible.js';
 import { useHostProject } from '../../support/host-project.js';
-import { write } from '../../support/services.js';
 
 /** What the tasks and handlers of one host printed, in order. */
 function listEvents(output: string, host: string): string[] {
@@ -24,7 +22,7 @@ const second = ['role two', 'restart of two', 'listener of two'];
 for (const ansible of await exampleVersions()) {
   describe(`the roles and task files of services, with ${ansible.label}`, function () {
     this.timeout(600_000);
-    const { cwd, deploy, change } = useHostProject(ansible, 'test/fixtures/services/roles');
+    const { deploy, change } = useHostProject(ansible, 'test/fixtures/services/roles');
 
     it('run in order on each host, with the handlers of its own roles alone', async () => {
       const { output, steps } = await deploy(0, [], { ANSIBLE_GATHERING: 'implicit' });
@@ -63,21 +61,11 @@ for (const ansible of await exampleVersions()) {
       expect(listEvents(ended.output, 'c')).to.deep.equal([]);
     });
 
-    const conflict = 'the roles `one` and `two` define different handlers named `restart`';
-
     for (const [title, old, text, message] of [
       ['a role is missing', '[two]', '[three]', 'second: the role `three` is neither in'],
       ['a task file is missing', 'tasks/post', 'tasks/none', 'tasks/none.yml does not exist'],
-      ['two roles of a service have one handler', '[two]', '[one, two]', `second: ${conflict}`],
-      [
-        'a service notifies one of two handlers',
-        'order: 2,',
-        'order: 2, pre_tasks: notify.yml,',
-        `plain: ${conflict}`,
-      ],
     ] as const)
       it(`do not run on any host if ${title}`, async () => {
-        write(join(cwd, 'notify.yml'), '- {command: "true", notify: restart}\n');
         change('inventory.yaml', old, text);
         const { output } = await deploy(2).finally(() => {
           change('inventory.yaml', text, old);

@@ -111,7 +111,9 @@ for (const ansible of await ansibleVersions())
           ...oneRole([event('app')], {
             'other/inventory.yaml': 'hosts: []\nexports: {later: {type: string}}',
           }),
-          services: { app: { order: 1, roles: [{ role: 'app', vars: { a: ['${other.later}'] } }] } },
+          services: {
+            app: { order: 1, roles: [{ role: 'app', vars: { a: ['${other.later}'] } }] },
+          },
           inventory: { upstreams: { other: { source: 'other' } } },
         },
         ['--tags', 'config'],

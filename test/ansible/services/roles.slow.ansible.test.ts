@@ -19,7 +19,9 @@ const withTemplate = {
         main: {
           path: '/PROJECT/late.conf',
           sensitive: true,
-          template: { inline: "{{ word | default('unset') }} {{ fact | default('unset') }} s3cret" },
+          template: {
+            inline: "{{ word | default('unset') }} {{ fact | default('unset') }} s3cret",
+          },
         },
       },
     },
@@ -112,8 +114,17 @@ for (const ansible of await ansibleVersions())
         inventory: {
           upstreams: { other: { source: 'other' } },
           tags: { app: { services: { app: {} }, vars: { port: 80 } } },
-          host_sources: { list: { type: 'csv', file: 'hosts.csv', fields: { name: 'string', remark: 'string' } } },
-          hosts: [{ each: 'list', name: '${list.name}', tags: ['app'], vars: { remark: '${list.remark}' } }],
+          host_sources: {
+            list: { type: 'csv', file: 'hosts.csv', fields: { name: 'string', remark: 'string' } },
+          },
+          hosts: [
+            {
+              each: 'list',
+              name: '${list.name}',
+              tags: ['app'],
+              vars: { remark: '${list.remark}' },
+            },
+          ],
         },
         files: {
           'hosts.csv': 'name,remark\nh1,{{ 2 * 3 }}\n',
@@ -121,7 +132,9 @@ for (const ansible of await ansibleVersions())
             'hosts: []\nexports: {text: {value: "{{ 6 * 7 }}"}, list: {value: ["{{ 7 * 8 }}"]}}',
           password: 'open-sesame\n',
           'roles/app/defaults/main.yml': { folder: '/srv', own: 'default' },
-          'roles/app/meta/argument_specs.yml': { argument_specs: { main: { options: { own: {} } } } },
+          'roles/app/meta/argument_specs.yml': {
+            argument_specs: { main: { options: { own: {} } } },
+          },
           'roles/app/tasks/main.yml': [
             event('{{ role_name }} {{ own }}, {{ foreign }}, {{ record }}, {{ token | length }}'),
             event('is {{ nested }} {{ types }}'),
@@ -130,7 +143,11 @@ for (const ansible of await ansibleVersions())
         },
       });
       edit(join(cwd, 'inventory.yaml'), '"ENCRYPTED"', `!vault ${JSON.stringify(encrypted)}`);
-      const result = await runPlay(ansible, cwd, [deploy, '--vault-password-file=password', '-vvv']);
+      const result = await runPlay(ansible, cwd, [
+        deploy,
+        '--vault-password-file=password',
+        '-vvv',
+      ]);
       expect(result.byHost.h1, result.output).to.deep.equal([
         'app 80 /srv, a {{ 6 * 7 }}, {{ 2 * 3 }}, 12',
         "is [{'own': '80!', 'foreign': ['{{ 7 * 8 }}']}] [1, True, None, '010', 'yes', 'é😀']",

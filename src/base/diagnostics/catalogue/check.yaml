@@ -300,7 +300,8 @@ check/foreign-unit:
 check/service-task:
   cause: >-
     A role, a task file, a file to copy or a `validate` command cannot be used as it is written. None of them can come from a
-    reference or a template, a role is named without a leading path, and a command runs without a shell.
+    reference or a template, a role is named without a leading path, and a command runs without a shell. The names in
+    the `vars` of a role have only letters, digits and `_`.
   example: |
     services:
       web: {order: 10, roles: ["{{ web_role }}"]}
