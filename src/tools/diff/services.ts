@@ -24,6 +24,7 @@ import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
 import { displayData, displayJson, redactedDisplay, displayText } from './display.js';
 import { compareTemplates, findUnitEffects } from './templates.js';
+import { compareRoleVars } from './role-vars.js';
 import { compareServiceTasks } from './service-tasks.js';
 
 export function compareServices(
@@ -44,6 +45,7 @@ function compareDefinitions(old: Side, current: Side): Change[] {
     const changes = [
       ...compareOrder(oldService, newService),
       ...compareComponents(old, current, oldService, newService),
+      ...compareRoleVars(oldService, newService),
       ...compareTemplates(old, current, oldService, newService),
       ...compareServiceTasks(old, current, name),
     ];
@@ -109,8 +111,8 @@ function compareComponents(
       if (sensitiveByPath.get(path) !== true) sensitiveByPath.set(path, config.sensitive);
     }
   return dataDifferences(
-    componentData(oldService.components),
-    componentData(newService.components),
+    { ...componentData(oldService.components), role_vars: undefined },
+    { ...componentData(newService.components), role_vars: undefined },
     [],
     isSamePath,
   ).map(({ keys, old: before, new: after }) => ({

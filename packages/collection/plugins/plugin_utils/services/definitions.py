@@ -10,6 +10,7 @@ from typing import Any
 from .components import File, Package, Process, Service, Tasks, Trigger
 from .failure import ServiceError
 from .fields import DEFINITION, OLDER_ROLE_STOP, find_unknown_fields
+from .parameters import read_parameters
 from .settings import Settings
 
 Fields = Mapping[str, Any]
@@ -120,6 +121,7 @@ def read_tasks(assignment: Fields, definition: Fields) -> Tasks:
         roles=list(definition.get("roles", [])),
         post_tasks=definition.get("post_tasks"),
         roles_folder=assignment.get("roles_folder"),
+        parameters=read_parameters(definition),
     )
 
 
@@ -173,6 +175,7 @@ def read_file(component: str, fields: Fields, settings: Settings) -> File:
         fields["path"],
         sensitive,
         is_absent=fields.get("state") == "absent",
+        is_declared_absent=fields.get("state") == "absent",
         copy_file=fields.get("copy", {}).get("file"),
         validate=fields.get("validate"),
         template_file=template.get("file"),
