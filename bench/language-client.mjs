@@ -34,7 +34,7 @@ export async function startServer(program, folder, env = process.env) {
           if (isExpected(diagnostics)) resolve(performance.now());
         });
       }),
-    stop() {
+    stop: () => {
       connection.dispose();
       server.kill();
     },

@@ -60,20 +60,12 @@ export function serveConnection(
     (path) => session.nameOf(path),
   );
   let session: Session = createSession(system, { inventory });
-  const projects: Projects = new Projects(system, {
-    onFindings() {
-      // Otherwise the analysis that is under way publishes them.
-      if (scheduler.isCurrent()) publish();
-    },
-    onMissingAnsible() {
-      client.warn(describeMissingAnsible(client.isTrusted));
-    },
-    onCrash(text) {
-      client.log('error', `internal error: ${text}`);
-    },
+  const projects = createProjects(system, client, () => {
+    // Otherwise the analysis that is under way publishes them.
+    if (scheduler.isCurrent()) publish();
   });
   const context = { session: () => session, projects, documents, paths, client };
-  const publish = diagnosticsPublisher({ ...context, connection });
+  const publish: () => void = diagnosticsPublisher({ ...context, connection });
   connection.onInitialize((params): InitializeResult => {
     client.initialize(params);
     const folders = foldersOf(params, paths);
@@ -161,11 +153,21 @@ function workAfterEdit(server: () => Server): ScheduledWork {
   };
 }
 
-function describeMissingAnsible(isTrusted: boolean): string {
+function createProjects(system: System, client: Client, onFindings: () => void): Projects {
   const lost = 'so the hosts of INI and YAML inventories, and their values, are not known';
-  return isTrusted
-    ? `Ansible was not found, ${lost}. Install ansible-core, or name its folder in the setting inventoryScript.ansiblePath.`
-    : `Ansible is not started in a workspace that you do not trust, ${lost}.`;
+  return new Projects(system, {
+    onFindings,
+    onMissingAnsible() {
+      client.warn(
+        client.isTrusted
+          ? `Ansible was not found, ${lost}. Install ansible-core, or name its folder in the setting inventoryScript.ansiblePath.`
+          : `Ansible is not started in a workspace that you do not trust, ${lost}.`,
+      );
+    },
+    onCrash(text) {
+      client.log('error', `internal error: ${text}`);
+    },
+  });
 }
 
 /**

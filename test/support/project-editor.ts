@@ -32,10 +32,10 @@ function memoryDisk(): Disk {
   const files = system.files as Map<string, MemoryEntry>;
   return {
     system,
-    write: (name, text) =>
-      void (text === undefined
-        ? files.delete(`/fleet/${name}`)
-        : files.set(`/fleet/${name}`, text)),
+    write(name, text) {
+      if (text === undefined) files.delete(`/fleet/${name}`);
+      else files.set(`/fleet/${name}`, text);
+    },
   };
 }
 

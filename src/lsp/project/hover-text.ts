@@ -167,13 +167,10 @@ export function describeWinsAndLosses(
   ].join('\n\n');
 }
 
-/** The results are listed if they are not what the line itself says. */
 function describeWins(wins: Sightings, { keys, room }: Wording): string {
   const inPlays = new Set(wins.flatMap(({ host, step }) => (step ? host : [])));
   const seen = wins.filter(({ host, step }) => step !== undefined || !inPlays.has(host));
-  const isPlain = ({ origin: { written, winners } }: Sighting): boolean =>
-    winners.length === 1 && written !== undefined && !containsTemplate(written);
-  const results = seen.every(isPlain) ? [] : groupResults(seen, keys);
+  const results = groupResults(seen, keys);
   return withBullets(`**Wins** on ${hostsText(wins)}`, [
     ...results
       .slice(0, room)

@@ -60,6 +60,7 @@ export function serveFeatures(
   };
   serveFormatting(connection, requestContext);
   serveCursorRequests(connection, system, requestContext);
+  serveHover(connection, requestContext);
   serveNames(connection, requestContext);
   serveFiles(connection, system, requestContext);
   serveTokens(connection, requestContext);
@@ -88,6 +89,25 @@ function serveCursorRequests(
     const candidates = await completeInProject(projects, path, offset);
     return toCompletions(document.getText() === text ? candidates : [], document, client);
   });
+  connection.onDefinition(async (params) => {
+    const locatedFiles = locateAll(params.textDocument.uri);
+    const spans =
+      locatedFiles.length === 0
+        ? await askProject(requestContext, params, findDefinitionsAt)
+        : locatedFiles.flatMap((located) =>
+            definitionsAt(
+              system,
+              located,
+              unitOffset(located.draft.source, params.position),
+              session().analyses(),
+            ),
+          );
+    return toLocations(spans ?? [], paths);
+  });
+}
+
+function serveHover(connection: Connection, requestContext: RequestContext): void {
+  const { locateAll, session, paths } = requestContext;
   connection.onHover(async (params) => {
     const { textDocument, position } = params;
     if (locateAll(textDocument.uri).length === 0) {
@@ -111,21 +131,6 @@ function serveCursorRequests(
         ? first?.text
         : hovers.map((hover) => `*${hover.inventory}*\n\n${hover.text}`).join('\n\n---\n\n');
     return first && value !== undefined ? toHover(value, first.span) : undefined;
-  });
-  connection.onDefinition(async (params) => {
-    const locatedFiles = locateAll(params.textDocument.uri);
-    const spans =
-      locatedFiles.length === 0
-        ? await askProject(requestContext, params, findDefinitionsAt)
-        : locatedFiles.flatMap((located) =>
-            definitionsAt(
-              system,
-              located,
-              unitOffset(located.draft.source, params.position),
-              session().analyses(),
-            ),
-          );
-    return toLocations(spans ?? [], paths);
   });
 }
 

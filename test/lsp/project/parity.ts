@@ -59,7 +59,6 @@ export async function checkParity(
     counts.values += await compareValues(
       editor,
       saved.system,
-      files,
       `v${round - 1}`,
       ansible ? [project.draft.pick(hostNames)] : hostNames,
     );
@@ -81,7 +80,6 @@ function render(project: Project, round: number): Record<string, string> {
 async function compareValues(
   editor: ProjectEditor,
   system: System,
-  files: Files,
   name: string,
   hosts: readonly string[],
 ): Promise<number> {
@@ -94,7 +92,7 @@ async function compareValues(
     );
     for (const place of new Set(blocks.flatMap(({ reads }) => reads))) {
       const [file = '', line] = place.split(':');
-      const lines = files[file]?.split('\n') ?? [];
+      const lines = editor.text(file).split('\n');
       const column = lines[Number(line) - 1]?.indexOf(`'${name}': ${name}`) ?? -1;
       if (column < 0) continue;
       const offset = lines.slice(0, Number(line) - 1).join('\n').length + column + 7;
