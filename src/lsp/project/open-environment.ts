@@ -80,10 +80,16 @@ export async function openViews(
   if (views.length > 0) return views;
   return settings.folders
     .filter((folder) => path === undefined || isWithin(folder, path))
-    .map((folder) => ({
-      project: openProject(analysis.files, { inventories: [folder] }),
-      opened: undefined,
-    }));
+    .map((folder) => ({ project: openFolder(analysis.files, folder), opened: undefined }));
+}
+
+/** Outside Git, the usual rules give every folder of the workspace the root of the first. */
+function openFolder(files: Files, folder: string): Project {
+  const request = { inventories: [folder] };
+  const project = openProject(files, request);
+  return project.files.admits(folder)
+    ? project
+    : openProject(files, { ...request, root: files.system.realPath(folder) });
 }
 
 export function lacksAnsible({ diagnostics }: Pick<OpenEnvironment, 'diagnostics'>): boolean {

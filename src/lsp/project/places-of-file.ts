@@ -93,7 +93,8 @@ export function findPlaces(
   if (variable?.isFromHostvars === true) hostsByStep.set(undefined, [...shown.hosts]);
   else if (
     inVarsFolder.test(source.path) ||
-    inventory.sourceFiles.some(({ path }) => path === source.path)
+    inventory.sourceFiles.some(({ path }) => path === source.path) ||
+    (variable?.definition?.kind === 'file' && isLinkedAsVars(opened, source))
   ) {
     const owners = listOwners(shown, source, variable, project);
     if (owners.length > 0) hostsByStep.set(undefined, [...owners]);
@@ -133,6 +134,13 @@ export function findPlaces(
     }
   }
   return { plays, shown, hostsByStep, reach };
+}
+
+/** Whether a link in `group_vars` or `host_vars` leads to the file. */
+function isLinkedAsVars({ inventory }: OpenEnvironment, { path }: Source): boolean {
+  const { system } = inventory.files;
+  const target = system.realPath(path);
+  return [...inventory.varsFiles.keys()].some((own) => system.realPath(own) === target);
 }
 
 /** In a playbook, only the play at the offset counts, or those that it imports with `vars`. */

@@ -17,7 +17,6 @@ import type { Step } from '../../ansible/plays/run.js';
 import { withTasks, type Task } from '../../ansible/plays/with-tasks.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { evaluateValue } from '../../ansible/templates/evaluate-value.js';
-import type { Evaluator } from '../../ansible/templates/evaluator.js';
 import { findRunTimeObstacle } from '../../ansible/templates/run-time-names.js';
 import type { Obstacle } from '../../ansible/templates/template-inventory.js';
 import { memo } from '../../base/data/memo.js';
@@ -27,6 +26,7 @@ import type { Keyring } from '../../formats/vault/keyring.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { hidingResults } from './hide-results.js';
 import type { OpenEnvironment } from './open-environment.js';
 import { findPlaces, type Places } from './places-of-file.js';
 import type { VariableAt } from './variable-at.js';
@@ -176,7 +176,8 @@ export function descend(node: Node, keys: readonly string[]): Node | undefined {
   const [key, ...rest] = keys;
   if (key === undefined || isSensitive(node) || node.kind === 'unknown' || node.kind === 'vault')
     return node;
-  const child = node.kind === 'map' ? findEntry(node, key)?.value : undefined;
+  const item = node.kind === 'list' ? node.items[Number(key)] : undefined;
+  const child = node.kind === 'map' ? findEntry(node, key)?.value : item;
   return child && descend(child, rest);
 }
 
@@ -191,7 +192,8 @@ function unsetDescriber(
     kind: 'undefined',
     message: '',
   };
-  const template = templateAt(span, `{{ ${name}${below.map((key) => `['${key}']`).join('')} }}`);
+  const subscripts = below.map((key) => (/^\d+$/.test(key) ? `[${key}]` : `['${key}']`));
+  const template = templateAt(span, `{{ ${name}${subscripts.join('')} }}`);
   if (isOwnName(name) || name === 'ansible_host')
     return (openTask) => evaluate(template, [name], openTask);
   return () => ({ result: undefined, obstacle, notes: [] });
@@ -207,7 +209,7 @@ function evaluate(
   if (task === undefined) return { result: part, notes: [] };
   const start = part ? { node: part, path: [name, ...below] } : { node: whole, path: [name] };
   const { value, notes, obstacles } = evaluateValue(
-    hidingPasswords(task.evaluator),
+    hidingResults(task.evaluator),
     task.scope,
     start,
   );
@@ -215,16 +217,5 @@ function evaluate(
     result: value && (part ? value : descend(value, below)),
     obstacle: obstacles[0],
     notes: notes.flatMap(({ kind, text }) => (kind === 'gap' ? [] : text)),
-  };
-}
-
-/** What was computed from an unencrypted password is a secret too. */
-function hidingPasswords(evaluator: Evaluator): Evaluator {
-  return {
-    ...evaluator,
-    evaluate(...question) {
-      const evaluation = evaluator.evaluate(...question);
-      return evaluation.hasPassword ? { ...evaluation, isSecret: true } : evaluation;
-    },
   };
 }

@@ -84,6 +84,8 @@ function findRead(span: Span, root: Node | undefined): VariableAt | undefined {
   const reads =
     root?.kind === 'map' || root?.kind === 'list' ? readsIn(root) : readsInTemplate(source);
   const chain = listChain(source.text, span.end);
+  // A method, as in `name.split()`, is not a key.
+  if (chain.length > 1 && source.text[span.end] === '(') return undefined;
   for (const [index, [name, start]] of [...chain.entries()].reverse()) {
     const use = reads.find(name).find((own) => own.span.start <= start && start < own.span.end);
     if (use?.how !== 'name' && use?.how !== 'hostvars') continue;
@@ -95,6 +97,8 @@ function findRead(span: Span, root: Node | undefined): VariableAt | undefined {
 
 function findSet(view: ProjectView, span: Span, root: Node | undefined): VariableAt | undefined {
   const { source } = span;
+  const { system } = view.project.files;
+  const target = system.realPath(source.path);
   const lineOf = ({ start }: Span): number => positionAt(source, start).line;
   const word = source.text.slice(span.start, span.end);
   const steps = root ? pathAt(root, span.start) : [];
@@ -107,7 +111,7 @@ function findSet(view: ProjectView, span: Span, root: Node | undefined): Variabl
   });
   for (const { name, at, keys } of [{ name: word, at: span, keys: [] }, ...inMaps.reverse()]) {
     const definition = findDefinitions(view.project, name, listSources(view)).definitions.find(
-      (own) => own.span.source.path === source.path && isAt(own, at, lineOf),
+      (own) => system.realPath(own.span.source.path) === target && isAt(own, at, lineOf),
     );
     if (definition !== undefined)
       return { keys: [name, ...keys], span, start: at.start, definition };

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { useProjectEditors } from '../../support/project-editor.js';
+import { memorySystem } from '../../support/memory-system.js';
+import { createDisk, ProjectEditor, useProjectEditors } from '../../support/project-editor.js';
 import { defaults, shop, tasks, template } from './shop.js';
 
 /** The hover that the manual quotes. */
@@ -126,6 +127,48 @@ describe('a hover in a project', () => {
       ['.github/workflows/ci.yml', 'h|>ttp'],
     ] as const)
       expect(await editor.hover(file, place), place).to.equal(undefined);
+  });
+
+  it('follows the index of a list, and takes no method for a key', async () => {
+    const editor = await start({
+      ...shop,
+      'group_vars/all.yml': 'users: [{name: ann}]\n',
+      [template]: '{{ users.0.name }} {{ groups.web.1 }} {{ tls.keys() }}',
+    });
+    expect(headsOf(await editor.hover(template, '.n|>ame'))).to.deep.equal([`\`"ann"\` ${all}`]);
+    expect(headsOf(await editor.hover(template, 'web.|>1'))).to.deep.equal([`\`"web2"\` ${all}`]);
+    expect(await editor.hover(template, 'k|>eys')).to.equal(undefined);
+  });
+
+  it('knows a variables file under the name of a link, and under that of its target', async () => {
+    const files = {
+      ...shop,
+      'shared/zone.yml': 'zone: a\n',
+      'group_vars/db.yml': { linkTo: '/fleet/shared/zone.yml' },
+    };
+    const entries = Object.entries(files).map(([name, own]) => [`/fleet/${name}`, own] as const);
+    const system = memorySystem(Object.fromEntries(entries), { cwd: '/fleet' });
+    const editor = await start({ system, write: () => undefined });
+    for (const file of ['group_vars/db.yml', 'shared/zone.yml'])
+      expect(headsOf(await editor.hover(file, 'z|>one')), file).to.deep.equal([
+        '**Wins** on 1 host: `db1`',
+      ]);
+  });
+
+  it('works in a second folder of the workspace that has only a role, outside Git', async () => {
+    const editor = new ProjectEditor(
+      createDisk({
+        'shop/inventory.yaml': shop['inventory.yaml'],
+        'role/defaults/main.yml': 'hour: 3\n',
+        'role/tasks/main.yml': '- debug: {msg: "{{ hour }}"}\n',
+      }),
+    );
+    const workspaceFolders = ['shop', 'role'].map((name) => ({ name, uri: editor.uri(name) }));
+    await editor.request('initialize', { processId: null, capabilities: {}, workspaceFolders });
+    await editor.notify('initialized', {});
+    const hover = await editor.hover('role/tasks/main.yml', 'h|>our');
+    await editor.shutDown();
+    expect(hover).to.include('- `3` in `');
   });
 
   it('follows unsaved edits, and the disk again when the file is closed', async () => {

@@ -72,6 +72,33 @@ describe('secrets in the editor', () => {
     expect((await askEverything(editor, [defaults])).match(/.{0,150}hunter\d/g)).to.equal(null);
   }).timeout(60_000);
 
+  for (const [title, expression, shown] of [
+    ['a map of passwords', 'passwords.alice', undefined],
+    ['a map of passwords, through another template', 'alice | b64encode', undefined],
+    ['a map of passwords, through `hostvars`', 'hostvars.db1.passwords.alice', undefined],
+    ['a name that only suggests a secret', 'private_key', undefined],
+    ['an alias of a password', 'copy', undefined],
+    ['the password in a URL', "mirror.split(':')[2]", undefined],
+    ['the names beside passwords', "users | map(attribute='name') | join", '`"ann"`'],
+  ] as const)
+    it(`are ${shown ? 'not assumed' : 'hidden'} in a result that reads ${title}`, async () => {
+      const editor = await start({
+        ...shop,
+        'group_vars/all.yml': `passwords: {alice: hunter1}
+alice: "{{ passwords.alice }}"
+private_key: hunter2
+db_password: &word hunter3
+copy: *word
+mirror: https://me:hunter4@mirror.invalid/
+users: [{name: ann, password: hunter5}]
+result: "{{ ${expression} }}"
+`,
+        [template]: '{{ result }}',
+      });
+      const hover = await editor.hover(template, 'r|>esult');
+      expect(hover).to.include(`${shown ?? '`<redacted>`'} on 3 hosts`);
+    });
+
   it('appear in no answer about the exports of an upstream', async () => {
     const editor = await start({
       'net/inventory.yaml':
