@@ -1,5 +1,5 @@
 /** The layers that an unconverted inventory sets inline. */
-import { memo, once } from '../../base/data/memo.js';
+import { memo } from '../../base/data/memo.js';
 import { nowhere, printed, readExactJson } from '../ask/exact-json.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { fileStart } from '../ask/log-diagnostics.js';
@@ -11,13 +11,18 @@ import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import type { AnsibleAnswer } from './ask-ansible.js';
 import { place } from './used-files.js';
 
+type Inline = ReadonlyMap<string, readonly Entry[]>;
+
+/** An answer outlives an edit, and gives out each of its positions only once. */
+const inlineByAnswer = new WeakMap<AnsibleAnswer, Inline>();
+
 /** Returns a function that lists what a group sets inline, or else a host. */
 export function createInlineLister(
   system: System,
   answer: AnsibleAnswer,
 ): (name: string, group?: RankedGroup) => readonly Layer[] {
   const combines = answer.play.mergesMaps ? 'merge' : 'replace';
-  const inline = once(() => collectInline(system, answer));
+  const inline = (): Inline => memo(inlineByAnswer, answer, () => collectInline(system, answer));
   const layersByOwner = new Map<string, readonly Layer[]>();
   return (name, group) => {
     const kind = group === undefined ? 'host' : 'group';

@@ -1,9 +1,10 @@
 /** What kind of name belongs at the cursor in a file of a project, also while the text is not valid. */
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
-import type { ParsedTexts } from '../../ansible/files/parsed-texts.js';
+import type { Files } from '../../ansible/files/files.js';
 import { visitCodeOfFile } from '../../ansible/playbooks/file-reads.js';
 import { isTemplateFile } from '../../ansible/playbooks/reads.js';
 import type { Source } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import { scanJinja, type ValueKeys } from '../../inventory/expr/scan-jinja.js';
 import {
@@ -26,35 +27,38 @@ export type Slot =
 const conditionLine =
   /^[\s-]*(?:(?:changed_|failed_)?when|until|that):\s+(?:["'](?=[^"']*$))?(.*)$/;
 
-export function findSlot(
-  source: Source,
-  offset: number,
-  parse: ParsedTexts['parse'],
-): Slot | undefined {
+export function findSlot(source: Source, offset: number, files: Files): Slot | undefined {
   const { path, text } = source;
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset).slice(-1000);
   const marked = { ...source, text: text.slice(0, offset) + placeholder + text.slice(offset) };
   if (isTemplateFile(path)) return toSlot(findCursor(marked.text, 'template'));
   if (/^\s*[#;]/.test(line) && !line.includes('{')) return undefined;
-  if (/[/\\](?:group|host)_vars[/\\]/.test(path) && /^\w*$/.test(line) && !/\.json$/.test(path))
+  if (/[/\\](?:group|host)_vars[/\\]/.test(path) && /^\w*$/.test(line) && !path.endsWith('.json'))
     return { kind: 'role variable' };
-  const parsed = parse(marked);
+  const parsed = files.parse(marked);
   const root = parsed.ok && parsed.value.kind !== 'string' ? parsed.value : undefined;
+  const code = findInYaml(marked, root, line);
+  if (code !== undefined) return toSlot(code);
+  const isAtKey = /^[\s-]*\w*$/.test(line) && !/^\s+- /.test(line);
+  const isPattern = root
+    ? pathAt(root, offset)[1]?.key === 'hosts' && !isAtKey
+    : /^[ -]{0,4}hosts: /.test(line);
+  return isPattern && looksLikePlaybook(text) ? { kind: 'group' } : undefined;
+}
+
+/** If the text is not valid YAML, the line up to the cursor decides. */
+function findInYaml(marked: Source, root: Node | undefined, line: string): JinjaCode | undefined {
   let code: JinjaCode | undefined;
   if (root !== undefined)
     visitCodeOfFile(marked, root, ({ value }, form) => {
       if (value.includes(placeholder)) code ??= findCursor(value, form);
     });
-  const condition = conditionLine.exec(line)?.[1];
   code ??= findCursor(line + placeholder, 'template');
-  if (root === undefined && condition !== undefined)
-    code ??= findCursor(condition + placeholder, 'expression');
-  if (code !== undefined) return toSlot(code);
-  const isPattern = root
-    ? pathAt(root, offset)[1]?.key === 'hosts' &&
-      !/^[\s-]*\w*$/.test(line.replace(/^\s*- (?!host)/, ':'))
-    : /^[ -]{0,4}hosts: /.test(line);
-  return isPattern && looksLikePlaybook(text) ? { kind: 'group' } : undefined;
+  const condition = root ? undefined : conditionLine.exec(line)?.[1];
+  return (
+    code ??
+    (condition === undefined ? undefined : findCursor(condition + placeholder, 'expression'))
+  );
 }
 
 function toSlot(code: JinjaCode | undefined): Slot | undefined {

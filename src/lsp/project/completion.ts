@@ -40,7 +40,7 @@ export async function completeInProject(
   const read = files.read(path);
   // The text differs if the file is encrypted on disk.
   const typed = read.ok && read.value.text === projects.textOf(path) ? read.value : undefined;
-  const slot = typed && findSlot(typed, offset, files.parse);
+  const slot = typed && findSlot(typed, offset, files);
   if (typed === undefined || slot === undefined) return [];
   const offers = new Map<string, Offer>();
   for (const view of await projects.open(path, (snapshot) =>
@@ -97,9 +97,9 @@ async function listOffers(
   const sightings = opened
     ? await listSightings(opened, findPlaces(opened, source, offset), keys, startOf(source))
     : [];
-  const known = new Set(sightings.flatMap(({ result, origin }) => [result, origin.written]));
-  const maps = [...known].some((node) => node?.kind === 'map')
-    ? [...known]
+  const values = new Set(sightings.flatMap(({ result, origin }) => [result, origin.written]));
+  const maps = [...values].some((node) => node?.kind === 'map')
+    ? [...values]
     : listDefinitions([view], name).map(({ value }) => value && descend(value, below));
   const listKeys = (node: Node | undefined): readonly Offer[] =>
     node === undefined || isRedacted(hidePlainSecrets(node, keys))

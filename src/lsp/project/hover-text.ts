@@ -42,11 +42,18 @@ function placeText({ span, layer }: Contribution): string {
   return `${code(lineOf(span))} (${prose(describeLayer(layer))})`;
 }
 
+/** A loop and `register` replace a value whatever the conditions are. */
+function isLeftToRun({ written, possible: [first] }: Origin): boolean {
+  return (
+    first !== undefined && (written === undefined || /^(?:loop_var|register)$/.test(first.kind))
+  );
+}
+
 function resultText({ result, obstacle, origin, step }: Sighting, keys: readonly string[]): string {
-  const { written, possible, gaps, rivals } = origin;
+  const { written, gaps, rivals } = origin;
   const isWhole = gaps.length + rivals.length === 0;
   const notSet = `not set${step ? '' : ' by the inventory'}${isWhole ? '' : ', as far as it could be read,'}`;
-  if (written === undefined && possible.length > 0) return 'decided by a run';
+  if (isLeftToRun(origin)) return 'decided by a run';
   if (result !== undefined && (result.kind !== 'unknown' || obstacle === undefined))
     return show(result, origin, keys);
   if (obstacle === undefined)
@@ -59,10 +66,14 @@ function resultText({ result, obstacle, origin, step }: Sighting, keys: readonly
 function listWinners(own: Sightings, keys: readonly string[]): readonly string[] {
   const linesOf = oncePerObject((origin: Origin) => {
     const { written, winners } = origin;
+    const isFallback = isLeftToRun(origin);
     const template =
-      written && containsTemplate(written) ? ` as ${show(written, origin, keys)}` : '';
+      written && (isFallback || containsTemplate(written))
+        ? ` as ${show(written, origin, keys)}`
+        : '';
     return winners.map(
-      (winner, index) => `set in ${placeText(winner)}${index === 0 ? template : ''}`,
+      (winner, index) =>
+        `${isFallback ? 'otherwise ' : ''}set in ${placeText(winner)}${index === 0 ? template : ''}`,
     );
   });
   const byLine = largestFirst(
@@ -134,7 +145,8 @@ export function describeValues(sightings: Sightings, { keys, room }: Wording): s
   const max = results.length > 2 ? 1 : 2;
   let previous = '';
   const blocks = results.slice(0, room).map(([text, own]) => {
-    const lines = [...limited(listWinners(own, keys), max + 1), ...listOthers(own, keys, max)];
+    const parts = [limited(listWinners(own, keys), max + 1), listOthers(own, keys, max)];
+    const lines = (own.every(({ origin }) => isLeftToRun(origin)) ? parts.reverse() : parts).flat();
     const isRepeated = lines.length > 0 && previous === lines.join();
     previous = lines.join();
     const head = `${text} on ${hostsText(own)}${scopeText(own, isAmbiguous)}`;

@@ -40,6 +40,7 @@ export async function hoverInProject(
 ): Promise<ProjectHover | undefined> {
   const { view, variable } = locateVariable(views, cursor) ?? {};
   if (view === undefined || variable === undefined) return undefined;
+  if (variable.definition?.kind === 'loop_var') return undefined;
   const all = views.flatMap(({ opened }) => opened ?? []);
   // A script that a search has come across is seldom meant, if there are other inventories.
   const meant = all.filter(({ environment }) => environment.isOnlyDynamic !== true);

@@ -67,73 +67,103 @@ export function findPlaces(
   at?: VariableAt | number,
 ): Places {
   const { inventory, resolved } = opened;
-  const project = opened.project();
   const [variable, offset] = typeof at === 'number' ? [undefined, at] : [at, at?.start];
-  const plays = openPlays(project, inventory, resolved);
   const playbookDir = findPlaybookDir(opened, source);
   const shown = inventory.files.keep(
     inventory,
     `shown ${playbookDir ?? ''}`,
     () => viewAsPlay(inventory, resolved, { playbookDir }).value,
   );
-  const hostsByStep = new Map<Step | undefined, ResolvedHost[]>();
-  let reach: Places['reach'] = 'whole';
-  const add = (
-    among: readonly Play[],
-    hosts: readonly ResolvedHost[],
-    listSteps: StepLister,
-  ): void => {
-    for (const play of among)
-      for (const host of hosts.filter((own) => plays.appliesTo(play, own.host.name) !== 'no'))
-        for (const step of listSteps(plays.runOf(host.host.name), play))
-          if (hostsByStep.size < maxSteps || hostsByStep.has(step))
-            memo(hostsByStep, step, () => []).push(host);
-          else reach = 'cut short';
+  const places: Collected = {
+    plays: openPlays(opened.project(), inventory, resolved),
+    shown,
+    hostsByStep: new Map(),
+    reach: 'whole',
   };
-  if (variable?.isFromHostvars === true) hostsByStep.set(undefined, [...shown.hosts]);
-  else if (
-    inVarsFolder.test(source.path) ||
-    inventory.sourceFiles.some(({ path }) => path === source.path) ||
-    (variable?.definition?.kind === 'file' && isLinkedAsVars(opened, source))
-  ) {
-    const owners = listOwners(shown, source, variable, project);
-    if (owners.length > 0) hostsByStep.set(undefined, [...owners]);
-    // Any host may join a group while a play runs.
-    const mayJoin = owners.length === 0 && listCreated(project).length > 0;
-    if (variable && (variable.definition || mayJoin))
-      add(project.plays, mayJoin ? shown.hosts : owners, readerLister(source, variable));
-  }
-  if (hostsByStep.size === 0) {
-    const use = findUse(project, source.path);
-    const own = listPlaysAt(use, source, offset);
-    const isLasting = /^(?:set_fact|register|add_host|include_vars)$/.test(
-      variable?.definition?.kind ?? '',
+  if (variable?.hostvars !== undefined) {
+    const named = shown.hosts.filter(({ host }) =>
+      [host.name, true].includes(variable.hostvars ?? true),
     );
-    if (variable) add(isLasting ? project.plays : own, shown.hosts, readerLister(source, variable));
-    const listStarts = startLister(use);
-    // What a task sets is there only after it.
-    const listBoth: StepLister = (run, play) => [
-      ...listStarts(run, play),
-      endOfPlay(project, play),
-    ];
-    const isLate =
-      isLasting || (variable?.definition && /[/\\]vars[/\\](?!main\b)/.test(source.path));
-    if (hostsByStep.size === 0) add(own, shown.hosts, isLate === true ? listBoth : listStarts);
-    if (
-      hostsByStep.size === 0 &&
-      variable?.definition === undefined &&
-      use?.kind !== 'playbook' &&
-      !inVarsFolder.test(source.path)
-    ) {
-      // Plays name a role of this name, but Ansible's settings for finding it are not in the project.
-      const named = shown.hosts.filter(({ host }) =>
-        own.some((play) => plays.appliesTo(play, host.name) !== 'no'),
-      );
-      hostsByStep.set(undefined, own.length > 0 ? named : [...shown.hosts]);
-      reach = 'none';
-    }
+    if (named.length > 0) places.hostsByStep.set(undefined, named);
+    return places;
   }
-  return { plays, shown, hostsByStep, reach };
+  if (isOfInventory(opened, source, variable)) addOwners(places, source, variable);
+  if (places.hostsByStep.size === 0) addUsers(places, source, variable, offset);
+  return places;
+}
+
+interface Collected extends Places {
+  readonly hostsByStep: Map<Step | undefined, ResolvedHost[]>;
+  reach: Places['reach'];
+}
+
+function addSteps(
+  places: Collected,
+  among: readonly Play[],
+  listSteps: StepLister,
+  hosts = places.shown.hosts,
+): void {
+  const { plays, hostsByStep } = places;
+  for (const play of among)
+    for (const host of hosts.filter((own) => plays.appliesTo(play, own.host.name) !== 'no'))
+      for (const step of listSteps(plays.runOf(host.host.name), play))
+        if (hostsByStep.size < maxSteps || hostsByStep.has(step))
+          memo(hostsByStep, step, () => []).push(host);
+        else places.reach = 'cut short';
+}
+
+function isOfInventory(opened: OpenEnvironment, source: Source, variable?: VariableAt): boolean {
+  return (
+    inVarsFolder.test(source.path) ||
+    opened.inventory.sourceFiles.some(({ path }) => path === source.path) ||
+    (variable?.definition?.kind === 'file' && isLinkedAsVars(opened, source))
+  );
+}
+
+function addOwners(places: Collected, source: Source, variable: VariableAt | undefined): void {
+  const { project } = places.plays;
+  const owners = listOwners(places.shown, source, variable, project);
+  if (owners.length > 0) places.hostsByStep.set(undefined, [...owners]);
+  // Any host may join a group while a play runs.
+  const mayJoin = owners.length === 0 && listCreated(project).length > 0;
+  if (variable && (variable.definition || mayJoin))
+    addSteps(places, project.plays, readerLister(source, variable), mayJoin ? undefined : owners);
+}
+
+function addUsers(
+  places: Collected,
+  source: Source,
+  variable: VariableAt | undefined,
+  offset: number | undefined,
+): void {
+  const { plays, shown, hostsByStep } = places;
+  const { project } = plays;
+  const use = findUse(project, source.path);
+  const own = listPlaysAt(use, source, offset);
+  const kind = variable?.definition?.kind;
+  const isLasting = /^(?:set_fact|register|add_host|include_vars)$/.test(kind ?? '');
+  if (variable) addSteps(places, isLasting ? project.plays : own, readerLister(source, variable));
+  const isEmpty = (): boolean => hostsByStep.size === 0;
+  const listStarts = startLister(use);
+  // What a task sets or loads is there only after it.
+  const isLate = isLasting || (kind !== undefined && /[/\\]vars[/\\](?!main\b)/.test(source.path));
+  if (isEmpty())
+    addSteps(places, own, (run, play) => [
+      ...listStarts(run, play),
+      ...(isLate ? [endOfPlay(project, play)] : []),
+    ]);
+  if (
+    !isEmpty() ||
+    kind !== undefined ||
+    use?.kind === 'playbook' ||
+    inVarsFolder.test(source.path)
+  )
+    return;
+  // Plays may name a role of this name, while Ansible's settings for finding it are not in the project.
+  const isNamed = ({ host }: ResolvedHost): boolean =>
+    own.length === 0 || own.some((play) => plays.appliesTo(play, host.name) !== 'no');
+  hostsByStep.set(undefined, shown.hosts.filter(isNamed));
+  places.reach = 'none';
 }
 
 /** Whether a link in `group_vars` or `host_vars` leads to the file. */

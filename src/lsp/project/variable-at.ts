@@ -18,8 +18,8 @@ export interface VariableAt {
   readonly start: number;
   /** Set if the variable is set here. */
   readonly definition?: Definition;
-  /** True if it is read from `hostvars`, which lacks the variables of plays. */
-  readonly isFromHostvars?: boolean;
+  /** Set if it is read from `hostvars`, which lacks the variables of plays: the host, or true if that is computed. */
+  readonly hostvars?: string | true | undefined;
 }
 
 export interface Cursor {
@@ -55,7 +55,7 @@ export function wordAt(source: Source, offset: number, letter = /\w/): Span {
 /** The words of a path such as `db['main'].port` that ends at `end`, each with its start. */
 function listChain(text: string, end: number): readonly (readonly [string, number])[] {
   const from = Math.max(0, end - maxLength);
-  const chain = /(?<!\w)\w+(?:\.\w+|\[\\?["']\w+\\?["']\])*(?:\[\\?["']\w+)?$/.exec(
+  const chain = /(?<!\w)\w+(?:\.\w+|\[\d+\]|\[\\?["']\w+\\?["']\])*(?:\[\\?["']\w+)?$/.exec(
     text.slice(from, end),
   );
   const start = from + (chain?.index ?? 0);
@@ -90,7 +90,9 @@ function findRead(span: Span, root: Node | undefined): VariableAt | undefined {
     const use = reads.find(name).find((own) => own.span.start <= start && start < own.span.end);
     if (use?.how !== 'name' && use?.how !== 'hostvars') continue;
     const keys = [name, ...chain.slice(index + 1).map(([key]) => key)] as const;
-    return { keys, span, start, isFromHostvars: use.how === 'hostvars' };
+    const before = source.text.slice(Math.max(0, start - maxLength), start);
+    const host = /\bhostvars\[["']([^"']+)["']\](?:\.|\[["'])$/.exec(before)?.[1];
+    return { keys, span, start, hostvars: use.how === 'hostvars' ? (host ?? true) : undefined };
   }
   return undefined;
 }

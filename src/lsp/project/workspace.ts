@@ -2,8 +2,9 @@
  * The Ansible projects in the editor's folders, with its unsaved texts: one analysis, which changes with
  * each edit, and their environments. The server has one for its answers, and `lint` has another.
  */
-import { basename, delimiter, resolve } from 'node:path';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { openAnalysis, type Analysis } from '../../ansible/analysis/analysis.js';
+import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { overlay, type System } from '../../base/platform/system.js';
@@ -136,7 +137,7 @@ async function listEnvironments(
   const { files } = analysis;
   const { cwd } = files.system;
   const lists = await Promise.all(
-    (folders.length > 0 ? folders : [cwd]).map((folder) => analysis.listEnvironments(folder)),
+    (folders.length > 0 ? folders : [cwd]).map((folder) => listAround(analysis, folder)),
   );
   const all = lists.flat();
   const source = inventory === undefined ? undefined : files.read(inventory);
@@ -151,4 +152,12 @@ async function listEnvironments(
   }
   const byName = new Map(all.map((own) => [describeEnvironment(cwd, own), own]));
   return [...byName].map(([name, environment]) => ({ ...environment, name }));
+}
+
+/** An editor may have opened only a part of a project, such as one role. */
+async function listAround(analysis: Analysis, folder: string): Promise<readonly Environment[]> {
+  const own = await analysis.listEnvironments(folder);
+  const config =
+    own.length > 0 ? undefined : findNearestConfig(analysis.files.system, join(folder, 'any'));
+  return config === undefined ? own : await analysis.listEnvironments(dirname(config));
 }

@@ -193,6 +193,42 @@ describe('a hover in a project', () => {
     expect(hover).to.include('It may be set in what could not be read: `host_vars/web1.yml`.');
   });
 
+  it('does not state a value that a loop or `register` replaces', async () => {
+    const text = `- debug: {msg: "{{ workers }}"}
+  loop: [1]
+  loop_control: {loop_var: workers}
+  register: url
+- debug: {var: url}
+`;
+    const editor = await start({ ...shop, [tasks]: text });
+    for (const place of ['{{ w|>orkers', 'var: u|>rl'])
+      expect(await editor.hover(tasks, place))
+        .to.include(`decided by a run ${all}\n- may be set in \`${tasks}:`)
+        .and.include('- otherwise set in');
+  });
+
+  it('follows an index, and the name of a host in `hostvars`', async () => {
+    const editor = await start({
+      ...shop,
+      [defaults]: 'sites: [{port: 1}]\n',
+      [template]: "{{ sites[0].port }} {{ hostvars['web3'].http_port }}",
+    });
+    expect(headsOf(await editor.hover(template, '].p|>ort'))).to.deep.equal([`\`1\` ${all}`]);
+    expect(headsOf(await editor.hover(template, '].h|>ttp'))).to.deep.equal([
+      '`9090` on 1 host: `web3`',
+    ]);
+  });
+
+  it('finds the project around a folder that is only a part of it', async () => {
+    const editor = new ProjectEditor(
+      createDisk({ ...shop, 'ansible.cfg': '[defaults]\ninventory = inventory.yaml\n' }),
+    );
+    await editor.request('initialize', { capabilities: {}, rootUri: editor.uri('roles/nginx') });
+    await editor.notify('initialized', {});
+    const hover = await editor.hover(template, '{{ |>http').finally(() => editor.shutDown());
+    expect(headsOf(hover)).to.deep.equal(headsOf(httpPort));
+  });
+
   it('fits on a screen for 10,000 hosts with a value each', async () => {
     const editor = await start({
       ...shop,

@@ -99,7 +99,9 @@ async function compareValues(
       const shown = valuesOf((await editor.hover(file, offset)) ?? '', host);
       const expected = blocks
         .filter(({ reads }) => reads.includes(place))
-        .map(({ value }) => value);
+        .map(({ value, possible: [first] }) =>
+          /^(?:loop_var|register)$/.test(first?.kind ?? '') ? undefined : value,
+        );
       expect(shown, `${name} of ${host} at ${place}`).to.have.members([...new Set(expected)]);
       count++;
     }

@@ -79,6 +79,19 @@ describe('the editor in an unconverted project', function () {
         .and.not.include('saved');
     });
 
+  it('keeps the lines of the inventory after an edit of another file', async () => {
+    const editor = await start(
+      watchedDisk({ ...withMistake, hosts: `${ini}db_password=hunter1\n` }),
+    );
+    const before = await editor.hover('hosts', 'p|>ool=5');
+    expect(before).to.include('to `7` in `hosts:4`');
+    await editor.finding(mistake);
+    await editor.type('group_vars/db.yml', 'a: 1\n');
+    expect(await editor.hover('hosts', 'p|>ool=5')).to.equal(before);
+    await editor.finding(mistake, false);
+    expect(editor.findings()).to.include('hosts:8 lint/plain-secret');
+  });
+
   it('starts no program after a role or a variables file was edited or saved', async () => {
     const disk = watchedDisk(withMistake);
     const editor = await start(disk);
