@@ -17,7 +17,8 @@ jobs:
     container:
       image: node:${{ matrix.node }}-bookworm
       options: --init
-    timeout-minutes: 45
+    # Above the limit of .ci/run, so that a run that hangs still prints its summary.
+    timeout-minutes: 75
     strategy:
       fail-fast: false
       matrix:

@@ -83,6 +83,13 @@ export function App({
   );
 }
 
+type Link = readonly [
+  view: ViewName,
+  title: string,
+  count: number | undefined,
+  detailViews: readonly ViewName[],
+];
+
 function Navigation({
   model: { data, paths },
   view,
@@ -91,16 +98,19 @@ function Navigation({
   readonly view: ViewName;
 }): JSX.Element {
   const owned = data.services.reduce((sum, service) => sum + service.claims.length, 0);
-  const links: readonly (readonly [ViewName, string, number | undefined, readonly ViewName[]])[] = [
-    ['overview', 'Overview', undefined, []],
-    ['hosts', 'Hosts', data.hosts.length, ['host', 'kind']],
-    ['tags', data.isUnconverted ? 'Groups' : 'Tags', data.tags.length, ['tag']],
-    ['variables', 'Variables', paths().variables.length, ['variable']],
+  const typedLinks: readonly Link[] = [
     ['services', 'Services', data.services.length, ['service']],
     ['matrix', 'Services × hosts', undefined, []],
     ['owners', 'Ownership', owned, []],
     ['exchange', 'Upstreams & exports', data.upstreams.length + data.exports.length, []],
-    ['problems', 'Problems', data.errors + data.warnings, []],
+  ];
+  const links: readonly Link[] = [
+    ['overview', 'Overview', undefined, []],
+    ['hosts', 'Hosts', data.hosts.length, ['host', 'kind']],
+    ['tags', data.isUnconverted ? 'Groups' : 'Tags', data.tags.length, ['tag']],
+    ['variables', 'Variables', paths().variables.length, ['variable']],
+    ...(data.isUnconverted ? [] : typedLinks),
+    ['problems', 'Problems', data.errors + data.warnings + (data.hints ?? 0), []],
   ];
   return (
     <nav aria-label="Views">

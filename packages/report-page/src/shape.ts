@@ -64,7 +64,9 @@ export interface PageData {
   readonly state: PageState | null;
   readonly errors: number;
   readonly warnings: number;
-  /** The first diagnostics, errors before warnings. */
+  /** Present only if the diagnostics are the findings of `lint`, whose errors leave the inventory valid. */
+  readonly hints?: number;
+  /** The first diagnostics, the most severe first. */
   readonly diagnostics: readonly PageDiagnostic[];
 }
 
@@ -213,7 +215,7 @@ export interface PageExport extends PageValue {
 }
 
 export interface PageDiagnostic {
-  readonly severity: 'error' | 'warning';
+  readonly severity: 'error' | 'warning' | 'hint';
   readonly code: string;
   readonly message: string;
   readonly help?: string;

@@ -15,12 +15,14 @@ export function Overview({ model }: ViewProps): JSX.Element {
   return (
     <>
       <h1 tabIndex={-1}>{data.name}</h1>
-      <Health model={model} />
+      {data.hints === undefined ? <Health model={model} /> : <Findings model={model} />}
       <ul class="tiles" aria-label="Contents">
         <Tile link={linkTo('hosts')} count={data.hosts.length} noun="host" />
         <Tile link={linkTo('tags')} count={data.tags.length} noun={model.say('tag')} />
         <Tile link={linkTo('variables')} count={model.paths().variables.length} noun="variable" />
-        <Tile link={linkTo('services')} count={data.services.length} noun="service" />
+        {!data.isUnconverted && (
+          <Tile link={linkTo('services')} count={data.services.length} noun="service" />
+        )}
         {data.upstreams.length > 0 && (
           <Tile link={linkTo('exchange')} count={data.upstreams.length} noun="upstream" />
         )}
@@ -83,6 +85,20 @@ function Health({ model: { data } }: Pick<ViewProps, 'model'>): JSX.Element {
   return (
     <p class="health good">
       <strong>Valid</strong>, without errors or warnings.
+    </p>
+  );
+}
+
+function Findings({ model: { data } }: Pick<ViewProps, 'model'>): JSX.Element {
+  const counts = { error: data.errors, warning: data.warnings, hint: data.hints ?? 0 };
+  const found = Object.entries(counts)
+    .filter(([, count]) => count > 0)
+    .map(([severity, count]) => counted(count, severity));
+  const health = data.warnings > 0 ? 'fair' : 'good';
+  return (
+    <p class={`health ${data.errors > 0 ? 'bad' : health}`}>
+      Ansible can read this inventory, and <code>lint</code> reports{' '}
+      {found.length === 0 ? 'no findings' : <a href={linkTo('problems')}>{found.join(', ')}</a>}.
     </p>
   );
 }

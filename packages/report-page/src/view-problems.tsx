@@ -7,9 +7,11 @@ import type { Model } from './model.js';
 import { Prose } from './parts.js';
 import type { ViewProps } from './view.js';
 
+const badges = { error: 'badge bad', warning: 'badge fair', hint: 'badge' } as const;
+
 export function Problems({ model, route }: ViewProps): JSX.Element {
   const { data } = model;
-  const rest = data.errors + data.warnings - data.diagnostics.length;
+  const rest = data.errors + data.warnings + (data.hints ?? 0) - data.diagnostics.length;
   return (
     <>
       <h1 tabIndex={-1}>Problems</h1>
@@ -39,7 +41,10 @@ export function Problems({ model, route }: ViewProps): JSX.Element {
         )}
       </Filter>
       {rest > 0 && (
-        <p class="note">… and {rest.toLocaleString('en')} more. Run validate to see them all.</p>
+        <p class="note">
+          … and {rest.toLocaleString('en')} more. Run{' '}
+          {data.hints === undefined ? 'validate' : 'lint'} to see them all.
+        </p>
       )}
     </>
   );
@@ -58,8 +63,7 @@ function Problem({
   return (
     <article class={`problem ${severity}`} data-row tabIndex={tabIndex}>
       <p>
-        <span class={severity === 'error' ? 'badge bad' : 'badge fair'}>{severity}</span>{' '}
-        <Prose text={message} />
+        <span class={badges[severity]}>{severity}</span> <Prose text={message} />
       </p>
       <p class="facts">
         <span class="place">{model.location(location)}</span> <span class="code">{code}</span>

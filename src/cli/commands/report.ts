@@ -33,19 +33,16 @@ import { chooseInventories } from '../several/choose-inventories.js';
 import type { Targets } from '../../tools/discover/targets.js';
 import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import { combineReports } from '../terminal/check-result.js';
-import { originOf, type FileOrigin } from '../files/derived-file.js';
+import { originOf, withQuotedFiles, type FileOrigin } from '../files/derived-file.js';
 import { counted } from '../../base/text/counted.js';
-import {
-  withInventoryPath,
-  withResolvedInventory,
-  listUnmerged,
-  type OpenResolution,
-  openResolution,
-} from '../inventory/with-inventory.js';
+import { listUnmerged, openResolution } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
-import { addValidation } from '../inventory/add-validation.js';
+import {
+  withCheckedInventory,
+  type CheckedResolution,
+} from '../inventory/with-checked-inventory.js';
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 
 export const reportCommand = defineCommand({
@@ -124,11 +121,11 @@ async function runReport(
   if (output === undefined)
     throw new Misuse('report requires -o FILE; use -o - for standard output');
   if (output === '') throw new Misuse('expected a name, got an empty string');
-  const write = async (validated: OpenResolution): Promise<CommandResult> => {
+  const write = async (validated: CheckedResolution): Promise<CommandResult> => {
     const availability = output === '-' ? 'free' : checkOutputPath(system, output, force);
     if (typeof availability !== 'string') return failure(system, [availability], request.colour);
     const resolution = await withFiles(system, validated, play);
-    const { diagnostics, inventory, resolved } = resolution;
+    const { diagnostics, findings = [], inventory, resolved } = resolution;
     const unknown = diagnostics.filter(
       (diagnostic) => diagnostic.code === 'resolve/unknown-selection',
     );
@@ -141,7 +138,7 @@ async function runReport(
     if (output === '-') return { exitCode, stdout: page, stderr };
     const failed = await writeText(system, output, page, {
       force: availability === 'replaceable',
-      origin: originOf(inventory, resolved.hosts),
+      origin: withQuotedFiles(originOf(inventory, resolved.hosts), findings),
     });
     if (failed !== undefined) return failure(system, [failed], request.colour);
     return {
@@ -150,13 +147,7 @@ async function runReport(
       stderr,
     };
   };
-  return (request.unconverted ?? request.mixed) === undefined
-    ? await withInventoryPath(system, request, async (path) =>
-        write(openResolution(system, await validateApplied(system, path, request))),
-      )
-    : await withResolvedInventory(system, request, request, async (resolution) =>
-        write(await addValidation(system, resolution, request)),
-      );
+  return await withCheckedInventory(system, request, play, write);
 }
 
 /** Writes nothing if an inventory is missing, or if a file that is not a report is in the way. */
@@ -243,9 +234,9 @@ async function writePages(
 /** Adds the values of `group_vars` and `host_vars`, and the warnings about them. */
 async function withFiles(
   system: System,
-  validated: OpenResolution,
+  validated: CheckedResolution,
   play: PlayOptions,
-): Promise<OpenResolution> {
+): Promise<CheckedResolution> {
   const { value: resolved, diagnostics: unread } = await viewAsPlayDecrypted(
     validated.inventory,
     validated.resolved,
@@ -255,12 +246,13 @@ async function withFiles(
   const { diagnostics } = loaded
     ? withFileWarnings(system, { ...validated, loaded }, play.playbookDir)
     : validated;
-  return { ...validated, resolved, diagnostics: [...diagnostics, ...unread] };
+  const findings = validated.findings && [...validated.findings, ...unread];
+  return { ...validated, resolved, findings, diagnostics: [...diagnostics, ...unread] };
 }
 
 async function reportedOf(
   system: System,
-  { diagnostics, inventory, resolved }: OpenResolution,
+  { diagnostics, findings, inventory, resolved }: CheckedResolution,
 ): Promise<ReportInput> {
   const { loaded } = inventory;
   return {
@@ -272,7 +264,8 @@ async function reportedOf(
     originsAt: findOrigins(inventory),
     exports: loaded?.exports ?? [],
     ownState: loaded && (await readOwnState(system, loaded)),
-    diagnostics,
+    diagnostics: findings ?? diagnostics,
+    isLinted: findings !== undefined,
     nameOf: (path) => displayName(system.cwd, path),
   };
 }
@@ -317,7 +310,8 @@ async function readApplied(
   return { read, isOutdated };
 }
 
-function summary({ resolved, diagnostics }: OpenResolution): string {
+function summary({ resolved, diagnostics: own, findings }: CheckedResolution): string {
+  const diagnostics = findings?.filter(({ severity }) => severity !== 'hint') ?? own;
   const { tags, services } = resolved.inventory;
   const members = resolved.ordinaryGroups
     ? counted(tags.size, 'group')

@@ -3,6 +3,7 @@
  * its sources. As with any new file, access is also limited by the folder and the user's umask.
  */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
@@ -48,6 +49,15 @@ export function originOf(
   return {
     files: [...new Set([ownPaths, upstreamPaths, statePaths, recordPaths, varsPaths].flat())],
   };
+}
+
+/** Adds the files from which excerpts of `diagnostics` are taken. */
+export function withQuotedFiles(
+  origin: FileOrigin,
+  diagnostics: readonly Diagnostic[],
+): FileOrigin {
+  const quoted = diagnostics.map(({ span }) => span.source.path);
+  return { ...origin, files: [...new Set([...origin.files, ...quoted])] };
 }
 
 const groupBits = 0o070;

@@ -31,21 +31,28 @@ interface Settings extends PlaybookChoice {
 export function lintEnvironment(member: Member, opened: Opened, settings: Settings): LintReport {
   const skipped = skipWithoutAnsible(member, opened);
   if (skipped !== undefined) return { ...skipped, describe: () => skipped.lines };
-  const { inventory, resolved, diagnostics: read } = resolveUnconverted(opened);
-  const { files, isSound } = inventory;
-  const lint = (): readonly Diagnostic[] => {
-    const project = openLintedProject(files, member.environment.sources, settings);
-    return lintUnconverted(inventory, resolved, project, read);
-  };
-  const findings = sortDiagnostics(inventory, isSound ? lint() : read);
+  const { value: inventory } = opened;
+  const findings = listFindings(opened, member.environment.sources, settings);
   return {
     file: member.name,
     diagnostics: weighFindings(member, inventory, findings, settings.strict),
     describe: (left) => [
-      `${member.name}: ${summarize(isSound, left)}${explainAdvisory(member, left)}`,
+      `${member.name}: ${summarize(inventory.isSound, left)}${explainAdvisory(member, left)}`,
     ],
     varsFiles: [...inventory.varsFiles.keys()],
   };
+}
+
+/** The findings about all hosts of `sources`, with the diagnostics of reading them. */
+export function listFindings(
+  opened: Opened,
+  sources: readonly string[],
+  choice: PlaybookChoice,
+): readonly Diagnostic[] {
+  const { inventory, resolved, diagnostics: read } = resolveUnconverted(opened);
+  if (!inventory.isSound) return sortDiagnostics(inventory, read);
+  const project = openLintedProject(inventory.files, sources, choice);
+  return sortDiagnostics(inventory, lintUnconverted(inventory, resolved, project, read));
 }
 
 /**

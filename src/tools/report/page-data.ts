@@ -3,7 +3,7 @@
  * resolved, and the diagnostics. Output: plain JSON without secrets, which does not depend on machine or time.
  */
 import { isAbsolute } from 'node:path';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { excerptOf } from '../../base/diagnostics/excerpt.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
@@ -36,6 +36,8 @@ export interface ReportInput {
   readonly exports: readonly OwnExport[];
   readonly ownState: AppliedState | undefined;
   readonly diagnostics: readonly Diagnostic[];
+  /** Whether `diagnostics` are the findings of `lint`. The page then lists hints too. */
+  readonly isLinted?: boolean;
   /** The displayed name of a file. */
   readonly nameOf: (path: string) => string;
 }
@@ -54,6 +56,7 @@ export function pageData({
   exports,
   ownState,
   diagnostics,
+  isLinted = false,
   nameOf,
 }: ReportInput): PageData {
   const ledger = openLedger((span) =>
@@ -64,14 +67,12 @@ export function pageData({
   const groupVars = collectGroupVars(resolved);
   const context = { ledger, documents, nameOf, groupVars };
   const { kinds, hosts } = pageHosts(resolved, ledger, numbers);
-  const safeDiagnostics = redactForPage(diagnostics, documents);
-  const errors = safeDiagnostics.filter((diagnostic) => diagnostic.severity === 'error');
-  const warnings = safeDiagnostics.filter((diagnostic) => diagnostic.severity === 'warning');
+  const isValid = isLinted || !hasErrors(diagnostics);
   const sources = [...inventory.secretSources.values()].sort((a, b) => byCodePoint(a.name, b.name));
   const rest = {
     kinds,
     hosts,
-    carriers: errors.length === 0 ? pageCarriers(resolved) : [],
+    carriers: isValid ? pageCarriers(resolved) : [],
     tags: pageTags(inventory, numbers, context),
     services: pageServices(inventory, numbers, context),
     ...(resolved.ordinaryGroups && { isUnconverted: true }),
@@ -88,11 +89,7 @@ export function pageData({
       ownState === undefined
         ? null
         : withAge(pageState(ownState.read, nameOf), ownState.isOutdated),
-    errors: errors.length,
-    warnings: warnings.length,
-    diagnostics: [...errors, ...warnings]
-      .slice(0, maxDiagnostics)
-      .map((diagnostic) => pageDiagnostic(diagnostic, ledger)),
+    ...pageProblems(redactForPage(diagnostics, documents), isLinted, ledger),
   };
   return { tool, redacted, name: escapeControls(name), ...ledger.tables, ...rest };
 }
@@ -111,12 +108,30 @@ function withAge(
   return state.kind === 'present' && isOutdated ? { ...state, isOutdated } : state;
 }
 
+function pageProblems(
+  diagnostics: readonly Diagnostic[],
+  isLinted: boolean,
+  ledger: Ledger,
+): Pick<PageData, 'errors' | 'warnings' | 'hints' | 'diagnostics'> {
+  const errors = diagnostics.filter(({ severity }) => severity === 'error');
+  const warnings = diagnostics.filter(({ severity }) => severity === 'warning');
+  const hints = isLinted ? diagnostics.filter(({ severity }) => severity === 'hint') : [];
+  return {
+    errors: errors.length,
+    warnings: warnings.length,
+    ...(isLinted && { hints: hints.length }),
+    diagnostics: [...errors, ...warnings, ...hints]
+      .slice(0, maxDiagnostics)
+      .map((diagnostic) => pageDiagnostic(diagnostic, ledger)),
+  };
+}
+
 function pageDiagnostic(
   { severity, code, message, help, span, related }: Diagnostic,
   ledger: Ledger,
 ): PageDiagnostic {
   return {
-    severity: severity === 'error' ? severity : 'warning',
+    severity,
     code,
     message: escapeControls(message),
     ...(help === undefined ? {} : { help: escapeControls(help) }),

@@ -1,0 +1,53 @@
+/**
+ * The preamble of `report`: an inventory with all that is known to be wrong with it. That is what
+ * `validate` says about a typed inventory, and what `lint` says about one in Ansible's own formats.
+ */
+import type { PlayOptions } from '../../ansible/layers/play-view.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import type { Selection } from '../../inventory/resolve/select.js';
+import { validateApplied } from '../../pipeline.js';
+import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
+import type { CommandRequest } from '../arguments/context.js';
+import { listFindings } from '../lint/lint-environment.js';
+import type { CommandResult } from '../terminal/output.js';
+import { addValidation } from './add-validation.js';
+import {
+  openResolution,
+  resolveUnconverted,
+  withInventoryPath,
+  withOpenInventory,
+  withResolvedInventory,
+  type OpenResolution,
+} from './with-inventory.js';
+
+export interface CheckedResolution extends OpenResolution {
+  /**
+   * What `lint` reports, if it has run. These are kept apart from `diagnostics`, because even one
+   * with the level `error` leaves the inventory valid.
+   */
+  readonly findings?: readonly Diagnostic[] | undefined;
+}
+
+export async function withCheckedInventory(
+  system: System,
+  request: CommandRequest & Selection,
+  { playbookDir }: PlayOptions,
+  run: (resolution: CheckedResolution) => Promise<CommandResult>,
+): Promise<CommandResult> {
+  const { unconverted, mixed } = request;
+  if (unconverted !== undefined)
+    return await withOpenInventory(system, request, (opened) => {
+      const resolution = resolveUnconverted(opened, request);
+      if (!resolution.valid) return run(resolution);
+      const findings = listFindings(opened, unconverted.sources, { playbooks: [], playbookDir });
+      return run({ ...resolution, findings: mostSeriousFirst(findings) });
+    });
+  if (mixed !== undefined)
+    return await withResolvedInventory(system, request, request, async (resolution) =>
+      run(await addValidation(system, resolution, request)),
+    );
+  return await withInventoryPath(system, request, async (path) =>
+    run(openResolution(system, await validateApplied(system, path, request))),
+  );
+}
