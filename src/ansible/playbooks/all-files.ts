@@ -1,6 +1,8 @@
 /** All roles and files of a project, for questions about the whole of it. This reads every file. */
 import { join } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { isReport } from '../../base/text/report-mark.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import { varsKinds } from '../vars-files/vars-folder.js';
 import { mapsOf } from './fields.js';
@@ -53,6 +55,13 @@ export function mayHaveText(path: string): boolean {
   return !binary.test(path);
 }
 
+/** A report names every file and variable, so all of them would seem to be in use. */
+function isOwnReport({ files }: Project, path: string): boolean {
+  if (!path.endsWith('.html') || !files.admits(path)) return false;
+  const read = files.system.readFile(path);
+  return 'bytes' in read && isReport(decodeLeniently(read.bytes.subarray(0, 600)));
+}
+
 /** The files of the project, with its variables folders, and those of the installed roles that it uses. */
 export const listProjectFiles = oncePerObject((project: Project): readonly string[] => {
   const { files, root, inventoryFolders, plays } = project;
@@ -68,5 +77,7 @@ export const listProjectFiles = oncePerObject((project: Project): readonly strin
     .filter((folder) => files.admits(folder))
     .flatMap((folder) => files.listFiles(folder));
   const inRoles = listRoles(project).installed.flatMap(({ path }) => files.listFiles(path));
-  return [...new Set([...walked, ...inVarsFolders, ...inRoles])].filter(mayHaveText);
+  return [...new Set([...walked, ...inVarsFolders, ...inRoles])].filter(
+    (path) => mayHaveText(path) && !isOwnReport(project, path),
+  );
 });

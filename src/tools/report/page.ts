@@ -5,13 +5,11 @@
  * Loads late: only `report` needs it.
  */
 import type { IndexData, PageData } from '@inventory-script/report-page/shape';
+import { isReport, reportMark } from '../../base/text/report-mark.js';
 import { pageData, type ReportInput } from './page-data.js';
 import { script, style } from './page.generated.js';
 
 export type { ReportInput } from './page-data.js';
-
-/** The mark near the start of a page that identifies it as a report. */
-const mark = '<meta name="generator" content="inventory-script report">';
 
 /** Renders the page. `digestOf` returns the SHA-256 digest of a string in base64. */
 export function renderPage(reported: ReportInput, digestOf: (text: string) => string): string {
@@ -57,7 +55,7 @@ function htmlOf(
 <html lang="en">
 <head>
 <meta charset="utf-8">
-${mark}
+${reportMark}
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
@@ -74,11 +72,6 @@ ${mark}
 </body>
 </html>
 `;
-}
-
-/** Whether a file that starts with this text is a report, which may be overwritten. */
-export function isReport(start: string): boolean {
-  return start.startsWith('<!doctype html>') && start.slice(0, 500).includes(mark);
 }
 
 /**

@@ -61,6 +61,13 @@ describe('the report of an unconverted project', function () {
     });
   });
 
+  it('does not make `lint` take the files that it names for used', async () => {
+    const { run } = openProject(flawed);
+    const before = await run('lint');
+    await run('report -o page.html');
+    expect(await run('lint')).to.deep.equal(before);
+  });
+
   it('has no secret in the lines that it quotes', async () => {
     const { run } = openProject({
       'group_vars/wbe.yml': 'db_password: hunter2-unused\n',
