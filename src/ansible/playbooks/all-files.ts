@@ -58,6 +58,7 @@ export function mayHaveText(path: string): boolean {
 /** A report names every file and variable, so all of them would seem to be in use. */
 function isOwnReport({ files }: Project, path: string): boolean {
   if (!path.endsWith('.html') || !files.admits(path)) return false;
+  if (files.system.kindOf(path) !== 'file') return false;
   const read = files.system.readFile(path);
   return 'bytes' in read && isReport(decodeLeniently(read.bytes.subarray(0, 600)));
 }
