@@ -155,8 +155,11 @@ function tableOf(name, { commands, help, surroundings }) {
     throw new Error(
       `docs/commands.md describes the command ${name}, which src/cli/commands.ts does not define`,
     );
-  if (name === 'all')
-    return `${table('common flags', help.commonFlagEntries(command))}\n${table(
+  if (name === 'all') {
+    const vaultEntries = help
+      .ownFlagEntries(commands.find((each) => each.name === 'get'))
+      .filter(isVaultEntry);
+    return `${table('common flags', help.commonFlagEntries(command))}\n${table('vault flags', vaultEntries)}\n${table(
       'environment',
       surroundings.environment.map((variable) => ({
         term: variable.name,
@@ -166,9 +169,27 @@ function tableOf(name, { commands, help, surroundings }) {
       'exit code',
       surroundings.exitCodes.map((code) => ({ term: String(code.code), text: code.description })),
     )}`;
-  const entries = [...help.operandEntries(command), ...help.ownFlagEntries(command)];
+  }
+  const entries = [
+    ...help.operandEntries(command),
+    ...foldVaultEntries(help.ownFlagEntries(command)),
+  ];
   const examples = command.examples.join('\n');
   return `${sentence(command.summary)}\n\n\`\`\`\n${help.usageLines(command)[0]}\n${examples}\n\`\`\`\n${entries.length === 0 ? '' : `\n${table('', entries)}`}\n`;
+}
+
+function isVaultEntry({ term }) {
+  return /^ *--(?:vault-id|vault-password-file|ask-vault-pass)\b/.test(term);
+}
+
+/** Replaces the three flags for vault passwords with one row that refers to their table. */
+function foldVaultEntries(entries) {
+  const others = entries.filter((entry) => !isVaultEntry(entry));
+  if (entries.length - others.length < 3) return entries;
+  return [
+    ...others,
+    { term: 'VAULT FLAGS', text: 'see [the common flags](#common-flags-and-exit-codes)' },
+  ];
 }
 
 function table(title, entries) {

@@ -12,7 +12,7 @@ export const commonFlags = {
     short: 'i',
     value: 'FILE',
     description:
-      "the inventory: a file, or a folder that contains inventory.yaml; commands with --run-sources also read INI and YAML in Ansible's own formats",
+      "the inventory: a file or a folder; explain, get, hosts, graph, diff, lint, doctor and report also read Ansible's own INI and YAML",
     offers: 'files',
   },
   color: { kind: 'switch', description: 'colour messages even without a terminal' },
@@ -88,7 +88,7 @@ export const vaultFlags = {
   'vault-id': {
     kind: 'texts',
     value: 'LABEL@SOURCE',
-    description: 'a vault password for sensitive values: SOURCE is a file, a program, or `prompt`',
+    description: 'a vault password: SOURCE is a file, a program, or `prompt`',
   },
   'vault-password-file': {
     kind: 'texts',

@@ -12,7 +12,7 @@ import { temporaryFolder } from '../support/ansible.js';
 import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
 
 const next =
-  '\nnext:\n  ./inventory.yaml validate\n  ./inventory.yaml explain gena\n  ansible-inventory -i inventory.yaml --graph\n';
+  '\nnext:\n  ./inventory.yaml validate\n  ./inventory.yaml explain web1\n  ansible-inventory -i inventory.yaml --graph\n';
 const addSetting =
   'inventory-script: `ansible.cfg` already exists; add the line `any_unparsed_is_failed = true` to its section `[inventory]`\n';
 

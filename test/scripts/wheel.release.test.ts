@@ -118,7 +118,7 @@ describe('the wheel', function () {
   it('starts a project whose inventory runs as a script', () => {
     const steps =
       'inventory-script init; ./inventory.yaml validate; inventory-script doctor --strict';
-    const play = 'ansible gena -i inventory.yaml -m debug -a var=timezone';
+    const play = 'ansible web1 -i inventory.yaml -m debug -a var=timezone';
     expect(shell(`! command -v node; ${steps}; ${play}`, writeFolder({}), active())).to.include(
       'Europe/Berlin',
     );

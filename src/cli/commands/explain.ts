@@ -68,7 +68,7 @@ export const explainCommand = defineCommand({
     },
     PATH: {
       description:
-        'a variable of the host, or part of one: vmango.listen, a["key.with.dots"]; or tags, services, vars',
+        'a variable of the host, or part of one: nginx.listen, a["key.with.dots"]; or tags, services, vars',
       isOptional: true,
     },
   },
@@ -95,9 +95,9 @@ export const explainCommand = defineCommand({
     json: flags.json,
   },
   examples: [
-    'inventory-script explain gena vmango.listen',
+    'inventory-script explain web1 nginx.listen',
     'inventory-script explain web1 app_port --playbook site.yml',
-    'inventory-script explain vmango.listen --all',
+    'inventory-script explain nginx.listen --all',
     'inventory-script explain --group web',
     'inventory-script explain check/unknown-tag',
   ],

@@ -229,7 +229,7 @@ function nextSteps(system: System, folder: string): string {
   const steps = [
     ...enter,
     './inventory.yaml validate',
-    './inventory.yaml explain gena',
+    './inventory.yaml explain web1',
     'ansible-inventory -i inventory.yaml --graph',
   ];
   return `\nnext:\n${steps.map((step) => `  ${step}\n`).join('')}`;

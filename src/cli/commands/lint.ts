@@ -1,5 +1,5 @@
 /**
- * `lint`: reports unused, redundant and questionable configuration. The implementation is loaded late:
+ * `lint`: finds mistakes and unused configuration in a project. The implementation is loaded late:
  * `lint/run-lint.ts`.
  */
 import { resolve } from 'node:path';
@@ -19,13 +19,20 @@ import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 
 export const lintCommand = defineCommand({
   name: 'lint',
-  summary: 'report unused, redundant and questionable configuration in a valid inventory',
-  operands: { FILE: filesOperand },
+  summary:
+    'find mistakes and unused configuration in an inventory, its variables files, playbooks and roles',
+  operands: {
+    FILE: {
+      ...filesOperand,
+      description: "one or more inventories, typed or in Ansible's own formats: files or folders",
+    },
+  },
   flags: {
     ...targetFlags,
     fix: {
       kind: 'switch',
-      description: 'remove unused and redundant configuration, and write the files',
+      description:
+        'remove unused and redundant configuration from a typed inventory, and write its files',
     },
     'dry-run': {
       kind: 'switch',
@@ -49,6 +56,8 @@ export const lintCommand = defineCommand({
     format: formatFlag('text', 'json', 'sarif', 'github'),
   },
   examples: [
+    'inventory-script lint -i hosts.ini',
+    'inventory-script lint --recursive --strict',
     'inventory-script lint --fix --dry-run',
     'inventory-script lint --recursive --consumers .',
   ],

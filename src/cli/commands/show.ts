@@ -19,7 +19,7 @@ export const showCommand = defineCommand({
   summary: 'print the resolved hosts: merged variables, transports and services',
   operands: { FILE: operands.file },
   flags: { ...selection, watch: flags.watch, format: formatFlag('json', 'yaml', 'text') },
-  examples: ['inventory-script show --host gena --format yaml'],
+  examples: ['inventory-script show --host web1 --format yaml'],
   prints: printsByFormat({ json: 'json', yaml: 'verbatim' }),
   run: (context, options) =>
     watchedOrOnce(context.system, options.watch, (system) =>

@@ -7,7 +7,7 @@ export const starterInventory = `#!/usr/bin/env inventory-script
 # An inventory for Ansible: hosts, and the tags that give them variables and services.
 #
 #   ./inventory.yaml validate                    check the inventory
-#   ./inventory.yaml explain gena                show where each value comes from
+#   ./inventory.yaml explain web1                show where each value comes from
 #   ansible-inventory -i inventory.yaml --graph  show what Ansible sees
 #
 # If plays start slowly with thousands of hosts, run \`inventory-script init --plugin\`.
@@ -49,11 +49,11 @@ tags:
     description: the rack in the office
 
 hosts:
-  - name: gena
+  - name: web1
     tags: [home]
     transport: {type: local}    # this machine
 
-  - name: lanst
+  - name: db1
     tags: [office]
     transport: {type: ssh, host: 192.0.2.7, user: admin}
     vars:

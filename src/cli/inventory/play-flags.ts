@@ -34,11 +34,7 @@ export const evaluateFlag = {
 
 export const playFlags = {
   ...playbookFlag,
-  'vault-id': {
-    ...vaultFlags['vault-id'],
-    description:
-      'a vault password for group_vars and host_vars: SOURCE is a file, a program, or `prompt`',
-  },
+  'vault-id': vaultFlags['vault-id'],
   'vault-password-file': vaultFlags['vault-password-file'],
   'ask-vault-pass': vaultFlags['ask-vault-pass'],
 } as const satisfies Flags;

@@ -1,6 +1,6 @@
 /**
- * `lint`: reports unused, redundant and questionable configuration in a valid inventory, and the errors
- * of an invalid one. The output is like that of `validate`: diagnostics on standard error, one
+ * `lint`: reports the mistakes and the unused configuration of a project, or the errors of its
+ * inventory if that is invalid. The output is like that of `validate`: diagnostics on standard error, one
  * summary line on standard output. `--fix` also lists what was removed.
  * Loads late: only `lint` needs it.
  */

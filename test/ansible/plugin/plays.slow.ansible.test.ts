@@ -86,7 +86,7 @@ for (const ansible of versions)
         'program*': `#!/bin/sh\necho "$1 $2" >> calls\nexec '${tool}' "$@"\n`,
         'ansible.cfg':
           '[defaults]\ncollections_path = here\n[inventory]\ncache = true\n[inventory_script]\nexecutable = ./program\n',
-        'play.json': JSON.stringify([{ hosts: 'gena', gather_facts: false, tasks }]),
+        'play.json': JSON.stringify([{ hosts: 'web1', gather_facts: false, tasks }]),
       });
       expect((await runTool(['init', '--plugin'], cwd)).code).to.equal(0);
       const options = { cwd, env: { INVENTORY_SCRIPT_CACHE_DIR: join(cwd, 'cache') } };
