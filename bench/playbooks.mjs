@@ -33,7 +33,7 @@ export function measurePlaybooks({ work, tool, env }, rounds) {
       explain('log_level'),
       explain('role7_value1', ...(roleCount === 0 ? [] : ['--playbook', 'site.yml'])),
     ];
-    return measureInTurn(commands, Math.max(rounds, 7)).map(({ seconds }) => seconds);
+    return measureInTurn(commands, Math.max(rounds, 7)).map((run) => run.processorSeconds);
   };
   const empty = measureProject(0);
   const added = sizes.map((size) => measureProject(size).map((time, index) => time - empty[index]));
@@ -49,7 +49,7 @@ export function measurePlaybooks({ work, tool, env }, rounds) {
   });
   return `## Playbooks in \`explain\`
 
-The time that playbooks and roles add to \`explain HOST VARIABLE\`. All plays apply to the host, and each has ${rolesPerPlay} roles. The limits
+The processor time that playbooks and roles add to \`explain HOST VARIABLE\`. All plays apply to the host, and each has ${rolesPerPlay} roles. The limits
 are ${limit} times what a script needs to walk and read the files, and ten times as long for ten times the files.
 
 ${table(['project', 'walk and read', 'one role reads it', 'every role reads it', 'with `--playbook`'], rows)}`;
