@@ -223,7 +223,8 @@ describe('completion', () => {
   }
 
   for (const [fields, expected] of [
-    ['roles: [one, |>]', ['two']],
+    ['roles: [one, |>]', ['role', 'two', 'vars']],
+    ['roles: [{role: t|>}]', ['one', 'two']],
     ['pre_tasks: tasks/|>', ['a.yml']],
     ['configs: {a: {copy: {file: tasks/|>}}}', ['a.yml', 'b.txt']],
   ] as const)

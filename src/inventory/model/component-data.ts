@@ -6,6 +6,7 @@
 import { posix } from 'node:path';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Node } from '../../formats/yaml/node.js';
+import { collectFromNodes } from '../../formats/yaml/walk.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import type { Spanned } from '../../base/source/source.js';
 import { overridePath, unitFilePath } from './claims.js';
@@ -18,7 +19,7 @@ import type {
   SpecialFields,
   Template,
 } from './inventory.js';
-import { roleVarsData } from './role-vars.js';
+import { roleVars } from './role-vars.js';
 
 /** Plain data with ordered keys; an undefined field is absent. */
 export type Data =
@@ -50,6 +51,27 @@ export function componentData(components: Components): Readonly<Record<string, D
     role_vars: roleVarsData(components),
     roles: components.roles?.length ? namesOf(components.roles) : undefined,
   };
+}
+
+/** A variable is unknown as a whole if any part of it is. */
+export function roleVarsData(
+  components: Components,
+  convert: (value: Node, path: readonly string[]) => Node = (value) => value,
+): Data | undefined {
+  const all = [...roleVars(components)].map(([role, { entries }]): [string, Data] => [
+    role,
+    new Map(
+      entries.map(({ key, value }) => [
+        key,
+        { special: findUnknown(value) ?? convert(value, [role, key]) },
+      ]),
+    ),
+  ]);
+  return all.length === 0 ? undefined : new Map(all);
+}
+
+function findUnknown(value: Node): Node | undefined {
+  return collectFromNodes([value], (node) => (node.kind === 'unknown' ? node : undefined))[0];
 }
 
 function absolutePath(file: Spanned<string> | undefined): string | undefined {

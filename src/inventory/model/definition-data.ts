@@ -1,7 +1,9 @@
 /** The definition of a service as Ansible receives it: its components, and what only the role needs. */
-import { componentData, type Data } from './component-data.js';
+import { holdsTemplate, mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
+import type { Node } from '../../formats/yaml/node.js';
+import { mapParts } from '../../formats/yaml/walk.js';
+import { componentData, roleVarsData, type Data } from './component-data.js';
 import type { Components } from './inventory.js';
-import { literalRoleVars } from './role-vars.js';
 import { serviceFiles } from './service-files.js';
 
 /**
@@ -37,4 +39,25 @@ function needsNewerRole(components: Components): boolean {
     processes.some(({ shared, unit }) => shared ?? /\.(?:timer|socket)$/.test(unit?.value ?? '')) ||
     serviceFiles(components).some(({ config }) => config.copy ?? config.absent ?? config.validate)
   );
+}
+
+/**
+ * A definition must stay literal, because its templates may read what only the role defines.
+ * `role_templates` has the paths of the strings that the role is to evaluate.
+ */
+function literalRoleVars(
+  components: Components,
+): Readonly<Record<'role_templates' | 'role_vars', Data | undefined>> {
+  const templates: (readonly string[])[] = [];
+  const protect = (node: Node, path: readonly string[]): Node => {
+    const keyAt = (index: number): string =>
+      (node.kind === 'map' ? node.entries[index]?.key : undefined) ?? String(index);
+    if (node.kind !== 'string')
+      return mapParts(node, (part, index) => protect(part, [...path, keyAt(index)]));
+    if (!mayBecomeTemplate(node.value)) return node;
+    if (holdsTemplate(node.value)) templates.push(path);
+    return { ...node, kind: 'unsafe' };
+  };
+  const vars = roleVarsData(components, protect);
+  return { role_templates: templates.length === 0 ? undefined : templates, role_vars: vars };
 }
