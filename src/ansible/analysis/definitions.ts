@@ -1,6 +1,7 @@
 /**
  * Where a variable is set in the whole project, whichever plays and hosts reach the place. Which of
  * these values a host gets is a question for its layers.
+ * A YAML file that no play loads, such as one for `-e`, is listed only if something reads the variable.
  */
 import { basename, dirname, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';

@@ -1,6 +1,7 @@
 /**
  * Where a variable is read in the whole project, whichever plays and hosts reach the place. It may find
  * too many possible uses, but none is missing unless the answer has a gap.
+ * Keys and strings with the name count as possible reads only if nothing reads it by name.
  */
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';

@@ -1,6 +1,8 @@
 /**
  * Finds what reads a variables file by its path, and not as the file of its group or host: a play
  * that loads it, a link, or a path in a task, a variable or a script.
+ * A path with a template counts if `group_vars/` or `host_vars/` is written out in it. Each template can stand
+ * for text within one name, but not for a `/`.
  */
 import { basename, dirname, join } from 'node:path';
 import { memo, once } from '../../base/data/memo.js';

@@ -1,6 +1,8 @@
 /**
  * Decides whether a variables file is in use although the inventory has no group or host for it.
  * `lint`, `doctor` and `import` share this decision. Nothing is read before it is needed.
+ * A task can create a name that fits its template, or that occurs in its loop or `vars`. All inventories share
+ * the folders beside a playbook, and the sources that an `ansible.cfg` merges share theirs.
  * Loads late: only these commands need it.
  */
 import { join } from 'node:path';

@@ -1,6 +1,10 @@
 /**
  * Reports the files in `group_vars` and `host_vars` that nothing reads. A warning is certain, or is
  * about a misspelled name; a file that may be in use gets a hint at most.
+ * It may be in use if a task creates names that cannot be read, if a dynamic inventory shares the folder, if a
+ * vars plugin may read it, or if a file of Vagrant, Packer, Terraform or Molecule, or a comparison with
+ * `inventory_hostname`, mentions the name. A misspelled name stays a warning unless a path with a template
+ * matches it.
  * Loads late: only `lint`, `doctor` and `import` need it.
  */
 import { basename, extname, join } from 'node:path';

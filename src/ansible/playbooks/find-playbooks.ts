@@ -1,4 +1,9 @@
-/** Finds the folder of a project, and the files in it that look like playbooks. Parses nothing. */
+/**
+ * Finds the folder of a project, and the files in it that look like playbooks. Parses nothing.
+ * A playbook is a `.yml`, `.yaml` or `.yml.sample` file with a list whose items have `hosts` or
+ * `import_playbook`. If the inventory is a repository of its own inside the project of `ansible.cfg`, such as a
+ * submodule, the outer project counts.
+ */
 import { basename, dirname, join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import type { System } from '../../base/platform/system.js';

@@ -1,4 +1,9 @@
-/** Where Ansible looks for the roles of a playbook. */
+/**
+ * Where Ansible looks for the roles of a playbook.
+ * Outside the project, a folder in `roles_path` counts as a role only if it has YAML files in `tasks/`,
+ * `defaults/`, `vars/`, `meta/` or `handlers/`. A link counts as a collection only if its target has
+ * `galaxy.yml` or `MANIFEST.json`, or is below a folder `ansible_collections`.
+ */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';

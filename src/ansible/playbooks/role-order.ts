@@ -1,6 +1,9 @@
 /**
  * The order in which Ansible applies the defaults, variables and parameters of roles. Where its
  * versions differ, or a task decides, a source has a condition. Opens no variables file.
+ * They differ about `{role: app, vars: …}`, `private_role_vars`, a dependency that a role names twice, the
+ * `import_role` tasks of a role that a play uses twice, and what an imported or included role gets from roles
+ * more than two levels above it. The parameters of a role beat the `vars` of an `include_role` in its tasks.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';

@@ -1,4 +1,9 @@
-/** Reads a role: the places that name it, its dependencies, and the paths of its files. */
+/**
+ * Reads a role: the places that name it, its dependencies, and the paths of its files.
+ * As in Ansible, the playbook of a collection looks for a short name in its own collection first, and so does
+ * every play that is read after it. The keyword `collections` comes next; it does not apply to the dependencies
+ * of a role.
+ */
 import { basename, dirname, extname, join, sep } from 'node:path';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';

@@ -1,6 +1,8 @@
 /**
  * For the commands that give one value for a whole playbook. If a task sets a variable for which another
  * play sees another value, the value without the task stays the answer, and the task only may override it.
+ * Plays in which the host lacks the variable are ignored, with a warning if none of the others is certain to run
+ * on it.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';

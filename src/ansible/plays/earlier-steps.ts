@@ -1,4 +1,8 @@
-/** The steps of one kind that can have run for a host before a scope: in earlier plays, and in its own. */
+/**
+ * The steps of one kind that can have run for a host before a scope: in earlier plays, and in its own.
+ * Without `--playbook`, an earlier play is certain only if it comes first in every playbook that has the later
+ * one.
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { textOf } from '../playbooks/fields.js';

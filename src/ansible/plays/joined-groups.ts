@@ -1,4 +1,7 @@
-/** The groups that `group_by` and `add_host` have put a host into before a scope, certainly or possibly. */
+/**
+ * The groups that `group_by` and `add_host` have put a host into before a scope, certainly or possibly.
+ * A fact in the key of `group_by` can only name an empty group, or one that is named like a system.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { fitsPattern } from '../playbooks/name-pattern.js';

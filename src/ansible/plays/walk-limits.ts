@@ -1,4 +1,7 @@
-/** Which steps a walk enters. Ansible runs a role once, and the work of a walk must stay linear. */
+/**
+ * Which steps a walk enters. Ansible runs a role once, and the work of a walk must stay linear.
+ * If a file includes itself, whatever the play sets is only possible.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { textAt } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';

@@ -1,4 +1,10 @@
-/** Lists the steps of a play that a question is about. It enters only the roles and files that can have any. */
+/**
+ * Lists the steps of a play that a question is about. It enters only the roles and files that can have any.
+ * A task only may have its effect in a handler, in a block with `rescue`, after `meta: end_play`, and with
+ * `failed_when`, `delegate_facts` or the tag `never`. If `tasks_from` or a relative differs between the hosts of
+ * an `include_role`, every file that fits is possible, because older versions of Ansible give all hosts the file
+ * of one.
+ */
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';

@@ -1,6 +1,8 @@
 /**
  * The part of `explain HOST [PATH]` that reads the playbooks. Without `--playbook`, the inventory
  * gives the answer, and plays only add to it.
+ * The line that no playbook was found is left out for a typed inventory that stands alone, without
+ * `ansible.cfg`, `site.yml`, `roles/` or `playbooks/`.
  * Loads late: only `explain` needs it.
  */
 import { explainLeaves, type Leaf } from '../../ansible/layers/fold.js';

@@ -2,6 +2,8 @@
  * Uses a variable's trace to decide which source values are needed. A value is needed if removing
  * it would change what a host gets. Such a value is either part of the result or hides another
  * value that would otherwise appear.
+ * So is a value that is not known yet, or that a YAML alias copies to a place where it wins. Of several equal
+ * values, one that is needed for another reason is kept, or else the lowest.
  */
 import {
   fold,

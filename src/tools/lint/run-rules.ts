@@ -1,6 +1,9 @@
 /**
  * Runs the rules of `rules.ts`, and treats all findings alike: comments silence them, then the
  * settings give them their levels, and then those with one cause are folded.
+ * If one mistake breaks two rules, only the finding that names the cause is reported. The other stays if it is
+ * an error, if its level is higher, or if the first is turned off. A comment that silences the first hides the
+ * other only if that is a hint.
  */
 import { join } from 'node:path';
 import { once } from '../../base/data/memo.js';

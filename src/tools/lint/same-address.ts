@@ -2,6 +2,7 @@
  * Finds hosts with the same address and port. They are probably one machine with two names, on
  * which every play runs twice. Ignores the local machine, hosts behind different jump hosts, and
  * addresses set by a tag or the inventory, which are meant for several hosts.
+ * It covers SSH, WinRM and PSRP.
  */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { usesSsh } from '../../inventory/model/connection.js';

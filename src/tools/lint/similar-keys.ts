@@ -1,6 +1,7 @@
 /**
  * Finds keys that differ by one letter from a key in another layer, except where `validate` already
  * warns.
+ * Only words of seven or more letters are compared.
  */
 import { findMistypedVariables } from '../../inventory/check/similar-variables.js';
 import { plain, type Finding } from './finding.js';

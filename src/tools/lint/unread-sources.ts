@@ -1,4 +1,11 @@
-/** What Ansible would read together with an inventory, and `lint` has not. It may refute a finding. */
+/**
+ * What Ansible would read together with an inventory, and `lint` has not. It may refute a finding.
+ * That applies to a file for an unknown group or host, a winner that depends on the order of groups, a value
+ * that a play overrides, and a default that all known hosts override. A host source without a snapshot counts as
+ * unread too. A source weakens only what it can affect: `constructed` adds no hosts, and fills only the groups
+ * that its file names or gives a prefix. It weakens a winner by the alphabet only if its file names the
+ * variable, one of its groups sets it, or its `parent_group` can change the order.
+ */
 import { resolve } from 'node:path';
 import { findOtherSources } from '../../ansible/environments/configured-sources.js';
 import { readSourceNames } from '../../ansible/file-use/source-names.js';

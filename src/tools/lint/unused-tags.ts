@@ -1,4 +1,7 @@
-/** Finds tags that no host has, directly or through other tags, and services that no host gets. */
+/**
+ * Finds tags that no host has, directly or through other tags, and services that no host gets.
+ * A service that is assigned with `state: absent` counts as used.
+ */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Tag, TagService } from '../../inventory/model/inventory.js';
 import { tagGroup, serviceGroup } from '../../inventory/model/safe-name.js';

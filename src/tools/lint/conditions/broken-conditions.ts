@@ -1,4 +1,8 @@
-/** Finds the conditions whose result is not a boolean, which ansible-core 2.19 rejects. */
+/**
+ * Finds the conditions whose result is not a boolean, which ansible-core 2.19 rejects.
+ * `packages and flag` is a boolean unless the list is empty: that is a warning if the project has an empty
+ * value, and a hint if only a run decides. The string `false` in an INI file is left to `lint/false-as-string`.
+ */
 import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';

@@ -1,4 +1,8 @@
-/** Finds the entries of `vars_files` that lead to no file, unless the file may only be missing from this checkout. */
+/**
+ * Finds the entries of `vars_files` that lead to no file, unless the file may only be missing from this checkout.
+ * That is so if `.gitignore` covers it, or if it lies outside the repository, behind a broken link or in an
+ * empty submodule. A path that is absolute, has a template, or has an alternative that exists is not checked.
+ */
 import { basename, dirname, join, resolve } from 'node:path';
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';

@@ -1,4 +1,7 @@
-/** Reports a variable that nothing reads if its twin is read. */
+/**
+ * Reports a variable that nothing reads if its twin is read.
+ * It is a hint if the same file sets both, or if a missing role may well read the name.
+ */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';

@@ -2,6 +2,7 @@
  * Finds values of a host or group that a play reads, but replaces first with its own or a role's. Only
  * what is certain counts. `set_fact`, encrypted files and missing roles are ignored: they may change
  * which value wins, but not that this one loses.
+ * The finding is a hint if another play does see the value.
  */
 import { findUses, lineAround } from '../../../ansible/analysis/uses.js';
 import type { FileUse } from '../../../ansible/file-use/file-use.js';

@@ -1,6 +1,7 @@
 /**
  * Finds the groups and hosts that plays or variables files name, and that the inventory lacks. Optional groups
  * are common, so a name in a play needs a second sign: a twin in the inventory, or a variables file.
+ * If another environment has the name, or if it has only two characters, the twin must be one that nothing uses.
  */
 import { join } from 'node:path';
 import type { FileUse } from '../../../ansible/file-use/file-use.js';

@@ -1,6 +1,8 @@
 /**
  * Finds variables that nothing in the project reads, although they are named like those of an installed
  * role, or have a twin that is read. Such a name is usually misspelled, or the role has renamed it.
+ * Reads through `hostvars` or a computed name count. A name that starts with that of a group or of a missing
+ * role does not count as having a role's prefix.
  */
 import { listRoles, readDefaults } from '../../../ansible/playbooks/all-files.js';
 import type { Project, Role } from '../../../ansible/playbooks/model.js';

@@ -1,4 +1,10 @@
-/** The signs that a variable is missing by mistake, and is not meant to come from `-e` or an encrypted file. */
+/**
+ * The signs that a variable is missing by mistake, and is not meant to come from `-e` or an encrypted file.
+ * One is an unread twin on the host; a name of three or more words may also differ by one word. The other is
+ * that another environment sets it in plain text. That does not count for the variable of a missing role, or if
+ * an encrypted file is likely to have it: the name has the word `vault`, or the file has the same path in this
+ * environment.
+ */
 import type { Definition } from '../../../ansible/analysis/definitions.js';
 import { listNeeded } from '../../../ansible/templates/needed-variables.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';

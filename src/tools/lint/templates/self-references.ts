@@ -1,6 +1,7 @@
 /**
  * Finds values that need themselves and win for some host. Ansible evaluates a variable only when it is
  * read, so such a value never sees the one that it replaces. Only `set_fact` does.
+ * A map may read another of its own keys.
  */
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 import { findDecidingLayer } from '../../../ansible/layers/fold.js';

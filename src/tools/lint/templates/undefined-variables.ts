@@ -1,6 +1,8 @@
 /**
  * Finds values of the inventory that need a variable which nothing sets for a host. It may come from `-e`,
  * so a warning needs a sign of a mistake: another environment sets it, or a similar variable is never read.
+ * A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is reported
+ * if an encrypted file, a missing file or a missing role could set it.
  */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { isOwnName } from '../../../ansible/layers/own-names.js';

@@ -1,4 +1,8 @@
-/** Finds hosts that an INI or YAML inventory lists twice in one group. Ansible silently makes one host of them. */
+/**
+ * Finds hosts that an INI or YAML inventory lists twice in one group. Ansible silently makes one host of them.
+ * A copy may add variables to a host of a range, of another section or of another file: there, only two values
+ * for one variable are a warning.
+ */
 import { hostsOf, patternOf } from '../../../ansible/ask/outline/outline.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';

@@ -1,6 +1,8 @@
 /**
  * Finds variables whose name keeps the value from arriving: Ansible sets that name itself, or reads
  * the setting only with the prefix `ansible_`.
+ * A replaced value is not reported if only `hostvars` or an expression of the inventory reads it, and can get
+ * it.
  */
 import { findWrittenUses, isUsed, lineAround, type Use } from '../../../ansible/analysis/uses.js';
 import { findKind } from '../../../ansible/files/file-kind.js';
