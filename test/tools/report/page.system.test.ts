@@ -64,7 +64,10 @@ describe('the report page', function () {
         }),
       ),
     );
-    writeFiles(folder, { 'hosts.ini': '[web]\nweb1\nweb2\nweb1\n', 'group_vars/wbe.yml': 'a: 1\n' });
+    writeFiles(folder, {
+      'hosts.ini': '[web]\nweb1\nweb2\nweb1\n',
+      'group_vars/wbe.yml': 'a: 1\n',
+    });
     writeFileSync(join(folder, 'ini.html'), await pageOf(oldest.systemIn(folder), 'hosts.ini'));
     writeFileSync(
       join(folder, 'long.html'),
