@@ -91,14 +91,15 @@ function Health({ model: { data } }: Pick<ViewProps, 'model'>): JSX.Element {
 
 function Findings({ model: { data } }: Pick<ViewProps, 'model'>): JSX.Element {
   const counts = { error: data.errors, warning: data.warnings, hint: data.hints ?? 0 };
-  const found = Object.entries(counts)
+  const phrases = Object.entries(counts)
     .filter(([, count]) => count > 0)
     .map(([severity, count]) => counted(count, severity));
   const health = data.warnings > 0 ? 'fair' : 'good';
   return (
     <p class={`health ${data.errors > 0 ? 'bad' : health}`}>
       Ansible can read this inventory, and <code>lint</code> reports{' '}
-      {found.length === 0 ? 'no findings' : <a href={linkTo('problems')}>{found.join(', ')}</a>}.
+      {phrases.length === 0 ? 'no findings' : <a href={linkTo('problems')}>{phrases.join(', ')}</a>}
+      .
     </p>
   );
 }

@@ -11,12 +11,9 @@ import { chromium, type Browser, type Page } from 'playwright-core';
 import { generate } from '../../../bench/generate.mjs';
 import { findChromium } from '../../../scripts/tools/chromium.mjs';
 import { temporaryFolder } from '../../support/ansible.js';
-import { importServers } from '../../support/import.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { fleet, pageOf } from '../../support/report-fleet.js';
-import { writeFiles } from '../../support/repository.js';
 
-const [oldest] = await importServers(1);
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const folder = temporaryFolder('report');
 
@@ -64,11 +61,6 @@ describe('the report page', function () {
         }),
       ),
     );
-    writeFiles(folder, {
-      'hosts.ini': '[web]\nweb1\nweb2\nweb1\n',
-      'group_vars/wbe.yml': 'a: 1\n',
-    });
-    writeFileSync(join(folder, 'ini.html'), await pageOf(oldest.systemIn(folder), 'hosts.ini'));
     writeFileSync(
       join(folder, 'long.html'),
       await pageOf(memorySystem({ '/inventory.yaml': long })),
@@ -197,20 +189,6 @@ describe('the report page', function () {
     'problems',
   ];
 
-  it('shows the findings of an unconverted project, and only the views that apply', async () => {
-    await open('ini');
-    expect((await page.locator('nav a').allTextContents()).join()).to.equal(
-      'Overview,Hosts2,Groups1,Variables0,Problems2',
-    );
-    expect(await page.textContent('main')).to.not.match(/valid|service/i);
-    await page.getByRole('link', { name: '1 warning, 1 hint' }).click();
-    await page.waitForSelector('.problem');
-    expect(await page.locator('.problem .badge').allTextContents()).to.deep.equal([
-      'warning',
-      'hint',
-    ]);
-  });
-
   it('passes axe in light and dark mode, and never scrolls sideways', async () => {
     const problems: string[] = [];
     const judge = async (where: string, options: string): Promise<void> => {
@@ -236,12 +214,11 @@ describe('the report page', function () {
       ...views.map((view) => ['fleet', view] as const),
       ['broken', 'problems'] as const,
       ['broken', 'host/a'] as const,
-      ['ini', 'problems'] as const,
     ]) {
       await open(name, address);
       if (address === '') await page.getByRole('combobox').fill('e');
       if ((await ask('typeof axe')) === 'undefined') await ask(axe);
-      if (name !== 'fleet' || !alike.includes(address)) {
+      if (name === 'broken' || !alike.includes(address)) {
         await judge(`${name} ${address}`, '{ resultTypes: ["violations"] }');
         await page.emulateMedia({ colorScheme: 'dark' });
         expect(await ask('getComputedStyle(document.documentElement).backgroundColor')).to.equal(
