@@ -4,7 +4,7 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { ansibleVersions } from '../../support/ansible.js';
+import { ansibleVersions, isAtLeast } from '../../support/ansible.js';
 import {
   deploy,
   event,
@@ -131,6 +131,22 @@ function dropRepeatedDependencies({ byHost }: PlayResult): PlayResult['byHost'] 
   );
 }
 
+/** Core 2.14 also loads a dependency once, so its handlers keep that place among those of a flush. */
+function moveReloadsFirst(byHost: PlayResult['byHost']): PlayResult['byHost'] {
+  const reorder = (flush: string): string => {
+    const texts = flush.split('|');
+    const reloads = texts.filter((text) => text.startsWith('reload'));
+    return [...reloads.toSorted(), ...texts.filter((text) => !reloads.includes(text))].join('|');
+  };
+  const flushes = /(?:reload|restart|handler) [^|]*(?:\|(?:reload|restart|handler) [^|]*)*/g;
+  return Object.fromEntries(
+    Object.entries(byHost).map(([host, texts]) => [
+      host,
+      texts.join('|').replace(flushes, reorder).split('|'),
+    ]),
+  );
+}
+
 /** These events are printed by one host at a time, so their order across hosts is fixed. */
 function listRunOnce({ events }: PlayResult): PlayResult['events'] {
   return events.filter(({ text }) => text.startsWith('once'));
@@ -139,6 +155,9 @@ function listRunOnce({ events }: PlayResult): PlayResult['events'] {
 for (const ansible of await ansibleVersions())
   describe(`the roles of services run as in a plain playbook, with ${ansible.label}`, function () {
     this.timeout(300_000);
+    const normalise: typeof moveReloadsFirst = isAtLeast(ansible, 2, 15)
+      ? (byHost) => byHost
+      : moveReloadsFirst;
 
     for (const seed of seeds) {
       const serial = seed % 3 === 2 ? 2 : 0;
@@ -156,7 +175,9 @@ for (const ansible of await ansibleVersions())
           const result = await runPlay(ansible, cwd, [...args, ...tags]);
           const title = `${args.join(' ')}: ${JSON.stringify([project.services, project.hosts])}`;
           expect(result.code, result.output).to.equal(0);
-          expect(result.byHost, title).to.deep.equal(dropRepeatedDependencies(plain));
+          expect(normalise(result.byHost), title).to.deep.equal(
+            normalise(dropRepeatedDependencies(plain)),
+          );
           expect(listRunOnce(result), title).to.deep.equal(listRunOnce(plain));
         }
       });
