@@ -38,6 +38,7 @@ const lawCases = {
     LAW_PROJECTS: 200,
     SERVICE_PROJECTS: 24,
     DOCTOR_PROJECTS: 60,
+    EDITOR_PROJECTS: 30,
   },
 };
 const testFiles = [

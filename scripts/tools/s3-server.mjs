@@ -15,6 +15,19 @@ const s3Requirements = ['moto[s3]>=5.1.5,<6', 'flask', 'flask-cors'];
 const minMinor = 9;
 const marker = 'complete.json';
 
+/** S3 checks the condition of a write and writes in one step. moto takes two, so its writes must take turns. */
+const serve = `
+import threading
+import moto.server
+lock = threading.Lock()
+class InTurn(moto.server.DomainDispatcherApplication):
+    def __call__(self, environ, start_response):
+        with lock if environ["REQUEST_METHOD"] in ("PUT", "DELETE") else threading.Lock():
+            return super().__call__(environ, start_response)
+moto.server.DomainDispatcherApplication = InTurn
+moto.server.main()
+`;
+
 /** Starts a server. Returns its URL and a function that stops it. Rejects if no server is available. */
 export async function startS3Server() {
   return startMoto(await findS3Server());
@@ -23,7 +36,7 @@ export async function startS3Server() {
 /** Starts the server of an installation from `findMoto`. */
 export async function startMoto(install) {
   const { command, env } = commandOf(install);
-  const child = spawn(command, ['-m', 'moto.server', '-H', '127.0.0.1', '-p', '0'], {
+  const child = spawn(command, ['-c', serve, '-H', '127.0.0.1', '-p', '0'], {
     env: { ...process.env, ...env, PYTHONUNBUFFERED: '1' },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
