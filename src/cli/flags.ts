@@ -12,7 +12,7 @@ export const commonFlags = {
     short: 'i',
     value: 'FILE',
     description:
-      "the inventory: a file or a folder; explain, get, hosts, graph, diff, lint, doctor and report also read Ansible's own INI and YAML",
+      "the inventory: a file or a folder; explain, get, hosts, graph, diff, lint, doctor and report also read Ansible's own INI and YAML, and need --run-sources only for scripts and plugins",
     offers: 'files',
   },
   color: { kind: 'switch', description: 'colour messages even without a terminal' },
