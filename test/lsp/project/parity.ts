@@ -56,13 +56,15 @@ export async function checkParity(
       else await Promise.all([editor.close(name), editor.save(name, text)]);
     }
     files = next;
-    counts.values += await compareValues(
+    const values = await compareValues(
       editor,
       saved.system,
       `v${round - 1}`,
       ansible ? [project.draft.pick(hostNames)] : hostNames,
     );
-    counts.findings += await compareFindings(editor, saved.system);
+    const findings = await compareFindings(editor, saved.system);
+    counts.values += values;
+    counts.findings += findings;
   }
 }
 
@@ -97,12 +99,21 @@ async function compareValues(
       if (column < 0) continue;
       const offset = lines.slice(0, Number(line) - 1).join('\n').length + column + 7;
       const shown = valuesOf((await editor.hover(file, offset)) ?? '', host);
-      const expected = blocks
+      // A block joins the tasks before and after a loop or `register`, which a hover tells apart.
+      const choices = blocks
         .filter(({ reads }) => reads.includes(place))
-        .map(({ value, possible: [first] }) =>
-          /^(?:loop_var|register)$/.test(first?.kind ?? '') ? undefined : value,
+        .map(({ value, possible }) =>
+          possible.some(({ kind }) => /^(?:loop_var|register)$/.test(kind))
+            ? [value, undefined]
+            : [value],
         );
-      expect(shown, `${name} of ${host} at ${place}`).to.have.members([...new Set(expected)]);
+      const title = `${name} of ${host} at ${place}`;
+      expect(choices.flat(), title).to.include.members(shown);
+      for (const own of choices)
+        expect(
+          own.some((value) => shown.includes(value)),
+          title,
+        ).to.equal(true);
       count++;
     }
   }
