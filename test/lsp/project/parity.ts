@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import type { System } from '../../../src/base/platform/system.js';
 import type { Ansible } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { readExplanation } from '../../support/law/answers.js';
+import { readExplanation, type Block } from '../../support/law/answers.js';
 import { editProject } from '../../support/law/edits.js';
 import {
   buildProject,
@@ -99,25 +99,28 @@ async function compareValues(
       if (column < 0) continue;
       const offset = lines.slice(0, Number(line) - 1).join('\n').length + column + 7;
       const shown = valuesOf((await editor.hover(file, offset)) ?? '', host);
-      // A block joins the tasks before and after a loop or `register`, which a hover tells apart.
-      const choices = blocks
-        .filter(({ reads }) => reads.includes(place))
-        .map(({ value, possible }) =>
-          possible.some(({ kind }) => /^(?:loop_var|register)$/.test(kind))
-            ? [value, undefined]
-            : [value],
-        );
+      // A block lists only its first reads in a file.
+      const inFile = blocks.filter(({ reads }) =>
+        reads.some((read) => read.startsWith(`${file}:`)),
+      );
       const title = `${name} of ${host} at ${place}`;
-      expect(choices.flat(), title).to.include.members(shown);
-      for (const own of choices)
+      expect(inFile.flatMap(listChoices), title).to.include.members(shown);
+      for (const block of inFile.filter(({ reads }) => reads.includes(place)))
         expect(
-          own.some((value) => shown.includes(value)),
+          listChoices(block).some((value) => shown.includes(value)),
           title,
         ).to.equal(true);
       count++;
     }
   }
   return count;
+}
+
+/** A block joins the tasks before and after a loop or `register`, which a hover tells apart. */
+function listChoices({ value, possible }: Block): unknown[] {
+  return possible.some(({ kind }) => /^(?:loop_var|register)$/.test(kind))
+    ? [value, undefined]
+    : [value];
 }
 
 function valuesOf(hover: string, host: string): unknown[] {
