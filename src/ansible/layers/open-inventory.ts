@@ -149,11 +149,20 @@ export function sortDiagnostics(
   return withoutRepeats(inFileOrder(diagnostics, paths));
 }
 
+/** The source files in Ansible's own formats: all of them, or those beside a typed inventory. */
+export function listUnconvertedFiles({
+  format,
+  merged,
+  sourceFiles,
+}: OpenInventory): readonly Source[] {
+  return format === 'typed' ? (merged?.sourceFiles ?? []) : sourceFiles;
+}
+
 /** The parsed files of a typed inventory. Ansible has parsed the other sources, so these have only their text. */
-export function listDocuments({ loaded, merged, sourceFiles }: OpenInventory): readonly Document[] {
-  const others = loaded === undefined ? sourceFiles : (merged?.sourceFiles ?? []);
+export function listDocuments(inventory: OpenInventory): readonly Document[] {
+  const others = listUnconvertedFiles(inventory);
   return [
-    ...(loaded?.workspace.documents ?? []),
+    ...(inventory.loaded?.workspace.documents ?? []),
     ...others.map((source) => ({ source, root: undefined, usesMarkers: false })),
   ];
 }

@@ -8,7 +8,7 @@ import { createInterpreter } from '../../inventory/expr/expressions.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { everything } from '../../inventory/resolve/select.js';
-import type { OpenInventory } from '../layers/open-inventory.js';
+import { listUnconvertedFiles, type OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay, viewAsPlayDecrypted } from '../layers/play-view.js';
 import { asAgreeing } from './agreeing-plays.js';
 import type { Step } from './run.js';
@@ -135,10 +135,8 @@ interface OtherHosts {
 
 function createOtherHosts(start: OpenInventory, options: PlaybookOptions): OtherHosts {
   const { openKeyring } = options;
-  const { format, path, merged, sourceFiles } = start;
-  const others = (format === 'typed' ? (merged?.sourceFiles ?? []) : sourceFiles).map(
-    (source) => source.path,
-  );
+  const { format, path } = start;
+  const others = listUnconvertedFiles(start).map((source) => source.path);
   const files = format === 'typed' ? [path, ...others] : others;
   let inventory = start;
   const selectAll = oncePerObject((own: OpenInventory) => own.select(everything).value);

@@ -7,9 +7,9 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { Selection } from '../../inventory/resolve/select.js';
 import { validateApplied } from '../../pipeline.js';
+import { lintUnconverted } from '../../tools/lint/lint-project.js';
 import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { listFindings } from '../lint/lint-environment.js';
 import type { CommandResult } from '../terminal/output.js';
 import { addValidation } from './add-validation.js';
 import {
@@ -40,7 +40,11 @@ export async function withCheckedInventory(
     return await withOpenInventory(system, request, (opened) => {
       const resolution = resolveUnconverted(opened, request);
       if (!resolution.valid) return run(resolution);
-      const findings = listFindings(opened, unconverted.sources, { playbooks: [], playbookDir });
+      // The rules need all hosts, whichever are selected.
+      const findings = lintUnconverted(resolveUnconverted(opened), unconverted.sources, {
+        playbooks: [],
+        playbookDir,
+      });
       return run({ ...resolution, findings: mostSeriousFirst(findings) });
     });
   if (mixed !== undefined)

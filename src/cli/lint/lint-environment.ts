@@ -2,17 +2,15 @@
  * `lint` for an environment that Ansible reads, and for a project without any.
  * Loads late: `lint` of a typed inventory does not need it.
  */
-import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { settings as ansibleSettings } from '../../formats/ansible-config/settings.js';
 import { findTypedInventory } from '../../tools/discover/find-environment.js';
 import type { FindRequest } from '../../tools/discover/find-inventory.js';
 import type { Member } from '../../tools/discover/member.js';
 import { lintUnconverted, lintWithoutHosts } from '../../tools/lint/lint-project.js';
-import { openLintedProject, type PlaybookChoice } from '../../tools/lint/plays/open-project.js';
+import type { PlaybookChoice } from '../../tools/lint/plays/open-project.js';
 import { readConfiguredLevels } from '../../tools/lint/settings.js';
 import { resolveUnconverted } from '../inventory/with-inventory.js';
 import {
@@ -32,7 +30,11 @@ export function lintEnvironment(member: Member, opened: Opened, settings: Settin
   const skipped = skipWithoutAnsible(member, opened);
   if (skipped !== undefined) return { ...skipped, describe: () => skipped.lines };
   const { value: inventory } = opened;
-  const findings = listFindings(opened, member.environment.sources, settings);
+  const findings = lintUnconverted(
+    resolveUnconverted(opened),
+    member.environment.sources,
+    settings,
+  );
   return {
     file: member.name,
     diagnostics: weighFindings(member, inventory, findings, settings.strict),
@@ -41,18 +43,6 @@ export function lintEnvironment(member: Member, opened: Opened, settings: Settin
     ],
     varsFiles: [...inventory.varsFiles.keys()],
   };
-}
-
-/** The findings about all hosts of `sources`, with the diagnostics of reading them. */
-export function listFindings(
-  opened: Opened,
-  sources: readonly string[],
-  choice: PlaybookChoice,
-): readonly Diagnostic[] {
-  const { inventory, resolved, diagnostics: read } = resolveUnconverted(opened);
-  if (!inventory.isSound) return sortDiagnostics(inventory, read);
-  const project = openLintedProject(inventory.files, sources, choice);
-  return sortDiagnostics(inventory, lintUnconverted(inventory, resolved, project, read));
 }
 
 /**

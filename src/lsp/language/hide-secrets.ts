@@ -1,8 +1,8 @@
 /** Hides in the editor what the text of `diff` hides. */
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
-import { asSensitive, holdsRedacted, holdsSensitive } from '../../base/secrecy/secrecy.js';
+import { asSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mirrorSecrets } from '../../tools/diff/mirror-secrets.js';
+import { mayBeSecret, mirrorSecrets } from '../../tools/diff/mirror-secrets.js';
 
 /** `keys` lead to the value. It is as secret as the `others` that stand in its place. */
 export function hideSecrets(
@@ -10,7 +10,6 @@ export function hideSecrets(
   keys: readonly (string | number)[],
   others: readonly (Node | undefined)[] = [],
 ): Node {
-  const mayBeSecret = others.some((other) => other !== undefined && holdsSensitive(other));
-  if (mayBeSecret && node.kind !== 'unknown' && !holdsRedacted(node)) return asSensitive(node);
+  if (others.some((other) => mayBeSecret(node, other))) return asSensitive(node);
   return hidePlainSecrets(others.reduce(mirrorSecrets, node), keys);
 }

@@ -5,7 +5,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import type { ProjectView } from './open-environment.js';
-import { findTargets } from './targets.js';
+import { findFileAt, findGroupAt } from './targets.js';
 import { seeVariable, type Origin } from './sightings.js';
 import {
   isInDefinition,
@@ -20,12 +20,10 @@ export async function findDefinitionsAt(
   views: readonly ProjectView[],
   cursor: Cursor,
 ): Promise<readonly Span[]> {
-  const targets = views.flatMap((view) => findTargets(view, cursor, 'group'));
-  const { variable } = targets.length > 0 ? {} : (locateVariable(views, cursor) ?? {});
-  if (variable === undefined)
-    return targets.length > 0
-      ? targets
-      : views.flatMap((view) => findTargets(view, cursor, 'file'));
+  const groups = views.flatMap((view) => findGroupAt(view, cursor));
+  if (groups.length > 0) return groups;
+  const { variable } = locateVariable(views, cursor) ?? {};
+  if (variable === undefined) return views.flatMap((view) => findFileAt(view, cursor));
   const origins: (readonly [Origin, number])[] = [];
   for (const opened of views.flatMap((view) => view.opened ?? [])) {
     const { sightings } = await seeVariable(opened, variable);

@@ -1,5 +1,6 @@
 /** The hover for a variable in any file of a project, with a part for each environment that reaches the file. */
 import { findDefinitions } from '../../ansible/analysis/definitions.js';
+import { listUnconvertedFiles } from '../../ansible/layers/open-inventory.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -57,6 +58,7 @@ export async function hoverInProject(
   const unread = limited(listUnread(sightings).map(code), 2).join(', ');
   const isUnset = ({ origin, obstacle }: Sighting): boolean =>
     origin.written === undefined && origin.possible.length === 0 && obstacle?.kind === 'undefined';
+  const hasNoValue = blocks.length === 0 || sightings.every(isUnset);
   const text = [
     `**variable** ${code(pathText(variable.keys))}`,
     ...(isRun || blocks.length === 0
@@ -64,10 +66,8 @@ export async function hoverInProject(
       : ['No play is known to run this file, so these values are from the inventory alone.']),
     blocks.join('\n\n---\n\n') ||
       `No host is known to ${variable.definition ? 'get this value' : 'reach this place'}.`,
-    ...(blocks.length === 0 || sightings.every(isUnset) ? [describeElsewhere(view, variable)] : []),
-    ...(isRun || blocks.length === 0 || sightings.every(isUnset)
-      ? []
-      : describeInPlays(view, variable)),
+    ...(hasNoValue ? [describeElsewhere(view, variable)] : []),
+    ...(isRun || hasNoValue ? [] : describeInPlays(view, variable)),
     ...(unread === '' ? [] : [`It may be set in what could not be read: ${unread}.`]),
     ...(parts.some(({ reach }) => reach === 'cut short')
       ? ['More tasks read it than were looked at.']
@@ -117,13 +117,11 @@ function listNotes(opened: OpenEnvironment): readonly string[] {
     const [before, now] = [saved.read(path), inventory.files.read(path)];
     return before.ok && now.ok && before.value.text !== now.value.text;
   };
-  const sources =
-    inventory.format === 'typed' ? (inventory.merged?.sourceFiles ?? []) : inventory.sourceFiles;
   const error = inventory.isSound
     ? undefined
     : diagnostics.find(({ severity }) => severity === 'error');
   return [
-    ...sources
+    ...listUnconvertedFiles(inventory)
       .filter(isEdited)
       .map(
         ({ name }) =>

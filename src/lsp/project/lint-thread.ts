@@ -26,7 +26,7 @@ export function startLinter(system: System): Linter {
     stdout: true,
     resourceLimits: { stackSizeMb: 4 },
   });
-  let [hasEnded, isKnown] = [false, false];
+  let [hasEnded, lintsHere] = [false, false];
   let settle: (answer: LintAnswer | undefined) => void = () => undefined;
   const end = (): void => {
     hasEnded = true;
@@ -37,14 +37,14 @@ export function startLinter(system: System): Linter {
   });
   worker.on('error', end).on('exit', end).unref();
   return async (request) => {
-    if (isKnown) return await here()(request);
+    if (lintsHere) return await here()(request);
     const answer = hasEnded
       ? undefined
       : await new Promise<LintAnswer | undefined>((resolve) => {
           settle = resolve;
           worker.postMessage(request);
         });
-    isKnown = answer === undefined;
+    lintsHere = answer === undefined;
     return answer;
   };
 }

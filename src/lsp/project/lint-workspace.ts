@@ -1,7 +1,6 @@
 /** The findings of `lint` in all projects of the workspace. */
 import { isMixed } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
-import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
 import { withoutPlainSecrets } from '../../base/diagnostics/conceal-plain.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isNowhere, spanOf, type Span } from '../../base/source/source.js';
@@ -10,7 +9,7 @@ import { lintUnconverted, lintWithoutHosts } from '../../tools/lint/lint-project
 import { findingsWithAdopted } from '../../tools/lint/lint.js';
 import { lintOptionsFor } from '../../tools/lint/neighbours.js';
 import { describeOtherSources } from '../../tools/lint/other-sources.js';
-import { openLintedProject, openProjectRules } from '../../tools/lint/plays/open-project.js';
+import { openProjectRules } from '../../tools/lint/plays/open-project.js';
 import { reconcileReports, type EnvironmentFindings } from '../../tools/lint/reconcile-reports.js';
 import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
 import type { QuickFix } from '../actions/edits.js';
@@ -91,23 +90,11 @@ function identify({ code, message, span: { source, start } }: Diagnostic): strin
   return [code, start, source.path, message].join('\n');
 }
 
-function lintOthers({
-  environment,
-  inventory,
-  resolved,
-  diagnostics,
-  playbookDir,
-}: OpenEnvironment): Report {
-  const project = openLintedProject(inventory.files, environment.sources, {
-    playbooks: [],
-    playbookDir,
-  });
-  const findings = inventory.isSound
-    ? lintUnconverted(inventory, resolved, project, diagnostics)
-    : diagnostics;
+function lintOthers(opened: OpenEnvironment): Report {
+  const { environment, inventory, playbookDir } = opened;
   return {
     file: environment.name,
-    diagnostics: sortDiagnostics(inventory, findings),
+    diagnostics: lintUnconverted(opened, environment.sources, { playbooks: [], playbookDir }),
     varsFiles: [...inventory.varsFiles.keys()],
   };
 }

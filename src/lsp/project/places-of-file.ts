@@ -81,9 +81,8 @@ export function findPlaces(
     reach: 'whole',
   };
   if (variable?.hostvars !== undefined) {
-    const named = shown.hosts.filter(({ host }) =>
-      [host.name, true].includes(variable.hostvars ?? true),
-    );
+    const { hostvars } = variable;
+    const named = shown.hosts.filter(({ host }) => hostvars === true || hostvars === host.name);
     if (named.length > 0) places.hostsByStep.set(undefined, named);
     return places;
   }

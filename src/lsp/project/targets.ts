@@ -1,7 +1,6 @@
 /** The roles, files, handlers, groups and hosts that a name in a playbook, task or template stands for. */
 import { basename, dirname } from 'node:path';
 import { guessMissingRoles } from '../../ansible/analysis/guess-roles.js';
-import { Outline } from '../../ansible/ask/outline/outline.js';
 import { textOf } from '../../ansible/playbooks/fields.js';
 import { locate, locateForTask, type Place } from '../../ansible/playbooks/locate-files.js';
 import type { RoleSearch } from '../../ansible/playbooks/locations.js';
@@ -24,7 +23,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { pathAt, type PathStep } from '../../formats/yaml/path-at.js';
 import { safeName } from '../../inventory/model/safe-name.js';
-import { scanInventories } from '../../tools/lint/written/scanned-file.js';
+import { outlineInventories, scanInventories } from '../../tools/lint/written/scanned-file.js';
 import { findHandlers } from './handlers.js';
 import type { OpenEnvironment, ProjectView } from './open-environment.js';
 import { findUse, listPlaysAt } from './places-of-file.js';
@@ -36,17 +35,19 @@ interface Reading extends Place {
   readonly play?: Play;
 }
 
-/** A `file` is also a role or a handler, and a `group` also a host. */
-export function findTargets(
-  view: ProjectView,
-  cursor: Cursor,
-  kind: 'group' | 'file',
-): readonly Span[] {
+/** Where the group or host at the cursor is defined. */
+export function findGroupAt(view: ProjectView, cursor: Cursor): readonly Span[] {
+  const source = readDocument(view, cursor.path);
+  return source && view.opened
+    ? findGroup(view.opened, wordAt(source, cursor.offsetIn(source), /[\p{L}\w.-]/u))
+    : [];
+}
+
+/** The file, role or handler that is named at the cursor. */
+export function findFileAt(view: ProjectView, cursor: Cursor): readonly Span[] {
   const source = readDocument(view, cursor.path);
   if (source === undefined) return [];
   const offset = cursor.offsetIn(source);
-  if (kind === 'group')
-    return view.opened ? findGroup(view.opened, wordAt(source, offset, /[\p{L}\w.-]/u)) : [];
   const root = parseDocument(view, source);
   const steps = root ? pathAt(root, offset) : [];
   const { project } = view;
@@ -79,12 +80,7 @@ function findGroup({ project, inventory }: OpenEnvironment, word: Span): readonl
     ...[...(tags?.values() ?? [])].map((tag) => ({ name: tag.name, span: tag })),
     ...hosts.map(({ name: host, definition }) => ({ name: host, span: definition.name })),
   ].filter((own) => own.name === name || safeName(own.name) === name);
-  const files = scanInventories({
-    sourceFiles: inventory.loaded ? (inventory.merged?.sourceFiles ?? []) : inventory.sourceFiles,
-  }).flatMap(({ root, content }) =>
-    content === 'ini' || content === 'yaml' ? { root, content } : [],
-  );
-  const { mentions } = new Outline(files, groups, false).of({
+  const { mentions } = outlineInventories(scanInventories(inventory), groups).of({
     kind: groups.has(name) ? 'group' : 'host',
     name,
   });

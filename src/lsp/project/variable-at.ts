@@ -4,7 +4,7 @@ import { readsIn, readsInTemplate } from '../../ansible/playbooks/file-reads.js'
 import { isTemplateFile } from '../../ansible/playbooks/reads.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';
-import type { Source, Span } from '../../base/source/source.js';
+import { textAt, type Source, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import type { ProjectView } from './open-environment.js';
@@ -102,7 +102,7 @@ function findSet(view: ProjectView, span: Span, root: Node | undefined): Variabl
   const { system } = view.project.files;
   const target = system.realPath(source.path);
   const lineOf = ({ start }: Span): number => positionAt(source, start).line;
-  const word = source.text.slice(span.start, span.end);
+  const word = textAt(span);
   const steps = root ? pathAt(root, span.start) : [];
   const isOnKey = (steps.at(-1)?.entry?.end ?? -1) >= span.end;
   const inMaps = (isOnKey ? steps : []).flatMap(({ entry }, index) => {

@@ -110,11 +110,12 @@ function serveHover(connection: Connection, requestContext: RequestContext): voi
   const { locateAll, session, paths } = requestContext;
   connection.onHover(async (params) => {
     const { textDocument, position } = params;
-    if (locateAll(textDocument.uri).length === 0) {
+    const located = locateAll(textDocument.uri);
+    if (located.length === 0) {
       const hover = await askProject(requestContext, params, hoverInProject);
       return hover && toHover(hover.text, hover.span);
     }
-    const hovers = locateAll(textDocument.uri).flatMap((locatedFile) => {
+    const hovers = located.flatMap((locatedFile) => {
       const hover = hoverAt(
         locatedFile,
         unitOffset(locatedFile.draft.source, position),

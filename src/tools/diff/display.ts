@@ -5,15 +5,9 @@
 import { dataToJson, nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import type { Data } from '../../inventory/model/component-data.js';
 import { isSpecial } from '../../inventory/model/component-data.js';
-import {
-  holdsRedacted,
-  holdsSensitive,
-  isRedacted,
-  redacted,
-  secrecyOf,
-} from '../../base/secrecy/secrecy.js';
+import { holdsRedacted, isRedacted, redacted, secrecyOf } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mirrorSecrets } from './mirror-secrets.js';
+import { mayBeSecret, mirrorSecrets } from './mirror-secrets.js';
 import type { Parts, DisplayValue } from './model.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 
@@ -46,12 +40,9 @@ export function displaySide(
   counterpart: Node | undefined,
   keys: readonly string[],
 ): DisplayValue {
-  const mayBeSecret =
-    counterpart !== undefined &&
-    holdsSensitive(counterpart) &&
-    node.kind !== 'unknown' &&
-    !holdsRedacted(node);
-  return mayBeSecret ? redactedDisplay : displayNode(mirrorSecrets(node, counterpart), keys);
+  return mayBeSecret(node, counterpart)
+    ? redactedDisplay
+    : displayNode(mirrorSecrets(node, counterpart), keys);
 }
 
 function holdsPlainText(node: Node): boolean {

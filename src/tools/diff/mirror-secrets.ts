@@ -3,7 +3,12 @@
  * text. This module finds that text. Values are matched by their keys alone, because the same
  * change may also reorder list items.
  */
-import { asSensitive, holdsRedacted, isRedacted } from '../../base/secrecy/secrecy.js';
+import {
+  asSensitive,
+  holdsRedacted,
+  holdsSensitive,
+  isRedacted,
+} from '../../base/secrecy/secrecy.js';
 import { exactJson } from '../../inventory/state/changes.js';
 import type { Node } from '../../formats/yaml/node.js';
 
@@ -49,6 +54,16 @@ export function mirrorSecrets(node: Node, counterpart: Node | undefined): Node {
     return isUnchanged ? value : asSensitive(value);
   };
   return mirror(node, '');
+}
+
+/** Whether all of `node` is to be hidden: it hides nothing itself, but `counterpart` is sensitive. */
+export function mayBeSecret(node: Node, counterpart: Node | undefined): boolean {
+  return (
+    counterpart !== undefined &&
+    holdsSensitive(counterpart) &&
+    node.kind !== 'unknown' &&
+    !holdsRedacted(node)
+  );
 }
 
 function leavesOf(node: Node, path: string): readonly ComparedLeaf[] {

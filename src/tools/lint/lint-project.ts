@@ -3,26 +3,35 @@
  * Loads late: `lint` of a typed inventory does not need it.
  */
 import type { Files } from '../../ansible/files/files.js';
-import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { runSteps } from '../../base/data/steps.js';
 import { inFileOrder, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { ProjectInputs } from './inputs.js';
-import { openInputs, openInputsWithoutHosts, type LintedProject } from './open-inputs.js';
+import { openInputs, openInputsWithoutHosts } from './open-inputs.js';
 import { openLintedProject, type PlaybookChoice } from './plays/open-project.js';
 import { runRules } from './run-rules.js';
 import { readConfiguredLevels } from './settings.js';
 
-/** `earlier` are the warnings from reading the inventory. The findings include its `unreadSources`. */
+interface ReadInventory {
+  readonly inventory: OpenInventory;
+  readonly resolved: ResolvedInventory;
+  /** Those of reading and resolving it, with its `unreadSources`. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The findings about all hosts of `sources`, with the diagnostics of reading them, in reading order. */
 export function lintUnconverted(
-  inventory: OpenInventory,
-  resolved: ResolvedInventory,
-  project: LintedProject,
-  earlier: readonly Diagnostic[],
+  { inventory, resolved, diagnostics }: ReadInventory,
+  sources: readonly string[],
+  choice: PlaybookChoice,
 ): readonly Diagnostic[] {
+  if (!inventory.isSound) return sortDiagnostics(inventory, diagnostics);
+  const { files } = inventory;
+  const inputs = openInputs(inventory, resolved, openLintedProject(files, sources, choice));
   const unread = new Set(inventory.unreadSources);
-  const warnings = earlier.filter((diagnostic) => !unread.has(diagnostic));
-  return run(inventory.files, openInputs(inventory, resolved, project), warnings);
+  const warnings = diagnostics.filter((diagnostic) => !unread.has(diagnostic));
+  return sortDiagnostics(inventory, run(files, inputs, warnings));
 }
 
 /** Runs the rules that need no hosts on the project in `folder`. Returns findings in file order. */

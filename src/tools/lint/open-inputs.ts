@@ -54,10 +54,7 @@ export function openInputs(
       use,
       folders,
       sources: listSourceTexts(inventory),
-      scanned: [
-        ...scanInventories(isTyped ? (inventory.merged ?? { sourceFiles: [] }) : inventory),
-        ...scanVarsFiles(files, folders, paths),
-      ],
+      scanned: [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)],
       scanTasks: () => scanTaskFiles(use.project),
       listLayers: () => [...layers, ...others()],
       listUnread: () => [

@@ -1,5 +1,4 @@
 /** Makes Ansible's own warnings fit among the findings: it names no invalid group, and repeats what a rule explains. */
-import { Outline } from '../../../ansible/ask/outline/outline.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Code } from '../../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -8,6 +7,7 @@ import { agreeing, someNames } from '../../../base/text/some-names.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { asHint } from '../seriousness.js';
+import { outlineInventories } from './scanned-file.js';
 
 const aboutNames: readonly Code[] = ['lint/replaced-by-ansible', 'lint/missing-prefix'];
 
@@ -44,10 +44,7 @@ function nameInvalidGroups(
   { inventory }: LintedHosts,
 ): readonly RuleFinding[] {
   const groups = new Set(inventory.listGroups().map(({ name }) => name));
-  const files = scanned.flatMap(({ root, content }) =>
-    content === 'ini' || content === 'yaml' ? { root, content } : [],
-  );
-  const outline = new Outline(files, groups, false);
+  const outline = outlineInventories(scanned, groups);
   const { renamesGroups } = inventory.readSettings(undefined);
   const describe = (names: readonly string[]): string =>
     `${agreeing(names, 'the group', 'the groups')} ${someNames(names)} ${agreeing(names, 'has', 'have')} invalid characters, which Ansible ${renamesGroups ? 'replaces with `_`' : 'warns of on every run'}`;

@@ -3,10 +3,14 @@ import { startOf, type Source } from '../../../base/source/source.js';
 import { createItem, type ScannedFile } from '../../../formats/inventory-text/item.js';
 import { scanIni } from '../../../formats/inventory-text/scan-ini.js';
 import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
+import { Outline } from '../../../ansible/ask/outline/outline.js';
 import { allVarsFiles } from '../../../ansible/ask/source-files.js';
 import { isNotForAnsible } from '../../../ansible/file-use/project-text.js';
 import type { Files } from '../../../ansible/files/files.js';
-import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
+import {
+  listUnconvertedFiles,
+  type OpenInventory,
+} from '../../../ansible/layers/open-inventory.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { listTaskSources } from '../conditions/written-conditions.js';
 import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
@@ -20,13 +24,22 @@ export interface LintedFile extends ScannedFile {
 }
 
 /** The files of an inventory in Ansible's own formats. */
-export function scanInventories({
-  sourceFiles,
-}: Pick<OpenInventory, 'sourceFiles'>): readonly LintedFile[] {
-  return sourceFiles.flatMap((source) => {
+export function scanInventories(inventory: OpenInventory): readonly LintedFile[] {
+  return listUnconvertedFiles(inventory).flatMap((source) => {
     const content = classify(source);
     return (content && scanFile(source, content)) ?? [];
   });
+}
+
+/** Where the inventories among `scanned` name each group and host. */
+export function outlineInventories(
+  scanned: readonly LintedFile[],
+  groups: ReadonlySet<string>,
+): Outline {
+  const files = scanned.flatMap(({ root, content }) =>
+    content === 'ini' || content === 'yaml' ? { root, content } : [],
+  );
+  return new Outline(files, groups, false);
 }
 
 /** All that Ansible would read from the folders for some group or host. A sample counts if it is in `used`. */
