@@ -4,10 +4,11 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
+import { listCollections } from '../playbooks/collections.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
-import { listRoleFolders } from '../playbooks/locations.js';
+import { hasRoleFiles, listRoleFolders } from '../playbooks/locations.js';
 import type { Play, PlaybookFolder, Project } from '../playbooks/model.js';
-import { fitsPattern, toPattern } from '../playbooks/name-pattern.js';
+import { fitsPattern, toPattern, wildcard } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import { guessMissingRoles } from './guess-roles.js';
@@ -29,15 +30,10 @@ type Place = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
 /** `path` is a real path. The files that tasks, templates and variables name are not found here. */
 export function findDirectUse(project: Project, path: string): FileUse | undefined {
   const { files } = project;
-  const { places, openRoles } = listPlaces(project);
+  const { places } = listPlaces(project);
   const around = pathAndParents(path).flatMap((place) => [
     ...(places.get(place) ?? []),
-    ...(openRoles.get(dirname(dirname(place))) ?? []).flatMap((play): Place | [] => {
-      const kind = findKindOfPart(basename(place));
-      return kind && mayUseRole(project, play, basename(dirname(place)))
-        ? { users: new Set([play]), kind, role: dirname(place) }
-        : [];
-    }),
+    ...listOpenUses(project, place),
   ]);
   // A link or submodule stands for all that is in it.
   const inside =
@@ -53,6 +49,33 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
   const isContent = inside.length > 0 || all.some(({ kind }) => kind === 'content');
   const role = all.find((place) => place.role !== undefined)?.role;
   return { users, kind: isContent ? 'content' : first.kind, role };
+}
+
+/** If `part` is a folder such as `tasks`, the plays whose unknown roles may be the folder around it. */
+function listOpenUses(project: Project, part: string): readonly Place[] {
+  const { openRoles } = listPlaces(project);
+  const [kind, role] = [findKindOfPart(basename(part)), dirname(part)];
+  if (kind === undefined || openRoles.size === 0) return [];
+  const isRole = hasRoleFiles(project.files.system, role);
+  const plays = pathAndParents(dirname(role)).flatMap((parent) =>
+    (openRoles.get(parent) ?? []).flatMap(({ play, isHome }) =>
+      (parent === dirname(role) ? isHome || isRole : isHome && isRole) ? play : [],
+    ),
+  );
+  const users = new Set(plays.filter((play) => mayUseRole(project, play, basename(role))));
+  return users.size === 0 ? [] : [{ users, kind, role }];
+}
+
+/** A home has nothing but roles, also in its subfolders. */
+function listRoleParents(
+  { files: { system } }: Project,
+  folder: PlaybookFolder,
+): readonly (readonly [path: string, isHome: boolean])[] {
+  const ofCollections = listCollections(system, folder).map(({ path }) => join(path, 'roles'));
+  return [
+    ...[...listRoleFolders(system, folder), ...ofCollections].map((path) => [path, true] as const),
+    ...[folder.path, ...folder.workingFolders].map((path) => [path, false] as const),
+  ];
 }
 
 const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook', role: undefined };
@@ -90,7 +113,7 @@ function findKindOfPart(name: string): FileUse['kind'] | undefined {
 const listPlaces = oncePerObject((project: Project) => {
   const { files } = project;
   const places = new Map<string, Place[]>();
-  const openRoles = new Map<string, Play[]>();
+  const openRoles = new Map<string, { readonly play: Play; readonly isHome: boolean }[]>();
   const add: Add = (path, kind, users, role) => {
     const own = memo(places, files.system.realPath(path), () => []);
     const place = own.find((other) => other.kind === kind) ?? { users: new Set(), kind, role };
@@ -109,12 +132,15 @@ const listPlaces = oncePerObject((project: Project) => {
     }
     for (const path of guessMissingRoles(project, play, gaps))
       memo(playsOfRoles, path, () => new Set()).add(play);
-    for (const parent of gaps.length === 0 ? [] : listRoleFolders(files.system, play.folder)) {
-      if (gaps.some(hidesRoles))
-        memo(openRoles, files.system.realPath(parent), () => []).push(play);
-      for (const { kind, name } of gaps)
-        if (kind === 'missing-role') add(join(parent, name), 'content', [play], join(parent, name));
-    }
+    for (const [parent, isHome] of gaps.some(hidesRoles)
+      ? listRoleParents(project, play.folder)
+      : [])
+      memo(openRoles, files.system.realPath(parent), () => []).push({ play, isHome });
+    for (const { kind, name } of gaps)
+      for (const parent of kind === 'missing-role'
+        ? listRoleFolders(files.system, play.folder)
+        : [])
+        add(join(parent, name), 'content', [play], join(parent, name));
   }
   for (const [role, plays] of playsOfRoles)
     for (const name of files.listNames(role)) {
@@ -152,10 +178,12 @@ function addSurroundings(project: Project, add: Add): void {
 function mayUseRole(project: Project, play: Play, role: string): boolean {
   return contentsOf(project, play)
     .gaps.filter(hidesRoles)
-    .some(
-      ({ kind, name }) =>
-        kind !== 'templated' || fitsPattern(toPattern(name.replace(/^.*\/(?![^{]*\})/, '')), role),
-    );
+    .some(({ kind, name }) => {
+      // A dot may end the name of a collection, or be part of that of the role.
+      const last = toPattern(name).join(wildcard).replace(/^.*\//s, '');
+      const names = [last, last.replace(/^.*\./s, '')];
+      return kind !== 'templated' || names.some((own) => fitsPattern(own.split(wildcard), role));
+    });
 }
 
 function hidesRoles({ kind, isRole }: Gap): boolean {

@@ -24,6 +24,28 @@ export const listCollectionFolders = oncePerFolder((system, { path, config, run 
   ].map((folder) => join(folder, 'ansible_collections')),
 );
 
+export function listVisible(system: System, folder: string): readonly string[] {
+  return (system.listFolder(folder) ?? []).flatMap((name) =>
+    name.startsWith('.') ? [] : join(folder, name),
+  );
+}
+
+export const listInstalledCollections = oncePerFolder((system, folder) =>
+  listCollectionFolders(system, folder)
+    .flatMap((parent) => listVisible(system, parent))
+    .flatMap((namespace) => listVisible(system, namespace))
+    .filter((path) => /[/\\]\w+[/\\]\w+$/.test(path)),
+);
+
+/** Those that are installed, and those whose sources stand in for them. */
+export const listCollections = oncePerFolder((system, folder) => [
+  ...listInstalledCollections(system, folder).map((path) => ({
+    name: path.split(sep).slice(-2).join('.'),
+    path,
+  })),
+  ...[...listSourceCollections(system, folder)].map(([name, path]) => ({ name, path })),
+]);
+
 /** The collections whose sources hold the folder or the working directory, or lie directly in the latter, by their names. */
 export const listSourceCollections = oncePerFolder(
   (system, { path }): ReadonlyMap<string, string> => {

@@ -7,8 +7,8 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { listCollectionFolders } from './collections.js';
-import { listRoleFolders } from './locations.js';
+import { listInstalledCollections, listVisible } from './collections.js';
+import { hasRoleFiles, listRoleFolders } from './locations.js';
 import type { PlaybookFolder } from './model.js';
 
 /** Returns a function that says whether a real path is in content that a folder of playbooks can use. */
@@ -18,10 +18,6 @@ export function installedContentTest(
 ): (folder: PlaybookFolder, path: string) => boolean {
   const isOutside = (path: string): boolean =>
     !roots.some((root) => isWithin(root, system.realPath(path)));
-  const listPaths = (folder: string): readonly string[] =>
-    (system.listFolder(folder) ?? []).flatMap((name) =>
-      name.startsWith('.') ? [] : join(folder, name),
-    );
   // A link in the project can lead anywhere, and must not open its target for reading.
   const isCollection = (path: string): boolean =>
     [path, dirname(path)].some(
@@ -34,12 +30,9 @@ export function installedContentTest(
     ),
   );
   const homes = oncePerObject((folder: PlaybookFolder): ReadonlySet<string> => {
-    const collections = listCollectionFolders(system, folder)
-      .flatMap(listPaths)
-      .flatMap(listPaths)
-      .filter((path) => /[/\\]\w+[/\\]\w+$/.test(path) && isCollection(path));
+    const collections = listInstalledCollections(system, folder).filter(isCollection);
     const linkedRoles = roleFolders(folder)
-      .flatMap(listPaths)
+      .flatMap((parent) => listVisible(system, parent))
       .filter((path) => !isWithin(system.realPath(dirname(path)), system.realPath(path)))
       .filter((path) => hasRoleFiles(system, path));
     return new Set([...collections, ...linkedRoles].map((path) => system.realPath(path)));
@@ -55,13 +48,4 @@ export function installedContentTest(
       parents.some((parent) => homes(folder).has(parent))
     );
   };
-}
-
-/** The project's `roles_path` can name any folder, such as `/`, whose subfolders are not roles. */
-function hasRoleFiles(system: System, path: string): boolean {
-  return ['tasks', 'defaults', 'vars', 'meta', 'handlers'].some((part) =>
-    system
-      .listFolder(join(path, part))
-      ?.some((name) => /^main(?:\.json)?$|^[^.].*\.ya?ml$/.test(name)),
-  );
 }

@@ -67,6 +67,15 @@ export const listRoleFolders = oncePerFolder((system, { path, config }) =>
   ),
 );
 
+/** The project's `roles_path` can name any folder, such as `/`, whose subfolders are not roles. */
+export function hasRoleFiles(system: System, path: string): boolean {
+  return ['tasks', 'defaults', 'vars', 'meta', 'handlers'].some((part) =>
+    system
+      .listFolder(join(path, part))
+      ?.some((name) => /^main(?:\.json)?$|^[^.].*\.ya?ml$/.test(name)),
+  );
+}
+
 export interface RoleSearch {
   readonly folder: PlaybookFolder;
   /** The keyword `collections`. */

@@ -73,6 +73,8 @@ export interface ProjectFiles {
   listNames(folder: string): readonly string[];
   /** Whether the path, with its links resolved, is in the project or in installed content. */
   admits(path: string): boolean;
+  /** Whether it is in the project, even as part of a collection. */
+  isOwn(path: string): boolean;
   isInstalled(path: string): boolean;
   /** Records a gap. Equal calls return the same object. */
   note(kind: Gap['kind'], name: string, span: Span, message: string): Gap;
@@ -200,13 +202,14 @@ function openPlaces(
   system: System,
   roots: readonly string[],
   isInInstalled: (path: string) => boolean,
-): Pick<ProjectFiles, 'admits' | 'isInstalled'> {
+): Pick<ProjectFiles, 'admits' | 'isOwn' | 'isInstalled'> {
   const own = roots.map((folder) => join(folder, sep));
   const isOwn = (path: string): boolean => {
     const target = system.realPath(path);
     return own.some((folder) => target.startsWith(folder) || target + sep === folder);
   };
   return {
+    isOwn,
     admits: (path) => isOwn(path) || isInInstalled(system.realPath(path)),
     isInstalled: (path) => !isOwn(path) || path.includes(`${sep}ansible_collections${sep}`),
   };

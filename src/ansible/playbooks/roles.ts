@@ -8,19 +8,12 @@ import { basename, dirname, extname, join, sep } from 'node:path';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { listSpellings, expandPattern } from './locate-files.js';
-import { findRole, type RoleSearch, listRoleFolders } from './locations.js';
+import { findRole, type RoleSearch } from './locations.js';
 import type { Role, RoleUse } from './model.js';
-import {
-  isTemplated,
-  replaceTemplates,
-  hasFixedText,
-  toPattern,
-  wildcard,
-} from './name-pattern.js';
+import { isTemplated, replaceTemplates } from './name-pattern.js';
 import type { Gap, ProjectFiles } from './project-files.js';
+import { guessRoles } from './role-candidates.js';
 import type { Task } from './tasks.js';
-import { relativePath } from '../../base/source/relative-path.js';
 import { memo } from '../../base/data/memo.js';
 
 /** The keys of an entry in `roles` that are not parameters. */
@@ -106,26 +99,6 @@ export function searchBelow(outer: RoleSearch, { action, args, blocks, node }: T
 function withCollections(outer: RoleSearch, nodes: readonly Node[]): RoleSearch {
   const keyword = nodes.flatMap((node) => nodeAt(node, 'collections') ?? []).at(-1);
   return keyword === undefined ? outer : { ...outer, collections: stringsIn(itemsOf(keyword)) };
-}
-
-/** The roles that fit the fixed text of a name, or those in the task's loop if it has all of them. */
-function guessRoles(
-  files: ProjectFiles,
-  written: string,
-  task: Task,
-  search: RoleSearch,
-): readonly Role[] {
-  const names = hasFixedText(toPattern(written))
-    ? listRoleFolders(files.system, search.folder).flatMap((parent) =>
-        expandPattern(files, parent, toPattern(written).join(wildcard)).map((path) =>
-          relativePath(parent, path),
-        ),
-      )
-    : listSpellings(written, task);
-  const roles = names
-    .flatMap((name) => findRole(files, name, search) ?? [])
-    .filter(({ path }) => files.admits(path));
-  return roles.length === names.length || hasFixedText(toPattern(written)) ? roles : [];
 }
 
 function locateRole(

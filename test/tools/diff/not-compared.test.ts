@@ -162,6 +162,33 @@ describeBothWays('the files that diff does not compare', (diff) => {
       expect(describeFiles(stdout)).to.equal(`${file}: web1`);
     });
 
+  const ofCollection = 'collections/ansible_collections/acme/web/roles/app_small';
+  for (const [name, value, role, keyword = ''] of [
+    ['acme.web.app_{{ own }}', 'small', ofCollection],
+    ['acme.web.app_{{ ansible_facts.size }}', '', ofCollection],
+    ['app_{{ own }}', 'small', ofCollection, 'collections: [acme.web], '],
+    ['{{ own }}_small', 'acme.web.app', ofCollection],
+    ['{{ own }}', 'acme.web.app_small', ofCollection],
+    ['{{ own }}.{{ own }}.{{ ansible_facts.size }}', 'acme', ofCollection],
+    ['app_{{ own }}', 'small', 'app_small'],
+    ['{{ own }}', 'app_small', 'app_small'],
+    ['{{ own }}', 'apps/small', 'roles/apps/small'],
+    ['{{ own }}', 'lib/small', 'lib/small'],
+    ['{{ own }}_small', 'apps/app', 'roles/apps/app_small'],
+    ['{{ playbook_dir }}/lib/app_{{ own }}', 'small', 'lib/app_small'],
+  ] as const)
+    it(`have ${role}, which \`${name}\` names with \`${value}\``, async () => {
+      const files = {
+        'inventory.yaml': inventory,
+        'site.yml': `- {hosts: web, vars: {own: "${value}"}, ${keyword}tasks: [include_role: {name: "${name}"}]}\n`,
+        'roles/app_big/tasks/main.yml': '- ping:\n',
+        [`${role}/tasks/main.yml`]: '- ping:\n',
+      };
+      const edit = { [`${role}/tasks/main.yml`]: '- setup:\n', 'docs/templates/page.html': '' };
+      const { stdout } = await diff(files, edit, ['--json', '--all-playbooks']);
+      expect(describeFiles(stdout)).to.equal(`${role}/tasks/main.yml: web1`);
+    });
+
   it('have the roles that only settings outside the project lead to', async () => {
     const files = {
       'inventory.yaml': inventory,

@@ -1,0 +1,72 @@
+/** The roles that a templated name may mean. They are looked for wherever `findRole` looks. */
+import { isAbsolute, join } from 'node:path';
+import { relativePath } from '../../base/source/relative-path.js';
+import { listCollections } from './collections.js';
+import { expandPattern, listSpellings } from './locate-files.js';
+import { findRole, hasRoleFiles, listRoleFolders, type RoleSearch } from './locations.js';
+import type { Role } from './model.js';
+import {
+  fitsPattern,
+  hasFixedText,
+  replaceTemplates,
+  toPattern,
+  wildcard,
+} from './name-pattern.js';
+import type { ProjectFiles } from './project-files.js';
+import type { Task } from './tasks.js';
+
+/** The roles that fit the fixed text of a name, or those in the task's loop if it has all of them. */
+export function guessRoles(
+  files: ProjectFiles,
+  written: string,
+  task: Task,
+  search: RoleSearch,
+): readonly Role[] {
+  const isFixed = hasFixedText(toPattern(written));
+  const names = isFixed
+    ? [...listInFolders(files, written, search), ...listInCollections(files, written, search)]
+    : listSpellings(written, task);
+  const roles = names
+    .flatMap((name) => findRole(files, name, search) ?? [])
+    .filter(({ path }) => files.admits(path));
+  if (!isFixed) return roles.length === names.length ? roles : [];
+  // Several names may lead to one folder. The first is the plainest.
+  return [...new Map(roles.toReversed().map((role) => [role.path, role])).values()].reverse();
+}
+
+function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSearch): string[] {
+  const { system } = files;
+  const name = replaceTemplates(written, (code) =>
+    code === 'playbook_dir' ? folder.path : wildcard,
+  );
+  const isRole = (path: string): boolean => hasRoleFiles(system, path);
+  if (isAbsolute(name)) return expandPattern(files, '/', name.slice(1)).filter(isRole);
+  const namesIn = (parent: string, paths: readonly string[]): readonly string[] =>
+    paths.map((path) => relativePath(parent, path));
+  const homes = listRoleFolders(system, folder);
+  // The result of a template may have a folder, as in `apps/web`.
+  const deeper = [...name.matchAll(/\0/g)].map(
+    ({ index }) => `${name.slice(0, index)}${wildcard}/${name.slice(index)}`,
+  );
+  return [
+    ...homes.flatMap((home) => namesIn(home, expandPattern(files, home, name))),
+    ...[...homes, folder.path, ...folder.workingFolders].flatMap((parent) =>
+      namesIn(
+        parent,
+        [name, ...deeper].flatMap((own) => expandPattern(files, parent, own)).filter(isRole),
+      ),
+    ),
+  ];
+}
+
+/** `{{ kind }}_server` hardly means a role of someone else's collection by its full name. */
+function listInCollections(files: ProjectFiles, written: string, { folder }: RoleSearch): string[] {
+  const pattern = toPattern(written);
+  const hasDot = pattern.some((part) => part.includes('.'));
+  return listCollections(files.system, folder).flatMap(({ name, path }) => {
+    const mayBeFull = hasDot || files.isOwn(path);
+    return (files.admits(path) ? files.listNames(join(path, 'roles')) : [])
+      .flatMap((role) => (mayBeFull ? [role, `${name}.${role}`] : role))
+      .filter((own) => fitsPattern(pattern, own));
+  });
+}
