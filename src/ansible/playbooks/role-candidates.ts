@@ -1,5 +1,6 @@
 /** The roles that a templated name may mean. They are looked for wherever `findRole` looks. */
 import { isAbsolute, join } from 'node:path';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { listCollections } from './collections.js';
 import { expandPattern, listSpellings } from './locate-files.js';
@@ -31,7 +32,7 @@ export function guessRoles(
     .filter(({ path }) => files.admits(path));
   if (!isFixed) return roles.length === names.length ? roles : [];
   // Several names may lead to one folder. The first is the plainest.
-  return [...new Map(roles.toReversed().map((role) => [role.path, role])).values()].reverse();
+  return [...groupedBy(roles, ({ path }) => path).values()].map(([first]) => first);
 }
 
 function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSearch): string[] {

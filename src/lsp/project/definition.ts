@@ -35,10 +35,13 @@ export async function findDefinitionsAt(
     origins.flatMap(([origin]) => origin[part].map(({ span }) => span)),
   );
   const definitions = listDefinitions(views, variable.keys[0]);
-  const byFile = groupedBy(definitions, ({ span }) => span.source.path);
+  // Ansible may load a file through a link.
+  const fileOf = ({ source }: Span): string =>
+    views[0]?.project.files.system.realPath(source.path) ?? source.path;
+  const byFile = groupedBy(definitions, ({ span }) => fileOf(span));
   const toName = (span: Span): Span => {
     const own = byFile
-      .get(span.source.path)
+      .get(fileOf(span))
       ?.find((definition) =>
         isInDefinition({ definition, start: (definition.key ?? definition.span).start }, span),
       );

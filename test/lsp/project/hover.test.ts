@@ -149,10 +149,12 @@ describe('a hover in a project', () => {
     const entries = Object.entries(files).map(([name, own]) => [`/fleet/${name}`, own] as const);
     const system = memorySystem(Object.fromEntries(entries), { cwd: '/fleet' });
     const editor = await start({ system, write: () => undefined });
-    for (const file of ['group_vars/db.yml', 'shared/zone.yml'])
+    for (const file of ['group_vars/db.yml', 'shared/zone.yml']) {
       expect(headsOf(await editor.hover(file, 'z|>one')), file).to.deep.equal([
         '**Wins** on 1 host: `db1`',
       ]);
+      expect(await editor.places('definition', file, 'z|>one')).to.deep.equal([`${file}:1`]);
+    }
   });
 
   it('works in a second folder of the workspace that has only a role, outside Git', async () => {
