@@ -47,6 +47,7 @@ import { diagnosticsText } from '../terminal/report-failure.js';
 import { compareOrigins, sideMessages, type CompareSettings } from './compare-origins.js';
 import { diffSeveral, listLeftOut } from './diff-several.js';
 import { findSides } from './find-sides.js';
+import { noteOtherEnvironments } from './note-other-environments.js';
 
 export interface DiffOptions extends PairOptions, CompareSettings {
   readonly format: 'text' | 'json' | 'markdown';
@@ -110,7 +111,7 @@ async function runSingle(
   const origins = await findSides(machine, comparison, { ...search, onDisk });
   if (!origins.ok) return failureResult(origins.error);
   const changed = askGitForChanges(system, origins.value);
-  const [compared] = await Promise.all([
+  const [compared, inGit] = await Promise.all([
     compareOrigins(machine, origins.value, options, changed),
     changed,
   ]);
@@ -127,11 +128,13 @@ async function runSingle(
     json: () => renderDiffJson(diff, names, undefined, leftOut),
     markdown: () => renderDiffMarkdown(diff, names, { command: textCommandLine(options), leftOut }),
   };
+  const ofOthers =
+    onDisk && inGit.ok ? await noteOtherEnvironments(machine, onDisk, inGit.value) : '';
   return {
     exitCode: diff.changes.length === 0 ? 0 : 1,
     exitCodeOnWriteError: 2,
     stdout: render[options.format](),
-    stderr: stderr + noteMissing(system, origins.value),
+    stderr: stderr + noteMissing(system, origins.value) + ofOthers,
   };
 }
 

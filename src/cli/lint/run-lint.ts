@@ -83,6 +83,7 @@ async function lintSeveral(
   const inventories = await chooseInventories(system, targets, {
     ...takeUnconverted(request.reading),
     playbooks: request.playbooks,
+    readsPlays: true,
   });
   const { allMembers, allPaths, errors, files } = inventories;
   if (allMembers.length > 0 && allPaths.length === 0) refuseFix(request);

@@ -16,7 +16,7 @@ import type { System } from '../../base/platform/system.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';
 
-type ChoiceOptions = Pick<Choice, 'takesUnconverted' | 'hasPassword' | 'playbooks'>;
+type ChoiceOptions = Pick<Choice, 'takesUnconverted' | 'hasPassword' | 'playbooks' | 'readsPlays'>;
 
 /** For a command that lets Ansible read the environments in its own formats. */
 export function takeUnconverted({ vault, runsSources }: OpenOptions): ChoiceOptions {

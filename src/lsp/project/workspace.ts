@@ -101,10 +101,16 @@ export function openWorkspace(machine: System, settings: WorkspaceSettings): Wor
       catchUp();
       const own = analysis;
       const all = await (environments ??= listEnvironments(own, settings));
-      const named = all.filter(({ name }) => name === settings.environment);
+      const named = all.filter((environment) => isNamed(environment, settings.environment));
       return { analysis: own, settings, all, chosen: named.length > 0 ? named : all };
     },
   };
+}
+
+/** The folder of its sources names it too, as it does for `-i`. */
+function isNamed({ name }: NamedEnvironment, wanted: string): boolean {
+  const folder = wanted.replace(/\/$/, '');
+  return name === folder || name.split(', ').every((source) => dirname(source) === folder);
 }
 
 /** No change of such a file adds or removes an environment. */

@@ -15,6 +15,8 @@ export interface SideName {
   readonly commit: string | undefined;
   /** The path of the inventory in messages. */
   readonly path: string;
+  /** How many other sources are merged with it. */
+  readonly otherSources?: number;
   /** False if there is no inventory on this side; everything is then reported as added or removed. */
   readonly exists: boolean;
 }
@@ -52,7 +54,9 @@ export function lineText(sign: ChangeLine['sign'], text: string): string {
 }
 
 /** "HEAD~1 (3f2a9c1)  fleet/inventory.yaml". */
-export function sideText({ kind, name, commit, path, exists }: SideName): string {
+export function sideText(side: SideName): string {
+  const { kind, name, commit, otherSources = 0, exists } = side;
+  const path = otherSources > 0 ? `${side.path}, merged with ${otherSources} more` : side.path;
   const labels = {
     revision: `${name} (${commit?.slice(0, 10) ?? ''})  ${path}`,
     'working tree': `working tree  ${path}`,

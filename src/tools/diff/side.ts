@@ -67,12 +67,13 @@ export async function loadSide(
   const { kind, name, commit, target, tree, environment } = origin;
   const first = environment?.typed[0] ?? environment?.sources[0] ?? target;
   const path = describeEnvironment(system.cwd, { sources: [first] });
+  const otherSources = (environment?.sources.length ?? 1) - 1;
   const describe = (
     { value, diagnostics }: Outcome<Pick<LoadedSide, 'side' | 'inventory'>>,
     unreadSources: readonly Diagnostic[],
   ): LoadedSide => ({
     ...value,
-    name: { kind, name, commit, path, exists: environment !== undefined },
+    name: { kind, name, commit, path, otherSources, exists: environment !== undefined },
     diagnostics: [...new Set([...unreadSources, ...diagnostics])].map((diagnostic) =>
       tree === undefined || kind !== 'revision' ? diagnostic : withRevision(diagnostic, name, tree),
     ),

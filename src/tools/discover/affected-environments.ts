@@ -25,6 +25,8 @@ export interface AffectingFile {
 interface PlayScope {
   /** All variables of these playbooks count, and not only those in `group_vars` and `host_vars`. */
   readonly playbooks?: readonly string[];
+  /** True if any playbook, role or template of the project counts, as it does for `lint`. */
+  readonly readsPlays?: boolean | undefined;
   /** This machine, if the files are those of a revision. */
   readonly machine?: System;
 }
@@ -46,10 +48,9 @@ export function affectedEnvironments(
   present: Files,
   environments: readonly Environment[],
   changed: readonly string[],
-  { playbooks = [], machine = present.system }: PlayScope = {},
+  { playbooks = [], readsPlays = false, machine = present.system }: PlayScope = {},
 ): ReadonlyMap<Environment, readonly AffectingFile[]> {
-  const affected = new Map<Environment, readonly AffectingFile[]>();
-  if (changed.length === 0) return affected;
+  if (changed.length === 0) return new Map();
   const system = withRemovedFiles(present.system, changed);
   const hasRemovals = system !== present.system;
   const files = hasRemovals ? openFiles(system, present.texts) : present;
@@ -61,19 +62,29 @@ export function affectedEnvironments(
     hasRemovals,
     plays: playDependencyLister(files, machine, playbooks, (path) => changesAt(path).length > 0),
   };
-  for (const environment of environments) {
-    const causes = new Map<string, AffectingFile>();
+  const found = environments.map((environment) => {
+    const roles = new Map<string, Role>();
     for (const [role, dependencies] of listDependencies(search, environment))
       for (const dependency of dependencies)
         for (const path of [...changesAt(dependency), ...brokenLinksAt(system, dependency)])
-          if (!causes.has(path)) causes.set(path, { file: displayName(system.cwd, path), role });
-    if (causes.size > 0)
-      affected.set(
-        environment,
-        [...causes.values()].sort((a, b) => byCodePoint(a.file, b.file)),
-      );
-  }
-  return affected;
+          if (!roles.has(path)) roles.set(path, role);
+    return { environment, roles };
+  });
+  // The own files of one environment are not those of another one's plays.
+  const isOwned = (path: string): boolean =>
+    found.some(({ roles }) => (roles.get(path) ?? 'play') !== 'play');
+  const listOfPlays = search.plays.among(
+    readsPlays ? changed.filter((path) => !isOwned(path)) : [],
+  );
+  return new Map(
+    found.flatMap(({ environment, roles }) => {
+      for (const path of listOfPlays(environment)) roles.set(path, 'play');
+      const causes = [...roles]
+        .map(([path, role]) => ({ file: displayName(system.cwd, path), role }))
+        .sort((a, b) => byCodePoint(a.file, b.file));
+      return causes.length === 0 ? [] : [[environment, causes] as const];
+    }),
+  );
 }
 
 function standAlone(inventory: string): Environment {

@@ -31,6 +31,8 @@ export interface Choice extends Operands {
   readonly changedPaths: readonly string[] | undefined;
   /** The values of `--playbook`. A change in their files affects every inventory. */
   readonly playbooks?: readonly string[];
+  /** True if a change in any playbook, role or template of its project affects an inventory. */
+  readonly readsPlays?: boolean;
 }
 
 export async function chooseInventories(analysis: Analysis, choice: Choice): Promise<Inventories> {
@@ -54,14 +56,14 @@ function findCauses(
   files: Files,
   alike: readonly (readonly [Member, ...Member[]])[],
   changed: readonly string[],
-  { playbooks = [] }: Choice,
+  { playbooks = [], readsPlays }: Choice,
 ): ReadonlyMap<Member, readonly AffectingFile[]> {
   const parts = alike.map((same) => ({
     member: same[0],
     environments: same.map(narrowEnvironment),
   }));
   const all = parts.flatMap(({ environments }) => environments);
-  const affected = affectedEnvironments(files, all, changed, { playbooks });
+  const affected = affectedEnvironments(files, all, changed, { playbooks, readsPlays });
   return new Map(
     parts.flatMap(({ member, environments }) => {
       const causes = environments.flatMap((environment) => affected.get(environment) ?? []);

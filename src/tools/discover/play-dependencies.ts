@@ -1,5 +1,6 @@
 /** The files and folders through which the playbooks of a project change what its hosts get. */
-import { dirname, join, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
+import { maxQuickFiles, mayBeReached } from '../../ansible/analysis/may-be-reached.js';
 import { findRoot } from '../../ansible/playbooks/find-playbooks.js';
 import { isSkippedFolder, outlineProject } from '../../ansible/playbooks/project-walk.js';
 import { listLoadedFiles } from '../../ansible/playbooks/loaded-files.js';
@@ -11,6 +12,7 @@ import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
 import { memo } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { openProjectFiles } from '../../ansible/playbooks/project-files.js';
@@ -28,6 +30,8 @@ interface PlayDependencies {
 
 export interface PlayDependencyLister {
   ofPlaybooks(environment: Environment): PlayDependencies;
+  /** Returns a function that lists those of the paths that any play or role of an environment's project may use. */
+  among(paths: readonly string[]): (environment: Environment) => readonly string[];
   /** The roles and other files of the services of a typed inventory. */
   ofServices(inventory: string, services: readonly Service[]): readonly string[];
 }
@@ -51,11 +55,32 @@ export function playDependencyLister(
       .varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
       .some((folder) => isChanged(folder) || files.listFiles(folder).some(isChanged));
   };
+  const locate = ({
+    sources,
+    config,
+  }: Environment): { own: Files; folder: string; root: string } => {
+    const own = config === undefined ? all : all.withConfig(config);
+    const folder = machine.realPath(findSourceFolders(system, sources)[0] ?? system.cwd);
+    const root = findRoot(machine, folder, config === undefined ? machineConfig : own.config());
+    return { own, folder, root };
+  };
   return {
-    ofPlaybooks({ sources, config }) {
-      const own = config === undefined ? all : all.withConfig(config);
-      const folder = machine.realPath(findSourceFolders(system, sources)[0] ?? system.cwd);
-      const root = findRoot(machine, folder, config === undefined ? machineConfig : own.config());
+    among(paths) {
+      const byRoot = new Map<string, readonly string[]>();
+      const listIn = (root: string): readonly string[] =>
+        paths.filter((path) => {
+          const file = join(system.realPath(dirname(path)), basename(path));
+          return (
+            isWithin(root, file) &&
+            (paths.length > maxQuickFiles || mayBeReached(all, root, [], file))
+          );
+        });
+      return (environment) =>
+        paths.length === 0 ? [] : memo(byRoot, locate(environment).root, listIn);
+    },
+    ofPlaybooks(environment) {
+      const { sources, config } = environment;
+      const { own, folder, root } = locate(environment);
       const skipped = pathAndParents(folder).find((parent) => isSkippedFolder(system, parent));
       return memo(results, [root, skipped, config].join('\n'), () => {
         if (playbooks.length === 0 && !hasChangedVars(root)) return { variables: [], others: [] };

@@ -233,6 +233,41 @@ describe('lint of several typed inventories with variables files', () => {
   });
 });
 
+describe('a change in a project with two environments', () => {
+  const tasks = 'roles/app/tasks/main.yml';
+  const project = {
+    'ansible.cfg': '[defaults]\ninventory = staging/inventory.yaml\n',
+    'staging/inventory.yaml': typed,
+    'staging/group_vars/all.yml': vars,
+    'prod/inventory.yaml': typed,
+    'prod/group_vars/all.yml': vars,
+    'site.yml': '- {hosts: all, roles: [app], tasks: [include_tasks: more.yml]}\n',
+    'more.yml': '- ping:\n',
+    'roles/app/defaults/main.yml': 'level: info\n',
+    [tasks]: '- ping:\n',
+  };
+  const mistake = '- {ping: {}, when: level}\n';
+
+  for (const [file, text, linted, isNoted] of [
+    [tasks, mistake, '2 failed', true],
+    ['more.yml', mistake, '2 failed', true],
+    ['site.yml', '- {hosts: all, roles: [app]}\n', '2 passed', true],
+    ['prod/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', true],
+    ['staging/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', false],
+    ['README.md', 'Hello\n', '2 not affected', false],
+  ] as const)
+    it(`gives ${linted} in lint for ${file}, and ${isNoted ? 'a' : 'no'} note in diff`, async () => {
+      const { system, write } = testRepository(project);
+      write({ [file]: text });
+      for (const flags of ['--affected HEAD', `--changed ${file}`])
+        expect((await run(system(), `lint --strict ${flags}`)).stdout).to.include(`: ${linted} (`);
+      const note =
+        'inventory-script: the change can also affect `prod/inventory.yaml`; add --recursive to compare all environments\n';
+      expect((await run(system(), 'diff')).stderr).to.equal(isNoted ? note : '');
+      expect((await run(system(), 'diff -i staging')).stderr).to.equal('');
+    });
+});
+
 describe('affected', () => {
   it('lists an environment with its sources', async () => {
     const { system, write } = testRepository(unconverted);

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { expect } from 'chai';
 import { memorySystem } from '../../support/memory-system.js';
 import { createDisk, ProjectEditor, useProjectEditors } from '../../support/project-editor.js';
@@ -283,10 +284,14 @@ describe('a hover in a project', () => {
       expect(headsOf(await editor.hover(template, '{{ |>http'))).to.deep.equal([
         '`1` on 1 host: `test1`',
       ]);
-      await editor.notify('workspace/didChangeConfiguration', {
-        settings: { inventoryScript: { environment: 'gone' } },
-      });
+      const choose = (environment: string) =>
+        editor.notify('workspace/didChangeConfiguration', {
+          settings: { inventoryScript: { environment } },
+        });
+      await choose('gone');
       expect(titlesOf(await editor.hover(template, '{{ |>http'))).to.have.length(2);
+      await choose(dirname(staging));
+      expect(headsOf(await editor.hover(template, '{{ |>http'))).to.have.length(1);
     });
   });
 });
