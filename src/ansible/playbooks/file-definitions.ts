@@ -162,5 +162,5 @@ function addTasks(add: Add, tasks: readonly Task[]): void {
 
 /** Only a text that matches can define a variable without having its name. */
 export function computesDefinitions(text: string): boolean {
-  return text.includes('set_fact') && /\}\}\w*["']? *[:=]/.test(text);
+  return text.includes('set_fact') && /[}%]\}\w*["']? *[:=]/.test(text);
 }

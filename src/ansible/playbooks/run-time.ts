@@ -5,7 +5,8 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
-import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
+import { findDelegated } from './delegated-tasks.js';
+import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { computesDefinitions } from './file-definitions.js';
 import { listIncludeTasks, locateIncluded } from './loaded-files.js';
@@ -168,7 +169,11 @@ function collectSetters(project: Project, play: Play, name: string): readonly Se
       ...includedFiles(project, scope).flatMap((included) => findIncluded(project, included, name)),
     ];
   });
-  return [...prompts, ...inScopes];
+  const isDelegated = ({ how, task }: Setter): boolean =>
+    /^(?:set_fact|include_vars)$/.test(how) &&
+    task !== undefined &&
+    findDelegated(project, play).has(task);
+  return [...prompts, ...inScopes.map((own) => ({ ...own, isDelegated: isDelegated(own) }))];
 }
 
 /** Most files that have a name only read it, and set nothing. An encrypted file may set any. */
@@ -206,8 +211,7 @@ interface Candidates {
 function findCandidates(project: Project, scope: TaskScope, name: string | undefined): Candidates {
   const matters = (task: Task): boolean =>
     name === undefined
-      ? /^(?:set_fact|add_host)$/.test(task.action) &&
-        listAssigned(task).some(({ key }) => isTemplated(key))
+      ? task.action === 'set_fact' && listAssigned(task).some(({ key }) => isTemplated(key))
       : readSetters(task, name).length > 0;
   return memo(candidatesByName(project, scope), name, () => ({
     tasks: listTasks(project, scope, maySet(name)).filter(matters),
@@ -244,10 +248,6 @@ function maySet(name: string | undefined): TextTest {
       : computesDefinitions(text);
 }
 
-export function isDelegated({ node, blocks }: Task): boolean {
-  return [...blocks, node].some((own) => flagOf(nodeAt(own, 'delegate_facts')));
-}
-
 function readSetters(task: Task, name: string): readonly Setter[] {
   const { node, action } = task;
   const registered = nodeAt(node, 'register');
@@ -261,7 +261,6 @@ function readSetters(task: Task, name: string): readonly Setter[] {
       span: value,
       task: node,
       value: key === name ? value : undefined,
-      isDelegated: isDelegated(task),
     }));
 }
 

@@ -109,7 +109,8 @@ export function inputsOf({ node, vars }: Task): readonly Node[] {
 
 /** The arguments of `set_fact` or `add_host` that become variables. */
 export function listAssigned({ action, args }: Task): readonly Entry[] {
-  const own = action === 'set_fact' ? /^cacheable$/ : /^(?:name|hostname|groups|groupname)$/;
+  // Only `set_fact` evaluates a template in a name.
+  const own = action === 'set_fact' ? /^cacheable$/ : /^(?:name|hostname|groups|groupname)$|\{[{%]/;
   return args.entries.filter(({ key }) => !own.test(key));
 }
 

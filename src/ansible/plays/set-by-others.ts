@@ -1,17 +1,17 @@
 /** The tasks that can set a variable for any host while they run for another, through `delegate_facts`. */
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { findDelegated } from '../playbooks/delegated-tasks.js';
 import type { Play, Project } from '../playbooks/model.js';
 import { mayBe } from '../playbooks/name-pattern.js';
-import { findSetters, isDelegated, runsBefore, type Setter } from '../playbooks/run-time.js';
-import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
+import { findSetters, runsBefore, type Setter } from '../playbooks/run-time.js';
 import { listAssigned } from '../playbooks/tasks.js';
 
-/** The names as they are written, so some may be templates. */
+/** The names as they are written, so some may be templates. A template also stands for those in a file. */
 export const listNamesSetByOthers = oncePerObject((project: Project): readonly string[] => {
-  const tasks = listDistinctScopes(project)
-    .flatMap((scope) => listTasks(project, scope, (text) => text.includes('delegate_facts')))
-    .filter((task) => task.action === 'set_fact' && isDelegated(task));
-  return [...new Set(tasks.flatMap(listAssigned).map(({ key }) => key))];
+  const tasks = project.plays.flatMap((play) => [...findDelegated(project, play).values()]);
+  const assigned = tasks.filter(({ action }) => action === 'set_fact').flatMap(listAssigned);
+  const loaded = tasks.some(({ action }) => action === 'include_vars') ? ['{{ any }}'] : [];
+  return [...new Set([...assigned.map(({ key }) => key), ...loaded])];
 });
 
 const byName = oncePerObject(

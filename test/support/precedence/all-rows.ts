@@ -1,6 +1,7 @@
 /** The rows for a typed inventory. */
 import { addedHostRows } from './added-hosts.js';
 import { conditionRows } from './conditions.js';
+import { delegationRows } from './delegation.js';
 import { firstFoundRows } from './first-found.js';
 import { groupRows } from './groups.js';
 import { includeRows } from './includes.js';
@@ -17,6 +18,7 @@ import { playRows } from './plays.js';
 import { roleRows } from './roles.js';
 
 export const typedRows = [
+  ...delegationRows,
   ...layerRows,
   ...roleRows,
   ...playRows,

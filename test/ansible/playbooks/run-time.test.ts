@@ -1,0 +1,141 @@
+/** What the tasks of a play may set or create. */
+import { expect } from 'chai';
+import { lineOf, type Project } from '../../../src/ansible/playbooks/model.js';
+import { findSetters, findTaskVars, listCreated } from '../../../src/ansible/playbooks/run-time.js';
+import { listDistinctScopes } from '../../../src/ansible/playbooks/scope-files.js';
+import { wordSearcher } from '../../../src/ansible/playbooks/word-search.js';
+import { openInMemory } from '../../support/memory-project.js';
+import { play, task, vault, type Texts } from '../../support/name-projects.js';
+
+const inPlay = (text: string): Texts => play(`tasks: [{${text}}]`);
+const inRole = (text: string): Texts => ({ ...play('roles: [app]'), ...task(text) });
+const inFile = (text: string): Texts => ({ ...inPlay('include_tasks: t.yml'), 't.yml': text });
+
+const decryptAs = ({ files }: Project, plaintext: string): Promise<boolean> =>
+  files.decrypt(() => ({
+    isConfigured: true,
+    decrypt: () => Promise.resolve({ ok: true, value: { plaintext } }),
+  }));
+
+const setters: readonly (readonly [title: string, files: Texts, expected: string])[] = [
+  ['a prompt', play('vars_prompt: [{name: other}, {name: app_port}]'), 'vars_prompt site.yml:1'],
+  ['`register`', inPlay('ping: {}, register: app_port'), 'register site.yml:1'],
+  ['`set_fact`', inPlay('set_fact: {app_port: 1, other: 2}'), 'set_fact site.yml:1'],
+  ['`add_host`', inRole('add_host: {name: a, app_port: 1}'), 'add_host roles/app/tasks/main.yml:1'],
+  ['no argument of another module', inPlay('template: {app_port: 1}, register: other'), ''],
+  [
+    'one of several files that set variables',
+    { ...inPlay('include_tasks: t.yml, register: other'), 't.yml': '- set_fact: {app_port: 1}' },
+    'set_fact t.yml:1',
+  ],
+  ['a computed name', inFile('- set_fact: {a: 1, "app_{{ b }}": 1}'), 'set_fact t.yml:1'],
+  ['a computed start of a name', inFile('- set_fact: {"{{ b }}_port": 1}'), 'set_fact t.yml:1'],
+  ['a computed name as key=value', inFile('- set_fact: app_{{ b }}=1'), 'set_fact t.yml:1'],
+  [
+    'a name that ends in a statement',
+    inFile('- set_fact: {"app_{% if a %}port{% endif %}": 1}'),
+    'set_fact t.yml:1',
+  ],
+  ['no computed name that does not fit', inFile('- set_fact: {"db_{{ b }}": 1}'), ''],
+  ['an encrypted task file', inFile(vault), 'set_fact encrypted'],
+  ['a broken task file with the name', inFile('- set_fact: {app_port: 1'), 'set_fact invalid'],
+  ['a broken task file that loads variables', inFile('- include_vars: [a'), 'set_fact invalid'],
+  ['no broken task file that only reads it', inFile('- debug: {var: app_port'), ''],
+  [
+    'no file of a role that holds no tasks',
+    { ...inRole('ping:'), 'roles/app/tasks/README.md': 'Use [include_vars: {' },
+    '',
+  ],
+  [
+    'a loaded file',
+    { ...inPlay('include_vars: v.yml'), 'v.yml': 'app_port: 1' },
+    'include_vars v.yml:1',
+  ],
+  ['a missing file', inPlay('include_vars: v.yml'), 'include_vars missing-file'],
+  ['a file that a run picks', inPlay('include_vars: "v/{{ a }}.yml"'), 'include_vars templated'],
+  [
+    'a file outside the project',
+    { ...inPlay('include_vars: ../v.yml'), '../v.yml': 'other: 1' },
+    'include_vars outside',
+  ],
+];
+
+describe('a play may set a variable through', () => {
+  for (const [title, files, expected] of setters)
+    it(`${title}, however many names were asked for before`, () => {
+      for (const count of [0, 12]) {
+        const project = openInMemory(files);
+        const find = (name: string) =>
+          project.plays.flatMap((own) => findSetters(project, own, name));
+        for (let index = 0; index < count; index++) find(`name${index}`);
+        const lines = find('app_port').map(
+          ({ how, span, gap }) => `${how} ${gap?.kind ?? lineOf(span)}`,
+        );
+        expect(lines.join(', '), `after ${count}`).to.equal(expected);
+      }
+    });
+});
+
+describe('an encrypted file of variables', () => {
+  it('sets what its text says, once it is decrypted', async () => {
+    const project = openInMemory({
+      ...play('vars_prompt: [{name: port}], tasks: [include_vars: v.yml]'),
+      'v.yml': vault,
+    });
+    const find = () => project.plays.flatMap((own) => findSetters(project, own, 'port'));
+    expect(find().map(({ gap }) => gap?.kind)).to.deep.equal([undefined, 'encrypted']);
+    await decryptAs(project, 'other: 1');
+    expect(find().map(({ how }) => how)).to.deep.equal(['vars_prompt']);
+  });
+});
+
+describe('the `vars` of a task', () => {
+  for (const key of ['port', '"port"', "'port'", 'port ', 'a-b'])
+    it(`are found with the key <${key}>, after many other names`, () => {
+      const project = openInMemory(inRole(`{ping: {}, vars: {${key}: 1}}`));
+      const find = (name: string) =>
+        listDistinctScopes(project).flatMap((scope) => findTaskVars(project, scope, name));
+      for (let index = 0; index < 12; index++) expect(find(`name${index}`)).to.be.empty;
+      expect(find(key.replaceAll(/["' ]/g, '')).map(lineOf)).to.deep.equal([
+        'roles/app/tasks/main.yml:1',
+      ]);
+    });
+});
+
+describe('an encrypted task file', () => {
+  it('has the `vars` of its tasks once it is decrypted, after many other names', async () => {
+    const project = openInMemory(inFile(vault));
+    const find = (name: string) =>
+      listDistinctScopes(project).flatMap((scope) => findTaskVars(project, scope, name));
+    for (let index = 0; index < 12; index++) find(`name${index}`);
+    await decryptAs(project, '- {ping: {}, vars: {port: 1}}');
+    expect(find('port').map(lineOf)).to.deep.equal(['t.yml:1']);
+  });
+});
+
+describe('a search for a word', () => {
+  it('gives the same texts before and after they are split into words', () => {
+    const { search, listWords } = wordSearcher(['a a ab a-b', '', 'ab_', 'b a a']);
+    const expected = [[0, 3], [0], [0], []];
+    expect(['a', 'ab', 'a-b', 'c'].map(search)).to.deep.equal(expected);
+    expect([...listWords()]).to.have.members(['a', 'ab', 'b', 'ab_']);
+    expect(['a', 'ab', 'a-b', 'c'].map(search)).to.deep.equal(expected);
+  });
+});
+
+describe('the names that a task creates', () => {
+  const renaming = { 'ansible.cfg': '[defaults]\nforce_valid_group_names = always\n' };
+  for (const [text, expected, settings] of [
+    [`group_by: {key: "{{ 'a.b' if c else 'd' }}"}`, 'group a.b d'],
+    ['group_by: {key: "{{ item.key }}"}, with_dict: {web: "{{ a }}"}', 'group web'],
+    ['group_by: {key: "1 a-{{ b }}2-c"}', 'group __a_*2_c', renaming],
+    ['add_host: {name: a-b, groups: a-b}', 'host a-b, group a_b', renaming],
+    ['add_host: {name: a}}, {template: {name: b, groups: c}', 'host a'],
+  ] as const)
+    it(`are found in ${text}`, () => {
+      const lines = listCreated(openInMemory({ ...inPlay(text), ...settings })).map(
+        ({ kind, patterns }) => [kind, ...patterns.map((parts) => parts.join('*'))].join(' '),
+      );
+      expect(lines.join(', ')).to.equal(expected);
+    });
+});
