@@ -85,7 +85,7 @@ export function findSetFor({ files, root }: Project, name: string, host: string)
     );
   const setsName = (text: string): boolean =>
     text.startsWith(`${name}:`) || text.includes(`\n${name}:`);
-  const others = walked.filter((path) => /\.ya?ml$/.test(path) && !isTemplateFile(path));
+  const others = walked.filter((path) => /\.ya?ml$/.test(path) && !isTemplateFile(path, root));
   return [...inVarsFolders, ...others].flatMap((path) => {
     const map = files.readIf(path, setsName) && files.parseIf(path).root;
     return map?.kind === 'map' ? definitionsIn(map)(name).flatMap(({ key }) => key ?? []) : [];

@@ -96,7 +96,7 @@ function* searchFiles(
       const { gap } = mayHoldVariables(path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
     } else if (hasName(source.text) || mayCompute(source.text)) {
-      const { reads, gap } = readFile(files, source);
+      const { reads, gap } = readFile(project, source);
       yield { uses: find(reads), gaps: gap && hasName(source.text) ? [gap] : [] };
     }
   }
@@ -121,10 +121,11 @@ function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
 }
 
 /** A file that is not valid YAML is scanned as a template, which misses its conditions. */
-function readFile(files: ProjectFiles, source: Source): { reads: Reads; gap?: Gap | undefined } {
-  const { path } = source;
+function readFile(project: Project, source: Source): { reads: Reads; gap?: Gap | undefined } {
+  const [{ files }, { path }] = [project, source];
   if (path.endsWith('.py')) return { reads: readsInPython(source) };
-  if (isTemplateFile(path) || !/\.ya?ml/.test(path)) return { reads: readsInTemplate(source) };
+  if (isTemplateFile(path, project.root) || !/\.ya?ml/.test(path))
+    return { reads: readsInTemplate(source) };
   if (['typed', 'dynamic'].includes(findKind(source)))
     return { reads: readInventory(files, source) };
   const { root, gap } = files.parseIf(path);

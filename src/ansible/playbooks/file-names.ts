@@ -47,7 +47,7 @@ function listInYaml(code: string): readonly FileName[] {
   const words = new Set<string>();
   const hasOnlyWrittenLoops =
     /\b(?:loop|with_\w+):/.test(code) &&
-    !/\b(?:loop|with_\w+):\s*(?:- *)?["'>|]*\s*\{\{/.test(code);
+    !/\b(?:loop|with_\w+):\s*(?:- *)?["'>|+-]*\s*\{\{/.test(code);
   const masked = code.replaceAll(expression, (whole) => {
     for (const [, word = ''] of whole.matchAll(/["']([\w@+-]*[./][\w@+./-]+)["']/g))
       words.add(word);

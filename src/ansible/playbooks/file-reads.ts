@@ -239,16 +239,23 @@ function visitCode(root: Node, visit: Collector['scan']): void {
     if (entry?.key.includes('{{') === true) visit({ value: entry.key, span: entry }, 'template');
     if (entry !== undefined && expressionKeys.has(entry.key))
       for (const item of itemsOf(node))
-        if (item.kind === 'string' && !item.value.includes('{{'))
-          visit({ value: item.value, span: item }, 'expression');
+        if (item.kind === 'string')
+          visit({ value: maskTemplates(item.value), span: item }, 'expression');
     if (node.kind !== 'string') return;
     const isDebug =
       entry !== undefined &&
       shortPluginName(entry.key) === 'debug' &&
-      /^var=[^{]*$/.test(node.value);
+      /^(?:verbosity=\d+ +)?var=[^{]*$/.test(node.value);
     if (isDebug || node.value.includes('{'))
       visit({ value: node.value, span: node }, isDebug ? 'expression' : 'template');
   });
+}
+
+/** Before 2.19, Ansible evaluates the text around the templates of a condition too. Positions stay as they are. */
+function maskTemplates(condition: string): string {
+  return condition.replaceAll(/(?<!\w)\w*\{[{%][^]{0,1000}?[}%]\}\w*/g, (template) =>
+    template.replaceAll(/\S/g, '~'),
+  );
 }
 
 /** Only a text that matches can read a variable without having its name. */

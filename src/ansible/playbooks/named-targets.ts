@@ -68,9 +68,9 @@ function withNeighbours(all: readonly Omit<NamedTarget, 'isBeside'>[]): readonly
   return all.map((target) => ({ ...target, isBeside: (name) => names.has(name) }));
 }
 
-function listInCode({ files }: Project, source: Source): readonly NamedTarget[] {
+function listInCode({ files, root: folder }: Project, source: Source): readonly NamedTarget[] {
   const targets: NamedTarget[] = [];
-  const root = isTemplateFile(source.path) ? undefined : files.parseIf(source.path).root;
+  const root = isTemplateFile(source.path, folder) ? undefined : files.parseIf(source.path).root;
   visitCodeOfFile(source, root, (code, form) => {
     const all = scanJinja(code.value, form).flatMap((token, index, tokens) => {
       const how = findHow(token, index, tokens);

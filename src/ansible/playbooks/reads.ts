@@ -44,9 +44,11 @@ export function mayRead(name: string): TextTest {
   };
 }
 
-export function isTemplateFile(path: string): boolean {
+/** The folders above `root` say nothing about a file, and neither does the name of a role. */
+export function isTemplateFile(path: string, root = ''): boolean {
+  const own = path.startsWith(root + sep) ? path.slice(root.length) : path;
   return (
-    path.includes(`${sep}templates${sep}`) ||
+    /(?<![/\\]roles)[/\\]templates[/\\]/.test(own) ||
     !/\.(?:ya?ml|json)(?:\.sample)?$|[/\\][^./\\]+$/.test(path)
   );
 }
@@ -57,22 +59,38 @@ export function readsInFile(project: Project, path: string, name: string): reado
 }
 
 /** A file that is not valid YAML is scanned as a template. */
-function scanIf({ files }: Project, path: string, test: TextTest): Reads | undefined {
+function scanIf(project: Project, path: string, test: TextTest): Reads | undefined {
+  const { files } = project;
   const source = files.readIf(path, test);
   if (source === undefined) return undefined;
-  const root = isTemplateFile(path) ? undefined : files.parseIf(path).root;
+  const root = isTemplateFile(path, project.root) ? undefined : files.parseIf(path).root;
   return root === undefined ? readsInTemplate(source) : readsIn(root);
 }
 
 /** Whether some play may read the inventory's own value, past the variables of plays and roles. */
 export function mayReadThroughHostvars(project: Project, name: string): boolean {
-  const test = (text: string): boolean => text.includes('hostvars') && mayRead(name)(text);
-  return listFilesOfPlays(project).some((path) =>
-    scanIf(project, path, test)
-      ?.find(name)
-      .some(({ how }) => how !== 'name'),
-  );
+  const { readsAll, scanned } = findHostvarsReads(project);
+  return readsAll || scanned.some((reads) => reads.find(name).some(({ how }) => how !== 'name'));
 }
+
+const ofHost = String.raw`(?:\[(?:[^[\]]|\[[^[\]]{0,200}\]){0,200}\]|\.\w+)`;
+/** `hostvars` or the variables of one host as a whole, or one of these whose name is in a variable. */
+const wholeHostvars = new RegExp(
+  String.raw`\bhostvars(?:(?:${ofHost}|(?<!\bin hostvars)) *(?:[|)]|-?\}\}|$)|${ofHost}(?:(?:\[|\.get\() *[\w.]+ *[\]),]|\.(?:items|values)\())`,
+  'm',
+);
+
+const findHostvarsReads = oncePerObject((project: Project) => {
+  const paths = listFilesOfPlays(project);
+  return {
+    readsAll: paths.some((path) =>
+      project.files.readIf(path, (text) => wholeHostvars.test(text.replaceAll(/^ *#.*/gm, ''))),
+    ),
+    scanned: paths.flatMap(
+      (path) => scanIf(project, path, (text) => text.includes('hostvars')) ?? [],
+    ),
+  };
+});
 
 /** The playbooks, and the tasks, templates and variables of their plays and roles. */
 export const listFilesOfPlays = oncePerObject((project: Project): readonly string[] => {

@@ -52,6 +52,13 @@ describe('the names of files', () => {
     ['conf_dirs: a\nsource: b\ndirty: c', 'a/, b/, c'],
     ['name: Copy a file\nfail_msg: it is missing\nname: a.conf\nnames: b c', 'a.conf, b, c'],
     ['name: one two=a', 'one, a'],
+    ['hostname: a b', 'a, b'],
+    ['- {name:  a.conf }', 'a.conf'],
+    ['src: "{{ item }}"\nwith_items: "{{ all }}"', `* ${content}, *`],
+    ['src: "{{ item }}"\nloop: >-\n  {{ all }}', `* ${content}, *`],
+    ['src: "{{ item }}"\nloop:\n  -   >\n    {{ all }}', `* ${content}, *`],
+    ['src: |\n  a', `a ${content}`],
+    ['script: a\n  b', `a ${content}, b`],
   ] as const)
     it(`in ${JSON.stringify(text)}`, () => {
       expect(describeNames(listNamesInYaml(source(text)))).to.equal(names);
@@ -72,6 +79,8 @@ describe('the names of files', () => {
       "{{ lookup('file', 'a/' ~ (b | default('c')) ~ '.d') ~ 'e' }}",
       `a/**.d ${content}, c ${content}`,
     ],
+    ["{{ lookup('file', 'a/' ~ notify ~ '.b' ~ elsewhere) }}", `a/*.b* ${content}`],
+    ["{{ lookup('file', role_path_a ~ '/' ~ my_playbook_dir) }}", `*/* ${content}`],
     ["{{ lookup('file', playbook_dir + '/a' | lower ~ b) }}", `./a* ${content}`],
   ] as const)
     it(`in ${text}`, () => {

@@ -1,20 +1,11 @@
 /** The less common ways in which a file reads or defines a variable. */
 import { expect } from 'chai';
 import { findDefinitions } from '../../../src/ansible/analysis/definitions.js';
-import { findUses } from '../../../src/ansible/analysis/uses.js';
-import { openFiles } from '../../../src/ansible/files/files.js';
-import type { Project } from '../../../src/ansible/playbooks/model.js';
-import { openProject } from '../../../src/ansible/playbooks/project.js';
-import { memorySystem } from '../../support/memory-system.js';
+import { findUses, isUsed } from '../../../src/ansible/analysis/uses.js';
+import { openInMemory } from '../../support/memory-project.js';
 import { play, task, template, type Texts } from '../../support/name-projects.js';
 
 type Row = readonly [title: string, files: Texts, expected: readonly string[]];
-
-function open(files: Texts): Project {
-  const texts = Object.entries(files).map(([path, text]) => [`/p/${path}`, text] as const);
-  const all = openFiles(memorySystem(Object.fromEntries(texts), { cwd: '/p' }));
-  return openProject(all, { inventories: ['/p/hosts'], root: '/p' });
-}
 
 const reads: readonly Row[] = [
   ['`debug` as key=value', task('debug: var=app_port'), ['name']],
@@ -41,6 +32,47 @@ const reads: readonly Row[] = [
     { 'c.yml': 'plugin: constructed\nkeyed_groups: [{key: app_port}]\n' },
     ['name'],
   ],
+  ['`debug` with a verbosity', task('debug: verbosity=1 var=app_port'), ['name']],
+  ['no `var=` of another module', task('command: var=app_port'), []],
+  ['no `var=` in a message', task('debug: msg=a,var=app_port'), []],
+  ['a template after `var=`', task('debug: var={{ a }}.app_port'), []],
+  ['a condition around a template', task('{ping: {}, when: "app_port == {{ a }}"}'), ['name']],
+  ['a template in a condition', task('{ping: {}, when: "a == {{ app_port }}"}'), ['name']],
+  ['no start of a name in a condition', task('{ping: {}, when: "a or app_port{{ a }}"}'), []],
+  ['no part of a name in a condition', task('{ping: {}, when: "{{ a }}app_port"}'), []],
+  ['no filter', template('{{ a | app_port }}'), []],
+  ['a local name', template('{% set app_port = a %}{{ app_port }}'), ['word', 'word']],
+  [
+    'a part of a string',
+    template("{{ vars['app_port b'] }}{{ vars.a('app_port') }}"),
+    ['word', 'word'],
+  ],
+  ['a name after a call', template("{{ hostvars }}{{ extract(a) ~ '_port' }}"), ['word']],
+  ['a lookup of several names', template("{{ q('vars', 'a', 'app_port') }}"), ['name']],
+  [
+    'a lookup of joined texts',
+    template("{{ q('vars', 'app_' ~ 'port') }}"),
+    ['word', 'computed', 'computed'],
+  ],
+  [
+    'a computed name in `hostvars`',
+    template("{{ hostvars[a]['{0}_port'.format(b[0])] }}"),
+    ['computed'],
+  ],
+  ['a call in `hostvars`', template("{{ hostvars[a][f(b[0]) ~ '_port'] }}"), ['computed']],
+  ['no name after `hostvars`', template("{{ hostvars[a][b] ~ '_port' }}"), ['word']],
+  ['`extract` as a filter', template("{{ a | extract(hostvars, b ~ '_port') }}"), ['computed']],
+  ['no joined text without a lookup', template("{{ app_port }}{{ a ~ '_port' }}"), ['name']],
+  [
+    'any word of a plugin',
+    { 'c.yml': 'plugin: a\nb: app_port == 1\nc: a#app_port\n' },
+    ['word', 'word'],
+  ],
+  [
+    'no key of a plugin',
+    { 'c.yml': 'plugin: a\napp_port: app_port=1 app_port  = 2\nkeyed_groups: [{}]\n' },
+    [],
+  ],
   ['no comment of a plugin', { 'c.yml': '# app_port\nplugin: constructed # see app_port\n' }, []],
 ];
 
@@ -64,20 +96,55 @@ const definitions: readonly Row[] = [
     ['include_vars'],
   ],
   ['`add_host`', task('add_host: {name: a, app_port: 1}'), ['add_host']],
+  [
+    'a name with a dash, and `compose`',
+    { 'a.yml': 'all:\n  hosts: {a: {}}\n  vars: {app-port: 1}\ncompose: {app_port: a}\n' },
+    ['inventory', 'inventory'],
+  ],
+  ['no argument of a template', task('template: {name: app_port, app_port: 1}'), []],
+  [
+    'the vars of an import',
+    { 'site.yml': '- {ansible.builtin.import_playbook: a.yml, vars: {app_port: 1}}\n' },
+    ['import_vars'],
+  ],
+  [
+    'the vars of a task with a name',
+    task('{include_vars: {file: a.yml, name: a}, vars: {app_port: 1}}'),
+    ['task vars'],
+  ],
+  ['a computed name as key=value', task('set_fact: app_{{ a }}=1'), ['set_fact']],
+  ['no computed name in `vars`', task('{set_fact: {"{{ a }}": 1}, vars: {"app_{{ a }}": 1}}'), []],
+  [
+    'several ways, in the order of the text',
+    play('tasks: [{register: app_port, set_fact: {"app_{{ a }}": 1}}], vars: {app_port: 1}'),
+    ['register', 'set_fact', 'play_vars'],
+  ],
   ['no argument of another module', task('user: {name: app_port, app_port: 1}'), []],
 ];
 
 describe('a file reads a variable through', () => {
   for (const [title, files, expected] of reads)
     it(title, () => {
-      expect(findUses(open(files), 'app_port').uses.map(({ how }) => how)).to.deep.equal(expected);
+      expect(findUses(openInMemory(files), 'app_port').uses.map(({ how }) => how)).to.deep.equal(
+        expected,
+      );
     });
+});
+
+describe('a variable counts as used', () => {
+  it('if it fits the expression of `varnames`', () => {
+    const project = openInMemory(template("{{ query('varnames', '^app_.+') }}"));
+    expect(['app_port', 'db_port'].map((name) => isUsed(project, name))).to.deep.equal([
+      true,
+      false,
+    ]);
+  });
 });
 
 describe('a file defines a variable through', () => {
   for (const [title, files, expected] of definitions)
     it(title, () => {
-      const { definitions: places } = findDefinitions(open(files), 'app_port');
+      const { definitions: places } = findDefinitions(openInMemory(files), 'app_port');
       expect(places.map(({ kind, owner }) => [kind, owner].join(' ').trim())).to.deep.equal(
         expected,
       );

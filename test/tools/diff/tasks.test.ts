@@ -82,6 +82,12 @@ describeBothWays('diff, task by task', (diff) => {
       'port 1 3 a,b',
     ],
     [
+      'a hidden change that a task prints with all of hostvars',
+      '{debug: {msg: "{{ hostvars.a }}"}, vars: {port: 2}}',
+      ['group_vars/all.yml', '1', '3'],
+      'port 1 3 a,b',
+    ],
+    [
       'a hidden change that a task reads by name, beside hostvars',
       '{debug: {msg: "{{ port }} {{ hostvars.a.size }}"}, vars: {port: 2}}',
       ['group_vars/all.yml', '1', '3'],

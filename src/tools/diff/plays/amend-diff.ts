@@ -66,7 +66,11 @@ function addChanges(
   const parts =
     hostsInPlays.size === 0
       ? { remaining: diff.changes, seen }
-      : leaveToPlays(withoutResultsOfPlays(diff.changes, additions, sides.new), additions);
+      : leaveToPlays(
+          withoutResultsOfPlays(diff.changes, additions, sides.new),
+          additions,
+          sides.new,
+        );
   const { changes: kept, reordered } = splitReorders(hide(parts.remaining));
   const listed = [...kept, ...omitListed(kept, hide(parts.seen))];
   const changes = [...listed, ...omitShown(listed, hide(inFiles))];
@@ -85,11 +89,16 @@ function addChanges(
 function leaveToPlays(
   changes: readonly Change[],
   { seen, hostsInPlays, isReadPastPlays }: Additions,
+  { resolved }: Side,
 ): { readonly remaining: readonly Change[]; readonly seen: readonly Change[] } {
   const inPlays = groupedBy(seen, keyOfValues);
   const handedOn = new Map<Change, DerivedValue[]>();
   const answers = new Map<string, boolean>();
-  const isRead = ({ keys: [name = ''] }: Change): boolean => memo(answers, name, isReadPastPlays);
+  const readers = once(() => findReaders(resolved));
+  const isRead = ({ keys: [name = ''] }: Change): boolean =>
+    [name, ...followReaders(readers(), [name]).keys()].some((own) =>
+      memo(answers, own, isReadPastPlays),
+    );
   const remaining = changes.flatMap((change) => {
     const rest = withoutHosts(change, hostsInPlays);
     if (!Array.isArray(rest)) return rest;
