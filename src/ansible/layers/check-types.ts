@@ -4,7 +4,8 @@ import { inReadingOrder, type Resolution } from '../../pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { checkDeclaredVariables } from '../../inventory/resolve/declared-variables.js';
 import { hostDescriber } from '../../inventory/resolve/host-list.js';
-import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
+import { listFiles } from '../../inventory/resolve/host-files.js';
+import { findIgnoreComments, withoutSilenced } from '../../formats/yaml/ignore-comments.js';
 import { viewAsPlay } from './play-view.js';
 import { openTyped } from './open-inventory.js';
 import { openFiles } from '../files/files.js';
@@ -36,12 +37,13 @@ export function withFileWarnings(
     lacksLayer: () => false,
   }).filter(({ severity }) => severity === 'error');
   if (violations.length === 0) return resolution;
-  const warnings = withoutSilenced(
-    violations.map(toWarning),
-    (warning) => warning,
-    silencing?.comments ?? [],
-    new Set(),
-  );
+  const inFiles = [
+    ...new Set(hosts.flatMap(({ files }) => listFiles(files).map(({ vars }) => vars))),
+  ].flatMap((root) => findIgnoreComments({ source: root.source, root, usesMarkers: false }));
+  const warnings = withoutSilenced(violations.map(toWarning), (warning) => warning, [
+    ...(silencing?.comments ?? []),
+    ...inFiles,
+  ]);
   return { ...resolution, diagnostics: inReadingOrder(loaded, [...diagnostics, ...warnings]) };
 }
 

@@ -31,6 +31,7 @@ import {
 } from '../vars-files/precedence.js';
 import { decryptVarsFile, type VarsPath, readVarsFile } from '../vars-files/read-vars-file.js';
 import { addValues } from './host-values.js';
+import { carrierPrefix } from '../output/carriers.js';
 import { carrierPriority } from '../output/host-carriers.js';
 import type { OpenInventory, OtherLayers } from './open-inventory.js';
 import { reduceLayers } from './reduce-layers.js';
@@ -223,8 +224,9 @@ function createArranger(
   const listGroups = (groups: readonly RankedGroup[]): readonly ValueSource[] => {
     if (inventory.merged === undefined) return [...listInline(groups), 'groups'];
     // Carrier groups are children of `all` with a high priority, which other sources can outrank.
-    const isAbove = ({ depth, priority }: RankedGroup): boolean =>
-      depth > 1 || priority > carrierPriority;
+    const isAbove = ({ name, depth, priority }: RankedGroup): boolean =>
+      depth > 1 ||
+      (priority === carrierPriority ? name > carrierPrefix : priority > carrierPriority);
     const listEach = (part: readonly RankedGroup[]): readonly Layer[] =>
       part.flatMap((group) => listInline([group]));
     const below = groups.filter((group) => !isAbove(group));

@@ -41,7 +41,12 @@ export function checkIgnoreComments(
         ),
       ];
     const idle = comment.named.filter(
-      (code) => mayBeSilenced(code.name) && !used.has(code) && !mayBeUsedElsewhere(code),
+      // Only `validate` checks the types in variables files.
+      (code) =>
+        mayBeSilenced(code.name) &&
+        code.name !== 'ansible/vars-file-type' &&
+        !used.has(code) &&
+        !mayBeUsedElsewhere(code),
     );
     const isAllIdle = idle.length === comment.named.length;
     return [

@@ -41,6 +41,13 @@ describe('the rule by which a value loses', () => {
     ['to a host', file('a'), host('host'), 'host'],
     ['to a file', group('b', 2), file('a'), 'file'],
     ['to a file of its host', host('host'), host('host_vars'), 'file'],
+    [
+      'to a later folder of its host',
+      host('host_vars'),
+      host('host_vars'),
+      'folder',
+      '/p/plays/host_vars/h',
+    ],
     ['to a file in the same folder', file('a'), file('b'), 'alphabet', '/p/group_vars/b/main'],
     ['to a later folder', file('b', 2), file('a'), 'folder', otherFolder],
     ['to `all` in a later folder', file('all', 0), file('all', 0), 'folder', otherFolder],
@@ -58,6 +65,16 @@ describe('the rule by which a value loses', () => {
     it(`${title} is ${rule ?? 'none'}`, () => {
       expect(explain(layerOf('x: 1', loser), layerOf('x: 2', winner, path))?.rule).to.equal(rule);
     });
+
+  it('says that the map is replaced whole for a key inside it', () => {
+    const layers = [layerOf('x: {a: 1}', group('a')), layerOf('x: {a: 2}', group('b'))];
+    const reasons = explainLeaves(layers, ['x', 'a']).flatMap((leaf) =>
+      leaf.losers.map((loser) => explainLoss(leaf, loser)?.why),
+    );
+    expect(reasons).to.deep.equal([
+      'b comes after a in the alphabet, and the map is replaced whole',
+    ]);
+  });
 
   for (const [value, combines, isWhole] of [
     ['{a: 1}', 'replace', true],

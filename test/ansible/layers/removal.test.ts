@@ -18,6 +18,9 @@ describe('the values that must stay', () => {
     ['many candidates below a map', 'replace', '?1', '?2', '?3', '?4', '?5', '{a: 1}'],
     ['many candidates below a number', 'merge', '?1', '?2', '?3', '?4', '?5', '6'],
     ['a part of a merged map', 'merge', '{a: 1, b: 2}', '?{b: 2}'],
+    ['a candidate that only another one repeats', 'replace', '1', '?2', '!2'],
+    ['a candidate above one that must stay', 'merge', '!{a: 1}', '{b: 2}', '?{b: 2}'],
+    ['a number that a map replaces', 'merge', '?1', '{a: 1}'],
     ['a map below another', 'merge', '!{a: 1}', '{b: 2}'],
     ['a map where another replaces a number', 'merge', '1', '{a: 1}', '!{a: 1}'],
   ] as const)
