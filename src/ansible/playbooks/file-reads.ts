@@ -242,10 +242,10 @@ function visitCode(root: Node, visit: Collector['scan']): void {
         if (item.kind === 'string')
           visit({ value: maskTemplates(item.value), span: item }, 'expression');
     if (node.kind !== 'string') return;
+    const [, action = entry?.key ?? '', args = node.value] =
+      (/^(?:local_)?action$/.test(entry?.key ?? '') && /^(\S+) +(.*)$/.exec(node.value)) || [];
     const isDebug =
-      entry !== undefined &&
-      shortPluginName(entry.key) === 'debug' &&
-      /^(?:verbosity=\d+ +)?var=[^{]*$/.test(node.value);
+      shortPluginName(action) === 'debug' && /^(?:verbosity=\d+ +)?var=[^{]*$/.test(args);
     if (isDebug || node.value.includes('{'))
       visit({ value: node.value, span: node }, isDebug ? 'expression' : 'template');
   });

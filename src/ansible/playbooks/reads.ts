@@ -45,7 +45,7 @@ export function mayRead(name: string): TextTest {
 }
 
 /** The folders above `root` say nothing about a file, and neither does the name of a role. */
-export function isTemplateFile(path: string, root = ''): boolean {
+export function isTemplateFile(path: string, root: string): boolean {
   const own = path.startsWith(root + sep) ? path.slice(root.length) : path;
   return (
     /(?<![/\\]roles)[/\\]templates[/\\]/.test(own) ||

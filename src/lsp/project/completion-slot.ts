@@ -31,7 +31,7 @@ export function findSlot(source: Source, offset: number, files: Files): Slot | u
   const { path, text } = source;
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset).slice(-1000);
   const marked = { ...source, text: text.slice(0, offset) + placeholder + text.slice(offset) };
-  if (isTemplateFile(path)) return toSlot(findCursor(marked.text, 'template'));
+  if (isTemplateFile(path, files.system.cwd)) return toSlot(findCursor(marked.text, 'template'));
   if (/^\s*[#;]/.test(line) && !line.includes('{')) return undefined;
   if (/[/\\](?:group|host)_vars[/\\]/.test(path) && /^\w*$/.test(line) && !path.endsWith('.json'))
     return { kind: 'role variable' };

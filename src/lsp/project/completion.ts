@@ -66,7 +66,7 @@ export async function completeInProject(
 function withValidText(snapshot: Snapshot, source: Source, offset: number): Snapshot {
   const { files } = snapshot.analysis;
   if (
-    isTemplateFile(source.path) ||
+    isTemplateFile(source.path, files.system.cwd) ||
     !/\.ya?ml$|_vars[/\\]/.test(source.path) ||
     files.parse(source).ok
   )

@@ -38,7 +38,9 @@ export function listSources({ opened }: ProjectView): readonly Source[] {
 
 /** Undefined for a template, and for text that is not valid YAML. */
 export function parseDocument({ project }: ProjectView, source: Source): Node | undefined {
-  const parsed = isTemplateFile(source.path) ? undefined : project.files.all.parse(source);
+  const parsed = isTemplateFile(source.path, project.root)
+    ? undefined
+    : project.files.all.parse(source);
   return parsed?.ok === true ? parsed.value : undefined;
 }
 

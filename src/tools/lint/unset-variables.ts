@@ -1,4 +1,4 @@
-/** Finds declared variables that no layer, transport or expression ever sets. */
+/** Finds declared variables that no layer, variables file, transport or expression ever sets. */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { transportNames } from '../../inventory/model/transport-names.js';
 import { variableLayers } from '../../inventory/model/variable-layers.js';
@@ -7,12 +7,18 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { DeclaredVariable } from '../../inventory/types/declared-variables.js';
 import { removable, type Finding } from './finding.js';
+import type { ProjectInputs } from './inputs.js';
 import { hasHosts, type Linted } from './linted.js';
 
-export function findUnsetVariables(linted: Linted): Finding[] {
+export function findUnsetVariables(linted: Linted, { files }: Partial<ProjectInputs>): Finding[] {
   const declared = linted.resolution.loaded.declarations?.variables.variables ?? [];
   if (declared.length === 0 || !hasHosts(linted)) return [];
   const setters = [linted.resolution, ...linted.neighbours.resolutions].map(setterOf);
+  setters.push(
+    ({ keys }) =>
+      files?.listLayers().some(({ vars, isUnread }) => isUnread === true || sets(vars, keys)) ===
+      true,
+  );
   return declared
     .filter(
       (variable) =>

@@ -33,6 +33,7 @@ const reads: readonly Row[] = [
     ['name'],
   ],
   ['`debug` with a verbosity', task('debug: verbosity=1 var=app_port'), ['name']],
+  ['`debug` as an action', task('action: debug var=app_port'), ['name']],
   ['no `var=` of another module', task('command: var=app_port'), []],
   ['no `var=` in a message', task('debug: msg=a,var=app_port'), []],
   ['a template after `var=`', task('debug: var={{ a }}.app_port'), []],

@@ -28,6 +28,11 @@ const rows: readonly LintRow[] = [
       !('hosts' in files) && args === undefined && title !== 'files for a vars plugin',
   ),
   [
+    'a declared variable that only a variables file sets',
+    { ...inventory('web: {}', 'variables: {port: integer, size: integer}\n'), ...inGroup },
+    ['inventory.yaml:3 hint lint/unset-variable: `size`'],
+  ],
+  [
     'a value that the tag of its group overrides',
     tagWins,
     ['group_vars/web.yml:1 warning import/unused-value: never takes effect'],
