@@ -5,11 +5,13 @@ import { scanJinja, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
 import { listProjectFiles } from './all-files.js';
 import { itemsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { listSpellings, locate, locateForTask, type Located, type Place } from './locate-files.js';
-import type { Project, TaskScope, Play } from './model.js';
+import { listSpellings, locate, type Located, type Place } from './locate-files.js';
+import type { Project, RoleUse, TaskScope, Play } from './model.js';
 import { listDistinctScopes, listTasks, type PlacedTask, keyOfFiles } from './scope-files.js';
+import { contentsOf } from './scopes.js';
 import { nameOfFile } from './tasks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 
 export interface FileReference extends Located {
   readonly how: 'vars_files' | 'include_vars' | 'lookup';
@@ -57,7 +59,7 @@ export function listNamedFiles(project: Project): readonly FileReference[] {
   const included = [...groupedBy(scopes, keyOfFiles).values()].flatMap((alike) =>
     listIncludeTasks(project, alike[0]).flatMap((task) =>
       listSpellings(nameOfFile(task), task).map((text) => ({
-        ...reference('include_vars', task.node, text, locate(task.place, 'vars', text)),
+        ...reference('include_vars', task.node, text, locateVars(task, [text])),
         plays: alike.map(({ play }) => play),
       })),
     ),
@@ -86,14 +88,39 @@ export function listIncludeTasks(project: Project, scope: TaskScope): readonly P
 
 /** The files that an `include_vars` task can load, also those outside the project. */
 export function locateIncluded(task: PlacedTask): Located {
-  const located = locateForTask(task.place, 'vars', nameOfFile(task), task);
+  const name = nameOfFile(task);
+  const names = listSpellings(name, task);
+  const located = locateVars(task, names);
   const hasFolders = nodeAt(task.args, 'dir') !== undefined;
   const { project } = task.place;
   const paths = hasFolders
     ? enterFolders(project, located.paths)
     : located.paths.filter((path) => project.files.system.kindOf(path) === 'file');
-  return { ...located, paths };
+  return { paths, isTemplated: located.isTemplated || names[0] !== name };
 }
+
+/** Scopes with the same files share the answer, so it covers each way in which a play reaches the role. */
+function locateVars({ place }: PlacedTask, names: readonly string[]): Located {
+  const ways = place.role && listWays(place.project).get(place.role.path);
+  const all = [...(ways?.values() ?? [[]])].flatMap((parents) =>
+    names.map((name) => locate({ ...place, parents }, 'vars', name)),
+  );
+  return {
+    paths: [...new Set(all.flatMap(({ paths }) => paths))],
+    isTemplated: all.some((located) => located.isTemplated),
+  };
+}
+
+const listWays = oncePerObject((project: Project) => {
+  const ways = new Map<string, Map<string, readonly RoleUse[]>>();
+  for (const { use, parents } of project.plays.flatMap((play) => contentsOf(project, play).scopes))
+    if (use !== undefined)
+      memo(ways, use.role.path, () => new Map()).set(
+        parents.map(({ role }) => role.path).join('\n'),
+        parents,
+      );
+  return ways;
+});
 
 function enterFolders({ files }: Project, paths: readonly string[]): readonly string[] {
   return paths.flatMap((path) =>

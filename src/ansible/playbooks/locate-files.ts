@@ -5,7 +5,7 @@
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { looksLikePlaybook } from '../files/file-kind.js';
 import { stringsIn } from './fields.js';
-import type { PlaybookFolder, Project, Role } from './model.js';
+import type { PlaybookFolder, Project, Role, RoleUse } from './model.js';
 import { fitsPattern, isTemplated, replaceTemplates, wildcard } from './name-pattern.js';
 import { inputsOf, type Task } from './tasks.js';
 import type { Gap, ProjectFiles } from './project-files.js';
@@ -18,6 +18,8 @@ export interface Place {
   readonly project: Project;
   readonly folder: PlaybookFolder;
   readonly role?: Role | undefined;
+  /** The uses through which the play reaches the role, outermost first. Their files count after its own, except for tasks. */
+  readonly parents?: readonly RoleUse[];
   /** The path of the file that has the name. */
   readonly file: string;
 }
@@ -39,7 +41,8 @@ export function locate(place: Place, subfolder: string, name: string): Located {
     ['inventory_dir', project.inventoryFolders[0]],
   ]);
   const path = replaceTemplates(name, (code) => folders.get(code) ?? wildcard);
-  const parents = [...new Set([role?.path ?? [], dirname(file), folder.path].flat())];
+  const callers = /^(?:tasks|handlers)$/.test(subfolder) ? [] : listCallers(place);
+  const parents = [...new Set([role?.path ?? [], callers, dirname(file), folder.path].flat())];
   const bases = parents.flatMap((parent) =>
     path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent],
   );
@@ -57,7 +60,17 @@ export function locate(place: Place, subfolder: string, name: string): Located {
   if (path.startsWith(`${wildcard}/`))
     for (const base of [...bases, project.root, ...project.inventoryFolders])
       pushAll(paths, expandPattern(project.files, base, path.slice(2)));
-  return { paths: [...new Set(paths)], isTemplated: true };
+  const isHidden = (other: string): boolean =>
+    role !== undefined &&
+    callers.some(
+      (caller) =>
+        other.startsWith(caller) && paths.includes(role.path + other.slice(caller.length)),
+    );
+  return { paths: [...new Set(paths)].filter((other) => !isHidden(other)), isTemplated: true };
+}
+
+function listCallers({ role, parents = [] }: Place): readonly string[] {
+  return parents.flatMap((use) => (use.role.path === role?.path ? [] : use.role.path)).reverse();
 }
 
 /** Like `locate`, but a name such as `{{ item }}` stands for the names in the task's loop and `vars`. */

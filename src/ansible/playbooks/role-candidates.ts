@@ -2,8 +2,10 @@
 import { isAbsolute, join } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listCollections } from './collections.js';
-import { expandPattern, listSpellings } from './locate-files.js';
+import { itemsOf, textOf } from './fields.js';
+import { expandPattern } from './locate-files.js';
 import { findRole, hasRoleFiles, listRoleFolders, type RoleSearch } from './locations.js';
 import type { Role } from './model.js';
 import {
@@ -26,13 +28,24 @@ export function guessRoles(
   const isFixed = hasFixedText(toPattern(written));
   const names = isFixed
     ? [...listInFolders(files, written, search), ...listInCollections(files, written, search)]
-    : listSpellings(written, task);
+    : listWritten(written, task);
   const roles = names
     .flatMap((name) => findRole(files, name, search) ?? [])
     .filter(({ path }) => files.admits(path));
   if (!isFixed) return roles.length === names.length ? roles : [];
   // Several names may lead to one folder. The first is the plainest.
   return [...groupedBy(roles, ({ path }) => path).values()].map(([first]) => first);
+}
+
+/** The values of a name such as `{{ item.role }}` in the loop or the `vars` of the task. One that is not written stays a template. */
+function listWritten(written: string, { node, vars }: Task): readonly string[] {
+  const [variable = '', ...keys] = /^\{\{ *([\w.]+) *\}\}$/.exec(written)?.[1]?.split('.') ?? [];
+  const loop = node.entries.find(({ key }) => /^(?:loop|with_items|with_list)$/.test(key));
+  const values =
+    variable === (textOf(nodeAt(node, 'loop_control', 'loop_var')) ?? 'item')
+      ? itemsOf(loop?.value)
+      : vars.flatMap((map) => nodeAt(map, variable) ?? []);
+  return values.map((value) => textOf(nodeAt(value, ...keys)) ?? written);
 }
 
 function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSearch): string[] {

@@ -152,7 +152,7 @@ function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }:
     ...listUnopened(project, role),
     ...readRoleEntries(files, dependencies, { folder, collections, parent: role }),
   ]);
-  if (mayLeaveRole(project, role))
+  if (mayLeaveRole(place, role))
     for (const part of ['tasks', 'handlers'] as const) {
       const from = textOf(nodeAt(args, `${part}_from`)) ?? '';
       const paths = isTemplated(from)
@@ -183,9 +183,17 @@ export function includesSomething(text: string): boolean {
   return namesRole.test(text) || namesTasks.test(text);
 }
 
-function mayLeaveRole({ files }: Project, role: Role): boolean {
+const fileName = /(?<![\w./-])(?:[\w./-]|\{\{[^{}\n]{0,200}\}\}){1,200}\.ya?ml\b/g;
+
+/** Ansible looks beside the playbook for a file of tasks that the role does not have. */
+function mayLeaveRole(place: Place, role: Role): boolean {
+  const { files } = place.project;
+  const isElsewhere = (name: string): boolean =>
+    locate(place, 'tasks', name).paths.some((path) => !path.startsWith(role.path + sep));
   const leaves = (text: string): boolean =>
-    namesRole.test(text) || (namesTasks.test(text) && namesOtherFolder.test(text));
+    namesRole.test(text) ||
+    (namesTasks.test(text) &&
+      (namesOtherFolder.test(text) || (text.match(fileName) ?? []).some(isElsewhere)));
   return listPart(files, role, 'tasks', 'handlers').some((path) => files.readIf(path, leaves));
 }
 

@@ -18,8 +18,8 @@ import type { Project } from '../playbooks/model.js';
 import { templateAt, type NameScope } from '../playbooks/resolve-name.js';
 import type { Run, Step } from './run.js';
 
-export function placeOf(project: Project, { play, use, node }: Step): Place {
-  return { project, folder: play.folder, role: use?.role, file: node.source.path };
+export function placeOf(project: Project, { play, use, parents, node }: Step): Place {
+  return { project, folder: play.folder, role: use?.role, parents, file: node.source.path };
 }
 
 /** The folder in which Ansible first looks for what the task of a step names. */
