@@ -14,11 +14,15 @@ import { orderRows } from './order.js';
 import { otherHostRows } from './other-hosts.js';
 import { patternRows } from './patterns.js';
 import { playRows } from './plays.js';
+import { roleLinkRows } from './role-links.js';
 import { roleRows } from './roles.js';
+import { spellingRows } from './spellings.js';
 
 export const typedRows = [
   ...layerRows,
   ...roleRows,
+  ...roleLinkRows,
+  ...spellingRows,
   ...playRows,
   ...conditionRows,
   ...otherHostRows,
