@@ -7,7 +7,7 @@ import { vaultText } from '../../support/vault.js';
 type Entries = Readonly<Record<string, MemoryEntry>>;
 
 interface Explained {
-  readonly plays?: readonly { readonly leaves: readonly { readonly value: unknown }[] }[];
+  readonly plays?: readonly Record<'leaves' | 'possible_values', readonly { value: unknown }[]>[];
   readonly unread?: readonly { readonly kind: string; readonly message: string }[];
 }
 
@@ -201,6 +201,27 @@ describe('a role is found', () => {
         'other/galaxy.yml': '- src: app\n',
       },
     ],
+    'in the collection of a later playbook, as the dependency of an include but not of an import': [
+      ['roles/app', `${web}/roles/app`, 'host'],
+      {
+        'ansible.cfg': '[defaults]\nroles_path = roles\ncollections_path = collections\n',
+        'site.yml': `${play('tasks: [import_role: {name: app}]')}${play('tasks: [include_role: {name: needs, public: true}]')}- import_playbook: acme.web.empty`,
+        'roles/needs/meta/main.yml': 'dependencies: [app]',
+        [`${web}/playbooks/empty.yml`]: '- {hosts: all, gather_facts: false}',
+        ...role('roles/app'),
+        ...role(`${web}/roles/app`),
+      },
+      named,
+    ],
+    'by the keyword `collections` of each import of a file': [
+      [`${web}/roles/app`],
+      {
+        ...site('tasks: [import_tasks: app.yml, {import_tasks: app.yml, collections: [acme.web]}]'),
+        'app.yml': '- import_role: {name: app}',
+        ...role('roles/app'),
+        ...role(`${web}/roles/app`),
+      },
+    ],
     'outside a collection whose playbook is only a copy': [
       ['roles/app'],
       {
@@ -320,6 +341,14 @@ describe('explain says why it cannot follow', () => {
         'roles/c/tasks/main.yml': '- {include_role: {name: b}, when: again}',
       },
     ],
+    'a name with a fact that no file fits': [
+      ['host', 'templated: `os/{{ ansible_system }}.yml` is a name that only a run decides'],
+      site('tasks: [include_vars: "os/{{ ansible_system }}.yml"]'),
+    ],
+    'a link that leads nowhere': [
+      ['host', 'missing-file: `roles/app/vars/main.yml` does not exist'],
+      { ...site('roles: [app]'), 'roles/app/vars/main.yml': { linkTo: 'gone.yml' } },
+    ],
     'a file that imports itself after an include': [
       ['host', 'cycle: `b.yml` imports itself'],
       {
@@ -337,6 +366,15 @@ describe('explain says why it cannot follow', () => {
       ['limit: there are too many imports to follow `64.yml`'],
       chain((at) => [`${at}.yml`, `- import_playbook: ${at + 1}.yml`]),
       { flags: '--playbook 0.yml' },
+    ],
+    'more than 64 levels of roles': [
+      ['host', 'limit: roles are nested too deeply to follow `r64`'],
+      {
+        ...site('roles: [r0]'),
+        ...chain((at) => [`roles/r${at}/meta/main.yml`, `dependencies: [r${at + 1}]`]),
+        ...role('roles/r66'),
+      },
+      named,
     ],
     'more than 64 levels of task files': [
       ['host', 'limit: task files are nested too deeply to follow `64.yml`'],
@@ -356,4 +394,56 @@ it('a warning counts the missing roles that it does not name', async () => {
     .to.include('`j`')
     .and.not.include('more');
   expect(await warn('a, b, c, d, e, f, g, h, i, j, k')).to.include('`j` and 1 more');
+});
+
+it('a fact in the name of a role fits the roles of the project, and others only by their collection', async () => {
+  const setsX = (path: string): Entries => ({
+    [`${path}/tasks/main.yml`]: `- set_fact: {x: ${path}}`,
+  });
+  const installed = '/opt/ansible_collections/other/web/roles';
+  const names = [
+    '{{ ansible_system }}_app',
+    'other.web.db_{{ ansible_system }}',
+    '{{ playbook_dir }}/lib/{{ ansible_system }}_job',
+  ];
+  const fitting = [
+    `${installed}/db_one`,
+    'src/roles/one_app',
+    'roles/group/two_app',
+    'lib/one_job',
+  ];
+  const { stdout } = await run(
+    {
+      ...site(`tasks: [${names.map((name) => `include_role: {name: "${name}"}`).join(', ')}]`),
+      'src/galaxy.yml': 'namespace: acme\nname: web\n',
+      ...(Object.assign(
+        {},
+        ...[...fitting, `${installed}/one_app`, 'old/lib/one_job'].map(setsX),
+      ) as Entries),
+    },
+    'explain h x --json',
+    { env: { ANSIBLE_COLLECTIONS_PATH: '/opt' } },
+  );
+  const { plays = [] } = JSON.parse(stdout) as Explained;
+  expect(plays.flatMap((own) => own.possible_values.map(({ value }) => value))).to.have.members(
+    fitting,
+  );
+});
+
+it('explain says that the search for playbooks has stopped at its limit', async () => {
+  const system = memorySystem(
+    { '/p/inventory.yaml': 'hosts: [{name: h, vars: {x: 1}}]', '/p/data': { folder: true } },
+    { cwd: '/p' },
+  );
+  const names = Array.from({ length: 100_001 }, (_, index) => `${index}.png`);
+  const { stdout } = await runCommandLine(
+    {
+      ...system,
+      listFolder: (path) => (path === '/p/data' ? names : system.listFolder(path)),
+      kindOf: (path) => (path.endsWith('.png') ? 'file' : system.kindOf(path)),
+      realPath: (path) => path,
+    },
+    ['explain', 'h', 'x'],
+  );
+  expect(stdout).to.include('stopped after 100000 entries');
 });

@@ -140,4 +140,29 @@ export const roleLinkRows = [
     tasks('b', '{include_vars: "os/{{ ansible_system }}.yml"}'),
     withFacts('{import_role: {name: a}}'),
   ),
+  row(
+    '`public: "on"` exposes an included role',
+    'a/vars',
+    vars('a'),
+    after('{include_role: {name: a, public: "on"}}'),
+  ),
+  row(
+    'a role imports from its tasks, and not from its handlers',
+    'b/vars',
+    vars('b'),
+    vars('c'),
+    tasks('a', '{import_tasks: t.yml}'),
+    {
+      'roles/a/tasks/t.yml': '[{import_role: {name: b}}]',
+      'roles/a/handlers/t.yml': '[{import_role: {name: c}}]',
+    },
+    play('roles: [a], tasks: [SHOW]'),
+  ),
+  row(
+    'a file beside the playbook sets a fact for a role that also includes its own',
+    'fact',
+    tasks('a', '{import_tasks: own.yml}, {import_tasks: t.yml}'),
+    { 'roles/a/tasks/own.yml': '[]', 't.yml': '[{set_fact: {x: fact}}]' },
+    play('roles: [a], tasks: [SHOW]'),
+  ),
 ];

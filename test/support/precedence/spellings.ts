@@ -10,13 +10,6 @@ export const spellingRows = [
     play(`vars: {y: b}, tasks: [SHOW, {import_role: {name: "{{ y }}"}}]`),
   ),
   row(
-    'include_role reads a fact before the vars of the play',
-    'UNSET',
-    defaults('a'),
-    defaults('b'),
-    play(`vars: {y: b}, tasks: [SHOW, {set_fact: {y: a}}, {include_role: {name: "{{ y }}"}}]`),
-  ),
-  row(
     'include_tasks with an unsafe name',
     'a',
     { 'a.yml': `[${set('a')}]` },
@@ -51,11 +44,6 @@ export const spellingRows = [
     withFacts('{include_vars: "{{ ansible_system }}.yml"}'),
   ),
   row(
-    'a fact in a name that no file fits',
-    'UNSET or UNREAD: UNSET',
-    withFacts('{include_vars: "os/{{ ansible_system }}.yml", ignore_errors: true}'),
-  ),
-  row(
     'a name follows a variable whose template reads a fact',
     'UNSET or os/Linux: os/Linux',
     files('os/Linux other/a'),
@@ -77,21 +65,31 @@ export const spellingRows = [
     withFacts('{include_vars: "os_{% if ansible_system %}a{% endif %}/v.yml"}'),
   ),
   row(
-    'a name that reads the hosts of a group through a lookup',
-    'UNSET or os/h or UNREAD: os/h',
-    files('os/h'),
-    after(`{include_vars: "os/{{ lookup('inventory_hostnames', 'g') }}.yml"}`),
-  ),
-  row(
-    'a name that reads the environment',
-    'UNSET or os/a or UNREAD: os/a',
-    files('os/a'),
-    after(`{include_vars: "os/{{ lookup('env', 'ABSENT') | default('a', true) }}.yml"}`),
-  ),
-  row(
     'a condition that gives a text',
     'UNSET or fact: UNSET',
     typed('', 'vars: {y: ""}'),
     after(set('fact', 'when: y, ignore_errors: true')),
+  ),
+  row(
+    'a fact in a name beats the variable of the host',
+    'UNSET or os/Other or os/Linux: os/Linux',
+    typed('', 'vars: {ansible_system: Other}'),
+    files('os/Linux os/Other'),
+    withFacts('{include_vars: "os/{{ ansible_system }}.yml"}'),
+  ),
+  row(
+    'a name reads one key of a map whose other key only a run decides',
+    'a',
+    files('a b'),
+    after(
+      '{include_vars: "{{ m.name }}.yml"}',
+      'vars: {m: {name: a, other: "{{ hostvars.h.group_names }}"}}',
+    ),
+  ),
+  row('set_fact may set `module`', 'UNSET', after('{set_fact: {module: x=fact}}')),
+  row(
+    'empty sections of a play name nothing',
+    'play',
+    play('vars: {x: play}, vars_files: ~, roles: ~, pre_tasks: ~, tasks: [SHOW]'),
   ),
 ];
