@@ -15,12 +15,16 @@ import { orderRows } from './order.js';
 import { otherHostRows } from './other-hosts.js';
 import { patternRows } from './patterns.js';
 import { playRows } from './plays.js';
+import { roleLinkRows } from './role-links.js';
 import { roleRows } from './roles.js';
+import { spellingRows } from './spellings.js';
 
 export const typedRows = [
   ...delegationRows,
   ...layerRows,
   ...roleRows,
+  ...roleLinkRows,
+  ...spellingRows,
   ...playRows,
   ...conditionRows,
   ...otherHostRows,
