@@ -110,11 +110,19 @@ export function describeCreated(
   return { kind, how, play, span: task.node, patterns, isOpen, isOfFacts };
 }
 
+/** Splits at the commas outside templates. */
+export function splitNames(text: string): readonly string[] {
+  if (!toPattern(text).some((part) => part.includes(','))) return [text.trim()];
+  return replaceTemplates(text, (code) => `{{ ${code.replaceAll(',', '\0')} }}`)
+    .split(',')
+    .map((name) => name.replaceAll('\0', ',').trim());
+}
+
 function readCreated(play: Play, task: Task): readonly Created[] {
   const read = (kind: Created['kind'], keys: readonly string[]): readonly Created[] =>
     keys
       .flatMap((key) => stringsIn(itemsOf(nodeAt(task.args, key))))
-      .flatMap((text) => (isTemplated(text) ? text : text.split(',').map((name) => name.trim())))
+      .flatMap(splitNames)
       .map((text) => describeCreated(play, task, kind, text));
   return task.action === 'group_by'
     ? read('group', ['key', 'parents'])

@@ -1,4 +1,4 @@
-/** The `add_host` tasks that name a host of the inventory. Each runs once, with the variables of its play's first host. */
+/** The `add_host` tasks that name a host of the inventory. Each runs once, with the variables of the first host that gets to it. */
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -9,10 +9,10 @@ import type { ResolvedName } from '../playbooks/resolve-name.js';
 import { runsBefore } from '../playbooks/run-time.js';
 import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
 import { listAssigned } from '../playbooks/tasks.js';
-import { findEarlierPlays, listOwn, mayHave } from './earlier-steps.js';
-import { listTurns, type Turn } from './rounds.js';
+import { findEarlierPlays, listOwn, mayHave, mayHaveEnded } from './earlier-steps.js';
+import { arrivesAt, listTurns, type Turn } from './rounds.js';
 import { playOf, type Run } from './run.js';
-import type { StepFilter } from './walk-steps.js';
+import { walkForAll, type StepFilter } from './walk-steps.js';
 
 /** Gives the run of the host for which `add_host` runs in a play, and whether it certainly does. */
 export type FindAdder = (play: Play) => { readonly run: Run; readonly isCertain: boolean };
@@ -27,10 +27,11 @@ export function findAdder(
   hosts: ReadonlySet<string>,
   runOf: (host: string | undefined) => Run,
 ): ReturnType<FindAdder> {
-  const first = matcher.findFirst(play);
+  const listed = matcher.findFirst(play);
+  const first =
+    listed !== undefined && runOf(listed).appliesTo(play) === 'yes' ? listed : undefined;
   const isInOrder = ['serial', 'order'].every((key) => nodeAt(play.node, key) === undefined);
-  if (first !== undefined && isInOrder)
-    return { run: runOf(first), isCertain: runOf(first).appliesTo(play) === 'yes' };
+  if (first !== undefined && isInOrder) return { run: runOf(first), isCertain: true };
   if (matcher.namesLocalhost(play)) return { run: runOf(undefined), isCertain: true };
   const tried = first === undefined ? [...hosts].slice(0, maxTried) : [first];
   const runs = tried.map(runOf);
@@ -88,7 +89,7 @@ export function listAdditions(
     earlier,
   );
   const turns = [...adding, ...own.filter(mayAdd)].flatMap((part) => {
-    const { named, unnamed } = indexTurns(part, adderOf);
+    const { named, unnamed } = indexTurns(part, adderOf, runOf(undefined));
     const isInOrder = 'play' in part || certain.has(part);
     return [
       ...(named.get(host) ?? []).map((turn) => (isInOrder ? turn : asPossible(turn))),
@@ -116,20 +117,39 @@ interface TurnIndex {
 }
 
 /** The turns of a whole play, or those before a scope in its play. */
-function indexTurns(part: TaskScope | Play, adderOf: FindAdder): TurnIndex {
+function indexTurns(part: TaskScope | Play, adderOf: FindAdder, anyHost: Run): TurnIndex {
   const { run, isCertain: isRun } = adderOf(playOf(part));
   const list = (): TurnIndex => {
     const index: TurnIndex = { named: new Map(), unnamed: [] };
-    for (const { step, isCertain } of listOwn(run, part, additions).steps)
-      for (const own of listTurns(run, step)) {
-        const turn = { ...own, isCertain: own.isCertain && isCertain && isRun };
-        for (const { text, reach } of resolveArguments(turn, ['name', 'host', 'hostname']))
-          if (reach === 'known') index.named.set(text, [...(index.named.get(text) ?? []), turn]);
-          else index.unnamed.push({ turn, text });
-      }
+    const turns = listOwn(run, part, additions).steps.flatMap(({ step, isCertain }) =>
+      listTurns(run, step).map((turn) => (isCertain && isRun ? turn : asPossible(turn))),
+    );
+    for (const turn of [...turns, ...listLaterTurns(run, part, anyHost)]) {
+      for (const { text, reach } of resolveArguments(turn, ['name', 'host', 'hostname']))
+        if (reach === 'known') index.named.set(text, [...(index.named.get(text) ?? []), turn]);
+        else index.unnamed.push({ turn, text });
+    }
     return index;
   };
   return run.keep(indexTurns, part, list, { named: new Map(), unnamed: [] });
+}
+
+/** A task that the first host may not get to runs for another one. */
+function listLaterTurns(first: Run, part: TaskScope | Play, anyHost: Run): readonly Turn[] {
+  if (first === anyHost) return [];
+  const play = playOf(part);
+  const listSteps = (run: Run) => listOwn(run, part, additions).steps.map(({ step }) => step);
+  const own = listSteps(first);
+  const reached = new Set(
+    own.filter((step) => arrivesAt(first, step) && !mayHaveEnded(first, step)),
+  );
+  if (reached.size === own.length && walkForAll(first.project, play, additions)) return [];
+  const others = first.listInPlay(play).filter((run) => run !== first);
+  return (others.length > maxCompared ? [anyHost] : others).flatMap((run) =>
+    listSteps(run).flatMap((step) =>
+      reached.has(step) ? [] : listTurns(run, step).map(asPossible),
+    ),
+  );
 }
 
 /** The names in some arguments of a task. Each may be a list. */

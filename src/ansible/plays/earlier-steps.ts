@@ -164,7 +164,7 @@ function wordOf({ operand, args }: Task): string {
   return operand ?? textOf(nodeAt(args, 'free_form')) ?? '';
 }
 
-function mayHaveEnded(run: Run, { play, position }: Step): boolean {
+export function mayHaveEnded(run: Run, { play, position }: Step): boolean {
   // Another host can end the play for this one.
   const mayEnd = (step: TaskStep): boolean =>
     wordOf(step.task) !== 'end_host' ||

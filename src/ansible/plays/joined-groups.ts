@@ -4,9 +4,9 @@
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
-import { fitsPattern } from '../playbooks/name-pattern.js';
+import { fitsPattern, isTemplated } from '../playbooks/name-pattern.js';
 import type { ResolvedName } from '../playbooks/resolve-name.js';
-import { describeCreated, listCreated, type Created } from '../playbooks/run-time.js';
+import { describeCreated, listCreated, splitNames, type Created } from '../playbooks/run-time.js';
 import { resolveArguments, type Additions } from './added-hosts.js';
 import { listEarlier } from './earlier-steps.js';
 import { hasFlag, listTurns, type Turn } from './rounds.js';
@@ -101,9 +101,11 @@ function readGroupBy(turn: Turn): readonly Join[] {
 const readAddHost = oncePerObject((turn: Turn): readonly Join[] =>
   resolveArguments(turn, ['groups', 'group', 'groupname'])
     .flatMap((name) =>
-      name.reach === 'known'
-        ? name.text.split(',').map((text) => ({ ...name, text: text.trim() }))
-        : name,
+      splitNames(name.text).map((text): ResolvedName => ({
+        ...name,
+        text,
+        reach: isTemplated(text) ? name.reach : 'known',
+      })),
     )
     .map((name) => toJoin(turn, name)),
 );

@@ -15,7 +15,7 @@ import { itemsOf, stringsIn } from '../playbooks/fields.js';
 import { mayBeFact } from '../playbooks/locate-files.js';
 import type { Play } from '../playbooks/model.js';
 import { isTemplated, replaceTemplates, wildcard } from '../playbooks/name-pattern.js';
-import type { NameScope, Resolver } from '../playbooks/resolve-name.js';
+import { undecided, type NameScope, type Resolver } from '../playbooks/resolve-name.js';
 import { canCreate, type Created } from '../playbooks/run-time.js';
 import { findParents } from '../vars-files/precedence.js';
 import type { Join } from './joined-groups.js';
@@ -68,7 +68,8 @@ export function matchPlays(
   const appliesTo: PlayMatcher['appliesTo'] = (play, host, joins) => {
     if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
     const { added, required, excluded, isGuess } = patternOf(play);
-    const match = (part: string): Reach => matchPart(part, host, joins);
+    const match = (part: string): Reach =>
+      mayShift(part, host, select, () => scopeOf(play)) ? 'may' : matchPart(part, host, joins);
     const isAdded = negate(lowest(...added.map((part) => negate(match(part)))));
     if (isAdded === 'no') return 'no';
     const limits = [...required.map(match), ...excluded.map((part) => negate(match(part)))];
@@ -110,6 +111,18 @@ function hostSelector(inventory: ReadInventory): (part: string) => Outcome<Reado
     });
 }
 
+/** An index from the end names another host once a task has added one to the group. */
+function mayShift(
+  part: string,
+  host: string,
+  select: ReturnType<typeof hostSelector>,
+  scope: () => NameScope,
+): boolean {
+  if (!/\[-\d+\]$/.test(part)) return false;
+  const group = withoutSubscript(part);
+  return select(group).value.has(host) && scope().getGroup?.(group) === undecided;
+}
+
 function negate(reach: Reach): Reach {
   return ({ yes: 'no', may: 'may', no: 'yes' } as const)[reach];
 }
@@ -144,9 +157,7 @@ function openJoins(inventory: ReadInventory): Pick<PlayMatcher, 'fits'> & {
   const matchesName = (part: string, name: string): boolean => {
     const groups = new Map([[name, { name, hosts: ['\0'], children: [], vars: undefined }]]);
     const one = { groups, hosts: new Set<string>(), membersOf: () => ['\0'] };
-    return isPlain(part)
-      ? part === name
-      : matchHosts(one, [{ value: part, span: nowhere }]).value.length > 0;
+    return matchHosts(one, [{ value: part, span: nowhere }]).value.length > 0;
   };
   const descendants = new Map<string, ReadonlySet<string>>();
   const answers = oncePerObject((_join: Join) => new Map<string, boolean>());

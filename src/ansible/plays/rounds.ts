@@ -135,6 +135,12 @@ export function findReach(run: Run, step: Step, { scope, isGuess }: Round): Reac
   return reach;
 }
 
+/** Whether the host certainly gets as far as the conditions of a task. */
+export function arrivesAt(run: Run, step: Step): boolean {
+  const { isDoubtful, include } = describeWay(step);
+  return !isDoubtful && (include === undefined || reachIncluded(run, include) === 'yes');
+}
+
 /** `included` is a role or file that a task includes while the play runs. */
 function reachIncluded(run: Run, included: Step): Reach {
   const { parent, round, isGuess = false } = included;
@@ -160,9 +166,13 @@ export function isIncluded({ parent }: Step): boolean {
 
 const describeWay = oncePerObject((step: Step): Way => {
   const { parent, task, kind, node } = step;
-  if (isIncluded(step)) {
-    const nodes = mapsOf(nodeAt(parent?.task?.args, 'apply'));
-    return { nodes, isDoubtful: step.isOutOfOrder || nodes.some(isOptional), include: step };
+  if (parent !== undefined && isIncluded(step)) {
+    // Its tasks inherit from all that is around the include, but not from the include itself.
+    const around = describeWay(parent).nodes.filter((own) => own !== parent.node);
+    const applied = mapsOf(nodeAt(parent.task?.args, 'apply'));
+    // With `run_once`, only the first host includes anything.
+    const isDoubtful = step.isOutOfOrder || applied.some(isOptional) || hasFlag(parent, 'run_once');
+    return { nodes: [...around, ...applied], isDoubtful, include: step };
   }
   const outer = parent ? describeWay(parent) : { nodes: [], isDoubtful: false, include: undefined };
   const isNamedAbove = kind === 'file' || parent?.task !== undefined;

@@ -2,16 +2,16 @@
 import { basename } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { Source } from '../../base/source/source.js';
 import { looksLikePlaybook } from '../files/file-kind.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Play, Project, RoleUse, TaskScope } from '../playbooks/model.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
 import type { TextTest } from '../playbooks/project-files.js';
 import { listTaskFiles } from '../playbooks/scope-files.js';
 import { includesSomething, isTaskFile, linksOf, type Links } from '../playbooks/scopes.js';
-import { includesTasks, nameOfFile } from '../playbooks/tasks.js';
+import { includesTasks, nameOfFile, readTasks } from '../playbooks/tasks.js';
 import type { Step } from './run.js';
-import { hasTemplatedName } from './steps.js';
+import { hasTemplatedName, namesByTemplate } from './steps.js';
 
 /** The answers to a filter are kept as long as the object lives. */
 export interface StepFilter {
@@ -45,7 +45,7 @@ export function holdTest(project: Project, filter: StepFilter): (step: Step) => 
         return (
           source === undefined ||
           test(source.text) ||
-          (namesByTemplate(source) && mayBeIncluded(project, filter))
+          (mayBeIncluded(project, filter) && hasTemplatedInclude(project, path))
         );
       });
     const byLinks = new Map<Links, boolean>();
@@ -77,14 +77,10 @@ export function leadsOn({ files }: Project, path: string): boolean {
   );
 }
 
-/** May be true for a text without such a task. */
-const namesByTemplate = oncePerObject(
-  ({ text }: Source): boolean =>
-    includesSomething(text) &&
-    /(?:(?:include|import)(?:_tasks|_role)?["']? *:|\bfile["']? *[:=]|_from["']? *[:=])[^\n]*\{[{%]|(?:_tasks|_role)["']? *:[^\n]*(?:\n[^\n]*){0,4}?\b(?:name|role)["']? *:[^\n]*\{[{%]|(?:_tasks|file) *: *[>|]|\baction *:/.test(
-      text,
-    ),
-);
+function hasTemplatedInclude({ files }: Project, path: string): boolean {
+  const { root } = files.parseIf(path, (text) => includesSomething(text) && isTemplated(text));
+  return root !== undefined && readTasks(root).some(namesByTemplate);
+}
 
 const reached = new WeakMap<Links, readonly TaskScope[]>();
 

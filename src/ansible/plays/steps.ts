@@ -66,7 +66,7 @@ export function hasTemplatedName({ task }: Step): boolean {
   return task !== undefined && namesByTemplate(task);
 }
 
-const namesByTemplate = oncePerObject((task: Task): boolean =>
+export const namesByTemplate = oncePerObject((task: Task): boolean =>
   includesTasks(task)
     ? isTemplated(nameOfFile(task))
     : task.action.endsWith('_role') &&

@@ -54,7 +54,10 @@ export function openLimits(project: Project, skipped: Step[]): Limits {
         return undefined;
       }
       if (kind !== 'role' || use === undefined || use.args !== undefined) return 'first';
-      if (count(use) > maxRepeats) return undefined;
+      if (count(use) > maxRepeats) {
+        if (allowsDuplicates(project, use)) skipped.push(step);
+        return undefined;
+      }
       const key = describeEntry(use);
       if (count(key) === 1) firsts.set(key, step);
       const first = firsts.get(key) ?? step;
@@ -78,6 +81,11 @@ const isRecursive = oncePerObject(({ files: { system } }: Project) =>
     return others.slice(start + 1).some((other) => other.use?.role.path === use?.role.path);
   }),
 );
+
+function allowsDuplicates({ files }: Project, { role }: RoleUse): boolean {
+  const allows = (text: string): boolean => /allow_duplicates["']? *: *(?! |false|no)/i.test(text);
+  return listPart(files, role, 'meta').some((path) => files.readIf(path, allows));
+}
 
 /** Whether a role certainly runs at its first entry, and so not at the next. Includes have rules of their own. */
 function runsOnce(project: Project, first: Step, next: Step): boolean {
