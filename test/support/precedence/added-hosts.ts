@@ -185,4 +185,30 @@ export const addedHostRows = [
       `{add_host: {host: h, group: late}}, ${set("{{ host | default('-') }}{{ group | default('-') }}")}`,
     ),
   ),
+  row(
+    'add_host runs for the next host if a group keeps the first out of the play',
+    'added',
+    twoHosts,
+    afterPlays(
+      'hosts: first, tasks: [{group_by: {key: late}}]',
+      'hosts: "all:!late", tasks: [{add_host: {name: "{{ y }}", x: added}}]',
+    ),
+  ),
+  adds(
+    'add_host runs for the first host that includes its file',
+    'UNSET or added: added',
+    'hosts: all, tasks: [{include_tasks: t.yml, when: y == "h"}]',
+    { 't.yml': '[{add_host: {name: h, x: added}}]' },
+  ),
+  adds(
+    'add_host runs in a file that only a later host names',
+    'UNSET or added: added',
+    'hosts: all, tasks: [{include_tasks: "t/{{ y }}.yml"}]',
+    { 't/first.yml': '[{debug: {}}]', 't/h.yml': '[{add_host: {name: h, x: added}}]' },
+  ),
+  adds(
+    'add_host runs for the next host if the first has ended',
+    'UNSET or added: added',
+    'hosts: all, tasks: [{meta: end_host, when: y == "first"}, {add_host: {name: "{{ y }}", x: added}}]',
+  ),
 ];

@@ -229,4 +229,90 @@ export const groupRows = [
     'p',
     '{group_by: {key: a}}, {group_by: {key: b, parents: p}}, {include_vars: {file: "group_vars/{{ x }}.yml"}}',
   ),
+  joins(
+    'only group_by takes `key` for a group',
+    'UNSET',
+    'a',
+    '{set_fact: {key: a}}, {group_by: {key: b}}',
+  ),
+  joins(
+    'only add_host takes `group` for a group',
+    'UNSET',
+    'a',
+    '{set_fact: {host: h, group: a}}, {add_host: {name: first}}',
+  ),
+  joins(
+    'the parent `all` is not among group_names',
+    'a+g',
+    'z',
+    `{group_by: {key: a, parents: all}}, ${set("{{ group_names | join('+') }}")}`,
+  ),
+  joins(
+    'add_host with a known and an unknown group in one text',
+    'a or in_h: in_h',
+    'a in_h out',
+    `{add_host: {name: h, groups: "a,in_${open}"}}`,
+  ),
+  joins(
+    'a comma in a template does not separate groups',
+    'UNSET or in_h: in_h',
+    'in_h out',
+    `{add_host: {name: h, groups: "in_{{ hostvars.h.y | replace('a', 'b') }}"}}`,
+  ),
+  joins(
+    'a task does not change the groups that its own condition reads',
+    'a',
+    'a',
+    '{add_host: {name: h, groups: a}, when: groups.g | length == 1 and groups.a is undefined or groups.all | length == 2}',
+  ),
+  row(
+    'a group that may be joined changes only what it sets',
+    'all',
+    { 'group_vars/all.yml': 'z: all', 'group_vars/late.yml': 'w: late' },
+    after(`{group_by: {key: late}, ${mayHold}}, ${set('{{ z }}')}`),
+  ),
+  row(
+    'one of two groups that may be joined changes what a task reads',
+    'UNSET or {{ z }}: b',
+    { 'group_vars/all.yml': 'z: all', 'group_vars/a.yml': 'w: a', 'group_vars/b.yml': 'z: b' },
+    after(`{group_by: {key: "{{ item }}"}, loop: [a, b], ${mayHold}}, ${set('{{ z }}')}`),
+  ),
+  ...(
+    [
+      ['a, b, c, d', 'fact'],
+      ['a, b, c, d, e', 'UNSET or fact: fact'],
+    ] as const
+  ).map(([groups, answer]) =>
+    joins(
+      `a parent is in group_names while the host may join ${groups}`,
+      answer,
+      'z',
+      `{group_by: {key: child, parents: p}}, {group_by: {key: "{{ item }}"}, loop: [${groups}], ${mayHold}}, ${set('fact', `when: "'p' in group_names"`)}`,
+    ),
+  ),
+  row(
+    'a handler with group_by may have changed `groups`',
+    'UNSET or fact: UNSET',
+    twoHosts,
+    after(
+      `{set_fact: {w: 1}, changed_when: true, notify: later}, {meta: flush_handlers}, ${set('fact', 'when: groups.g | length == 1')}`,
+      'vars: {z: g}, handlers: [{name: later, group_by: {key: "{{ z }}"}}]',
+    ),
+  ),
+  ...[
+    '{group_by: {key: a, parents: [b]}}',
+    '{add_host: {name: h, groups: [a, b]}}',
+    '{add_host: {name: "{{ item }}", groups: "{{ item }}b"}, loop: [new, h]}',
+    '{add_host: {name: h, groups: "{{ item }}"}, loop: [a, b]}',
+  ].map((task) =>
+    row(
+      `a play that runs twice may see each group of ${task}`,
+      task.includes('}}b') ? 'UNSET or hb: hb' : 'UNSET or b: b',
+      inGroups(task.includes('}}b') ? 'hb' : 'b'),
+      playsIn('inner.yml', 'tasks: [SHOW]'),
+      {
+        'site.yml': `[{import_playbook: inner.yml}, {hosts: all, gather_facts: false, tasks: [${task}]}, {import_playbook: inner.yml}]`,
+      },
+    ),
+  ),
 ];

@@ -2,14 +2,18 @@
 import {
   after,
   file,
+  hostY,
+  isOn,
   mayFail,
   mayHold,
   merging,
+  open,
   play,
   row,
   set,
   setFact,
   tasks,
+  twoHosts,
   typed,
   vars,
 } from './row.js';
@@ -202,5 +206,119 @@ export const includeRows = [
     'a',
     maps,
     after(`{include_vars: f.yml, ${mayHold}}, {set_fact: {m: {a: 1}}}, ${set(keys)}`),
+  ),
+  row(
+    'the condition of a block is checked again in the file that it includes',
+    'a',
+    { 't.yml': `[{set_fact: {x: a, go: false}}, ${set('b')}]` },
+    after('{block: [{include_tasks: t.yml}], when: go}', 'vars: {go: true}'),
+  ),
+  row(
+    'the condition of a role is checked again in the file that it includes',
+    'a',
+    tasks('a', '{include_tasks: t.yml}'),
+    { 'roles/a/tasks/t.yml': `[{set_fact: {x: a, go: false}}, ${set('b')}]` },
+    play('vars: {go: true}, roles: [{role: a, when: go}], tasks: [SHOW]'),
+  ),
+  row(
+    'the condition of an include is not checked again in the file that this includes',
+    'b',
+    {
+      'u.yml': '[{include_tasks: t.yml}]',
+      't.yml': `[{set_fact: {x: a, go: false}}, ${set('b')}]`,
+    },
+    after('{include_tasks: u.yml, when: go}', 'vars: {go: true}'),
+  ),
+  row(
+    'the condition of apply is checked again in a nested include',
+    'a',
+    {
+      'u.yml': '[{include_tasks: t.yml}]',
+      't.yml': `[{set_fact: {x: a, go: false}}, ${set('b')}]`,
+    },
+    after('{include_tasks: {file: u.yml, apply: {when: go}}}', 'vars: {go: true}'),
+  ),
+  row(
+    'the condition of a block is checked again in the role that it includes',
+    'a',
+    tasks('a', `{set_fact: {x: a, go: false}}, ${set('b')}`),
+    after('{block: [{include_role: {name: a}}], when: go}', 'vars: {go: true}'),
+  ),
+  row(
+    'the vars of include_tasks beat the parameter of its role',
+    'include',
+    tasks('a', '{include_tasks: t.yml, vars: {y: include}}'),
+    { 'roles/a/tasks/t.yml': copies },
+    play('roles: [{role: a, y: parameter}], tasks: [SHOW]'),
+  ),
+  row(
+    'only the names among the arguments of include_role decide what it runs',
+    'fact',
+    tasks('a', setFact),
+    isOn,
+    after(
+      '{include_role: {name: "{{ z }}", rolespec_validate: "{{ hostvars.h.active }}"}}',
+      'vars: {z: a}',
+    ),
+  ),
+  row(
+    'include_role with a `role` that only a run decides',
+    'UNSET or fact or UNREAD: fact',
+    hostY,
+    tasks('xa', setFact),
+    after(`{include_role: {role: "x${open}"}}`),
+  ),
+  row(
+    'the file of import_role does not depend on what tasks set',
+    'one',
+    twoHosts,
+    { 'roles/a/tasks/one.yml': `[${set('one')}]`, 'roles/a/tasks/h.yml': `[${set('h')}]` },
+    after(
+      '{set_fact: {z: "{{ y }}"}}, {import_role: {name: a, tasks_from: "{{ z }}"}}',
+      'vars: {z: one}',
+    ),
+  ),
+  row(
+    'a task outside roles has no role_path',
+    'UNSET or {{ role_path | default(role_name) | default(y) }}: a',
+    hostY,
+    after(set('{{ role_path | default(role_name) | default(y) }}')),
+  ),
+  row(
+    'vars_files reads playbook_dir through a variable, and after a file that is not known',
+    'f or UNREAD: f',
+    hostY,
+    file('f'),
+    { 'v/a.yml': 'w: 1' },
+    play(
+      `vars: {z: "{{ playbook_dir }}/f"}, vars_files: ["v/${open}.yml", "{{ z }}.yml"], tasks: [SHOW]`,
+    ),
+  ),
+  merging(
+    row(
+      'a text leaves no doubt of what only may be set before it, where maps are merged',
+      'late',
+      after(`${set('early', mayHold)}, ${set('late')}`),
+    ),
+  ),
+  ...Object.entries({
+    'on the next line': '- include_tasks:\n    "{{ z }}"',
+    'in a folded text': '- include_tasks: >-\n    {{ z }}',
+    'as `file`': '- include_tasks:\n    file: "{{ z }}"',
+    'as a quoted key': '- {"include_tasks" : "{{ z }}"}',
+    'after `action`': '- action:\n    module: include_tasks\n    file:\n      "{{ z }}"',
+    'as a role': '- include_role:\n    public: false\n    name: "{{ r }}"',
+    'as a role in a folded text': '- include_role:\n    name: >-\n      {{ r }}',
+    'as a role after a long `apply`':
+      '- include_role:\n    apply:\n      tags:\n        - a\n        - b\n        - c\n    name: "{{ r }}"',
+  }).map(([title, text]) =>
+    row(
+      `a role leads to other tasks by a template ${title}`,
+      'fact',
+      { 'roles/a/tasks/main.yml': text, 'other/b/tasks/main.yml': `[${setFact}]` },
+      play(
+        'vars: {r: other/b, z: "{{ playbook_dir }}/other/b/tasks/main.yml"}, roles: [a], tasks: [SHOW]',
+      ),
+    ),
   ),
 ];

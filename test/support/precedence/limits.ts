@@ -1,5 +1,5 @@
 /** What is too long to follow, or may repeat, leaves a doubt. */
-import { after, hostY, open, play, row, set, setFact, tasks } from './row.js';
+import { after, hostY, inRole, needs, open, play, row, set, setFact, tasks } from './row.js';
 
 export const limitRows = [
   row(
@@ -31,5 +31,38 @@ export const limitRows = [
     tasks('a', `{include_role: {name: a, tasks_from: other}}, ${set('last')}`),
     { 'roles/a/tasks/other.yml': `[${setFact}]` },
     play('roles: [a], tasks: [SHOW]'),
+  ),
+  row(
+    'a loop with the most items that are followed',
+    'last',
+    after(set('{{ item }}', `loop: [${'a, '.repeat(499)}last], when: item == "last"`)),
+  ),
+  row(
+    'a play with more than a hundred tasks runs in order',
+    'last',
+    after(`${'{set_fact: {z: 1}}, '.repeat(101)}${setFact}, ${set('last')}`),
+  ),
+  row(
+    'the files that a guess in a guess names once run in order',
+    'last or UNREAD: last',
+    hostY,
+    {
+      'd/a.yml': `[{include_tasks: "../e/${open}.yml"}]`,
+      'e/a.yml': `[${setFact}, {include_tasks: ../t.yml}]`,
+      'e/b.yml': `[${setFact}, {include_tasks: ../t.yml}]`,
+      't.yml': `[${setFact}]`,
+    },
+    after(`{include_tasks: "d/${open}.yml"}, ${set('last')}`),
+  ),
+  row(
+    'a dependency that allows duplicates may run again after many entries',
+    'b or fact: fact',
+    inRole,
+    { 'roles/a/meta/main.yml': 'allow_duplicates: true' },
+    tasks('b', set('b')),
+    needs('c', 'a'),
+    play(
+      `roles: [${[1, 2, 3, 4, 5, 6, 7, 8].map((n) => `{role: c, n: ${n}}`).join(', ')}, b, {role: c, n: 9}], tasks: [SHOW]`,
+    ),
   ),
 ];

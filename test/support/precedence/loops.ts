@@ -237,4 +237,27 @@ const computed = [
   ),
 ];
 
-export const loopRows = [...loops, ...computed];
+export const loopRows = [
+  ...loops,
+  ...computed,
+  row(
+    'the index of a loop that is not known may be any',
+    'UNSET or fact: fact',
+    data,
+    after(
+      set('fact', 'loop: "{{ hostvars.h.list }}", loop_control: {index_var: at}, when: at == 1'),
+    ),
+  ),
+  row(
+    'include_vars in a loop may repeat the word `file`',
+    'b',
+    files('a b'),
+    after('{include_vars: {file: "{{ item.file }}.yml"}, loop: [{file: a}, {file: b}]}'),
+  ),
+  row(
+    'set_fact with a name whose known part rules this one out',
+    'UNSET',
+    hostY,
+    after(`{set_fact: {"{{ z }}${open}": fact}}`, 'vars: {z: other_}'),
+  ),
+];

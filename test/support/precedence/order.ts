@@ -15,6 +15,7 @@ import {
   setFact,
   tasks,
   twoHosts,
+  vars,
 } from './row.js';
 
 const failures = [
@@ -304,4 +305,50 @@ const order = [
   ),
 ];
 
-export const orderRows = [...failures, ...order];
+export const orderRows = [
+  ...failures,
+  ...order,
+  row(
+    'a handler of a later role may run before a role',
+    'UNSET or handler: handler',
+    tasks('a'),
+    { 'roles/b/handlers/main.yml': `[${handler}]` },
+    play(`pre_tasks: [${notify}], roles: [a, b], handlers: [{name: other, debug: {}}]`),
+  ),
+  row(
+    'a later task is no handler, even if a handler sets the same variable',
+    'UNSET or handler: handler',
+    tasks('a'),
+    play(
+      `pre_tasks: [${notify}], roles: [a], tasks: [${setFact}, {debug: {}}], handlers: [${handler}]`,
+    ),
+  ),
+  row(
+    'a task beats a loop before it whose items are not known',
+    'last',
+    isOn,
+    inFile,
+    after(`{include_tasks: t.yml, loop: "{{ [hostvars.h.word] }}"}, ${set('last')}`),
+  ),
+  row(
+    'a role has a doubt that later tasks settle',
+    'a or b: b',
+    tasks('a'),
+    play(
+      `pre_tasks: [${set('a')}, ${set('b', mayHold)}], roles: [a], tasks: [${set('a')}, {debug: {}}]`,
+    ),
+  ),
+  row(
+    'a task that sets another variable leaves the doubt',
+    'a or b: b',
+    after(`${set('a')}, ${set('b', mayHold)}, {set_fact: {z: 1}}`),
+  ),
+  row(
+    'a role that a later role includes in public gives nothing yet',
+    'UNSET',
+    tasks('r'),
+    tasks('b', '{include_role: {name: a, public: true}}'),
+    vars('a'),
+    play('roles: [r, b], tasks: [{debug: {}}]'),
+  ),
+];

@@ -1,5 +1,16 @@
 /** Tasks that run on one host, and set a variable for others. */
-import { after, afterPlays, file, play, row, set, setFact, tasks, twoHosts } from './row.js';
+import {
+  after,
+  afterPlays,
+  file,
+  inFile,
+  play,
+  row,
+  set,
+  setFact,
+  tasks,
+  twoHosts,
+} from './row.js';
 
 export const otherHostRows = [
   row(
@@ -160,5 +171,61 @@ export const otherHostRows = [
     twoHosts,
     { 'v/first.yml': 'z: first', 'v/h.yml': 'z: h' },
     after(set('{{ z }}', 'run_once: true'), 'vars: {z: play}, vars_files: ["v/{{ y }}.yml"]'),
+  ),
+  row(
+    'run_once does not read a default that a host overrides',
+    'UNSET or {{ y }}: first',
+    twoHosts,
+    { 'roles/a/defaults/main.yml': 'y: default' },
+    after(set('{{ y }}', 'run_once: true'), 'roles: [a]'),
+  ),
+  row(
+    'run_once has the groups of the first host',
+    'UNSET or fact: UNSET',
+    twoHosts,
+    after(set('fact', `run_once: true, when: "'g' in group_names"`)),
+  ),
+  row(
+    'run_once includes a file only for the first host',
+    'UNSET or fact: UNSET',
+    twoHosts,
+    inFile,
+    after('{include_tasks: t.yml, run_once: true}'),
+  ),
+  row(
+    'run_once includes a role only for the first host',
+    'UNSET or fact: UNSET',
+    twoHosts,
+    tasks('a', setFact),
+    after('{include_role: {name: a}, run_once: true}'),
+  ),
+  row(
+    'run_once of a block counts for the file that it includes',
+    'UNSET or {{ y }}: first',
+    twoHosts,
+    { 't.yml': `[${set('{{ y }}')}]` },
+    after('{block: [{include_tasks: t.yml}], run_once: true}'),
+  ),
+  row(
+    'run_once of a play counts for its tasks',
+    'UNSET or {{ y }}: first',
+    twoHosts,
+    afterPlays(`hosts: all, run_once: true, tasks: [${set('{{ y }}')}]`),
+  ),
+  row(
+    'delegate_facts of a block counts for the file that it includes',
+    'UNSET or fact: UNSET',
+    twoHosts,
+    inFile,
+    afterPlays(
+      'hosts: h, tasks: [{block: [{include_tasks: t.yml}], delegate_to: first, delegate_facts: true}]',
+    ),
+  ),
+  row(
+    'a host outside the play does not decide the file of an included role',
+    'h',
+    twoHosts,
+    { 'roles/a/tasks/first.yml': `[${set('first')}]`, 'roles/a/tasks/h.yml': `[${set('h')}]` },
+    afterPlays('hosts: h, tasks: [{include_role: {name: a, tasks_from: "{{ y }}"}}]'),
   ),
 ];
