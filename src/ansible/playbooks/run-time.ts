@@ -140,8 +140,6 @@ export interface Setter {
   readonly task?: Span;
   /** Undefined if it is not written down. */
   readonly value?: Node | undefined;
-  /** True if the task can set it for other hosts than those of its play. */
-  readonly isDelegated?: boolean;
   /** Set for a task file, or a file of `include_vars`, that cannot be read. */
   readonly gap?: Gap | undefined;
 }
@@ -269,7 +267,6 @@ function readSetters(task: Task, name: string): readonly Setter[] {
       span: value,
       task: node,
       value: key === name ? value : undefined,
-      isDelegated: isDelegated(task),
     }));
 }
 

@@ -18,6 +18,7 @@ import { additions, listAddedNames, listAdditions, type FindAdder } from './adde
 import { findCertain } from './certain-value.js';
 import { findEarlierPlays, listOwn, mayHave, type EarlierStep } from './earlier-steps.js';
 import type { FolderViews, Joined } from './folder-views.js';
+import { isHandler, mayFollowHandlers } from './included-files.js';
 import {
   listJoinable,
   listJoinings,
@@ -269,11 +270,15 @@ function listAdded(
   const { host, project } = run;
   if (host === undefined) return [];
   const { turns, unordered } = listAdditions(run, host, step, context);
-  const guessed = unordered.flatMap((play) =>
-    (name === undefined ? listAddedNames(project, play) : [name]).flatMap((own) =>
-      findSetters(project, play, own)
-        .filter(({ how }) => how === 'add_host')
-        .map((setter) => sourceOfSetter(setter, own)),
+  const own = mayFollowHandlers(step) && mayHave(project, step.play, additions) ? [step.play] : [];
+  const guessed = [...new Set([...unordered, ...own])].flatMap((play) =>
+    (name === undefined ? listAddedNames(project, play) : [name]).flatMap((key) =>
+      findSetters(project, play, key)
+        .filter(
+          ({ how, span }) =>
+            how === 'add_host' && (unordered.includes(play) || isHandler(project, play, span)),
+        )
+        .map((setter) => sourceOfSetter(setter, key)),
     ),
   );
   const sources = [...turns.flatMap((turn) => readAssigned(turn, name)), ...guessed];

@@ -3,14 +3,15 @@
  * A fact in the key of `group_by` can only name an empty group, or one that is named like a system.
  */
 import { oncePerObject } from '../../base/data/memo.js';
-import type { Play, Project, TaskScope } from '../playbooks/model.js';
+import type { Play, TaskScope } from '../playbooks/model.js';
 import { fitsPattern, isTemplated } from '../playbooks/name-pattern.js';
 import type { ResolvedName } from '../playbooks/resolve-name.js';
 import { describeCreated, listCreated, splitNames, type Created } from '../playbooks/run-time.js';
 import { resolveArguments, type Additions } from './added-hosts.js';
 import { listEarlier } from './earlier-steps.js';
+import { isHandler, mayFollowHandlers } from './included-files.js';
 import { hasFlag, listTurns, type Turn } from './rounds.js';
-import { isTaskStep, type Run, type TaskStep } from './run.js';
+import { isTaskStep, playOf, type Run, type TaskStep } from './run.js';
 import { walkSteps, type StepFilter } from './walk-steps.js';
 
 /** A group that a task adds the host to. */
@@ -41,16 +42,21 @@ export function listJoins(
     ...steps.map(({ step }) => step.node),
     'node' in scope && scope.node,
   ]);
+  const play = playOf(scope);
+  const inHandlers = listCreated(
+    run.project,
+    mayFollowHandlers(scope) && !unordered.includes(play) ? [play] : [],
+  ).filter(({ span }) => isHandler(run.project, play, span));
   return [
     ...steps.flatMap(({ step, isCertain }) => {
       const joins = readStep(run, step);
       return isCertain ? joins : joins.map(asPossible);
     }),
     ...added.turns.flatMap(readAddHost),
-    ...listCreated(run.project, unordered)
+    ...[...listCreated(run.project, unordered), ...inHandlers]
       .filter(({ how, span }) => how === 'group_by' && !evaluated.has(span))
       .map(asGuess),
-    ...guessAdded(run.project, host, added.unordered),
+    ...guessAdded(host, [...listCreated(run.project, added.unordered), ...inHandlers]),
   ];
 }
 
@@ -78,8 +84,8 @@ function asGuess(created: Created): Join {
   return { ...created, ...(isNamed && { group }), parents: [], isCertain: false };
 }
 
-function guessAdded(project: Project, host: string, plays: readonly Play[]): readonly Join[] {
-  const all = listCreated(project, plays).filter(({ how }) => how === 'add_host');
+function guessAdded(host: string, created: readonly Created[]): readonly Join[] {
+  const all = created.filter(({ how }) => how === 'add_host');
   const fits = ({ kind, isOpen, patterns }: Created): boolean =>
     kind === 'host' && (isOpen || patterns.some((pattern) => fitsPattern(pattern, host)));
   const tasks = new Set(all.filter(fits).map(({ span }) => span));

@@ -10,13 +10,13 @@ import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { mayBe } from '../playbooks/name-pattern.js';
 import { mapAt, undecidedAt } from '../playbooks/resolve-name.js';
 import { distinctGaps } from '../playbooks/project-files.js';
-import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
 import { keepLast } from '../playbooks/scopes.js';
 import type { VarsSource } from '../playbooks/role-order.js';
 import { findSetters, type Setter } from '../playbooks/run-time.js';
 import { listAssigned, type Task } from '../playbooks/tasks.js';
 import { hasWord } from '../playbooks/word-search.js';
 import { listEarlier } from './earlier-steps.js';
+import { isHandler, listHandlerFiles } from './included-files.js';
 import { findReach, hasFlag, listRounds, type Turn } from './rounds.js';
 import { isStep, isTaskStep, type Run, type Step, type TaskStep } from './run.js';
 import { ifItRuns, readAssigned, readLoaded } from './task-results.js';
@@ -46,7 +46,9 @@ export function listLasting(run: Run, scope: TaskScope, name?: string): readonly
     const own = maySetInHandler(run.project, scope.play, name) ? [scope.play] : [];
     const others = [...new Set([...unordered, ...own])].flatMap((play) =>
       findSetters(run.project, play, name).filter(
-        (setter) => how.test(setter.how) && (unordered.includes(play) || isInHandler(play, setter)),
+        ({ how: kind, task }) =>
+          how.test(kind) &&
+          (unordered.includes(play) || (task !== undefined && isHandler(run.project, play, task))),
       ),
     );
     return [...sources, ...others.map((setter) => sourceOfSetter(setter, name))];
@@ -85,33 +87,12 @@ function listUnordered(
     .flatMap((step) => readStep(run, step, undefined).map(asPossible));
 }
 
-const inHandlers = /[/\\]handlers[/\\]/;
-
 /** Spares the search of all tasks of the play for each name. */
 function maySetInHandler(project: Project, play: Play, name: string): boolean {
   const test = (text: string): boolean => loads.test(text) || settersOf(project, name).test(text);
-  return listHandlerFiles(project)(play).some(
+  const own = nodeAt(play.node, 'handlers') === undefined ? [] : [play.node.source.path];
+  return [...own, ...listHandlerFiles(project)(play)].some(
     (path) => project.files.readIf(path, (text) => !test(text)) === undefined,
-  );
-}
-
-const listHandlerFiles = oncePerObject((project: Project) =>
-  oncePerObject((play: Play): readonly string[] => {
-    const { path } = play.node.source;
-    const paths = listDistinctScopes(project, [play]).flatMap((own) => listTaskFiles(project, own));
-    return [
-      ...(nodeAt(play.node, 'handlers') === undefined ? [] : [path]),
-      ...[path, ...paths].filter((own) => inHandlers.test(own)),
-    ];
-  }),
-);
-
-function isInHandler({ node }: Play, { task }: Setter): boolean {
-  const handlers = nodeAt(node, 'handlers');
-  if (task === undefined) return false;
-  return (
-    inHandlers.test(task.source.path) ||
-    (handlers?.source === task.source && handlers.start <= task.start && task.start < handlers.end)
   );
 }
 

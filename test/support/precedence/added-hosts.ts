@@ -211,4 +211,22 @@ export const addedHostRows = [
     'UNSET or added: added',
     'hosts: all, tasks: [{meta: end_host, when: y == "first"}, {add_host: {name: "{{ y }}", x: added}}]',
   ),
+  adds(
+    'add_host runs for the items of each host that includes its file',
+    'UNSET or added: added',
+    'hosts: all, tasks: [{include_tasks: t.yml, loop: ["{{ y }}"]}]',
+    { 't.yml': '[{add_host: {name: "{{ item }}", x: added}}]' },
+  ),
+  adds(
+    'add_host runs only for the first host if all include its file',
+    'UNSET',
+    'hosts: all, tasks: [{include_tasks: t.yml, loop: [1]}]',
+    { 't.yml': '[{add_host: {name: "{{ y }}", x: added}}]' },
+  ),
+  adds(
+    'add_host does not run for a host that skips its file',
+    'UNSET',
+    `hosts: all, tasks: [{include_tasks: t.yml, when: 'y == "first" and flag is undefined'}]`,
+    { 't.yml': '[{add_host: {name: "{{ y }}", x: added}}]' },
+  ),
 ];

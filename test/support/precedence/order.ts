@@ -1,4 +1,5 @@
 /** The order in which tasks run, and what can end or repeat them. */
+import { handler, handlerRows, notify } from './handlers.js';
 import {
   after,
   afterPlays,
@@ -86,9 +87,6 @@ const failures = [
     afterPlays(`hosts: all, tasks: [{meta: flush_handlers}, ${set('a')}, {meta: end_host}]`),
   ),
 ];
-
-const notify = '{set_fact: {z: 1}, changed_when: true, notify: later}';
-const handler = set('handler', 'name: later');
 
 const order = [
   row(
@@ -308,21 +306,7 @@ const order = [
 export const orderRows = [
   ...failures,
   ...order,
-  row(
-    'a handler of a later role may run before a role',
-    'UNSET or handler: handler',
-    tasks('a'),
-    { 'roles/b/handlers/main.yml': `[${handler}]` },
-    play(`pre_tasks: [${notify}], roles: [a, b], handlers: [{name: other, debug: {}}]`),
-  ),
-  row(
-    'a later task is no handler, even if a handler sets the same variable',
-    'UNSET or handler: handler',
-    tasks('a'),
-    play(
-      `pre_tasks: [${notify}], roles: [a], tasks: [${setFact}, {debug: {}}], handlers: [${handler}]`,
-    ),
-  ),
+  ...handlerRows,
   row(
     'a task beats a loop before it whose items are not known',
     'last',

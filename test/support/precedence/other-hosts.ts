@@ -228,4 +228,40 @@ export const otherHostRows = [
     { 'roles/a/tasks/first.yml': `[${set('first')}]`, 'roles/a/tasks/h.yml': `[${set('h')}]` },
     afterPlays('hosts: h, tasks: [{include_role: {name: a, tasks_from: "{{ y }}"}}]'),
   ),
+  ...[
+    '{import_tasks: t.yml, delegate_to: h, delegate_facts: true}',
+    '{include_tasks: {file: t.yml, apply: {delegate_to: h, delegate_facts: true}}}',
+  ].map((task) =>
+    row(
+      `${task} may set it from another play`,
+      'UNSET or fact: fact',
+      twoHosts,
+      inFile,
+      afterPlays(`hosts: first, tasks: [${task}]`),
+    ),
+  ),
+  ...[
+    'roles: [{role: a, delegate_to: h, delegate_facts: true}]',
+    'tasks: [{block: [{import_role: {name: b}}], delegate_to: h, delegate_facts: true}]',
+  ].map((keys) =>
+    row(
+      `${keys} may set it from another play`,
+      'UNSET or fact: fact',
+      twoHosts,
+      tasks('a', setFact),
+      tasks('b', '{import_role: {name: a}}'),
+      afterPlays(`hosts: first, ${keys}`),
+    ),
+  ),
+  row(
+    'a file or role beside those with delegate_facts sets nothing for other hosts',
+    'UNSET',
+    twoHosts,
+    inFile,
+    tasks('a', setFact),
+    { 'u.yml': '[{set_fact: {z: 1}}]' },
+    afterPlays(
+      'hosts: first, roles: [a], tasks: [{import_tasks: t.yml}, {import_tasks: u.yml, delegate_to: h, delegate_facts: true}]',
+    ),
+  ),
 ];

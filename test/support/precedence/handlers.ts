@@ -1,0 +1,87 @@
+/** Handlers that run before a task, although they are written after it. */
+import { after, isOn, mayFail, play, row, set, setFact, tasks } from './row.js';
+
+export const notify = '{set_fact: {z: 1}, changed_when: true, notify: later}';
+export const handler = set('handler', 'name: later');
+
+export const handlerRows = [
+  row(
+    'a handler of a later role may run before a role',
+    'UNSET or handler: handler',
+    tasks('a'),
+    { 'roles/b/handlers/main.yml': `[${handler}]` },
+    play(`pre_tasks: [${notify}], roles: [a, b], handlers: [{name: other, debug: {}}]`),
+  ),
+  row(
+    'a later task is no handler, even if a handler sets the same variable',
+    'UNSET or handler: handler',
+    tasks('a'),
+    play(
+      `pre_tasks: [${notify}], roles: [a], tasks: [${setFact}, {debug: {}}], handlers: [${handler}]`,
+    ),
+  ),
+  ...['import_tasks: t.yml', 'include_tasks: t.yml'].map((action) =>
+    row(
+      `a handler with \`${action}\` may run before a role`,
+      'UNSET or handler: handler',
+      tasks('a'),
+      { 't.yml': `[${handler}]` },
+      play(
+        `pre_tasks: [${notify}], roles: [a], tasks: [${setFact}, {debug: {}}], handlers: [{${action.startsWith('include') ? 'name: later, ' : ''}${action}}]`,
+      ),
+    ),
+  ),
+  row(
+    'a handler of a role that includes its tasks may decide a later value',
+    'UNSET or {{ y }}: handler',
+    tasks('a', notify),
+    {
+      'roles/a/handlers/main.yml': '[{name: later, include_tasks: t.yml}]',
+      'roles/a/tasks/t.yml': '[{set_fact: {y: handler}}]',
+    },
+    play(`vars: {y: play}, pre_tasks: [${notify}], roles: [{role: b}, a], tasks: [SHOW]`),
+    tasks('b', set('{{ y }}')),
+  ),
+  ...['group_by: {key: late}', 'add_host: {name: h, groups: late}'].map((action) =>
+    row(
+      `a handler with \`${action}\` may decide a later value`,
+      'UNSET or {{ y }}: late',
+      { 'group_vars/all.yml': 'y: all', 'group_vars/late.yml': 'y: late' },
+      after(
+        `${notify}, {meta: flush_handlers}, ${set('{{ y }}')}`,
+        `handlers: [{name: later, ${action}}]`,
+      ),
+    ),
+  ),
+  row(
+    'a handler with add_host may give a later task its variables',
+    'UNSET or {{ y }}: added',
+    isOn,
+    { 'group_vars/all.yml': 'y: all' },
+    after(
+      `${notify}, {meta: flush_handlers}, ${set('{{ y }}')}`,
+      'handlers: [{name: later, add_host: {name: h, y: added}}]',
+    ),
+  ),
+  row(
+    'a later group_by or add_host is no handler',
+    'all',
+    { 'group_vars/all.yml': 'y: all', 'group_vars/late.yml': 'y: late' },
+    after(
+      `${set('{{ y }}')}, {group_by: {key: late}}, {add_host: {name: h, groups: late, y: added}}`,
+      'handlers: [{name: later, debug: {}}]',
+    ),
+  ),
+  row(
+    'a handler may lead through several files to what a later task reads',
+    'UNSET or {{ y }}: handler',
+    {
+      't.yml': `[{include_tasks: t.yml, ${mayFail}}, {import_tasks: u.yml}]`,
+      'u.yml': '[{set_fact: {y: handler}}]',
+    },
+    after(
+      `${notify}, {meta: flush_handlers}, ${set('{{ y }}')}`,
+      'vars: {y: play}, handlers: [{name: later, include_tasks: t.yml}]',
+    ),
+  ),
+];
