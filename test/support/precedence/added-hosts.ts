@@ -229,4 +229,14 @@ export const addedHostRows = [
     `hosts: all, tasks: [{include_tasks: t.yml, when: 'y == "first" and flag is undefined'}]`,
     { 't.yml': '[{add_host: {name: "{{ y }}", x: added}}]' },
   ),
+  row(
+    'add_host may run for any of many hosts that include its file',
+    'UNSET or added: added',
+    {
+      'inventory/inventory.yaml':
+        '#!/usr/bin/env inventory-script\nplugin: inventory-script\nhosts: [{name: "a[1:9]"}, {name: h}]',
+      't.yml': '[{add_host: {name: "{{ inventory_hostname }}", x: added}}]',
+    },
+    afterPlays('hosts: all, tasks: [{include_tasks: t.yml, when: inventory_hostname == "h"}]'),
+  ),
 ];

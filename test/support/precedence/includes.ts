@@ -302,7 +302,7 @@ export const includeRows = [
     ),
   ),
   ...Object.entries({
-    'on the next line': '- include_tasks:\n    "{{ z }}"',
+    'on the next line': '- set_fact: {w: 1}\n- include_tasks:\n    "{{ z }}"',
     'in a folded text': '- include_tasks: >-\n    {{ z }}',
     'as `file`': '- include_tasks:\n    file: "{{ z }}"',
     'as a quoted key': '- {"include_tasks" : "{{ z }}"}',

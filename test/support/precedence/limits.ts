@@ -65,4 +65,15 @@ export const limitRows = [
       `roles: [${[1, 2, 3, 4, 5, 6, 7, 8].map((n) => `{role: c, n: ${n}}`).join(', ')}, b, {role: c, n: 9}], tasks: [SHOW]`,
     ),
   ),
+  row(
+    'a dependency without duplicates is skipped after many entries',
+    'b',
+    inRole,
+    { 'roles/a/meta/main.yml': 'dependencies: []' },
+    tasks('b', set('b')),
+    needs('c', 'a'),
+    play(
+      `roles: [${[1, 2, 3, 4, 5, 6, 7, 8].map((n) => `{role: c, n: ${n}}`).join(', ')}, b, {role: c, n: 9}], tasks: [SHOW]`,
+    ),
+  ),
 ];

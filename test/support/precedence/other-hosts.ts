@@ -264,4 +264,12 @@ export const otherHostRows = [
       'hosts: first, roles: [a], tasks: [{import_tasks: t.yml}, {import_tasks: u.yml, delegate_to: h, delegate_facts: true}]',
     ),
   ),
+  row(
+    'delegate_facts in a role may set it from another play',
+    'UNSET or fact: fact',
+    twoHosts,
+    tasks('a', set('fact', 'delegate_to: h, delegate_facts: true')),
+    tasks('b', '{debug: {}}'),
+    afterPlays('hosts: first, roles: [a, b]'),
+  ),
 ];

@@ -186,7 +186,7 @@ export const patternRows = [
       afterPlays(`hosts: all, tasks: [${task}]`, `hosts: top, tasks: [${setFact}]`),
     ),
   ),
-  matches('"~(?!f)h"', 'fact'),
+  matches('"~(?!h)first"', 'UNSET'),
   matches('"all[0]"', 'UNSET', '{group_by: {key: other, parents: [all]}}'),
   matches('"all[0]"', 'UNSET', anyGroup),
   matches('"{{ target }}", vars: {target: []}', 'UNSET'),
@@ -212,4 +212,6 @@ export const patternRows = [
     twoHosts,
     afterPlays(`hosts: "{{ groups.g }}", tasks: [${setFact}, {group_by: {key: g}}]`),
   ),
+  matches('"g[-1]"', 'fact', '{add_host: {name: new, groups: other}}'),
+  matches('"other[-1]"', 'UNSET', '{add_host: {name: new, groups: other}}'),
 ];
