@@ -5,7 +5,6 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
-import { findDelegated } from './delegated-tasks.js';
 import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { computesDefinitions } from './file-definitions.js';
@@ -111,11 +110,19 @@ export function describeCreated(
   return { kind, how, play, span: task.node, patterns, isOpen, isOfFacts };
 }
 
+/** Splits at the commas outside templates. */
+export function splitNames(text: string): readonly string[] {
+  if (!toPattern(text).some((part) => part.includes(','))) return [text.trim()];
+  return replaceTemplates(text, (code) => `{{ ${code.replaceAll(',', '\0')} }}`)
+    .split(',')
+    .map((name) => name.replaceAll('\0', ',').trim());
+}
+
 function readCreated(play: Play, task: Task): readonly Created[] {
   const read = (kind: Created['kind'], keys: readonly string[]): readonly Created[] =>
     keys
       .flatMap((key) => stringsIn(itemsOf(nodeAt(task.args, key))))
-      .flatMap((text) => (isTemplated(text) ? text : text.split(',').map((name) => name.trim())))
+      .flatMap(splitNames)
       .map((text) => describeCreated(play, task, kind, text));
   return task.action === 'group_by'
     ? read('group', ['key', 'parents'])
@@ -133,8 +140,6 @@ export interface Setter {
   readonly task?: Span;
   /** Undefined if it is not written down. */
   readonly value?: Node | undefined;
-  /** True if the task can set it for other hosts than those of its play. */
-  readonly isDelegated?: boolean;
   /** Set for a task file, or a file of `include_vars`, that cannot be read. */
   readonly gap?: Gap | undefined;
 }
@@ -169,11 +174,7 @@ function collectSetters(project: Project, play: Play, name: string): readonly Se
       ...includedFiles(project, scope).flatMap((included) => findIncluded(project, included, name)),
     ];
   });
-  const isDelegated = ({ how, task }: Setter): boolean =>
-    /^(?:set_fact|include_vars)$/.test(how) &&
-    task !== undefined &&
-    findDelegated(project, play).has(task);
-  return [...prompts, ...inScopes.map((own) => ({ ...own, isDelegated: isDelegated(own) }))];
+  return [...prompts, ...inScopes];
 }
 
 /** Most files that have a name only read it, and set nothing. An encrypted file may set any. */

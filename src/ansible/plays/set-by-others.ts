@@ -24,7 +24,12 @@ export function listSetByOthers(project: Project, play: Play, name: string): rea
     (listNamesSetByOthers(project).some((key) => mayBe(key, name)) ? project.plays : []).flatMap(
       (other) =>
         findSetters(project, other, name)
-          .filter((setter) => setter.isDelegated)
+          .filter(
+            ({ how, task }) =>
+              /^(?:set_fact|include_vars)$/.test(how) &&
+              task !== undefined &&
+              findDelegated(project, other).has(task),
+          )
           .map((setter) => [other, setter] as const),
     ),
   );

@@ -1,4 +1,5 @@
 /** The order in which tasks run, and what can end or repeat them. */
+import { handler, handlerRows, notify } from './handlers.js';
 import {
   after,
   afterPlays,
@@ -15,6 +16,7 @@ import {
   setFact,
   tasks,
   twoHosts,
+  vars,
 } from './row.js';
 
 const failures = [
@@ -85,9 +87,6 @@ const failures = [
     afterPlays(`hosts: all, tasks: [{meta: flush_handlers}, ${set('a')}, {meta: end_host}]`),
   ),
 ];
-
-const notify = '{set_fact: {z: 1}, changed_when: true, notify: later}';
-const handler = set('handler', 'name: later');
 
 const order = [
   row(
@@ -304,4 +303,36 @@ const order = [
   ),
 ];
 
-export const orderRows = [...failures, ...order];
+export const orderRows = [
+  ...failures,
+  ...order,
+  ...handlerRows,
+  row(
+    'a task beats a loop before it whose items are not known',
+    'last',
+    isOn,
+    inFile,
+    after(`{include_tasks: t.yml, loop: "{{ [hostvars.h.word] }}"}, ${set('last')}`),
+  ),
+  row(
+    'a role has a doubt that later tasks settle',
+    'a or b: b',
+    tasks('a'),
+    play(
+      `pre_tasks: [${set('a')}, ${set('b', mayHold)}], roles: [a], tasks: [${set('a')}, {debug: {}}]`,
+    ),
+  ),
+  row(
+    'a task that sets another variable leaves the doubt',
+    'a or b: b',
+    after(`${set('a')}, ${set('b', mayHold)}, {set_fact: {z: 1}}`),
+  ),
+  row(
+    'a role that a later role includes in public gives nothing yet',
+    'UNSET',
+    tasks('r'),
+    tasks('b', '{include_role: {name: a, public: true}}'),
+    vars('a'),
+    play('roles: [r, b], tasks: [{debug: {}}]'),
+  ),
+];
