@@ -10,12 +10,12 @@ import { contentsOf } from '../playbooks/scopes.js';
 import {
   indexNamers,
   listReaders,
-  mayNameFiles,
   type Namer,
   type NamerSearch,
   type Origins,
 } from './file-namers.js';
-import { findDirectUse, type FileUse, type FileUser } from './loaded-places.js';
+import { listLinkedPaths } from './linked-paths.js';
+import { findDirectUse, listLoadedPaths, type FileUse, type FileUser } from './loaded-places.js';
 
 export type { FileUse, FileUser };
 
@@ -30,21 +30,18 @@ export function openFileUses(
 ): (path: string) => FileUse | undefined {
   const { files, root } = project;
   const ownFiles = new Set(sources.map((path) => files.system.realPath(path)));
+  const listPaths = (path: string): readonly string[] => [
+    path,
+    ...listLinkedPaths(files.all, root, path),
+  ];
   const uses = new Map<string, FileUse | undefined>();
   const findDirect = (path: string): FileUse | undefined =>
     memo(uses, path, () =>
       ownFiles.has(path)
         ? { users: ['all'], kind: 'variables', role: undefined }
-        : findDirectUse(project, path),
+        : joinUses(listPaths(path).flatMap((own) => findDirectUse(project, own) ?? [])),
     );
-  const searches = once(() => [
-    searchProject(project),
-    indexNamers(
-      files.all,
-      root,
-      [...ownFiles].filter((path) => !mayNameFiles(path) || !isWithin(root, path)),
-    ),
-  ]);
+  const searches = once(() => [searchProject(project), searchOthers(project, ownFiles)]);
   const originsOf = openOrigins(project, findDirect);
   const listNamers = (path: string): readonly Namer[] =>
     searches().flatMap((search) => search(path, originsOf));
@@ -53,7 +50,7 @@ export function openFileUses(
     // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
     if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
     const users = new Set(direct?.users);
-    const chain = new Set([path]);
+    const chain = new Set(listPaths(path));
     // A vague word mostly names the role that has the file.
     const counts = ({ isVague }: Namer): boolean => !isVague || direct === undefined;
     let readsText = false;
@@ -62,7 +59,8 @@ export function openFileUses(
       for (const play of listUnseenReaders(project, named, namers)) users.add(play);
       for (const namer of namers) {
         const use = findDirect(namer.file);
-        if (use === undefined) chain.add(namer.file);
+        // A template of one role may be rendered by others too.
+        if (use === undefined || use.kind === 'content') chain.add(namer.file);
         for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
         readsText ||= use !== undefined && namer.readsText;
       }
@@ -73,6 +71,18 @@ export function openFileUses(
   };
   const answers = new Map<string, FileUse | undefined>();
   return (path) => memo(answers, path, find);
+}
+
+function joinUses(uses: readonly FileUse[]): FileUse | undefined {
+  const [first] = uses;
+  const isContent = uses.some(({ kind }) => kind === 'content');
+  return (
+    first && {
+      ...first,
+      users: [...new Set(uses.flatMap(({ users }) => users))],
+      kind: isContent ? 'content' : first.kind,
+    }
+  );
 }
 
 function openOrigins(
@@ -116,6 +126,15 @@ function narrowToPlay(users: readonly FileUser[], { file, range }: Namer): reado
     range !== undefined && source.path === file && range.start <= start && start < range.end;
   const own = users.filter((user) => isPlay(user) && isAround(user));
   return own.length === 0 ? users : own;
+}
+
+/** The inventory and the plays may load files that no search finds, such as hidden ones and JSON. */
+function searchOthers(project: Project, ownFiles: ReadonlySet<string>): NamerSearch {
+  const { files, root } = project;
+  const searched = new Set(listReaders(files.all, root));
+  const loaded = listLoadedPaths(project).filter((path) => files.isOwn(path));
+  const others = [...new Set([...ownFiles, ...loaded])].filter((path) => !searched.has(path));
+  return indexNamers(files.all, root, others);
 }
 
 /** All environments of a project share the search. */

@@ -78,6 +78,18 @@ function listRoleParents(
   ];
 }
 
+/** The playbooks, and the files of tasks and variables. In a role, other files than YAML and JSON are left out. */
+export function listLoadedPaths(project: Project): readonly string[] {
+  const { files } = project;
+  return [...listPlaces(project).places].flatMap(([path, own]) => {
+    if (own.every(({ kind }) => kind === 'content' || kind === 'settings')) return [];
+    if (files.system.kindOf(path) !== 'folder') return path;
+    return files.listFiles(path).filter((file) => variablesName.test(basename(file)));
+  });
+}
+
+const variablesName = /^[^.]+$|\.(?:ya?ml|json)$/;
+
 const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook', role: undefined };
 
 /** Also one whose imports all lead nowhere. */
@@ -93,7 +105,7 @@ function findOwner(
     /^(.*)[/\\](group_vars|host_vars)[/\\]([^/\\]+)/.exec(path) ?? [];
   const isRead =
     kind !== undefined &&
-    (basename(path) === entry || /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path))) &&
+    (basename(path) === entry || variablesName.test(basename(path))) &&
     (inventoryFolders.some((folder) => files.system.realPath(folder) === parent) ||
       plays.some(({ folder }) => folder.path === parent));
   return isRead
@@ -168,6 +180,9 @@ function addSurroundings(project: Project, add: Add): void {
     for (const path of listRequirements(project, folder)) add(path, 'settings', plays);
     if (folder.config.file) add(folder.config.file.path, 'settings', plays);
   }
+  // A playbook that only imports others has plugins too.
+  for (const { path, plays } of project.playbooks)
+    for (const plugins of listPluginsBeside(project, dirname(path))) add(plugins, 'content', plays);
   for (const folder of project.inventoryFolders.map(project.openFolder)) {
     for (const path of listPluginFolders(project, folder))
       if (/(?:vars|inventory)(?:_plugins)?$/.test(path)) add(path, 'content', ['all']);
@@ -199,20 +214,25 @@ function listFellows({ playbooks }: Project, plays: ReadonlySet<Play>): readonly
 const pluginSettings = [
   'library',
   'module_utils',
-  ...'action become cache callback connection filter inventory lookup strategy test vars'
+  ...'action become cache callback cliconf connection filter httpapi inventory lookup netconf shell strategy terminal test vars'
     .split(' ')
     .map((kind) => `${kind}_plugins`),
 ];
 
+function listPluginsBeside({ files }: Project, folder: string): readonly string[] {
+  return files
+    .listNames(folder)
+    .flatMap((name) => (pluginSettings.includes(name) ? join(folder, name) : []));
+}
+
 /** Those beside the playbook, of the settings, and of the collections in the project. */
-function listPluginFolders(
-  { files, root }: Project,
-  { path, config }: PlaybookFolder,
-): readonly string[] {
+function listPluginFolders(project: Project, folder: PlaybookFolder): readonly string[] {
+  const { files, root } = project;
+  const { path, config } = folder;
   const configured = pluginSettings.flatMap(
     (name) => config.get({ type: 'pathspec', env: [], ini: [`defaults.${name}`] })?.value ?? [],
   );
-  const beside = files.listNames(path).filter((name) => pluginSettings.includes(name));
+  const inSearchPath = listCollections(files.system, folder).map((collection) => collection.path);
   const ofCollections = files.all.keep(listPluginFolders, root, () =>
     walkProject(files.all, root).files.flatMap((file) => {
       const [installed] =
@@ -222,8 +242,8 @@ function listPluginFolders(
   );
   return [
     ...configured,
-    ...beside.map((name) => join(path, name)),
-    ...[...new Set(ofCollections)].flatMap((home) => [
+    ...listPluginsBeside(project, path),
+    ...[...new Set([...ofCollections, ...inSearchPath])].flatMap((home) => [
       join(home, 'plugins'),
       join(home, 'meta', 'runtime.yml'),
     ]),

@@ -11,7 +11,9 @@ import type { Files } from '../files/files.js';
 import { inRole } from '../playbooks/file-names.js';
 import { fitsPattern, hasFixedText, wildcard } from '../playbooks/name-pattern.js';
 import { maxLength } from '../playbooks/project-files.js';
+import { walkProject } from '../playbooks/project-walk.js';
 import { isSpecific, listNames, listReaders, mayNameFolder } from './file-namers.js';
+import { listLinkedPaths } from './linked-paths.js';
 
 const ofAnsible =
   /(?:^|\/)(?:tasks|handlers|meta|defaults|vars|templates|files|library|module_utils|(?:\w+_)?plugins|(?:group|host)_vars)\/|\.(?:cfg|py|ps1)$|(?:requirements[^/]*|galaxy)\.ya?ml$/;
@@ -32,7 +34,7 @@ export function mayBeReached(
     const isPlain = system.kindOf(file) === 'file' && system.realPath(file) === file;
     const isOwn = ofAnsible.test(relativePath(root, file)) || sources.includes(file);
     if (!isPlain || !isWithin(root, file) || isOwn || isPlaybook(all, file)) return true;
-    if (chain.size > maxQuickFiles) return true;
+    if (chain.size > maxQuickFiles || listLinkedPaths(all, root, file).length > 0) return true;
     for (const namer of listPossibleNamers(all, root, sources, file)) chain.add(namer);
   }
   return false;
@@ -64,7 +66,8 @@ function listPossibleNamers(
     folders
       .slice(0, written.split(`${wildcard}/`).length)
       .some((folder) => dirname(file) === folder || memo(searched, folder, isSearched));
-  return [...listReaders(all, root), ...sources].filter((file) => {
+  const others = walkProject(all, root).files.filter((file) => mayBeLoaded.test(file));
+  return [...listReaders(all, root), ...others, ...sources].filter((file) => {
     const source = all.read(file, maxLength);
     if (file === path || !source.ok || !hasWord.test(source.value.text)) return false;
     return listNames(root, source.value).some((written) => {
@@ -80,6 +83,8 @@ function listPossibleNamers(
     });
   });
 }
+
+const mayBeLoaded = /\.json$|[/\\](?:tasks|handlers|meta|defaults|vars)[/\\][^./\\]+$/;
 
 const leadingFolders = new RegExp(String.raw`^(?:(?:\.\.?|${inRole}|${wildcard})/)+`);
 

@@ -210,6 +210,98 @@ const rows: readonly Row[] = [
       'any.conf': '',
     },
   ],
+  [
+    'a name that leads through a link',
+    {
+      'ops/site.yml': plays(copy('one'), copy('two')),
+      'ops/files': { linkTo: '../shared' },
+      'ops/two': { linkTo: '../keys/second' },
+    },
+    { 'shared/one': 'content: a', 'keys/second': 'content: b', 'shared/other': '' },
+  ],
+  [
+    'a name in JSON, in a hidden file, and in a file without an extension',
+    {
+      ...site('vars_files: [a.json]', 'roles: [app]', 'tasks: [import_tasks: .ci/a.yml]'),
+      'a.json': '{"key": "keys/one.pub"}',
+      'unused.json': '{"key": "keys/unused.pub"}',
+      'roles/app/tasks/main': '- copy: {src: keys/two.pub, dest: /a}\n',
+      'roles/app/tasks/notes.txt': 'keys/unused.pub\n',
+      'roles/app/files/a.json': '{"key": "keys/unused.pub"}',
+      '.ci/a.yml': '- copy: {src: three.pub, dest: /a}\n',
+    },
+    {
+      'keys/one.pub': 'content: a',
+      'keys/two.pub': 'content: b',
+      'files/three.pub': 'content: c',
+      'keys/unused.pub': '',
+    },
+  ],
+  [
+    'a name in the template of a role that another play renders',
+    {
+      ...site('roles: [app]', 'tasks: [template: {src: roles/app/templates/a.j2, dest: /a}]'),
+      'roles/app/templates/a.j2': '{% include "part" %}',
+    },
+    { 'roles/app/templates/part': 'content of app: a b' },
+  ],
+  [
+    'no name in a backup, nor a word of a template',
+    {
+      ...site(copy('a.yml.bak'), 'tasks: [template: {src: a.conf, dest: /a}]', copy('a.j2.yml')),
+      'a.yml.bak': 'key: one.pub\n',
+      'templates/a.conf': 'key: two.pub\n',
+      'a.j2.yml': 'key: three.pub\n',
+    },
+    { 'one.pub': ruledOut, 'two.pub': ruledOut, 'three.pub': 'content: c' },
+  ],
+  [
+    'a template that could name the settings, or the files of a role',
+    {
+      ...site(
+        'roles: [app], vars_files: [a.yml]',
+        copy('{{ name }}.cfg'),
+        copy('{{ base }}/../conf/a.txt'),
+      ),
+      'unused.yml': '- copy: {src: a.yml, dest: /a}\n',
+      'ops/b.yml': '- {name: Play d, hosts: all, tasks: [copy: {src: "../{{ name }}.yml"}]}\n',
+    },
+    { 'deep/conf/a.txt': 'content: c', 'ansible.cfg': 'settings: a b c d all' },
+  ],
+  [
+    'variables that only an unused file copies',
+    { ...site('vars_files: [a.yml]'), 'unused.yml': '- copy: {src: a.yml, dest: /a}\n' },
+    { 'a.yml': 'variables: a' },
+  ],
+  [
+    'a folder that a task copies from a role of another play',
+    site('roles: [app]', copy('roles/app/files/'), copy('{{ base }}/app/files_old/{{ name }}')),
+    { 'roles/app/files/a': 'content of app: a b', 'roles/app/files_old/a': '' },
+  ],
+  [
+    'a template with an extension, some folders higher',
+    { 'a/b/site.yml': plays(copy('../../{{ name }}.txt'), copy('./{{ name }}.conf')) },
+    {
+      'a.txt': 'content: a',
+      'a/b/a.conf': 'content: b',
+      'a/b/deep/a.conf': ruledOut,
+    },
+  ],
+  [
+    'a long chain of templates',
+    {
+      ...site('tasks: [template: {src: part0.j2, dest: /a}]'),
+      ...Object.fromEntries(
+        Array.from({ length: 12 }, (_, at) => [`part${at}.j2`, `{% include "part${at + 1}.j2" %}`]),
+      ),
+    },
+    { 'part12.j2': 'content: a' },
+  ],
+  [
+    'names of few letters',
+    site(copy('é'), copy('k/1'), copy('42')),
+    { é: 'content: a', 'k/1': 'content: b', 42: 'content: c' },
+  ],
 ];
 
 describe('the users of a file that something names', () => {

@@ -1,4 +1,5 @@
 /** Who reaches a file that Ansible loads. */
+import { maxLength } from '../../../src/ansible/playbooks/project-files.js';
 import { plays, ruledOut, site, testUsers, type Row } from '../../support/file-users.js';
 
 const rows: readonly Row[] = [
@@ -165,6 +166,75 @@ const rows: readonly Row[] = [
     { ...site('roles: [app]'), 'roles/app': { linkTo: '../shared/app' } },
     {
       'shared/app/files/a': 'content of app: a',
+    },
+  ],
+  [
+    'the targets of links',
+    {
+      ...site('roles: [app]', 'vars_files: [shared/both.yml]'),
+      'roles/app/tasks/main.yml': { linkTo: '../../../shared/main.yml' },
+      'roles/app/files/both.yml': { linkTo: '../../../shared/both.yml' },
+      'roles/app/files/deep': { linkTo: '../../../module/deep' },
+      'roles/app/files/up': { linkTo: '../../..' },
+      'library/probe.py': { linkTo: '../shared/probe.py' },
+    },
+    {
+      'shared/main.yml': 'tasks of app: a',
+      'shared/both.yml': 'content: b a',
+      'shared/probe.py': 'content: a b',
+      'module/deep/a.txt': 'content of app: a',
+      module: 'content of app: a',
+      'shared/other.txt': ruledOut,
+    },
+  ],
+  [
+    'the plugins of a playbook that only imports, and of a hidden collection',
+    {
+      'site.yml': '- import_playbook: plays/a.yml\n',
+      'plays/a.yml': plays('tasks: []'),
+      'ops/b.yml': '- {name: Play b, hosts: all}\n',
+      'ansible.cfg': '[defaults]\ncollections_path = .ansible\n',
+      'ops/roles/sources.yml': '- src: acme.a\n',
+    },
+    {
+      'library/a.py': 'content: a',
+      'ops/httpapi_plugins/a.py': 'content: b',
+      '.ansible/ansible_collections/acme/web/plugins/a.py': 'content: a b',
+      '.ansible/ansible_collections/acme/web/meta/other.yml': '',
+      'ops/roles/sources.yml': ruledOut,
+      'plays/group_vars/web/a.yml': 'variables: group_vars web',
+    },
+  ],
+  [
+    'a role that may have any name, beside other gaps',
+    site(
+      'tasks: [include_role: {name: "{{ a }}"}, import_tasks: gone.yml]',
+      'tasks: [include_role: {name: "lib/deep/acme.web.db_{{ a }}"}, import_tasks: gone.yml]',
+    ),
+    {
+      'roles/any/tasks/main.yml': 'tasks of any: a',
+      'roles/db_a/tasks/main.yml': 'tasks of db_a: a b',
+      'roles/any/docs/files/a': '',
+      'docs/deep/files/a': '',
+    },
+  ],
+  [
+    'the roles that a file which is too large may call',
+    { ...site('tasks: [import_tasks: a.yml]'), 'a.yml': '#'.repeat(maxLength + 1) },
+    { 'roles/any/defaults/main.yml': 'variables of any: a' },
+  ],
+  [
+    'the roles that `roles_path` may lead to, and no others',
+    {
+      'plays/site.yml': plays('roles: [app]', 'tasks: [include_role: {name: "idle{{ a }}"}]'),
+      'roles/app/meta/main.yml': 'dependencies: [file, base]\n',
+      'roles/app/meta/other.yml': 'a: 1\n',
+      'roles/app/README.md': 'dependencies: none. include_role: name=idle\n',
+      'roles/file': '',
+    },
+    {
+      'roles/base/files/a': 'content of base: a',
+      'roles/idle/files/a': '',
     },
   ],
 ];

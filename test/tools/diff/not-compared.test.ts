@@ -260,7 +260,42 @@ describeBothWays('the files that diff does not compare', (diff) => {
   });
 });
 
+describe('the files that diff does not compare, in two copies', () => {
+  const files: Files = {
+    'inventory.yaml': inventory,
+    'site.yml': '- {hosts: web, roles: [app], tasks: [copy: {src: .env, dest: /a}]}\n',
+    'roles/app': { linkTo: '../versions/one' },
+    'roles/same': { linkTo: '../versions/one' },
+    'versions/one/tasks/main.yml': '- ping:\n',
+    'versions/two/tasks/main.yml': '- setup:\n',
+  };
+  const list = async (edit: Files): Promise<string> =>
+    describeFiles((await diffFolders(files, edit, ['--json'])).stdout);
+
+  it('include hidden ones, but not those of other tools', async () => {
+    const listed = ['.env', 'versions/one/files/.ssh/.keys', 'versions/one/files/node_modules/a'];
+    const others = ['versions/one/library/.cache/a', 'versions/one/files/.git/HEAD', '.other'];
+    const edit = Object.fromEntries([...listed, ...others].map((path) => [path, '']));
+    expect(await list(edit)).to.equal(listed.map((path) => `${path}: web1`).join('\n'));
+  });
+
+  it('include a link that leads to another folder', async () => {
+    expect(await list({ 'roles/app': { linkTo: '../versions/two' } })).to.equal('roles/app: web1');
+  });
+});
+
 describe('the files that diff does not compare, with Git', () => {
+  it('include the target of a link in a role', async () => {
+    const { commit, system } = testRepository({
+      ...project,
+      'roles/app/files/key': { linkTo: '../../../shared/key' },
+      'shared/key': 'old',
+    });
+    commit({ 'shared/key': 'new' });
+    const { stdout } = await runCommandLine(system(), ['diff', 'HEAD~1', 'HEAD', '--json']);
+    expect(describeFiles(stdout)).to.equal('shared/key: web1');
+  });
+
   it('omit a file whose mode has changed, and have both names of a renamed one', async () => {
     const { root, commit, system } = testRepository(project);
     chmodSync(join(root, 'templates/motd.j2'), 0o755);

@@ -2,7 +2,7 @@
 import { dirname, join } from 'node:path';
 import { maxQuickFiles, mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
-import { openProjectFiles } from '../../../ansible/playbooks/project-files.js';
+import { maxEntries } from '../../../ansible/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
 import { changedFiles } from '../../../base/git/changed-files.js';
 import { findRepository, type GitFailure } from '../../../base/git/repository.js';
@@ -51,14 +51,43 @@ export function listCandidates(
 function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {
   const hasPlays = [sides.old, sides.new].some((side) => side.plays().project.plays.length > 0);
   const names = [sides.old, sides.new].flatMap(({ inventory, root }) => {
-    const files = openProjectFiles(inventory.files, [root]);
     const folder = hasPlays ? root : inventory.files.system.realPath(dirname(inventory.path));
-    const paths = isWithin(root, folder) ? files.listFiles(folder) : [];
+    const paths = isWithin(root, folder) ? listAllFiles(inventory.files.system, folder) : [];
     return [...paths.map((path) => relativePath(root, path)), 'ansible.cfg'];
   });
   return [...new Set(names)]
-    .filter((name) => !name.split('/').includes('node_modules'))
-    .map((name) => mapBoth(sides, ({ root }) => join(root, name)));
+    .map((name) => mapBoth(sides, ({ root }) => join(root, name)))
+    .filter((file) => !leadsToSameFolder(sides, file));
+}
+
+function leadsToSameFolder(sides: Both<PlaySide>, file: ChangedFile): boolean {
+  const targets = mapBoth(sides, ({ inventory: { files }, root }, key) => {
+    if (files.system.kindOf(file[key]) !== 'folder') return [];
+    const target = files.system.realPath(file[key]);
+    return [target, relativePath(root, target)];
+  });
+  return targets.old.some((target) => targets.new.includes(target));
+}
+
+/** What lies in `files/` is copied, whatever its name. */
+function isOfTools(name: string): boolean {
+  return /(?:^|\/)(?:node_modules|\.(?:git|hg|svn|terraform|tox|venv|cache))(?:\/|$)/.test(
+    name.replace(/(?:^|\/)files\/.*/s, ''),
+  );
+}
+
+/** With hidden files, because a task may copy one. A link to a folder counts as a file. */
+function listAllFiles(system: System, start: string): readonly string[] {
+  const [files, folders]: [string[], string[]] = [[], [start]];
+  for (const folder of folders)
+    for (const name of system.listFolder(folder) ?? []) {
+      const path = join(folder, name);
+      if (files.length + folders.length > maxEntries) return files;
+      if (name === '.git' || isOfTools(relativePath(start, path))) continue;
+      const isFolder = system.kindOf(path) === 'folder' && system.realPath(path) === path;
+      (isFolder ? folders : files).push(path);
+    }
+  return files;
 }
 
 /** The cheap answers come first, because most changes are in these files. */

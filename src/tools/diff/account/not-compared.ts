@@ -11,6 +11,7 @@ import { mapBoth, type Both } from '../both.js';
 import { actionOf, type SideKey, type UncomparedFile } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from './changed-files.js';
+import { showsAllOfPatterns } from './play-hosts.js';
 import { haveSameMeaning, omitPlayVars, omitRoleParameters } from './same-meaning.js';
 import { findUse, listReachedHosts, sortHosts } from './side-users.js';
 
@@ -95,9 +96,12 @@ function coverageTest(
   coverage: Coverage,
 ): (reach: Reach, user: FileUser) => boolean {
   const isMeta = basename(dirname(file.new)) === 'meta';
-  const onlyPlayVars = once(() => haveSameMeaning(sides, file, omitPlayVars));
+  const omitsHosts = once(() => showsAllOfPatterns(sides, file));
+  const onlyPlayVars = once(() =>
+    haveSameMeaning(sides, file, (root) => omitPlayVars(root, omitsHosts())),
+  );
   const onlyValues = once(() =>
-    haveSameMeaning(sides, file, (root) => omitRoleParameters(omitPlayVars(root))),
+    haveSameMeaning(sides, file, (root) => omitRoleParameters(omitPlayVars(root, omitsHosts()))),
   );
   const isDoubtful = (['old', 'new'] as const).some((key) =>
     coverage.doubtful.has(sides[key].inventory.files.system.realPath(file[key])),

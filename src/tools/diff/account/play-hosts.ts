@@ -1,12 +1,18 @@
 /** Finds the plays that gain or lose hosts, also because they were added or removed. */
+import { matchHosts as selectHosts } from '../../../ansible/output/host-pattern.js';
+import { splitPattern } from '../../../ansible/output/split-pattern.js';
+import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { describePlay, type Play } from '../../../ansible/playbooks/model.js';
+import { listCreated } from '../../../ansible/playbooks/run-time.js';
 import type { Reach } from '../../../ansible/plays/run.js';
-import { spanOf } from '../../../base/source/source.js';
+import { nowhere, spanOf } from '../../../base/source/source.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { mapBoth, type Both } from '../both.js';
 import { matchHosts } from '../match-hosts.js';
 import type { Change } from '../model.js';
 import { pairPlays } from '../plays/pair-scopes.js';
-import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
+import { readInventory, targetsLocalhost, type PlaySide } from '../plays/play-side.js';
+import type { ChangedFile } from './changed-files.js';
 
 const ranks: Readonly<Record<Reach, number>> = { no: 0, may: 1, yes: 2 };
 
@@ -50,6 +56,30 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   const keyOf = ({ name, action, isUncertain, hosts: own }: Change): string =>
     JSON.stringify([name, action, isUncertain, own]);
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
+}
+
+/** False if a pattern in the file may put its hosts in another order, or select others that `add_host` creates. */
+export function showsAllOfPatterns(sides: Both<PlaySide>, file: ChangedFile): boolean {
+  const addsHosts = [sides.old, sides.new].some((side) =>
+    listCreated(side.plays().project).some(({ how }) => how === 'add_host'),
+  );
+  const select = (play: Play): ReadonlySet<string> => {
+    const parts = stringsIn(itemsOf(nodeAt(play.node, 'hosts'))).flatMap((value) =>
+      splitPattern({ value, span: nowhere }),
+    );
+    return new Set(selectHosts(readInventory(sides.new), parts).value);
+  };
+  const listShared = (own: ReadonlySet<string>, other: ReadonlySet<string>): string =>
+    [...own].filter((host) => other.has(host)).join();
+  const isInFile = ({ node }: Play): boolean => [file.old, file.new].includes(node.source.path);
+  return (
+    !addsHosts &&
+    pairPlays(sides, isInFile).every(({ old, new: current }) => {
+      if (old === undefined || current === undefined) return true;
+      const [before, after] = [select(old), select(current)];
+      return listShared(before, after) === listShared(after, before);
+    })
+  );
 }
 
 function describe(plays: Both<Play | undefined>): Omit<Change, 'action' | 'hosts'> {

@@ -37,10 +37,11 @@ export function haveSameMeaning(
   );
 }
 
-/** A playbook without the `vars` of its plays and imports, and without `hosts` that no template decides. */
-export function omitPlayVars(root: Node): Node {
+/** A playbook without the `vars` of its plays and imports, and with `omitsHosts` without `hosts` that no template decides. */
+export function omitPlayVars(root: Node, omitsHosts: boolean): Node {
   const isCompared = ({ key, value }: Entry): boolean =>
-    key === 'vars' || (key === 'hosts' && !stringsIn(itemsOf(value)).some(isTemplated));
+    key === 'vars' ||
+    (key === 'hosts' && omitsHosts && !stringsIn(itemsOf(value)).some(isTemplated));
   return root.kind === 'list' ? mapParts(root, (play) => omitEntries(play, isCompared)) : root;
 }
 
