@@ -59,8 +59,7 @@ export function openFileUses(
       for (const play of listUnseenReaders(project, named, namers)) users.add(play);
       for (const namer of namers) {
         const use = findDirect(namer.file);
-        // A template of one role may be rendered by others too.
-        if (use === undefined || use.kind === 'content') chain.add(namer.file);
+        if (mayHaveOtherUsers(use)) chain.add(namer.file);
         for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
         readsText ||= use !== undefined && namer.readsText;
       }
@@ -71,6 +70,11 @@ export function openFileUses(
   };
   const answers = new Map<string, FileUse | undefined>();
   return (path) => memo(answers, path, find);
+}
+
+/** A template of a role may be rendered from outside it too. */
+function mayHaveOtherUsers(direct: FileUse | undefined): boolean {
+  return direct === undefined || direct.kind === 'content';
 }
 
 function joinUses(uses: readonly FileUse[]): FileUse | undefined {
