@@ -13,6 +13,8 @@ const project: Readonly<Record<string, string>> = {
   'plain/hosts': 'web1 key=keys/plain.pub\n',
   'plain/hosts.orig': 'web1 key=keys/unused.pub\n',
   'typed/inventory.yaml': 'include: [../shared/part.inc]\n',
+  'typed/notes': 'key: keys/unused.pub\n',
+  'files/unused': '',
   'shared/part.inc': 'hosts: [{name: web1, vars: {key: keys/typed.pub}}]\n',
   'keys/plain.pub': '',
   'keys/typed.pub': '',
@@ -32,7 +34,8 @@ const rows: readonly (readonly [environment: string, changed: string, isReached:
   ['plain', 'README.md keys/plain.pub', true],
   ['plain', 'README.md keys/typed.pub keys/unused.pub lib/app/files/never', false],
   ['typed', 'keys/typed.pub', true],
-  ['typed', 'keys/plain.pub', false],
+  ['typed', 'keys/plain.pub keys/unused.pub', false],
+  ['plain', 'files/unused', false],
 ];
 
 describe('a changed file', () => {

@@ -74,7 +74,8 @@ function createHostFinder(side: PlaySide): (change: Change) => readonly string[]
       ...listUses(name).filter((use) => showsOrder(change, [name, ...listKeysAfter(use)])),
       ...[...followReaders(readers(), [name]).keys()].flatMap(listUses),
     ];
-    const own = new Set(change.hosts);
+    // A change that no host of the inventory sees is one of a file that `localhost` may read.
+    const own = new Set(change.hosts?.length === 0 ? ['localhost'] : change.hosts);
     const isOfOthers = ({ how }: Use): boolean => how === 'hostvars' || how === 'word';
     const hostsOf = (list: readonly Use[]): readonly string[] =>
       [...new Set(list.map(({ span }) => span.source.path))].flatMap(listReached);
