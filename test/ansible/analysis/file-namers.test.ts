@@ -302,6 +302,14 @@ const rows: readonly Row[] = [
     site(copy('é'), copy('k/1'), copy('42')),
     { é: 'content: a', 'k/1': 'content: b', 42: 'content: c' },
   ],
+  [
+    'a name in a later play, and a dot inside a templated name',
+    {
+      'site.yml': `${plays('tasks: []')}- name: Play b\n  hosts: all\n  ${copy('one.conf')}\n`,
+      'inventory/group_vars/web.yml': 'a: "{{ name }}.keys/id"\n',
+    },
+    { 'one.conf': 'content: b', 'a.keys/id': 'content: group_vars web' },
+  ],
 ];
 
 describe('the users of a file that something names', () => {

@@ -237,6 +237,27 @@ const rows: readonly Row[] = [
       'roles/idle/files/a': '',
     },
   ],
+  [
+    'no file beside a playbook that cannot be read, nor a role for a file of tasks that is missing',
+    {
+      ...site('tasks: [import_tasks: gone, include_tasks: "x/{{ a }}"]'),
+      'broken.yml': '- hosts: [all\n',
+    },
+    { 'other/files/a': '', 'roles/gone/files/a': '', 'roles/any/files/a': '' },
+  ],
+  [
+    'a file that is loaded both as tasks and by a templated name of variables',
+    {
+      ...site('tasks: [import_tasks: a.yml]', 'tasks: [include_vars: "{{ a }}.yml"]'),
+      'a.yml': '- ping:\n',
+    },
+    { 'a.yml': 'tasks: a b' },
+  ],
+  [
+    'a role with a dot in its templated name',
+    site('tasks: [include_role: {name: "lib/acme.{{ a }}"}]'),
+    { 'roles/acme.web/tasks/main.yml': 'tasks of acme.web: a' },
+  ],
 ];
 
 describe('the users of a file that Ansible loads', () => {

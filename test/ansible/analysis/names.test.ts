@@ -183,6 +183,11 @@ const definitions: readonly Row[] = [
     { ...play('vars_files: ["os/{{ a }}"]'), 'os/a.yml': 'app_port: 1\n' },
     ['vars_files'],
   ],
+  [
+    'a file with any extension that include_vars names',
+    { ...play('tasks: [include_vars: a.vars]'), 'a.vars': 'app_port: 1\n' },
+    ['include_vars'],
+  ],
   ['no option of a plugin', { 'c.yml': 'plugin: constructed\napp_port: 1\n' }, []],
   [
     'no backup',
@@ -223,6 +228,12 @@ const gaps: readonly (readonly [string, Files, readonly string[], readonly strin
     { ...play('vars_files: [a.yml]'), 'a.yml': { linkTo: import.meta.filename } },
     ['outside'],
     ['outside'],
+  ],
+  [
+    'alternatives of which none exists',
+    play('vars_files: [[a.yml, b.yml]]'),
+    [],
+    ['missing-file', 'missing-file'],
   ],
   ['a templated file of tasks', play('tasks: [include_tasks: "{{ a }}"]'), [], []],
   ['a role of this program', play('roles: [inventory_script.core.services]'), [], []],

@@ -12,7 +12,10 @@ const project: Readonly<Record<string, string>> = {
   'lib/app/files/a': '',
   'plain/hosts': 'web1 key=keys/plain.pub\n',
   'plain/hosts.orig': 'web1 key=keys/unused.pub\n',
-  'typed/inventory.yaml': 'include: [../shared/part.inc]\n',
+  'typed/inventory.yaml':
+    'include: [../shared/part.inc]\nservices: {app: {file: ../shared/app.inc}}\n',
+  'shared/app.inc': 'order: 1\nvars: {key: keys/service.pub}\n',
+  'keys/service.pub': '',
   'typed/notes': 'key: keys/unused.pub\n',
   'files/unused': '',
   'shared/part.inc': 'hosts: [{name: web1, vars: {key: keys/typed.pub}}]\n',
@@ -34,6 +37,7 @@ const rows: readonly (readonly [environment: string, changed: string, isReached:
   ['plain', 'README.md keys/plain.pub', true],
   ['plain', 'README.md keys/typed.pub keys/unused.pub lib/app/files/never', false],
   ['typed', 'keys/typed.pub', true],
+  ['typed', 'keys/service.pub', true],
   ['typed', 'keys/plain.pub keys/unused.pub', false],
   ['plain', 'files/unused', false],
 ];

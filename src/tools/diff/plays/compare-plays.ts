@@ -28,6 +28,7 @@ import type { Play } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { mayReadThroughHostvars } from '../../../ansible/playbooks/reads.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import type { ScopeLayers } from '../../../ansible/plays/play-layers.js';
 import { listOwnGaps } from '../../../ansible/plays/possible-values.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
@@ -113,7 +114,10 @@ export function comparePlays(
   };
   return {
     amend: (diff) => amendDiff(diff, changes, withVars, differences),
-    warnings: warnOfGaps(listWarnedGaps(sides.new, isWhole, whole.hosts)),
+    warnings: warnOfGaps([
+      ...listWarnedGaps(sides.new, isWhole, whole.hosts),
+      ...listEncrypted(whole, changes.inFiles),
+    ]),
     coverage: () => describeCoverage(sides, whole, reached),
   };
 }
@@ -202,6 +206,30 @@ function listWarnedGaps(
     return gaps.filter(({ kind, span }) => kind !== 'templated' || open.has(span));
   };
   return [...project.gaps, ...project.plays.flatMap(listInPlay)];
+}
+
+/** The encrypted files of the plays that see a changed value, which they may override, unless they are `listed`. */
+function listEncrypted(
+  { entries, changes }: LayerChanges,
+  listed: readonly Change[],
+): readonly Gap[] {
+  const named = new Set(listed.flatMap(({ subject, name }) => (subject === 'file' ? name : [])));
+  const plays = new Set(
+    changes.flatMap(({ change, seenBy }) =>
+      change.subject === 'variable' ? seenBy.map(({ play }) => play) : [],
+    ),
+  );
+  const lists = new Set<PlayLayers & Partial<ScopeLayers>>(
+    entries.flatMap(({ scope, contexts }) => (plays.has(scope.play) && contexts.new.layers) || []),
+  );
+  const layers = [...lists].flatMap(({ possible }) =>
+    possible ? [...possible.below, ...possible.above] : [],
+  );
+  return [
+    ...new Set(
+      layers.flatMap(({ gap }) => (gap?.kind === 'encrypted' && !named.has(gap.name) ? gap : [])),
+    ),
+  ];
 }
 
 function keyOf({ name, old, new: current, cause }: Change): string {
