@@ -188,6 +188,16 @@ const definitions: readonly Row[] = [
     { ...play('tasks: [include_vars: a.vars]'), 'a.vars': 'app_port: 1\n' },
     ['include_vars'],
   ],
+  [
+    'variables of a group that look like the settings of a plugin',
+    { 'group_vars/a.yml': 'plugin: constructed\napp_port: 1\n' },
+    ['group_vars a'],
+  ],
+  [
+    'folders whose names only resemble those of a role',
+    { 'roles/a/old_vars/a.yml': 'app_port: 1\n', 'roles/a/vars_old/a.yml': 'app_port: 1\n' },
+    ['file', 'file'],
+  ],
   ['no option of a plugin', { 'c.yml': 'plugin: constructed\napp_port: 1\n' }, []],
   [
     'no backup',
@@ -234,6 +244,17 @@ const gaps: readonly (readonly [string, Files, readonly string[], readonly strin
     play('vars_files: [[a.yml, b.yml]]'),
     [],
     ['missing-file', 'missing-file'],
+  ],
+  [
+    'too many imports',
+    Object.fromEntries(
+      Array.from({ length: 66 }, (_, at) => [
+        `${at}.yml`,
+        at === 65 ? '- hosts: all\n' : `- import_playbook: ${at + 1}.yml\n`,
+      ]),
+    ),
+    ['limit'],
+    ['limit'],
   ],
   ['a templated file of tasks', play('tasks: [include_tasks: "{{ a }}"]'), [], []],
   ['a role of this program', play('roles: [inventory_script.core.services]'), [], []],

@@ -67,6 +67,23 @@ describe('the account of plays and files', () => {
     expect(changes[1]).to.nested.include({ 'cause.kind': 'role_vars', 'cause.name': 'app' });
   });
 
+  it('names no group as the cause of a change for localhost', async () => {
+    const files = { 'site.yml': '- {hosts: localhost}\n' };
+    const { changes } = await report(files, { 'host_vars/localhost.yml': 'port: 1\n' });
+    expect(changes[0]?.cause).to.include({ kind: 'host_vars' }).and.not.have.property('name');
+  });
+
+  it('has no playbooks of its own for an inventory in the folder of the other', async () => {
+    const entries = {
+      '/p/.git/HEAD': '',
+      '/p/inventory.yaml': inventory['inventory.yaml'],
+      '/p/site.yml': '- {hosts: web1}\n',
+      '/p/lab/inventory.yaml': inventory['inventory.yaml'],
+    };
+    for (const line of ['/p /p/lab', '/p/lab /p'])
+      expect(await compare(entries, line)).to.include('no differences');
+  });
+
   for (const [count, last] of [
     [12, '  files/z9 (added)  reaches 1 host: web1'],
     [13, '  files/: z0 (added), z1 (added), z10 (added) and 10 more  reaches 1 host: web1'],

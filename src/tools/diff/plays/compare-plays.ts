@@ -8,7 +8,7 @@ import { memo } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { matchHosts } from '../match-hosts.js';
 import { findTagRenames } from '../match-tags.js';
-import type { Change, Diff } from '../model.js';
+import type { Change, Diff, SideKey } from '../model.js';
 import type { OwnerFiles } from './changed-folders.js';
 import { compareFiles, readMaps, type ReachedFiles } from './compare-files.js';
 import {
@@ -94,15 +94,11 @@ export function comparePlays(
   const inFiles = reached
     .filter(({ isDecided }) => isDecided !== true)
     .map((own) => compareFiles(sides, own));
+  const listPaths = (key: SideKey): readonly string[] =>
+    [...owners, ...reached].flatMap(({ paths }) => paths[key]);
   const withVars = mapBoth(sides, ({ side }, key) => ({
     ...side,
-    otherVars: [
-      ...whole.layers[key],
-      ...readMaps(
-        sides[key],
-        [...owners, ...reached].flatMap(({ paths }) => paths[key]),
-      ),
-    ],
+    otherVars: [...whole.layers[key], ...readMaps(sides[key], listPaths(key))],
   }));
   const differences = [whole, inFolders, ...inFiles].flatMap((result) => result.differences);
   const changes = {
@@ -112,12 +108,10 @@ export function comparePlays(
     isReadPastPlays: (name: string): boolean =>
       mayReadThroughHostvars(sides.new.plays().project, name),
   };
+  const gaps = listWarnedGaps(sides.new, isWhole, whole.hosts);
   return {
     amend: (diff) => amendDiff(diff, changes, withVars, differences),
-    warnings: warnOfGaps([
-      ...listWarnedGaps(sides.new, isWhole, whole.hosts),
-      ...listEncrypted(whole, changes.inFiles),
-    ]),
+    warnings: warnOfGaps([...gaps, ...listEncrypted(whole, changes.inFiles)]),
     coverage: () => describeCoverage(sides, whole, reached),
   };
 }
@@ -220,7 +214,9 @@ function listEncrypted(
     ),
   );
   const lists = new Set<PlayLayers & Partial<ScopeLayers>>(
-    entries.flatMap(({ scope, contexts }) => (plays.has(scope.play) && contexts.new.layers) || []),
+    entries.flatMap(({ scope, contexts }) =>
+      plays.has(scope.play) ? (contexts.new.layers ?? []) : [],
+    ),
   );
   const layers = [...lists].flatMap(({ possible }) =>
     possible ? [...possible.below, ...possible.above] : [],
