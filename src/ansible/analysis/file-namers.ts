@@ -5,7 +5,7 @@
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { relativePath } from '../../base/source/relative-path.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
 import type { Files } from '../files/files.js';
 import {
@@ -64,8 +64,29 @@ export function listReaders(all: Files, root: string): readonly string[] {
   });
 }
 
+const includesTemplate = /\{%[-+]?\s*(?:include|import|from|extends)\b/;
+
+/** A template can have any name, and finds the files that it includes below its own folder. */
+export function listTemplatesAround(all: Files, root: string, folder: string): readonly string[] {
+  const listIn = (parent: string): readonly string[] =>
+    (all.system.listFolder(parent) ?? [])
+      .map((name) => join(parent, name))
+      .filter((path) => {
+        if (mayNameFiles(path.slice(root.length)) || all.system.realPath(path) !== path)
+          return false;
+        const source = all.system.kindOf(path) === 'file' ? all.read(path, maxLength) : undefined;
+        return source?.ok === true && includesTemplate.test(source.value.text);
+      });
+  return pathAndParents(folder)
+    .filter((parent) => isWithin(root, parent))
+    .flatMap((parent) => all.keep(listTemplatesAround, parent, () => listIn(parent)));
+}
+
 export function listNames(root: string, source: Source): readonly FileName[] {
-  const isTemplate = /\.(?:j2|jinja2?)$|(?:^|\/)templates\//.test(relativePath(root, source.path));
+  const { path, text } = source;
+  const isTemplate =
+    /\.(?:j2|jinja2?)$|(?:^|\/)templates\//.test(relativePath(root, path)) ||
+    (!/\.(?:ya?ml|json)$/.test(path) && includesTemplate.test(text));
   return (isTemplate ? listNamesInTemplate : listNamesInYaml)(source);
 }
 
@@ -88,6 +109,12 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
       fitsPattern(last.split(wildcard), name) ? own : [],
     ),
   ];
+  // `{{ folder }}/{{ file }}` can be a path whose folder and file are both written down.
+  const isPutTogether = ({ path, folders }: Written, place: string): boolean =>
+    folders !== undefined &&
+    path.startsWith(`${wildcard}/`) &&
+    !isSpecific(path) &&
+    [place, dirname(place)].every((part) => literal.has(basename(part)));
   const compiled = oncePerObject((originsOf: OriginFinder) =>
     oncePerObject((name: Written) => compile(name, root, originsOf(name.file))),
   );
@@ -100,7 +127,7 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
           (name) =>
             name.file !== path &&
             (place === path || mayNameFolder(name)) &&
-            testsOf(name).some((fits) => fits(place)),
+            (testsOf(name).some((fits) => fits(place)) || isPutTogether(name, place)),
         ),
       )
       .map(({ file, range, folders, path: name }) => ({

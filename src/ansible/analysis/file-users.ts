@@ -2,7 +2,7 @@
  * Who reaches a file: the plays that run, render or load it, and the variables that name it. It may
  * find too many, but never too few.
  */
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { memo, once } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Play, Project } from '../playbooks/model.js';
@@ -10,12 +10,14 @@ import { contentsOf } from '../playbooks/scopes.js';
 import {
   indexNamers,
   listReaders,
+  listTemplatesAround,
   type Namer,
   type NamerSearch,
   type Origins,
 } from './file-namers.js';
 import { listLinkedPaths } from './linked-paths.js';
 import { findDirectUse, listLoadedPaths, type FileUse, type FileUser } from './loaded-places.js';
+import { listRoleCallers } from './role-callers.js';
 
 export type { FileUse, FileUser };
 
@@ -43,8 +45,13 @@ export function openFileUses(
     );
   const searches = once(() => [searchProject(project), searchOthers(project, ownFiles)]);
   const originsOf = openOrigins(project, findDirect);
+  const byFolder = new Map<string, NamerSearch>();
+  const searchNear = (folder: string): NamerSearch =>
+    indexNamers(files.all, root, listTemplatesAround(files.all, root, folder));
   const listNamers = (path: string): readonly Namer[] =>
-    searches().flatMap((search) => search(path, originsOf));
+    [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
+      search(path, originsOf),
+    );
   const find = (path: string): FileUse | undefined => {
     const direct = findDirect(path);
     // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
@@ -57,6 +64,9 @@ export function openFileUses(
     for (const named of chain) {
       const namers = listNamers(named).filter(counts);
       for (const play of listUnseenReaders(project, named, namers)) users.add(play);
+      // The roles of a file that a play is known to run have their users already.
+      for (const caller of listRoleCallers(files.all, root, named))
+        if (findDirect(caller) === undefined) chain.add(caller);
       for (const namer of namers) {
         const use = findDirect(namer.file);
         if (mayHaveOtherUsers(use)) chain.add(namer.file);

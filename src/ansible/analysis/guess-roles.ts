@@ -8,6 +8,7 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Play, Project } from '../playbooks/model.js';
 import type { Gap } from '../playbooks/project-files.js';
+import { listCalledRoles } from './role-callers.js';
 
 export function guessMissingRoles(
   project: Project,
@@ -38,20 +39,11 @@ export function guessMissingRoles(
   });
 }
 
-const calledRole =
-  /(?:include|import)_role\b[^]{0,200}?\b(?:name|role)["']? *[:=] *["']?([\w./-]+)/g;
-
 const named = oncePerObject((_project: Project) => new Map<string, readonly string[]>());
 
-/** The words in the dependencies of a role, and after its tasks that call roles. */
 function listWords({ files }: Project, role: string): readonly string[] {
-  const read = (part: string): readonly string[] =>
-    files.listFiles(join(role, part)).flatMap((path) => files.readIf(path, () => true)?.text ?? []);
-  const texts = [
-    ...read('meta').map((text) => /\bdependencies\b[^]*/.exec(text)?.[0] ?? ''),
-    ...[...read('tasks'), ...read('handlers')].flatMap((text) =>
-      Array.from(text.matchAll(calledRole), ([, name = '']) => name),
-    ),
-  ];
-  return [...new Set(texts.flatMap((text) => text.match(/\w[\w./-]*/g) ?? []))];
+  const names = ['meta', 'tasks', 'handlers']
+    .flatMap((part) => files.listFiles(join(role, part)))
+    .flatMap((path) => listCalledRoles(path, files.readIf(path, () => true)?.text ?? ''));
+  return [...new Set(names)];
 }

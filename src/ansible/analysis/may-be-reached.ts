@@ -12,7 +12,13 @@ import { inRole } from '../playbooks/file-names.js';
 import { fitsPattern, hasFixedText, wildcard } from '../playbooks/name-pattern.js';
 import { maxLength } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
-import { isSpecific, listNames, listReaders, mayNameFolder } from './file-namers.js';
+import {
+  isSpecific,
+  listNames,
+  listReaders,
+  listTemplatesAround,
+  mayNameFolder,
+} from './file-namers.js';
 import { listLinkedPaths } from './linked-paths.js';
 
 const ofAnsible =
@@ -67,7 +73,8 @@ function listPossibleNamers(
       .slice(0, written.split(`${wildcard}/`).length)
       .some((folder) => dirname(file) === folder || memo(searched, folder, isSearched));
   const others = walkProject(all, root).files.filter((file) => mayBeLoaded.test(file));
-  return [...listReaders(all, root), ...others, ...sources].filter((file) => {
+  const near = listTemplatesAround(all, root, dirname(path));
+  return [...listReaders(all, root), ...others, ...near, ...sources].filter((file) => {
     const source = all.read(file, maxLength);
     if (file === path || !source.ok || !hasWord.test(source.value.text)) return false;
     return listNames(root, source.value).some((written) => {
@@ -84,7 +91,7 @@ function listPossibleNamers(
   });
 }
 
-const mayBeLoaded = /\.json$|[/\\](?:tasks|handlers|meta|defaults|vars)[/\\][^./\\]+$/;
+const mayBeLoaded = /\.json$|[/\\](?:tasks|handlers|meta|defaults|vars)[/\\][^/\\]+$(?<!\.ya?ml)/;
 
 const leadingFolders = new RegExp(String.raw`^(?:(?:\.\.?|${inRole}|${wildcard})/)+`);
 

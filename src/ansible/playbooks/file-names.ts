@@ -70,6 +70,7 @@ function listInYaml(code: string): readonly FileName[] {
       else if (folders !== undefined) names.push({ path: toPath(word), folders });
       else if (mayBeLocal(key, word, line)) words.add(toPath(word) + (isFolderKey(key) ? '/' : ''));
     }
+    for (const phrase of listPhrases(line)) words.add(phrase);
   }
   return [...names, ...[...words].map((path) => ({ path, folders: undefined }))];
 }
@@ -96,6 +97,18 @@ const wordOrKey = new RegExp(
 
 /** Keeps the work on a long line linear. */
 const maxLine = 500;
+
+const scalar = /"([^"]+)"|'([^']+)'|(?<=: |- |\[|, )(?!\S+:\s)([^\s"'{[&!][^,"'\]}#:]*)/g;
+
+/** The values with a space or a parenthesis that look like the name of a file, as in `src: my file.conf`. */
+function listPhrases(line: string): readonly string[] {
+  if (line.length > maxLine) return [];
+  return [...line.matchAll(scalar)].flatMap(({ 1: double, 2: single, 3: plain = '', index }) => {
+    const text = double ?? single ?? plain.trim();
+    const isName = /\.\w{1,10}$/.test(text) || /\bsrc[:=] *$/.test(line.slice(0, index));
+    return isName && /[ (),&']/.test(text) && !text.includes('=') ? toPath(text) : [];
+  });
+}
 
 function findFolders(key: string, ofOperand: FileName['folders']): FileName['folders'] {
   return key === 'file' || key === 'dir' ? ofOperand : foldersByKey.get(key);

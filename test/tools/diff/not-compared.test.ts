@@ -151,6 +151,11 @@ describeBothWays('the files that diff does not compare', (diff) => {
     [`debug: {msg: "{{ lookup('ini', 'port file=app.ini') }}"}`, 'app.ini'],
     [`debug: {msg: "{{ lookup('pipe', playbook_dir + '/bin/token') }}"}`, 'bin/token'],
     ['include_vars: /srv/ansible/vars/global.yml', 'vars/global.yml'],
+    ['copy: {src: "my file.conf", dest: /a}', 'files/my file.conf'],
+    ['copy: {src: Read me (old), dest: /a}', 'Read me (old)'],
+    ['copy: src="conf/a b.conf" dest=/a', 'conf/a b.conf'],
+    ['{copy: {src: "{{ item }}", dest: /a}, loop: [a b.conf]}', 'files/a b.conf'],
+    ['{copy: {src: "{{ a }}/{{ b }}", dest: /a}, vars: {a: conf, b: app.ini}}', 'conf/app.ini'],
   ] as const)
     it(`have ${file}, which \`${task}\` could name`, async () => {
       const files = {
@@ -159,6 +164,51 @@ describeBothWays('the files that diff does not compare', (diff) => {
       };
       const edit = { [file]: 'a: 1\n', 'README.md': '' };
       const { stdout } = await diff(files, edit, ['--json']);
+      expect(describeFiles(stdout)).to.equal(`${file}: web1`);
+    });
+
+  const callers = {
+    'group_vars/web.yml': 'file: more.yml\n',
+    'more.yml': '- include_role: {name: app}\n',
+    'roles/app/meta/main.yml': 'dependencies: [base]\n',
+  };
+  for (const [title, task, others, file, text = 'a: 1\n'] of [
+    [
+      'a role of a task file with an open name',
+      'include_tasks: "{{ file }}"',
+      callers,
+      'roles/app/files/a',
+    ],
+    ['a dependency of such a role', 'include_tasks: "{{ file }}"', callers, 'roles/base/files/a'],
+    [
+      'such a role in a loop',
+      '{include_tasks: "{{ item }}", loop: [a.yml, "{{ file }}"]}',
+      { ...callers, 'a.yml': '[]\n' },
+      'roles/app/files/a',
+    ],
+    [
+      'what a template of any name includes',
+      'template: {src: conf/app.ini, dest: /a}',
+      { 'conf/app.ini': "{% include 'parts/db.ini' %}\n" },
+      'conf/parts/db.ini',
+    ],
+    [
+      'what a variables file of any name names',
+      'include_vars: vars/app.vars',
+      { 'vars/app.vars': 'banner: texts/banner.txt\n' },
+      'texts/banner.txt',
+    ],
+    [
+      'tasks in which a key has become a string',
+      'import_tasks: a.yml',
+      { 'a.yml': '- debug: {msg: {1: a}}\n' },
+      'a.yml',
+      '- debug: {msg: {"1": a}}\n',
+    ],
+  ] as const)
+    it(`have ${title}`, async () => {
+      const files = { 'inventory.yaml': inventory, 'site.yml': play(task), ...others };
+      const { stdout } = await diff(files, { [file]: text, 'roles/idle/files/a': '' }, ['--json']);
       expect(describeFiles(stdout)).to.equal(`${file}: web1`);
     });
 

@@ -28,13 +28,21 @@ export function haveSameMeaning(
     return root && omit(root);
   });
   const keysOf = (root: Node): string =>
-    collectFromNodes([root], (_node, entry) => entry?.key).join('\n');
+    collectFromNodes([root], (_node, entry) => entry && describeKey(entry)).join('\n');
   return (
     old !== undefined &&
     current !== undefined &&
     identical(old, current) &&
     keysOf(old) === keysOf(current)
   );
+}
+
+/** Quotes make a string of a key that is a number or a boolean without them. */
+function describeKey({ key, source, start }: Entry): string {
+  const isQuoted = /["']/.test(source.text.charAt(start));
+  return isQuoted && /^(?:[-+.]?\d.*|true|false|yes|no|on|off|null|~)$/i.test(key)
+    ? `"${key}"`
+    : key;
 }
 
 /** A playbook without the `vars` of its plays and imports, and with `omitsHosts` without `hosts` that no template decides. */
