@@ -109,12 +109,15 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
       fitsPattern(last.split(wildcard), name) ? own : [],
     ),
   ];
-  // `{{ folder }}/{{ file }}` can be a path whose folder and file are both written down.
+  const isWord = (place: string): boolean =>
+    literal.get(basename(place))?.some(({ folders }) => folders === undefined) === true;
+  // `{{ folder }}/{{ file }}` can be a path whose folder and file are both the values of variables.
   const isPutTogether = ({ path, folders }: Written, place: string): boolean =>
     folders !== undefined &&
-    path.startsWith(`${wildcard}/`) &&
-    !isSpecific(path) &&
-    [place, dirname(place)].every((part) => literal.has(basename(part)));
+    path === `${wildcard}/${wildcard}` &&
+    dirname(place) !== root &&
+    !/[/\\](?:roles|group_vars|host_vars)[/\\]/.test(place.slice(root.length)) &&
+    [place, dirname(place)].every(isWord);
   const compiled = oncePerObject((originsOf: OriginFinder) =>
     oncePerObject((name: Written) => compile(name, root, originsOf(name.file))),
   );
@@ -127,7 +130,8 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
           (name) =>
             name.file !== path &&
             (place === path || mayNameFolder(name)) &&
-            (testsOf(name).some((fits) => fits(place)) || isPutTogether(name, place)),
+            (testsOf(name).some((fits) => fits(place)) ||
+              (place === path && isPutTogether(name, place))),
         ),
       )
       .map(({ file, range, folders, path: name }) => ({

@@ -57,7 +57,8 @@ export function openFileUses(
     // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
     if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
     const users = new Set(direct?.users);
-    const chain = new Set(listPaths(path));
+    const ownPaths = listPaths(path);
+    const chain = new Set(ownPaths);
     // A vague word mostly names the role that has the file.
     const counts = ({ isVague }: Namer): boolean => !isVague || direct === undefined;
     let readsText = false;
@@ -71,7 +72,7 @@ export function openFileUses(
         const use = findDirect(namer.file);
         if (mayHaveOtherUsers(use)) chain.add(namer.file);
         for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
-        readsText ||= use !== undefined && namer.readsText;
+        readsText ||= use !== undefined && namer.readsText && ownPaths.includes(named);
       }
     }
     if (users.size === 0) return undefined;

@@ -212,6 +212,15 @@ describeBothWays('the files that diff does not compare', (diff) => {
       expect(describeFiles(stdout)).to.equal(`${file}: web1`);
     });
 
+  it('omit a file of which only the name is written down, for a path of two variables', async () => {
+    const files = {
+      'inventory.yaml': inventory,
+      'site.yml': play('{copy: {src: "{{ a }}/{{ b }}", dest: /a}, vars: {b: app.ini}}'),
+    };
+    const { stdout } = await diff(files, { 'docs/app.ini': '' }, ['--json']);
+    expect(describeFiles(stdout)).to.equal('');
+  });
+
   const ofCollection = 'collections/ansible_collections/acme/web/roles/app_small';
   for (const [name, value, role, keyword = ''] of [
     ['acme.web.app_{{ own }}', 'small', ofCollection],
