@@ -23,7 +23,7 @@ export const diffFolders: DiffEdit = async (files, edit, flags) => {
   return { ...run, stdout: stdout.replaceAll(/ (\S+:\d+:\d+) → \1$/gm, ' $1') };
 };
 
-const diffWorkingTree: DiffEdit = (files, edit, flags) => {
+export const diffWorkingTree: DiffEdit = (files, edit, flags) => {
   const { write, system } = testRepository(files);
   write(edit);
   return runCommandLine(system(), ['diff', ...flags]);

@@ -52,6 +52,9 @@ export function openFileUses(
     [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
       search(path, originsOf),
     );
+  // The roles of a file that a play is known to run have their users already.
+  const listUnknownCallers = (path: string): readonly string[] =>
+    listRoleCallers(files.all, root, path).filter((caller) => findDirect(caller) === undefined);
   const find = (path: string): FileUse | undefined => {
     const direct = findDirect(path);
     // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
@@ -61,21 +64,20 @@ export function openFileUses(
     const chain = new Set(ownPaths);
     // A vague word mostly names the role that has the file.
     const counts = ({ isVague }: Namer): boolean => !isVague || direct === undefined;
-    let readsText = false;
     for (const named of chain) {
       const namers = listNamers(named).filter(counts);
       for (const play of listUnseenReaders(project, named, namers)) users.add(play);
-      // The roles of a file that a play is known to run have their users already.
-      for (const caller of listRoleCallers(files.all, root, named))
-        if (findDirect(caller) === undefined) chain.add(caller);
+      for (const caller of listUnknownCallers(named)) chain.add(caller);
       for (const namer of namers) {
         const use = findDirect(namer.file);
         if (mayHaveOtherUsers(use)) chain.add(namer.file);
         for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
-        readsText ||= use !== undefined && namer.readsText && ownPaths.includes(named);
       }
     }
     if (users.size === 0) return undefined;
+    const readsText = ownPaths
+      .flatMap(listNamers)
+      .some((namer) => namer.readsText && findDirect(namer.file) !== undefined);
     const kind = readsText ? 'content' : (direct?.kind ?? 'content');
     return { users: [...users], kind, role: direct?.role };
   };

@@ -70,9 +70,9 @@ function listInYaml(code: string): readonly FileName[] {
       else if (folders !== undefined) names.push({ path: toPath(word), folders });
       else if (mayBeLocal(key, word, line)) words.add(toPath(word) + (isFolderKey(key) ? '/' : ''));
     }
-    for (const phrase of listPhrases(line)) words.add(phrase);
   }
-  return [...names, ...[...words].map((path) => ({ path, folders: undefined }))];
+  const phrases = masked.split('\n').flatMap(listPhrases);
+  return [...names, ...[...words, ...phrases].map((path) => ({ path, folders: undefined }))];
 }
 
 /** The other words of a template are text for the host. */

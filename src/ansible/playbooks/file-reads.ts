@@ -243,7 +243,8 @@ function visitCode(root: Node, visit: Collector['scan']): void {
           visit({ value: maskTemplates(item.value), span: item }, 'expression');
     if (node.kind !== 'string') return;
     const [, action = entry?.key ?? '', args = node.value] =
-      (/^(?:local_)?action$/.test(entry?.key ?? '') && /^(\S+) +(.*)$/.exec(node.value)) || [];
+      (/^(?:local_)?action$/.test(entry?.key ?? '') ? /^(\S+) +(.*)$/.exec(node.value) : null) ??
+      [];
     const isDebug =
       shortPluginName(action) === 'debug' && /^(?:verbosity=\d+ +)?var=[^{]*$/.test(args);
     if (isDebug || node.value.includes('{'))

@@ -62,7 +62,7 @@ export function affectedEnvironments(
     hasRemovals,
     plays: playDependencyLister(files, machine, playbooks, (path) => changesAt(path).length > 0),
   };
-  const found = environments.map((environment) => {
+  const changes = environments.map((environment) => {
     const roles = new Map<string, Role>();
     for (const [role, dependencies] of listDependencies(search, environment))
       for (const dependency of dependencies)
@@ -72,12 +72,12 @@ export function affectedEnvironments(
   });
   // The own files of one environment are not those of another one's plays.
   const isOwned = (path: string): boolean =>
-    found.some(({ roles }) => (roles.get(path) ?? 'play') !== 'play');
+    changes.some(({ roles }) => (roles.get(path) ?? 'play') !== 'play');
   const listOfPlays = search.plays.among(
     readsPlays ? changed.filter((path) => !isOwned(path)) : [],
   );
   return new Map(
-    found.flatMap(({ environment, roles }) => {
+    changes.flatMap(({ environment, roles }) => {
       for (const path of listOfPlays(environment)) roles.set(path, 'play');
       const causes = [...roles]
         .map(([path, role]) => ({ file: displayName(system.cwd, path), role }))

@@ -73,7 +73,7 @@ describe('a template', () => {
   it('is a file in `templates`, or one with another extension than those of YAML', () => {
     const templates = ['/p/templates/a.yml', '/p/roles/a/templates/b', '/p/a.yml.j2', '/p/a.d/b.c'];
     const others = ['/p/a.yml', '/p/a.json.sample', '/p/a.d/main', '/p/roles/templates/vars/a.yml'];
-    expect([...templates, ...others].filter((path) => isTemplateFile(path))).to.deep.equal(
+    expect([...templates, ...others].filter((path) => isTemplateFile(path, '/p'))).to.deep.equal(
       templates,
     );
   });
