@@ -172,6 +172,7 @@ function describeCoverage(
     layersByPlay.clear();
   }
   const possible = listPossiblyChanged(
+    sides.new,
     entries,
     changes.map(({ change }) => change),
   );

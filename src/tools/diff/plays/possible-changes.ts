@@ -1,5 +1,7 @@
 /** Finds the edits that the comparison of plays cannot show, because their layers only may apply. */
 import type { PlayLayers } from '../../../ansible/layers/play-view.js';
+import type { Play } from '../../../ansible/playbooks/model.js';
+import { listCreated } from '../../../ansible/playbooks/run-time.js';
 import type { ScopeLayers } from '../../../ansible/plays/play-layers.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
@@ -7,31 +9,51 @@ import { mapBoth, type Both } from '../both.js';
 import type { Change } from '../model.js';
 import { findChangedInMaps } from './changed-names.js';
 import type { Entry } from './play-cases.js';
+import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
 
 /** The maps that may apply, and have a changed variable which none of the `changes` names. */
 export function listPossiblyChanged(
+  side: PlaySide,
   entries: readonly Entry[],
   changes: readonly Change[],
 ): Both<readonly MapNode[]> {
   const reported = new Set(changes.map(({ keys }) => keys[0]));
   const changed = { old: new Set<MapNode>(), new: new Set<MapNode>() };
-  const compare = oncePerObject((old: PlayLayers) =>
-    oncePerObject((current: PlayLayers): void => {
-      const maps = mapBoth({ old, new: current }, listPossibleMaps);
-      const names = new Set(findChangedInMaps(maps).filter((name) => !reported.has(name)));
-      for (const side of ['old', 'new'] as const)
-        for (const map of maps[side])
-          if (map.entries.some(({ key }) => names.has(key))) changed[side].add(map);
-    }),
+  const comparer = (isOpen: boolean) =>
+    oncePerObject((old: PlayLayers) =>
+      oncePerObject((current: PlayLayers): void => {
+        const maps = mapBoth({ old, new: current }, (own) => listPossibleMaps(own, isOpen));
+        const names = new Set(findChangedInMaps(maps).filter((name) => !reported.has(name)));
+        for (const key of ['old', 'new'] as const)
+          for (const map of maps[key])
+            if (map.entries.some((entry) => names.has(entry.key))) changed[key].add(map);
+      }),
+    );
+  const [compareAll, comparePossible] = [comparer(true), comparer(false)];
+  const comparerOf = oncePerObject((play: Play) =>
+    mayHaveOtherHosts(side, play) ? compareAll : comparePossible,
   );
-  for (const { contexts } of entries)
-    if (contexts.old.layers && contexts.new.layers)
-      compare(contexts.old.layers)(contexts.new.layers);
+  for (const { old, new: current } of entries.map(({ contexts }) => contexts))
+    if (old.layers && current.layers && current.play)
+      comparerOf(current.play)(old.layers)(current.layers);
   return mapBoth(changed, (maps) => [...maps]);
 }
 
-function listPossibleMaps({ possible }: PlayLayers & Partial<ScopeLayers>): readonly MapNode[] {
+/** A host that the inventory lacks may see a value that all of its hosts override. */
+function mayHaveOtherHosts(side: PlaySide, play: Play): boolean {
+  const { project } = side.plays();
+  const together = project.playbooks.flatMap(({ plays }) => (plays.includes(play) ? plays : []));
+  return (
+    (targetsLocalhost(play) && !readInventory(side).hosts.has('localhost')) ||
+    listCreated(project, together).some(({ how }) => how === 'add_host')
+  );
+}
+
+function listPossibleMaps(
+  { possible }: PlayLayers & Partial<ScopeLayers>,
+  isOpen: boolean,
+): readonly MapNode[] {
   return [...(possible?.below ?? []), ...(possible?.above ?? [])].flatMap(({ condition, vars }) =>
-    condition === undefined ? [] : vars,
+    isOpen || condition !== undefined ? vars : [],
   );
 }
