@@ -83,6 +83,16 @@ describe('a sensitive map', () => {
     expect(listPaths([secret, tag(1, '1')], 'x.a')).to.deep.equal([]);
   });
 
+  it('has its conflicts whichever key is asked for', () => {
+    const layers = [secret, tag(0, 'secret {a: {b: 2}}')];
+    expect(explainLeaves(layers, ['x', 'missing']).map(isConflict)).to.deep.equal([true]);
+  });
+
+  it('leaves a conflict at a key that is written down', () => {
+    const layers = [secret, tag(1, '{open: 1}'), tag(1, '{open: 2}')];
+    expect(explainLeaves(layers, ['x']).map(isConflict)).to.deep.equal([false, true]);
+  });
+
   it('takes over a conflict at one of its keys, and no other loss', () => {
     const describeLosses = (order: number): readonly unknown[] =>
       explainLeaves([tag(-1, '1'), secret, tag(order, 'secret {a: {b: 2}}')], ['x']).map((leaf) => [

@@ -2,14 +2,19 @@
 import { expect } from 'chai';
 import { openFiles } from '../../../src/ansible/files/files.js';
 import { foldValue } from '../../../src/ansible/layers/fold.js';
-import { layersOf } from '../../../src/ansible/layers/host-layers.js';
+import { describeLayer, layersOf } from '../../../src/ansible/layers/host-layers.js';
 import {
+  findOrigins,
+  listDocuments,
   openTyped,
+  sortDiagnostics,
   type OpenInventory,
   type OtherLayers,
 } from '../../../src/ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../../../src/ansible/layers/play-view.js';
 import type { System } from '../../../src/base/platform/system.js';
+import { diagnostic } from '../../../src/base/diagnostics/diagnostic.js';
+import { startOf } from '../../../src/base/source/source.js';
 import type { Layer } from '../../../src/inventory/resolve/layer.js';
 import { everything } from '../../../src/inventory/resolve/select.js';
 import { resolvePath } from '../../../src/pipeline.js';
@@ -127,5 +132,126 @@ describe('a variables folder that cannot be listed', () => {
     expect(diagnostics.map(({ code, span }) => `${code} ${span.source.name}`)).to.deep.equal([
       'ansible/unread-vars-file host_vars/h',
     ]);
+  });
+});
+
+function view(inventory: OpenInventory) {
+  return viewAsPlay(inventory, inventory.select(everything).value);
+}
+
+describe('a typed inventory with variables files', () => {
+  const listHosts = () =>
+    view(
+      open(
+        memorySystem(
+          {
+            '/p/ansible.cfg': '[defaults]\nhash_behaviour = merge\n',
+            '/p/inventory.yaml': `ansible: {compose: {zone: "'a'"}}
+hosts: [{name: h, vars: {a: 1, m-n: {own: 1}, p: 1}, transport: {type: ssh, host: 192.0.2.1}}, {name: bare}]`,
+            '/p/host_vars/h.yml': '{m_n: {file: 1}, ansible_host: other, zone: b}',
+          },
+          { cwd: '/p' },
+        ),
+      ),
+    ).value.hosts;
+
+  it('keeps the variables of a host in the order of their names', () => {
+    const hosts = listHosts();
+    expect(hosts[0]?.variables().map(({ name }) => name)).to.deep.equal([
+      'a',
+      'ansible_host',
+      'm-n',
+      'p',
+      'zone',
+    ]);
+    expect(hosts[0]?.composed.map(({ name }) => name)).to.deep.equal(['ansible_host', 'zone']);
+  });
+
+  it('has other values only for the hosts and names that a file sets', () => {
+    expect(listHosts().map(({ files }) => files && [...files.names.values()])).to.deep.equal([
+      ['m_n', 'ansible_host', 'zone'],
+      undefined,
+    ]);
+  });
+
+  it('has the layers of a host in the order in which Ansible combines them', () => {
+    const layers = listHosts()[0]?.files?.listLayers() ?? [];
+    expect(layers.map(({ kind, combines }) => `${kind} ${combines ?? ''}`.trim())).to.deep.equal([
+      'host',
+      'transport',
+      'compose',
+      'tool',
+      'host_vars merge',
+    ]);
+  });
+});
+
+describe('an inventory that Ansible has read', () => {
+  const sourceFiles = ['b', 'a'].map((name) => ({ path: `/p/${name}`, name, text: '' }));
+  const asRead = (files: Readonly<Record<string, string>> = {}): OpenInventory => ({
+    ...open(
+      memorySystem(
+        { '/p/inventory.yaml': 'hosts: [{name: h, vars: {x: 1}}]', ...files },
+        { cwd: '/p' },
+      ),
+    ),
+    format: 'ansible',
+    loaded: undefined,
+    sourceFiles,
+  });
+
+  it('has layers for each variable, also without variables files', () => {
+    const names = view(asRead()).value.hosts[0]?.files?.names;
+    expect(names?.get('x')).to.equal('x');
+  });
+
+  it("has the layer with Ansible's own result above its files", () => {
+    const inventory: OpenInventory = {
+      ...asRead({ '/p/host_vars/h.yml': 'x: file' }),
+      listHostLayers: () => ({ last: [layerOf('x: final', { kind: 'unattributed' })] }),
+    };
+    expect(valueOf(view(inventory).value.hosts[0]?.files?.listLayers() ?? [])).to.equal('final');
+  });
+
+  it('has only the text of its files, and no upstreams', () => {
+    expect(listDocuments(asRead())).to.deep.equal(
+      sourceFiles.map((source) => ({ source, root: undefined, usesMarkers: false })),
+    );
+    expect(findOrigins(asRead())).to.equal(undefined);
+  });
+
+  it('has its warnings once, in the order of its files', () => {
+    const warnings = sourceFiles.map((source) =>
+      diagnostic('ansible/uncertain-value', startOf(source), 'may differ'),
+    );
+    expect(sortDiagnostics(asRead(), [...warnings.toReversed(), ...warnings])).to.deep.equal(
+      warnings,
+    );
+  });
+
+  it('gets no warning if variables files are read early', () => {
+    const early = asRead({
+      '/p/ansible.cfg': '[defaults]\nrun_vars_plugins = start\n',
+      '/p/group_vars/all.yml': 'y: 1',
+    });
+    expect(view(early).diagnostics).to.deep.equal([]);
+  });
+
+  it('says so if the origin of a value is not known', () => {
+    expect(describeLayer({ kind: 'unattributed', name: undefined, order: undefined })).to.equal(
+      'an origin that cannot be determined',
+    );
+  });
+});
+
+describe('a warning about a typed inventory', () => {
+  it('knows the secrets that its excerpt must hide', () => {
+    const text = 'exports: {token: {type: string, sensitive: true, value: s3cr3t}}';
+    const inventory = open(memorySystem({ '/p/inventory.yaml': text }, { cwd: '/p' }));
+    const warnings = inventory.sourceFiles.map((source) =>
+      diagnostic('ansible/uncertain-value', startOf(source), 'may differ'),
+    );
+    const [warning] = sortDiagnostics(inventory, warnings);
+    expect(warning?.secrets?.flat()).to.have.length(1);
   });
 });

@@ -21,6 +21,7 @@ describe('the values that must stay', () => {
     ['a candidate that only another one repeats', 'replace', '1', '?2', '!2'],
     ['a candidate above one that must stay', 'merge', '!{a: 1}', '{b: 2}', '?{b: 2}'],
     ['a number that a map replaces', 'merge', '?1', '{a: 1}'],
+    ['a map that replaces a number whole', 'replace', '1', '{a: 1}', '?{a: 1}'],
     ['a map below another', 'merge', '!{a: 1}', '{b: 2}'],
     ['a map where another replaces a number', 'merge', '1', '{a: 1}', '!{a: 1}'],
   ] as const)
@@ -35,6 +36,26 @@ describe('the values that must stay', () => {
       const needed = findNeeded(layers, (entry) => marked(/^[?!]/).includes(entry));
       expect(needed).to.have.members(marked(/^!/));
     });
+
+  it('are never those of the inventory, which hide any number of candidates', () => {
+    const files = [1, 2, 3, 4, 5].map((value) => layerOf(`x: ${value}`));
+    const own = {
+      kind: 'host',
+      name: undefined,
+      order: undefined,
+      vars: layerOf('x: 6').vars,
+    } as const;
+    expect(findNeeded([...files, own], () => true)).to.deep.equal([]);
+  });
+
+  it('depend only on what a folder combines for the same variable', () => {
+    const merging = (text: string) => layerOf(text, { combines: 'merge' });
+    const folder = reduceLayers(['x: 1, y: 1', 'x: {a: 1}, y: {a: 1}'].map(merging));
+    const [low, high] = [merging('x: 0, z: 0'), merging('x: 2, z: 2')];
+    expect(isSameWithout([low, ...folder, high], 'x', [low, ...folder])).to.equal(false);
+    const mixed = ['y: 1', 'y: {a: 1}'].map(merging);
+    expect(isSameWithout([low, ...mixed, high], 'z', [low])).to.equal(true);
+  });
 
   it('include those that are combined within a folder', () => {
     const written = ['x: 1', 'x: {a: 1}, y: 1'].map((text) => layerOf(text, { combines: 'merge' }));

@@ -67,3 +67,31 @@ describe('a changed file', () => {
       expect(await reachesEnvironment(systems.new, origins, paths)).to.equal(isReached);
     });
 });
+
+describe('a changed role of a project outside the working directory', () => {
+  for (const [folder, config] of [
+    ['roles', undefined],
+    ['lib', '/p/settings/prod.cfg'],
+  ] as const)
+    it(`reaches an environment with ${config === undefined ? 'no' : 'its own'} settings`, async () => {
+      const changed = `/p/${folder}/app/files/a`;
+      const system = memorySystem(
+        {
+          '/p/.git': { folder: true },
+          '/p/settings/prod.cfg': '[defaults]\nroles_path = ../lib\n',
+          '/p/site.yml': '- {hosts: all, roles: [app]}\n',
+          '/p/prod/hosts': 'web1\n',
+          [changed]: '',
+        },
+        { cwd: '/elsewhere' },
+      );
+      const origin = {
+        ...snapshotOfDisk({ system, analysis: openAnalysis(system) }, 'working tree'),
+        target: '/p/prod',
+        environment: { sources: ['/p/prod'], typed: [], origin: 'found' as const, config },
+      };
+      expect(await reachesEnvironment(system, { old: origin, new: origin }, [changed])).to.equal(
+        true,
+      );
+    });
+});

@@ -51,4 +51,16 @@ describe('a role that is installed, and that Git ignores,', () => {
           .and.not.include('private');
       }
     });
+
+  it('has no value shown in a file that a task may load, after Git has tracked the role', async () => {
+    const { commit, write, system } = testRepository({
+      'inventory.yaml': inventory(1),
+      'site.yml': '- {hosts: all, tasks: [{include_vars: roles/app/vars/main.yml, when: flag}]}\n',
+      'roles/app/vars/main.yml': 'mode: own\n',
+    });
+    commit({ '.gitignore': 'roles/\n', 'roles/app/vars/main.yml': undefined });
+    write({ 'roles/app/vars/main.yml': 'mode: private\n' });
+    const { stdout } = await runCommandLine(system(), ['diff', 'HEAD~1', '--all-playbooks']);
+    expect(stdout).to.include('mode').and.not.include('private');
+  });
 });
