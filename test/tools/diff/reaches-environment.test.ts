@@ -69,11 +69,17 @@ describe('a changed file', () => {
 });
 
 describe('a changed role of a project outside the working directory', () => {
-  for (const [folder, config] of [
-    ['roles', undefined],
-    ['lib', '/p/settings/prod.cfg'],
+  for (const [settings, folder, config, env] of [
+    ['no settings', 'roles', undefined, {}],
+    ['its own settings', 'lib', '/p/settings/prod.cfg', {}],
+    [
+      'the settings of ANSIBLE_CONFIG',
+      'lib',
+      undefined,
+      { ANSIBLE_CONFIG: '/p/settings/prod.cfg' },
+    ],
   ] as const)
-    it(`reaches an environment with ${config === undefined ? 'no' : 'its own'} settings`, async () => {
+    it(`reaches an environment with ${settings}`, async () => {
       const changed = `/p/${folder}/app/files/a`;
       const system = memorySystem(
         {
@@ -83,7 +89,7 @@ describe('a changed role of a project outside the working directory', () => {
           '/p/prod/hosts': 'web1\n',
           [changed]: '',
         },
-        { cwd: '/elsewhere' },
+        { cwd: '/elsewhere', env },
       );
       const origin = {
         ...snapshotOfDisk({ system, analysis: openAnalysis(system) }, 'working tree'),
