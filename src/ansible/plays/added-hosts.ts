@@ -80,8 +80,7 @@ export function listAdditions(
   // Following the first host of each play is costly, and few plays can reach such a task.
   const mayAdd = (part: TaskScope | Play): boolean =>
     listOwn(runOf(undefined), part, additions).steps.length > 0 ||
-    (('play' in part || run.appliesTo(part) !== 'no') &&
-      listOwn(run, part, additions).steps.length > 0);
+    mayLeadFurther(runOf(undefined), part);
   const adding = run.keep(
     listAdditions,
     play,
@@ -99,6 +98,11 @@ export function listAdditions(
     ];
   });
   return { turns, unordered };
+}
+
+/** Whether the variables of a host can name a file that is not among the candidates. */
+function mayLeadFurther(anyHost: Run, part: TaskScope | Play): boolean {
+  return listOwn(anyHost, part, additions).gaps.some(({ kind }) => kind === 'templated');
 }
 
 const asPossible = oncePerObject((turn: Turn): Turn => ({ ...turn, isCertain: false }));
@@ -136,7 +140,7 @@ function indexTurns(part: TaskScope | Play, adderOf: FindAdder, anyHost: Run): T
 
 /** A task that the first host may not get to runs for another one. */
 function listLaterTurns(first: Run, part: TaskScope | Play, anyHost: Run): readonly Turn[] {
-  if (first === anyHost) return [];
+  if (first === anyHost && !mayLeadFurther(anyHost, part)) return [];
   const play = playOf(part);
   const listSteps = (run: Run) => listOwn(run, part, additions).steps.map(({ step }) => step);
   const own = listSteps(first);
@@ -145,7 +149,7 @@ function listLaterTurns(first: Run, part: TaskScope | Play, anyHost: Run): reado
   );
   if (reached.size === own.length && walkForAll(first.project, play, additions)) return [];
   const others = first.listInPlay(play).filter((run) => run !== first);
-  return (others.length > maxCompared ? [anyHost] : others).flatMap((run) =>
+  return (others.length > maxCompared ? [anyHost, ...others.slice(0, 1)] : others).flatMap((run) =>
     listSteps(run).flatMap((step) =>
       reached.has(step) ? [] : listTurns(run, step).map(asPossible),
     ),

@@ -239,4 +239,23 @@ export const addedHostRows = [
     },
     afterPlays('hosts: all, tasks: [{include_tasks: t.yml, when: inventory_hostname == "h"}]'),
   ),
+  adds(
+    'add_host on localhost does not read a value that a task has replaced',
+    'UNSET or added: added',
+    'hosts: localhost, vars: {z: first}, tasks: [{set_fact: {z: h}}, {add_host: {name: "{{ z }}", x: added}}]',
+  ),
+  ...Object.entries({
+    first: 'added',
+    'first, serial: 1': 'UNSET or added: added',
+  }).map(([hosts, answer]) =>
+    adds(
+      `add_host on ${hosts} is in a file that only the variables of the host lead to`,
+      answer,
+      `hosts: ${hosts}, tasks: [{include_tasks: "t/{{ z }}.yml"}]`,
+      {
+        'group_vars/other.yml': 'z: deep/add',
+        't/deep/add.yml': '[{add_host: {name: h, x: added}}]',
+      },
+    ),
+  ),
 ];

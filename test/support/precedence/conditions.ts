@@ -147,6 +147,12 @@ const conditions = [
   ),
   onTask('when: [flag is defined, "active ==="]', 'UNSET or fact: UNSET'),
   onTask('when: [flag is defined, 1]', 'UNSET or fact: UNSET'),
+  row(
+    'a file that may be loaded does not evaluate the name of a variable',
+    'UNSET',
+    { 'v.yml': `{"{{ 'x' }}": v}` },
+    after(`{include_vars: v.yml, ${mayHold}}`),
+  ),
 ];
 
 const include = (keys: string): string => `{include_role: {name: a, public: true}, ${keys}}`;

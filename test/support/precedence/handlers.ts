@@ -84,4 +84,17 @@ export const handlerRows = [
       'vars: {y: play}, handlers: [{name: later, include_tasks: t.yml}]',
     ),
   ),
+  row(
+    'the handler of a role may read what a later task includes in public',
+    'UNSET or fact: fact',
+    tasks('a', notify),
+    {
+      'roles/a/handlers/main.yml': `[${set('fact', 'name: later, when: y == "role"')}]`,
+      'roles/b/vars/main.yml': 'y: role',
+    },
+    play(
+      'vars: {y: play}, roles: [a], tasks: [{include_role: {name: b, public: true}}]',
+      'tasks: [SHOW]',
+    ),
+  ),
 ];

@@ -1,5 +1,28 @@
 /** What is too long to follow, or may repeat, leaves a doubt. */
-import { after, hostY, inRole, needs, open, play, row, set, setFact, tasks } from './row.js';
+import {
+  after,
+  hostY,
+  inRole,
+  needs,
+  open,
+  play,
+  row,
+  set,
+  setFact,
+  tasks,
+  type Part,
+} from './row.js';
+
+const afterHosts = (count: number): Part => ({
+  'inventory/inventory.yaml': `#!/usr/bin/env inventory-script
+plugin: inventory-script
+hosts: [{name: "a[1:${count}]"}, {name: h}]`,
+});
+const onH = (...list: readonly string[]): Part => ({
+  'site.yml': [...list, 'hosts: h, tasks: [SHOW]']
+    .map((keys) => `- {gather_facts: false, ${keys}}`)
+    .join('\n'),
+});
 
 export const limitRows = [
   row(
@@ -75,5 +98,45 @@ export const limitRows = [
     play(
       `roles: [${[1, 2, 3, 4, 5, 6, 7, 8].map((n) => `{role: c, n: ${n}}`).join(', ')}, b, {role: c, n: 9}], tasks: [SHOW]`,
     ),
+  ),
+  row(
+    'add_host with `serial` is certain on a host that comes after many others',
+    'added',
+    afterHosts(50),
+    onH('hosts: h, serial: 1, tasks: [{add_host: {name: h, x: added}}]'),
+  ),
+  ...(
+    [
+      [7, '{{ inventory_hostname }}', 'added'],
+      [8, '{{ inventory_hostname }}', 'UNSET or added: added'],
+      [49, 'h', 'added'],
+      [50, 'h', 'UNSET or added: added'],
+    ] as const
+  ).map(([count, name, answer]) =>
+    row(
+      `add_host for ${name} runs on the only host of a new group, after ${count} other hosts`,
+      answer,
+      afterHosts(count),
+      onH(
+        'hosts: h, tasks: [{group_by: {key: late}}]',
+        `hosts: late, tasks: [{add_host: {name: "${name}", x: added}}]`,
+      ),
+    ),
+  ),
+  ...Object.entries({ 8: 'UNSET', 9: 'UNSET or added: UNSET' }).map(([count, answer]) =>
+    row(
+      `add_host is in a file that only the second of ${count} other hosts includes`,
+      answer,
+      afterHosts(Number(count)),
+      { 't.yml': '[{add_host: {name: "{{ inventory_hostname }}", x: added}}]' },
+      onH('hosts: all, tasks: [{include_tasks: t.yml, when: inventory_hostname == "a2"}]'),
+    ),
+  ),
+  row(
+    'add_host with `serial` is in a file that only the variables of many hosts lead to',
+    'UNSET or added: added',
+    afterHosts(9),
+    { 'group_vars/all.yml': 'z: t/add.yml', 't/add.yml': '[{add_host: {name: h, x: added}}]' },
+    onH('hosts: "a*", serial: 5, tasks: [{include_tasks: "{{ z }}"}]'),
   ),
 ];

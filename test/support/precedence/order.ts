@@ -1,5 +1,6 @@
 /** The order in which tasks run, and what can end or repeat them. */
 import { handler, handlerRows, notify } from './handlers.js';
+import { repeatRows } from './repeats.js';
 import {
   after,
   afterPlays,
@@ -335,4 +336,5 @@ export const orderRows = [
     vars('a'),
     play('roles: [r, b], tasks: [{debug: {}}]'),
   ),
+  ...repeatRows,
 ];

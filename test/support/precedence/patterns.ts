@@ -214,4 +214,16 @@ export const patternRows = [
   ),
   matches('"g[-1]"', 'fact', '{add_host: {name: new, groups: other}}'),
   matches('"other[-1]"', 'UNSET', '{add_host: {name: new, groups: other}}'),
+  row(
+    'an index of two digits from the end may name another host after add_host',
+    may('UNSET'),
+    {
+      'inventory/inventory.yaml':
+        '#!/usr/bin/env inventory-script\nplugin: inventory-script\nhosts: [{name: h}, {name: "a[1:9]"}]',
+    },
+    afterPlays(
+      'hosts: h, tasks: [{add_host: {name: new}}]',
+      `hosts: "all[-10]", tasks: [${setFact}]`,
+    ),
+  ),
 ];

@@ -1,0 +1,71 @@
+/** What `get` and `explain` say of plays at the limits of the analysis, and with an older Ansible. */
+import { expect } from 'chai';
+import { runCommandLine } from '../../support/command-line.js';
+import { memorySystem } from '../../support/memory-system.js';
+
+function run(files: Readonly<Record<string, string>>, line: string) {
+  const all = { 'inventory.yaml': 'hosts: [{name: h, vars: {x: own, omit: own}}]\n', ...files };
+  const entries = Object.entries(all).map(([path, text]) => [`/p/${path}`, text] as const);
+  const system = memorySystem(Object.fromEntries(entries), {
+    cwd: '/p',
+    env: { PYTHONPATH: '/p/python' },
+  });
+  return runCommandLine(system, line.split(' '));
+}
+
+const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at + 1);
+
+describe('at the limits,', () => {
+  it('a play reads a variable through 19 others, but not visibly through 20', async () => {
+    const chain = upTo(20).map((at) => `v${at}: "{{ ${at === 1 ? 'x' : `v${at - 1}`} }}"`);
+    const explain = async (name: string) => {
+      const site = `- {hosts: all, tasks: [{debug: {var: ${name}}}]}\n`;
+      return (
+        await run({ 'site.yml': site, 'group_vars/all.yml': chain.join('\n') }, 'explain h x')
+      ).stdout;
+    };
+    expect(await explain('v19')).to.include('seen by the play at site.yml:1');
+    expect(await explain('v20')).to.include('does not visibly read it');
+  });
+
+  it('includes are followed to a depth of 64', async () => {
+    const get = (depth: number) => {
+      const chain = upTo(depth).map(
+        (at) =>
+          [
+            `${at}.yml`,
+            at === depth ? '- set_fact: {x: deep}\n' : `- include_tasks: ${at + 1}.yml\n`,
+          ] as const,
+      );
+      const site = '- {hosts: all, tasks: [{include_tasks: 1.yml}]}\n';
+      return run({ ...Object.fromEntries(chain), 'site.yml': site }, 'get h x --playbook site.yml');
+    };
+    expect(await get(64)).to.include({ stdout: 'deep\n', stderr: '' });
+    const { stdout, stderr } = await get(65);
+    expect(stdout).to.equal('own\n');
+    expect(stderr).to.include('nested too deeply');
+  });
+});
+
+describe('a variable named `omit`', () => {
+  const ask = (version: string, line: string) =>
+    run(
+      {
+        'python/ansible/release.py': `__version__ = '${version}'\n`,
+        'site.yml': '- {hosts: all, tasks: [{debug: {var: omit}}]}\n',
+      },
+      `${line} --playbook site.yml`,
+    );
+
+  it('is hidden from plays up to ansible-core 2.18', async () => {
+    const { stdout, stderr } = await ask('2.18.1', 'get h omit');
+    expect(stdout).to.equal('');
+    expect(stderr).to.include('Ansible sets `omit` itself');
+    expect((await ask('2.18.1', 'explain h omit')).stdout).to.include("Ansible's own variable");
+    expect((await ask('2.18.1', 'get h x')).stdout).to.equal('own\n');
+  });
+
+  it('reaches plays from ansible-core 2.19', async () => {
+    expect(await ask('2.19.0', 'get h omit')).to.include({ stdout: 'own\n', stderr: '' });
+  });
+});
