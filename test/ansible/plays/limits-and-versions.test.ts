@@ -1,4 +1,4 @@
-/** What `get` and `explain` say of plays at the limits of the analysis, and with an older Ansible. */
+/** What `get` and `explain` say of plays at the limits of the analysis, beside a missing role, and with an older Ansible. */
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
@@ -45,6 +45,19 @@ describe('at the limits,', () => {
     expect(stdout).to.equal('own\n');
     expect(stderr).to.include('nested too deeply');
   });
+});
+
+it('a missing role puts the results of later plays in doubt, but not those of earlier ones', async () => {
+  const plays = ['- {hosts: all, vars: {z: "{{ x }}"}}\n', '- {hosts: all, roles: [absent]}\n'];
+  const describeLeaves = async (list: readonly string[]) => {
+    const { stdout } = await run(
+      { 'site.yml': list.join('') },
+      'explain h z --playbook site.yml --json',
+    );
+    return JSON.stringify((JSON.parse(stdout) as { leaves: unknown }).leaves);
+  };
+  expect(await describeLeaves(plays)).to.not.include('absent');
+  expect(await describeLeaves(plays.toReversed())).to.include('`absent` is not installed');
 });
 
 describe('a variable named `omit`', () => {

@@ -258,4 +258,10 @@ export const addedHostRows = [
       },
     ),
   ),
+  adds(
+    'add_host with `serial` replaces what an earlier file may have added',
+    'last',
+    'hosts: all, serial: 1, tasks: [{include_tasks: t.yml, when: y == "h"}, {add_host: {name: h, x: last}}]',
+    { 't.yml': '[{add_host: {name: h, x: added}}]' },
+  ),
 ];

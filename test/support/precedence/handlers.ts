@@ -1,5 +1,5 @@
 /** Handlers that run before a task, although they are written after it. */
-import { after, isOn, mayFail, play, row, set, setFact, tasks } from './row.js';
+import { after, afterPlays, isOn, mayFail, play, row, set, setFact, tasks } from './row.js';
 
 export const notify = '{set_fact: {z: 1}, changed_when: true, notify: later}';
 export const handler = set('handler', 'name: later');
@@ -95,6 +95,21 @@ export const handlerRows = [
     play(
       'vars: {y: play}, roles: [a], tasks: [{include_role: {name: b, public: true}}]',
       'tasks: [SHOW]',
+    ),
+  ),
+  row(
+    'the handler of a play cannot put a host into that play',
+    'UNSET',
+    afterPlays(
+      `hosts: late, tasks: [${setFact}], handlers: [{name: later, group_by: {key: late}}]`,
+    ),
+  ),
+  row(
+    'a handler with add_host that is skipped leaves no doubt',
+    'UNSET',
+    { 'group_vars/late.yml': 'x: late' },
+    afterPlays(
+      'hosts: all, handlers: [{name: later, add_host: {name: h, groups: late, x: added}, when: false}]',
     ),
   ),
 ];

@@ -1,0 +1,21 @@
+import { expect } from 'chai';
+import { useProjectEditors } from '../../support/project-editor.js';
+import { shop, tasks } from './shop.js';
+
+describe('completion in a role', () => {
+  const start = useProjectEditors();
+
+  it('offers what a handler sets, but not what a later task sets', async () => {
+    const editor = await start({
+      ...shop,
+      'site.yml': `- hosts: web
+  roles: [nginx]
+  tasks: [{set_fact: {by_later_task: 1}}]
+  handlers: [{name: later, set_fact: {by_handler: 1}}]
+`,
+    });
+    const items = await editor.complete(tasks, '- debug: {msg: "{{ |> }}"}\n');
+    const labels = items.map(({ label }) => label).filter((label) => label.startsWith('by_'));
+    expect(labels).to.deep.equal(['by_handler']);
+  });
+});
