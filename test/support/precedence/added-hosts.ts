@@ -239,4 +239,29 @@ export const addedHostRows = [
     },
     afterPlays('hosts: all, tasks: [{include_tasks: t.yml, when: inventory_hostname == "h"}]'),
   ),
+  adds(
+    'add_host on localhost does not read a value that a task has replaced',
+    'UNSET or added: added',
+    'hosts: localhost, vars: {z: first}, tasks: [{set_fact: {z: h}}, {add_host: {name: "{{ z }}", x: added}}]',
+  ),
+  ...Object.entries({
+    first: 'added',
+    'first, serial: 1': 'UNSET or added: added',
+  }).map(([hosts, answer]) =>
+    adds(
+      `add_host on ${hosts} is in a file that only the variables of the host lead to`,
+      answer,
+      `hosts: ${hosts}, tasks: [{include_tasks: "t/{{ z }}.yml"}]`,
+      {
+        'group_vars/other.yml': 'z: deep/add',
+        't/deep/add.yml': '[{add_host: {name: h, x: added}}]',
+      },
+    ),
+  ),
+  adds(
+    'add_host with `serial` replaces what an earlier file may have added',
+    'last',
+    'hosts: all, serial: 1, tasks: [{include_tasks: t.yml, when: y == "h"}, {add_host: {name: h, x: last}}]',
+    { 't.yml': '[{add_host: {name: h, x: added}}]' },
+  ),
 ];
