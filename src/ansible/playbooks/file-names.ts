@@ -55,7 +55,7 @@ function listInYaml(code: string): readonly FileName[] {
   });
   let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
   const operand = /\b(?:include|import)_/.test(code) ? ['vars', 'tasks'] : undefined;
-  for (const line of masked.split('\n')) {
+  for (const line of masked.split(/[\r\n]/)) {
     const column = line.search(/[^\s-]/);
     if (column < 0) continue;
     if (block !== undefined && column <= block.column) block = undefined;
@@ -71,7 +71,7 @@ function listInYaml(code: string): readonly FileName[] {
       else if (mayBeLocal(key, word, line)) words.add(toPath(word) + (isFolderKey(key) ? '/' : ''));
     }
   }
-  const phrases = masked.split('\n').flatMap(listPhrases);
+  const phrases = masked.split(/[\r\n]/).flatMap(listPhrases);
   return [...names, ...[...words, ...phrases].map((path) => ({ path, folders: undefined }))];
 }
 

@@ -331,7 +331,7 @@ function reachText({ where, plays = [] }: Cause): string {
 
 /** The reason in words: "tag web (order 20), which they now have". */
 function causeText(
-  { kind, name, order, reason, over }: Cause,
+  { kind, name, order, reason, over, plays = [] }: Cause,
   sets: 'sets' | 'gives' = 'sets',
 ): string {
   const subject = causeSubject(kind, name, order);
@@ -343,7 +343,8 @@ function causeText(
     case 'left':
       return `${subject}, which they no longer have`;
     case 'silent':
-      return `${subject}, which no longer ${/^(?:inventory|host)$|_vars$|_files$/.test(kind) ? 'set' : sets} it`;
+      // The hosts may have left the play, while its files are unchanged.
+      return `${subject}, which no longer ${/^(?:inventory|host)$|_vars$|_files$/.test(kind) ? 'set' : sets} it${plays.length > 0 ? ' for them' : ''}`;
     case 'wins':
       return `${subject}, which now wins over ${over ?? ''}`;
   }

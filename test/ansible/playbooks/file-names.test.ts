@@ -29,6 +29,7 @@ describe('the names of files', () => {
     ['ansible.builtin.include_vars: a', 'a (vars)'],
     ['include_vars:\n  file: a\n  dir: b', 'a (vars tasks), b (vars tasks)'],
     ['file: a', 'a'],
+    ['file: a b.conf\rdest: c', 'a, b.conf, a b.conf'],
     ['vars_files:\n  - a\n\n  - b\nother: c', 'a (vars), b (vars), c'],
     ['- with_fileglob:\n    - a*\n  other: b', `a* ${content}, b`],
     ['src: >-\n  a\nother: b', `a ${content}, b`],
