@@ -156,7 +156,7 @@ function markRepeats(calls: readonly NestedCall[]): readonly NestedCall[] {
   );
 }
 
-/** A role that a role imports is added to the play before the role that imports it. */
+/** A role that a role imports is added to the play before that role, and one that it includes after it. */
 function listNestedCalls(project: Project, play: Play): readonly NestedCall[] {
   const results = new Map<Links, readonly NestedCall[]>();
   const asDynamic = oncePerObject((use: RoleUse): RoleCall => ({ use, isStatic: false }));
@@ -167,12 +167,15 @@ function listNestedCalls(project: Project, play: Play): readonly NestedCall[] {
       results.set(links, []);
       return markRepeats([
         ...links.entries.flatMap((entry) => collect(entry, depth + 1)),
-        ...links.calls.flatMap((call) => [
-          ...collect(call.use, depth + 1).map((inner) =>
-            call.isStatic ? inner : asDynamic(inner.use),
-          ),
-          call,
-        ]),
+        ...links.calls.flatMap((call) => {
+          const inner = collect(call.use, depth + 1);
+          const imported = inner.filter(({ isStatic }) => isStatic);
+          return [
+            ...(call.isStatic ? imported : imported.map((own) => asDynamic(own.use))),
+            call,
+            ...inner.filter(({ isStatic }) => !isStatic),
+          ];
+        }),
       ]);
     });
   };

@@ -164,6 +164,19 @@ const exposure = [
     vars('a'),
     after('{include_role: {name: a, public: false}}'),
   ),
+  ...[
+    ['include_role: {name: b, public: true}', 'b/vars'],
+    ['import_role: {name: b}', 'a/vars'],
+  ].map(([task = '', answer = '']) =>
+    row(
+      `after a public role with \`${task}\`, the one that was added last wins`,
+      answer,
+      vars('a'),
+      vars('b'),
+      { 'roles/a/tasks/main.yml': `- ${task}` },
+      after('{include_role: {name: a, public: true}}'),
+    ),
+  ),
   row(
     'a public include only may expose its role',
     'UNSET or a/vars: a/vars',
