@@ -15,6 +15,7 @@ import { lineOf, type Play, type Project, type RoleUse, type TaskScope } from '.
 import { isTemplated } from './name-pattern.js';
 import type { Gap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
+import { mapAt, undecidedAt } from './resolve-name.js';
 import { findRoleFiles } from './roles.js';
 import { keepLast, linksOf, type Links, type RoleCall } from './scopes.js';
 import type { PlayVarsKind } from '../../inventory/resolve/layer.js';
@@ -32,6 +33,8 @@ export interface VarsSource {
   readonly after?: Node | undefined;
   /** True if that task is all of its condition. */
   readonly isCertainAfter?: boolean | undefined;
+  /** Shared by the files that one task loads together. They replace each other even where Ansible merges maps. */
+  readonly batch?: object;
 }
 
 /** Each list has its lowest source first. */
@@ -195,7 +198,7 @@ function sourcesOf(project: Project, play: Play, use: RoleUse, depth = 0): RoleS
       defaults: dropRepeats([...defaults, ...ownSources(project, play, use, 'defaults')]),
       vars: dropRepeats([
         ...vars,
-        ...onCondition(entryVars(use), byVersion),
+        ...onCondition(exposedVars(use), byVersion),
         ...ownSources(project, play, use, 'vars'),
       ]),
     };
@@ -254,6 +257,14 @@ function ownSources(
 
 function entryVars(use: RoleUse): readonly VarsSource[] {
   return entrySources(use, 'role_entry_vars', use.vars);
+}
+
+/** Older versions expose the `vars` and the last item of the task that calls a role, but not the `vars` of its blocks. */
+function exposedVars(use: RoleUse): readonly VarsSource[] {
+  if (!isCall(use)) return entryVars(use);
+  const loopVar = nodeAt(use.node, 'loop_control', 'loop_var');
+  const item = loopVar ? [mapAt(loopVar, [[textOf(loopVar) ?? '', undecidedAt(loopVar)]])] : [];
+  return entrySources(use, 'role_entry_vars', [...mapsOf(nodeAt(use.node, 'vars')), ...item]);
 }
 
 function entrySources(

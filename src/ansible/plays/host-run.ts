@@ -5,7 +5,8 @@
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { nowhere } from '../../base/source/source.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import { identical } from '../../inventory/resolve/unify.js';
 import { findDecidingLayer } from '../layers/fold.js';
 import type { ReadInventory } from '../output/read-back.js';
 import type { VarsSource } from '../playbooks/role-order.js';
@@ -189,14 +190,19 @@ function describeHost(context: RunContext, run: HostRun, scope: TaskScope): Desc
       },
       lookUp(name) {
         const joinable = view();
+        const own = seen().get(name);
+        const differs = (vars: MapNode): boolean => {
+          const other = findEntry(vars, name)?.value;
+          return other !== undefined && !(own?.kind === 'string' && identical(own, other));
+        };
         const isRivalled =
           listSetByOthers(project, play, name).length > 0 ||
           (joinable !== undefined &&
             listJoinable(joinable, name).some(
-              ({ vars, isUnread }) => isUnread === true || findEntry(vars, name),
+              ({ vars, isUnread }) => isUnread === true || differs(vars),
             ));
         if (isRivalled) return undecided;
-        return seen().get(name) ?? (seen().hasUnreadFiles === true ? undecided : undefined);
+        return own ?? (seen().hasUnreadFiles === true ? undecided : undefined);
       },
       varsFiles: new Map(),
       viewJoinable: view,
@@ -237,6 +243,11 @@ function listSources(
   name: string | undefined,
 ): StepSources {
   const included = once(() => listOwn(run, step, publicIncludes));
+  const ofAnyHost = once(() => listOwn(context.runOf(undefined), step, publicIncludes));
+  const isLaterForAll = (task: Node): boolean => {
+    const { steps, unordered, gaps } = ofAnyHost();
+    return unordered.length + gaps.length === 0 && steps.every((own) => own.step.node !== task);
+  };
   return {
     ...listTaskSources(run, step),
     added: listAdded(context, run, step, name),
@@ -250,7 +261,7 @@ function listSources(
         unordered.length === 0 &&
         (task.source === step.play.node.source ||
           walkForAll(run.project, step.play, publicIncludes) !== undefined);
-      if (own.length === 0) return isSameForAll ? 'no' : 'may';
+      if (own.length === 0) return isSameForAll || isLaterForAll(task) ? 'no' : 'may';
       const hasCertainly = ({ step: include, isCertain }: EarlierStep): boolean =>
         isCertain &&
         !hasTemplatedName(include) &&

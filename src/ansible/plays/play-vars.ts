@@ -3,6 +3,7 @@
  * them; above them play `vars`, `vars_files`, role variables, the `vars` of tasks, what tasks have set,
  * and parameters.
  */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { startOf } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
@@ -82,10 +83,11 @@ export function playVarsReader(
     const inside = memo(insideByUse(parents), use, () => listInside(project, scope));
     const { added = [], vars = [], lasting = [], params = inside.given } = step ?? {};
     const isFact = ({ kind }: VarsSource): boolean => kind !== 'include_vars';
+    const loaded = lasting.filter((source) => !isFact(source));
     const inRoles = [
       ...load(dropRepeats(inside.vars)),
       ...loadReplacing(dropRepeats(vars)),
-      ...load(lasting.filter((source) => !isFact(source))),
+      ...[...groupedBy(loaded, (source) => source.batch ?? source).values()].flatMap(loadReplacing),
       ...loadReplacing(lasting.filter(isFact)),
       ...load(dropRepeats(inside.params)),
       ...loadReplacing(dropRepeats(params)),

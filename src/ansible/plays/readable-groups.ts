@@ -6,7 +6,9 @@ import type { ReadInventory } from '../output/read-back.js';
 import { listAt, undecided } from '../playbooks/resolve-name.js';
 import { canCreate, listCreated, runsBefore, type Created } from '../playbooks/run-time.js';
 import { hasFixedOrder } from '../templates/magic-variables.js';
-import { listJoinsOf } from './joined-groups.js';
+import { listOwn } from './earlier-steps.js';
+import { isHandler } from './handler-files.js';
+import { groupings, listJoinsOf } from './joined-groups.js';
 import type { Run, Step } from './run.js';
 
 const members = oncePerObject((_read: ReadInventory) => new Map<string, Node>());
@@ -24,11 +26,21 @@ export function readGroup(
       (kind !== 'play' && task.play === play && task.span !== node) ||
       runsBefore(project, task.play, play),
   );
-  const named = created.flatMap((task) =>
-    task.isOpen
-      ? (listJoinsOf(anyHost, task, task.play === play ? step.position : undefined) ?? task)
-      : task,
-  );
+  const isLater = ({ how, isOpen, play: own, span }: Created): boolean => {
+    if (!isOpen || how !== 'group_by' || own !== play || runsBefore(project, play, play))
+      return false;
+    const { steps, unordered, gaps } = listOwn(anyHost, step, groupings);
+    const mayHaveRun =
+      isHandler(project, play, span) || steps.some((other) => other.step.node === span);
+    return !mayHaveRun && unordered.length + gaps.length === 0;
+  };
+  const named = created
+    .filter((task) => !isLater(task))
+    .flatMap((task) =>
+      task.isOpen
+        ? (listJoinsOf(anyHost, task, task.play === play ? step.position : undefined) ?? task)
+        : task,
+    );
   const below = new Set([group]);
   for (const name of created.length === 0 ? [] : below)
     for (const child of read.groups.get(name)?.children ?? []) below.add(child);

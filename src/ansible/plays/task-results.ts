@@ -35,6 +35,7 @@ export function readLoaded(turn: Turn): readonly VarsSource[] {
         kind,
         from,
         condition: isCertain ? undefined : ifItRuns,
+        batch: turn,
       })),
       ...(gap ? [{ kind, from: node, condition: ifItRuns, gap } as const] : []),
     ];

@@ -274,7 +274,9 @@ function judgeWarnings({ answer, seen, verdict }: Trial): void {
   const outside = blocks.filter(
     ({ seenBy, reads }) =>
       seenBy.every(({ role }) => role === undefined) &&
-      reads.every((place) => !place.includes('roles/')),
+      reads.every((place) => !place.includes('roles/')) &&
+      // `get` answers for the time after a `set_fact` at the start of a play, which may read the name itself.
+      (reads.length === 0 || seen.some(({ place }) => reads.includes(place))),
   );
   const [doubt] = [...unread, ...outside.flatMap(({ possible }) => possible.map(show))];
   if (get.warning === '' && doubt !== undefined)

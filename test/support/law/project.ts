@@ -7,6 +7,7 @@ import {
   buildSetter,
   buildSteps,
   collectionFolder,
+  isAlternative,
   type Place,
 } from './tasks.js';
 
@@ -55,7 +56,11 @@ export function buildProject(seed: number): Project {
   const settings = { mergesMaps: chance(25) };
   // The versions of Ansible disagree if the `_from` files of a role differ between its hosts.
   const isMixed = JSON.stringify([...draft.documents]).includes('_from":"other_{{ size');
-  const isDecided = draft.isDecided && !isMixed;
+  // A role that some hosts import reaches the others too, if those hosts take part in the run.
+  const isShared = [...draft.documents].some(
+    ([path, data]) => isAlternative({ path }) && JSON.stringify(data).includes('import_role'),
+  );
+  const isDecided = draft.isDecided && !isMixed && !isShared;
   return { seed, draft: { ...draft, isDecided }, inventory, hosts, settings, playbooks };
 }
 

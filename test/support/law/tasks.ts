@@ -73,7 +73,7 @@ export function buildSteps(place: Place, count: number): Data[] {
  * Whether other hosts may run another file in place of this one. Ansible runs such files in any
  * order, so they must change nothing for other hosts.
  */
-function isAlternative({ path }: Place): boolean {
+export function isAlternative({ path }: Pick<Place, 'path'>): boolean {
   return sizes.some((size) => path.includes(`_${size}`));
 }
 
