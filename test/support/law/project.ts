@@ -60,7 +60,14 @@ export function buildProject(seed: number): Project {
   const isShared = [...draft.documents].some(
     ([path, data]) => isAlternative({ path }) && JSON.stringify(data).includes('import_role'),
   );
-  const isDecided = draft.isDecided && !isMixed && !isShared;
+  // A name in `vars_files` is not followed if a group that the play fills changes its variable.
+  const isRenamed =
+    /vars_files":[^}]*\{\{ size/.test(JSON.stringify([...draft.documents])) &&
+    [...draft.documents].some(
+      ([path, data]) =>
+        /group_vars\/(?!all|web|db)/.test(path) && JSON.stringify(data).includes('"size"'),
+    );
+  const isDecided = draft.isDecided && !isMixed && !isShared && !isRenamed;
   return { seed, draft: { ...draft, isDecided }, inventory, hosts, settings, playbooks };
 }
 

@@ -6,6 +6,7 @@ import { firstFoundRows } from './first-found.js';
 import { groupRows } from './groups.js';
 import { includeRows } from './includes.js';
 import { layerRows } from './layers.js';
+import { leftoverRows } from './leftovers.js';
 import { limitRows } from './limits.js';
 import { loadOptionRows } from './load-options.js';
 import { loadRows } from './loads.js';
@@ -39,4 +40,5 @@ export const typedRows = [
   ...addedHostRows,
   ...patternRows,
   ...limitRows,
+  ...leftoverRows,
 ];
