@@ -6,7 +6,7 @@
  * more than two levels above it. The parameters of a role beat the `vars` of an `include_role` in its tasks.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
+import type { MapNode } from '../../formats/yaml/node.js';
 import { flagOf, mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate } from './locate-files.js';
@@ -29,8 +29,8 @@ export interface VarsSource {
   readonly condition?: string | undefined;
   /** Set if it cannot be read. `from` is then only where it is named. */
   readonly gap?: Gap | undefined;
-  /** The task before which it does not apply. */
-  readonly after?: Node | undefined;
+  /** The call before which it does not apply. */
+  readonly after?: RoleUse | undefined;
   /** True if that task is all of its condition. */
   readonly isCertainAfter?: boolean | undefined;
   /** Shared by the files that one task loads together. They replace each other even where Ansible merges maps. */
@@ -59,14 +59,14 @@ export function listExposed(project: Project, play: Play): RoleSources {
     const inSomeVersions = isHidden || isRepeated ? byVersion : undefined;
     const condition = isStatic ? inSomeVersions : `after the task at ${lineOf(use.node)}`;
     const mark = (sources: readonly VarsSource[]): readonly VarsSource[] =>
-      isStatic || !isIncluded || isHidden
+      isStatic || isHidden
         ? onCondition(sources, condition)
         : sources.map((own) => ({
             ...own,
             condition: own.condition ?? condition,
-            after: use.node,
+            after: use,
             // Older versions do not take `private_role_vars: false` for `public: true`.
-            isCertainAfter: own.condition === undefined && isPublic === true,
+            isCertainAfter: own.condition === undefined && (isPublic ?? !isIncluded),
           }));
     return {
       defaults: mark(defaults),

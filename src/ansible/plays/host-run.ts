@@ -17,7 +17,8 @@ import { contentsOf } from '../playbooks/scopes.js';
 import { addLinks, rankGroups, type GroupLinks } from '../vars-files/precedence.js';
 import { additions, listAddedNames, listAdditions, type FindAdder } from './added-hosts.js';
 import { findCertain } from './certain-value.js';
-import { findEarlierPlays, listOwn, mayHave, type EarlierStep } from './earlier-steps.js';
+import { findEarlierPlays, mayHave } from './earlier-steps.js';
+import { exposureTest } from './exposed-roles.js';
 import type { FolderViews, Joined } from './folder-views.js';
 import { isHandler, mayFollowHandlers } from './handler-files.js';
 import {
@@ -40,12 +41,9 @@ import {
 } from './play-layers.js';
 import type { StepSources } from './play-vars.js';
 import { readGroup } from './readable-groups.js';
-import { listTurns } from './rounds.js';
 import { isStep, playOf, type Reach, type Run, type Step, type Viewpoint } from './run.js';
-import { hasTemplatedName } from './steps.js';
 import { listInherited, listTaskSources } from './task-vars.js';
 import { readAssigned } from './task-results.js';
-import { walkForAll, type StepFilter } from './walk-steps.js';
 
 /** What the runs of all hosts share. */
 export interface RunContext {
@@ -231,43 +229,17 @@ function listGroupNames(
   return rankGroups(addLinks(listLinks(), joined.links), () => own)(host).map(({ name }) => name);
 }
 
-const publicIncludes: StepFilter = {
-  test: (text) => text.includes('include_role'),
-  accepts: ({ task }) => task?.action === 'include_role',
-};
-
 function listSources(
   context: RunContext,
   run: HostRun,
   step: Step,
   name: string | undefined,
 ): StepSources {
-  const included = once(() => listOwn(run, step, publicIncludes));
-  const ofAnyHost = once(() => listOwn(context.runOf(undefined), step, publicIncludes));
-  const isLaterForAll = (task: Node): boolean => {
-    const { steps, unordered, gaps } = ofAnyHost();
-    return unordered.length + gaps.length === 0 && steps.every((own) => own.step.node !== task);
-  };
   return {
     ...listTaskSources(run, step),
     added: listAdded(context, run, step, name),
     lasting: listLasting(run, step, name),
-    // Whichever host includes a role in public exposes it to all.
-    hasRun(task): Reach {
-      const { steps, unordered } = included();
-      const own = steps.filter((each) => each.step.node === task);
-      // No host reaches a task of the playbook itself earlier than another.
-      const isSameForAll =
-        unordered.length === 0 &&
-        (task.source === step.play.node.source ||
-          walkForAll(run.project, step.play, publicIncludes) !== undefined);
-      if (own.length === 0) return isSameForAll || isLaterForAll(task) ? 'no' : 'may';
-      const hasCertainly = ({ step: include, isCertain }: EarlierStep): boolean =>
-        isCertain &&
-        !hasTemplatedName(include) &&
-        listTurns(run, include).some((turn) => turn.isCertain);
-      return own.some(hasCertainly) ? 'yes' : 'may';
-    },
+    hasRun: exposureTest(run, context.runOf(undefined), step),
   };
 }
 

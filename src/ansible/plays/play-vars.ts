@@ -9,7 +9,7 @@ import { startOf } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf } from '../playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Play, Project, TaskScope } from '../playbooks/model.js';
+import type { Play, Project, RoleUse, TaskScope } from '../playbooks/model.js';
 import { noteWrongKind, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
 import {
   dropRepeats,
@@ -44,8 +44,8 @@ export interface StepSources extends TaskSources {
   readonly added: readonly VarsSource[];
   /** Those of `include_vars`, `set_fact` and `register`. */
   readonly lasting: readonly VarsSource[];
-  /** Whether the task that includes a role in public has run. */
-  readonly hasRun: (task: Node) => Reach;
+  /** Whether a role that is added while the play runs is there. */
+  readonly hasRun: (call: RoleUse) => Reach;
 }
 
 const exposedByPlay = new WeakMap<Play, RoleSources>();
@@ -208,7 +208,7 @@ function sourceLoader(
 
 /** Plays share the sources of a role, but each has its own task after which they apply. */
 function keyOfSource({ kind, role, condition = '\n', after }: VarsSource): string {
-  return [kind, role, condition, after?.source.path, after?.start].join('\n');
+  return [kind, role, condition, after?.node.source.path, after?.node.start].join('\n');
 }
 
 const emptyMaps = new WeakMap<Gap, MapNode>();

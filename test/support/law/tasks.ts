@@ -199,7 +199,8 @@ function taskFile(place: Place): Data[] {
     draft.documents.set(path, buildBody(place, path));
   };
   const [prefix, stem] = [roleFolder ? '' : 'tasks/', draft.unique('t')];
-  if (draft.chance(30)) {
+  // Old cores refuse an import below an include whose name reads the inventory.
+  if (draft.chance(30) && !isAlternative(place)) {
     write(stem);
     return [{ import_tasks: `${prefix}${stem}.yml`, ...maybeVars(place, 'import_tasks.vars', 70) }];
   }

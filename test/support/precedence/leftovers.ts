@@ -1,5 +1,5 @@
 /** What a task leaves behind for the others, and what it does not. */
-import { after, file, merging, play, row, tasks, type PrecedenceRow } from './row.js';
+import { after, defaults, file, merging, play, row, tasks, type PrecedenceRow } from './row.js';
 
 const publicRole = 'include_role: {name: a, public: true}';
 
@@ -23,6 +23,23 @@ export const leftoverRows: readonly PrecedenceRow[] = [
     'UNSET',
     tasks('a', ''),
     after(`{block: [{import_role: {name: a}}, {${publicRole}}], vars: {x: block}}`),
+  ),
+  ...[
+    ['before the include', 'UNSET or a/defaults: UNSET', 'SHOW, {include_tasks: t.yml}'],
+    ['after the include', 'a/defaults', '{include_tasks: t.yml}, SHOW'],
+    [
+      'after a skipped include',
+      'UNSET or a/defaults: UNSET',
+      '{include_tasks: t.yml, when: flag is defined}, SHOW',
+    ],
+  ].map(([where = '', answer = '', list = '']) =>
+    row(
+      `a role that an included file imports, ${where}`,
+      answer,
+      defaults('a'),
+      { 't.yml': '[{import_role: {name: a}}]' },
+      play(`tasks: [${list}]`),
+    ),
   ),
   row(
     'a later group_by with an open key does not change `groups` before it',
