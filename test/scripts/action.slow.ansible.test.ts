@@ -343,7 +343,9 @@ describe('in the CI of examples/company,', function () {
         'platform/staging/inventory.yaml',
         'summary.yml',
       ]);
-      expect(stdout, entry).to.include('6 inventories: 2 passed, 4 not affected');
+      // Only `lint` reads the playbook.
+      const checked = entry.includes(' lint ') ? '6 passed' : '2 passed, 4 not affected';
+      expect(stdout, entry).to.include(`6 inventories: ${checked}`);
     }
   });
 });
