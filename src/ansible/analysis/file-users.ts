@@ -48,9 +48,12 @@ export function openFileUses(
   const byFolder = new Map<string, NamerSearch>();
   const searchNear = (folder: string): NamerSearch =>
     indexNamers(files.all, root, listTemplatesAround(files.all, root, folder));
+  const byPath = new Map<string, readonly Namer[]>();
   const listNamers = (path: string): readonly Namer[] =>
-    [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
-      search(path, originsOf),
+    memo(byPath, path, () =>
+      [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
+        search(path, originsOf),
+      ),
     );
   // The roles of a file that a play is known to run have their users already.
   const listUnknownCallers = (path: string): readonly string[] =>

@@ -144,14 +144,11 @@ const listPlaces = oncePerObject((project: Project) => {
     }
     for (const path of guessMissingRoles(project, play, gaps))
       memo(playsOfRoles, path, () => new Set()).add(play);
-    for (const [parent, isHome] of gaps.some(hidesRoles)
-      ? listRoleParents(project, play.folder)
-      : [])
-      memo(openRoles, files.system.realPath(parent), () => []).push({ play, isHome });
-    for (const { kind, name } of gaps)
-      for (const parent of kind === 'missing-role'
-        ? listRoleFolders(files.system, play.folder)
-        : [])
+    if (gaps.some(hidesRoles))
+      for (const [parent, isHome] of listRoleParents(project, play.folder))
+        memo(openRoles, files.system.realPath(parent), () => []).push({ play, isHome });
+    for (const { name } of gaps.filter(({ kind }) => kind === 'missing-role'))
+      for (const parent of listRoleFolders(files.system, play.folder))
         add(join(parent, name), 'content', [play], join(parent, name));
   }
   for (const [role, plays] of playsOfRoles)

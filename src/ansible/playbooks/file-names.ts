@@ -55,7 +55,8 @@ function listInYaml(code: string): readonly FileName[] {
   });
   let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
   const operand = /\b(?:include|import)_/.test(code) ? ['vars', 'tasks'] : undefined;
-  for (const line of masked.split(/[\r\n]/)) {
+  const lines = masked.split(/[\r\n]/);
+  for (const line of lines) {
     const column = line.search(/[^\s-]/);
     if (column < 0) continue;
     if (block !== undefined && column <= block.column) block = undefined;
@@ -71,7 +72,7 @@ function listInYaml(code: string): readonly FileName[] {
       else if (mayBeLocal(key, word, line)) words.add(toPath(word) + (isFolderKey(key) ? '/' : ''));
     }
   }
-  const phrases = masked.split(/[\r\n]/).flatMap(listPhrases);
+  const phrases = lines.flatMap(listPhrases);
   return [...names, ...[...words, ...phrases].map((path) => ({ path, folders: undefined }))];
 }
 

@@ -5,7 +5,14 @@ import { scanJinja, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
 import { listProjectFiles } from './all-files.js';
 import { itemsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { listSpellings, locate, type Located, type Place } from './locate-files.js';
+import {
+  joinLocated,
+  listSpellings,
+  locate,
+  locateForTask,
+  type Located,
+  type Place,
+} from './locate-files.js';
 import type { Project, RoleUse, TaskScope, Play } from './model.js';
 import { listDistinctScopes, listTasks, type PlacedTask, keyOfFiles } from './scope-files.js';
 import { contentsOf } from './scopes.js';
@@ -59,7 +66,12 @@ export function listNamedFiles(project: Project): readonly FileReference[] {
   const included = [...groupedBy(scopes, keyOfFiles).values()].flatMap((alike) =>
     listIncludeTasks(project, alike[0]).flatMap((task) =>
       listSpellings(nameOfFile(task), task).map((text) => ({
-        ...reference('include_vars', task.node, text, locateVars(task, [text])),
+        ...reference(
+          'include_vars',
+          task.node,
+          text,
+          locateEachWay(task, (place) => locate(place, 'vars', text)),
+        ),
         plays: alike.map(({ play }) => play),
       })),
     ),
@@ -88,27 +100,23 @@ export function listIncludeTasks(project: Project, scope: TaskScope): readonly P
 
 /** The files that an `include_vars` task can load, also those outside the project. */
 export function locateIncluded(task: PlacedTask): Located {
-  const name = nameOfFile(task);
-  const names = listSpellings(name, task);
-  const located = locateVars(task, names);
+  const located = locateEachWay(task, (place) =>
+    locateForTask(place, 'vars', nameOfFile(task), task),
+  );
   const hasFolders = nodeAt(task.args, 'dir') !== undefined;
   const { project } = task.place;
   const paths = hasFolders
     ? enterFolders(project, located.paths)
     : located.paths.filter((path) => project.files.system.kindOf(path) === 'file');
-  return { paths, isTemplated: located.isTemplated || names[0] !== name };
+  return { ...located, paths };
 }
 
 /** Scopes with the same files share the answer, so it covers each way in which a play reaches the role. */
-function locateVars({ place }: PlacedTask, names: readonly string[]): Located {
+function locateEachWay({ place }: PlacedTask, locateAt: (place: Place) => Located): Located {
   const ways = place.role && listWays(place.project).get(place.role.path);
-  const all = [...(ways?.values() ?? [[]])].flatMap((parents) =>
-    names.map((name) => locate({ ...place, parents }, 'vars', name)),
+  return joinLocated(
+    [...(ways?.values() ?? [[]])].map((parents) => locateAt({ ...place, parents })),
   );
-  return {
-    paths: [...new Set(all.flatMap(({ paths }) => paths))],
-    isTemplated: all.some((located) => located.isTemplated),
-  };
 }
 
 const listWays = oncePerObject((project: Project) => {

@@ -75,11 +75,15 @@ function listCallers({ role, parents = [] }: Place): readonly string[] {
 
 /** Like `locate`, but a name such as `{{ item }}` stands for the names in the task's loop and `vars`. */
 export function locateForTask(place: Place, subfolder: string, name: string, task: Task): Located {
-  const located = listSpellings(name, task).map((text) => locate(place, subfolder, text));
+  const names = listSpellings(name, task);
+  const located = joinLocated(names.map((text) => locate(place, subfolder, text)));
+  return { ...located, isTemplated: located.isTemplated || names[0] !== name };
+}
+
+export function joinLocated(all: readonly Located[]): Located {
   return {
-    paths: [...new Set(located.flatMap(({ paths }) => paths))],
-    isTemplated:
-      located.some((result) => result.isTemplated) || listSpellings(name, task)[0] !== name,
+    paths: [...new Set(all.flatMap(({ paths }) => paths))],
+    isTemplated: all.some((located) => located.isTemplated),
   };
 }
 

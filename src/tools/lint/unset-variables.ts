@@ -1,4 +1,5 @@
 /** Finds declared variables that no layer, variables file, transport or expression ever sets. */
+import { once } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { transportNames } from '../../inventory/model/transport-names.js';
 import { variableLayers } from '../../inventory/model/variable-layers.js';
@@ -14,10 +15,9 @@ export function findUnsetVariables(linted: Linted, { files }: Partial<ProjectInp
   const declared = linted.resolution.loaded.declarations?.variables.variables ?? [];
   if (declared.length === 0 || !hasHosts(linted)) return [];
   const setters = [linted.resolution, ...linted.neighbours.resolutions].map(setterOf);
-  setters.push(
-    ({ keys }) =>
-      files?.listLayers().some(({ vars, isUnread }) => isUnread === true || sets(vars, keys)) ===
-      true,
+  const inFiles = once(() => files?.listLayers() ?? []);
+  setters.push(({ keys }) =>
+    inFiles().some(({ vars, isUnread }) => isUnread === true || sets(vars, keys)),
   );
   return declared
     .filter(

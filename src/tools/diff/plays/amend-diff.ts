@@ -95,8 +95,9 @@ function leaveToPlays(
   const handedOn = new Map<Change, DerivedValue[]>();
   const answers = new Map<string, boolean>();
   const readers = once(() => findReaders(resolved));
+  const followers = new Map<string, readonly string[]>();
   const isRead = ({ keys: [name = ''] }: Change): boolean =>
-    [name, ...followReaders(readers(), [name]).keys()].some((own) =>
+    memo(followers, name, () => [name, ...followReaders(readers(), [name]).keys()]).some((own) =>
       memo(answers, own, isReadPastPlays),
     );
   const remaining = changes.flatMap((change) => {
