@@ -13,8 +13,8 @@
  * Node.js, `--all` repeats the tests of start-up and of the golden files, and `--release` the first two kinds.
  */
 import { spawnSync } from 'node:child_process';
-import { randomInt } from 'node:crypto';
-import { existsSync, readdirSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -60,7 +60,7 @@ if (options.includes('--quick')) {
     lawCases[options.includes('--release') ? 'release' : 'all'],
   ))
     process.env[name] ??= String(count);
-  if (options.includes('--release')) process.env.SEED ??= String(randomInt(2 ** 31));
+  if (options.includes('--release')) process.env.SEED ??= String(deriveReleaseSeed());
   if (process.env.SEED !== undefined) console.log(`SEED=${process.env.SEED}`);
   await import('./tools/test-tools.mjs');
   runMocha(process.execPath, listFiles('system', 'slow', 'ansible', 'program', 'quick'));
@@ -78,6 +78,12 @@ if (options.includes('--quick')) {
   await findAnsibles();
   runMocha(process.execPath, listFiles('ansible', 'program', 'quick'));
   console.log('`npm test -- --all` also runs slow tests, and those that need other tools.');
+}
+
+/** Each version tries new cases, and the workflow on its tag repeats those that passed before it was tagged. */
+function deriveReleaseSeed() {
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  return createHash('sha256').update(version).digest().readUInt32BE() >>> 1;
 }
 
 /** The files of these tiers, in this order. Mocha would run a file once for each glob that matches it. */
