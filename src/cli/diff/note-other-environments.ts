@@ -1,11 +1,10 @@
 /** A `diff` that names no inventory compares the default one, and its silence must not speak for the others. */
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { isWithin } from '../../base/source/relative-path.js';
+import { someNames } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Machine } from '../../tools/diff/snapshots.js';
 import { affectedEnvironments } from '../../tools/discover/affected-environments.js';
-
-const maxNames = 3;
 
 /** Returns a line for standard error, or nothing. `changed` has absolute paths. */
 export async function noteOtherEnvironments(
@@ -25,9 +24,8 @@ export async function noteOtherEnvironments(
   });
   const names = others
     .filter((other) => affected.has(other))
-    .map((other) => `\`${describeEnvironment(system.cwd, other)}\``);
+    .map((other) => describeEnvironment(system.cwd, other));
   if (names.length === 0) return '';
-  const rest = names.length > maxNames ? ` and ${names.length - maxNames} more` : '';
-  const list = escapeControls(names.slice(0, maxNames).join(', ')) + rest;
+  const list = escapeControls(someNames(names));
   return `inventory-script: the change can also affect ${list}; add --recursive to compare all environments\n`;
 }
