@@ -45,7 +45,7 @@ export interface RoleSources {
 
 const byVersion = 'depending on the version of Ansible';
 
-/** What the roles of a play expose to all its tasks. */
+/** What the roles of a play expose to all its tasks. Only a step can tell the order of the sources with `after`. */
 export function listExposed(project: Project, play: Play): RoleSources {
   const isPrivate = play.folder.config.get(privateRoleVars)?.value;
   const { entries } = linksOf(project, play, undefined);
@@ -59,29 +59,30 @@ export function listExposed(project: Project, play: Play): RoleSources {
     const inSomeVersions = isHidden || isRepeated ? byVersion : undefined;
     const condition = isStatic ? inSomeVersions : `after the task at ${lineOf(use.node)}`;
     const mark = (sources: readonly VarsSource[]): readonly VarsSource[] =>
-      isStatic || isHidden
+      isStatic
         ? onCondition(sources, condition)
         : sources.map((own) => ({
             ...own,
             condition: own.condition ?? condition,
             after: use,
             // Older versions do not take `private_role_vars: false` for `public: true`.
-            isCertainAfter: own.condition === undefined && (isPublic ?? !isIncluded),
+            isCertainAfter: own.condition === undefined && !isHidden && (isPublic ?? !isIncluded),
           }));
     return {
       defaults: mark(defaults),
       vars: isPrivate === true && isPublic !== true ? [] : mark(vars),
     };
   };
-  const exposed = [
+  const loaded = [
     ...entries.map((use) => ({ use, isStatic: true })),
     ...calls.filter(({ isStatic }) => isStatic),
-    ...calls.filter(({ isStatic }) => !isStatic),
   ].map(expose);
-  return {
-    defaults: dropRepeats(exposed.flatMap(({ defaults }) => defaults)),
-    vars: dropRepeats(exposed.flatMap(({ vars }) => vars)),
-  };
+  const added = calls.filter(({ isStatic }) => !isStatic).map(expose);
+  const list = (part: keyof RoleSources): readonly VarsSource[] => [
+    ...dropRepeats(loaded.flatMap((sources) => sources[part])),
+    ...added.flatMap((sources) => sources[part]),
+  ];
+  return { defaults: list('defaults'), vars: list('vars') };
 }
 
 export interface InsideSources extends RoleSources {
@@ -285,11 +286,19 @@ function onCondition(
 
 /** Drops each source that is applied again later, unless that only may happen. */
 export function dropRepeats(sources: readonly VarsSource[]): readonly VarsSource[] {
-  const [certain, possible] = [new Set<VarsSource['from']>(), new Set<VarsSource['from']>()];
+  return dropRepeatsOf(sources, ({ from }) => from);
+}
+
+export function dropRepeatsOf<T extends Pick<VarsSource, 'condition'>>(
+  sources: readonly T[],
+  originOf: (source: T) => unknown,
+): readonly T[] {
+  const [certain, possible] = [new Set<unknown>(), new Set<unknown>()];
   return sources
     .toReversed()
-    .filter(({ from, condition }) => {
-      const later = condition === undefined ? certain : possible;
+    .filter((source) => {
+      const from = originOf(source);
+      const later = source.condition === undefined ? certain : possible;
       const isRepeated = certain.has(from) || later.has(from);
       later.add(from);
       return !isRepeated;

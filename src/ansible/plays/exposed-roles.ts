@@ -1,46 +1,77 @@
-/** Whether a role that is added while a play runs is there for a step. Whichever host adds it exposes it to all. */
+/** When a role is added while a play runs, as a step sees it. Whichever host adds it exposes it to all. */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Project, RoleUse } from '../playbooks/model.js';
 import { linksOf } from '../playbooks/scopes.js';
-import { listOwn, type EarlierStep } from './earlier-steps.js';
+import { listOwn, type EarlierStep, type EarlierSteps } from './earlier-steps.js';
 import { isIncluded, listTurns } from './rounds.js';
-import { listLeading, type Reach, type Run, type Step } from './run.js';
+import { listLeading, type Run, type Step } from './run.js';
 import { hasTemplatedName } from './steps.js';
 import { walkForAll, type StepFilter } from './walk-steps.js';
+
+export interface Exposure {
+  /** That of the task which adds the role. The role that is added last wins. */
+  readonly position: Step['position'];
+  readonly isCertain: boolean;
+}
+
+/** Takes an `include_role` with `public`, or an `import_role` below an include. */
+export type ExposureLister = (call: RoleUse) => readonly Exposure[];
+
+const atAnyTime: Exposure = { position: [Infinity], isCertain: false };
+
+export const listUnknownExposure: ExposureLister = () => [atAnyTime];
 
 const roleCalls: StepFilter = {
   test: (text) => /(?:include|import)_role/.test(text),
   accepts: ({ task }) => task?.action.endsWith('_role') === true,
 };
 
-/** The function takes an `include_role` with `public`, or an `import_role` below an include. */
-export function exposureTest(run: Run, anyHost: Run, step: Step): (call: RoleUse) => Reach {
+export function exposureLister(run: Run, anyHost: Run, step: Step): ExposureLister {
   const { project } = run;
   const [ofHost, ofAnyHost] = [
-    once(() => listOwn(run, step, roleCalls)),
-    once(() => listOwn(anyHost, step, roleCalls)),
+    once(() => indexCalls(run, step)),
+    once(() => indexCalls(anyHost, step)),
   ];
   const hasCertainly = ({ step: call, isCertain }: EarlierStep): boolean =>
     isCertain && !hasTemplatedName(call) && listTurns(run, call).some((turn) => turn.isCertain);
-  const isLaterForAll = (task: Node): boolean => {
+  const listByOthers = (task: Node): readonly Exposure[] => {
     // No host reaches a task of the playbook itself earlier than another.
     const isSameForAll =
       task.source === step.play.node.source ||
       walkForAll(project, step.play, roleCalls) !== undefined;
-    const { steps, unordered, gaps } = isSameForAll ? { ...ofHost(), gaps: [] } : ofAnyHost();
-    return unordered.length + gaps.length === 0 && steps.every((own) => own.step.node !== task);
+    const { byTask, unordered, gaps } = isSameForAll ? { ...ofHost(), gaps: [] } : ofAnyHost();
+    return unordered.length + gaps.length > 0
+      ? [atAnyTime]
+      : (byTask.get(task) ?? []).map((own) => exposureOf(own.step, false));
   };
   return ({ node: task, how }) => {
-    // Ansible loads an import with the included file or role, before the first task of that.
     const around = how === 'import_role' ? listLeading(step).filter(isIncluded) : [];
-    if (around.some(({ path }) => path === task.source.path)) return 'yes';
-    const own = ofHost().steps.filter((each) => each.step.node === task);
-    if (own.length > 0) return own.some(hasCertainly) ? 'yes' : 'may';
-    return !around.some((included) => mayImport(project, included)) && isLaterForAll(task)
-      ? 'no'
-      : 'may';
+    const loaded = around.filter(({ path }) => path === task.source.path);
+    const own = [
+      ...(ofHost().byTask.get(task) ?? []).map((each) => exposureOf(each.step, hasCertainly(each))),
+      ...loaded.map((included) => exposureOf(included, true)),
+    ];
+    if (own.length > 0) return own;
+    const importing = around.filter((included) => mayImport(project, included));
+    return [...importing.map((included) => exposureOf(included, false)), ...listByOthers(task)];
   };
+}
+
+function indexCalls(
+  run: Run,
+  step: Step,
+): EarlierSteps & { readonly byTask: ReadonlyMap<Node, readonly EarlierStep[]> } {
+  const calls = listOwn(run, step, roleCalls);
+  return { ...calls, byTask: groupedBy(calls.steps, (own) => own.step.node) };
+}
+
+/** Ansible loads an import with the included file or role, before the first task of that. */
+function exposureOf(step: Step, isCertain: boolean): Exposure {
+  const adding =
+    step.task?.action === 'include_role' ? step : listLeading(step).findLast(isIncluded)?.parent;
+  return { position: adding?.position ?? [], isCertain };
 }
 
 function mayImport(project: Project, { path, play, use }: Step): boolean {

@@ -18,7 +18,7 @@ import { addLinks, rankGroups, type GroupLinks } from '../vars-files/precedence.
 import { additions, listAddedNames, listAdditions, type FindAdder } from './added-hosts.js';
 import { findCertain } from './certain-value.js';
 import { findEarlierPlays, mayHave } from './earlier-steps.js';
-import { exposureTest } from './exposed-roles.js';
+import { exposureLister, listUnknownExposure } from './exposed-roles.js';
 import type { FolderViews, Joined } from './folder-views.js';
 import { isHandler, mayFollowHandlers } from './handler-files.js';
 import {
@@ -239,7 +239,7 @@ function listSources(
     ...listTaskSources(run, step),
     added: listAdded(context, run, step, name),
     lasting: listLasting(run, step, name),
-    hasRun: exposureTest(run, context.runOf(undefined), step),
+    listExposures: exposureLister(run, context.runOf(undefined), step),
   };
 }
 
@@ -285,7 +285,12 @@ function openScope(context: RunContext, run: HostRun, step: Step, viewpoint: Vie
   );
   const listLayers = (name: string): ScopeLayers => {
     if (viewpoint === 'host') return run.listLayers(step, name);
-    const sources = { ...listInherited(step), added: [], lasting: [], hasRun: (): Reach => 'may' };
+    const sources = {
+      ...listInherited(step),
+      added: [],
+      lasting: [],
+      listExposures: listUnknownExposure,
+    };
     const { below, above } = context.listerOf(name)(step, withoutHost, sources).possible;
     // While it loads a play, Ansible skips the `vars_files` whose names need a host.
     return toScopeLayers(

@@ -6,6 +6,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import { itemsOf, stringsIn } from '../playbooks/fields.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
+import { listUnknownExposure } from './exposed-roles.js';
 import type { PlayHost } from './play-host.js';
 import { playVarsReader, type PlayVars, type StepSources } from './play-vars.js';
 
@@ -51,7 +52,7 @@ export function layerLister(
       [step.added, step.vars, step.lasting, step.params].every(({ length }) => length === 0);
     if (!isPlain || namesFilesByHost(scope.play)) return list(scope, host, step);
     const own = memo(byScope, scope, () =>
-      list(scope, host, step && { ...step, hasRun: () => 'may' }),
+      list(scope, host, step && { ...step, listExposures: listUnknownExposure }),
     );
     return step && hasCondition(own) ? list(scope, host, step) : own;
   };

@@ -9,10 +9,11 @@ import { startOf } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf } from '../playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Play, Project, RoleUse, TaskScope } from '../playbooks/model.js';
+import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { noteWrongKind, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
 import {
   dropRepeats,
+  dropRepeatsOf,
   listExposed,
   listInside,
   type InsideSources,
@@ -22,8 +23,9 @@ import {
 import { mentions } from '../playbooks/word-search.js';
 import { mergesMaps } from '../vars-files/play-settings.js';
 import { createResolver, undecided, type NameScope } from '../playbooks/resolve-name.js';
+import { listUnknownExposure, type ExposureLister } from './exposed-roles.js';
 import { findMagic, isPrompted, type PlayHost } from './play-host.js';
-import type { Reach } from './run.js';
+import { isBefore } from './run.js';
 import type { TaskSources } from './task-vars.js';
 import { resolveVarsFiles } from './vars-file-names.js';
 
@@ -44,8 +46,7 @@ export interface StepSources extends TaskSources {
   readonly added: readonly VarsSource[];
   /** Those of `include_vars`, `set_fact` and `register`. */
   readonly lasting: readonly VarsSource[];
-  /** Whether a role that is added while the play runs is there. */
-  readonly hasRun: (call: RoleUse) => Reach;
+  readonly listExposures: ExposureLister;
 }
 
 const exposedByPlay = new WeakMap<Play, RoleSources>();
@@ -74,12 +75,7 @@ export function playVarsReader(
       const { defaults, vars } = memo(exposedByPlay, play, () => listExposed(project, play));
       return { below: load(defaults), above: load(vars) };
     });
-    const settle = (all: readonly PlayVars[]): readonly PlayVars[] =>
-      all.flatMap((vars) => {
-        const reach = vars.after && step?.hasRun(vars.after);
-        if (reach === 'no') return [];
-        return reach === 'yes' && vars.isCertainAfter === true ? asCertain(vars) : vars;
-      });
+    const listExposures = step?.listExposures ?? listUnknownExposure;
     const inside = memo(insideByUse(parents), use, () => listInside(project, scope));
     const { added = [], vars = [], lasting = [], params = inside.given } = step ?? {};
     const isFact = ({ kind }: VarsSource): boolean => kind !== 'include_vars';
@@ -93,18 +89,41 @@ export function playVarsReader(
       ...loadReplacing(dropRepeats(params)),
     ];
     return {
-      below: addSources(settle(exposed.below), load(dropRepeats(inside.defaults))),
+      below: addSources(
+        orderExposed(exposed.below, listExposures),
+        load(dropRepeats(inside.defaults)),
+      ),
       above: addSources(
         [
           ...load(added),
           ...loadReplacing(ownSources(play)),
           ...load(listVarsFiles(project, play, host)),
-          ...settle(exposed.above),
+          ...orderExposed(exposed.above, listExposures),
         ],
         dropEarlier(inRoles),
       ),
     };
   };
+}
+
+/** The roles that are added while the play runs follow the others, in the order of the run. */
+function orderExposed(
+  all: readonly PlayVars[],
+  listExposures: ExposureLister,
+): readonly PlayVars[] {
+  if (all.every(({ after }) => after === undefined)) return all;
+  const added = all
+    .flatMap((vars) =>
+      (vars.after ? listExposures(vars.after) : []).map(({ position, isCertain }) => ({
+        position,
+        vars: isCertain && vars.isCertainAfter === true ? asCertain(vars) : vars,
+      })),
+    )
+    .sort(
+      (a, b) => Number(isBefore(b.position, a.position)) - Number(isBefore(a.position, b.position)),
+    );
+  const loaded = all.filter(({ after }) => after === undefined);
+  return dropRepeatsOf([...loaded, ...added.map(({ vars }) => vars)], ({ vars }) => vars);
 }
 
 const asCertain = oncePerObject((vars: PlayVars): PlayVars => ({ ...vars, condition: undefined }));

@@ -2,6 +2,7 @@
 import { addedHostRows } from './added-hosts.js';
 import { conditionRows } from './conditions.js';
 import { delegationRows } from './delegation.js';
+import { exposureRows } from './exposures.js';
 import { firstFoundRows } from './first-found.js';
 import { groupRows } from './groups.js';
 import { includeRows } from './includes.js';
@@ -25,6 +26,7 @@ export const typedRows = [
   ...layerRows,
   ...roleRows,
   ...roleLinkRows,
+  ...exposureRows,
   ...spellingRows,
   ...playRows,
   ...conditionRows,

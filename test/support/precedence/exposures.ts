@@ -1,0 +1,79 @@
+/** Of the roles that are added while a play runs, the last one wins. The role `r` has the only reader. */
+import { forBoth, mayFail, mayHold, play, tasks, type Part, type PrecedenceRow } from './row.js';
+
+const include = (name: string, keys = ''): string =>
+  `{include_role: {name: ${name}, public: true}, ${keys}}`;
+const [a, b] = [include('a'), include('b')];
+const [importA, includeFile] = ['{import_role: {name: a}}', '{include_tasks: t.yml}'];
+const reader = '{include_role: {name: r}}';
+
+const inPlay = (title: string, answer: string, keys: string, ...parts: Part[]): PrecedenceRow[] =>
+  forBoth(title, answer, 'a b', tasks('r'), ...parts, play(keys));
+
+export const exposureRows: readonly PrecedenceRow[] = [
+  inPlay(
+    'pre_tasks add a role before roles do',
+    'b/PART',
+    `pre_tasks: [${a}], roles: [c, r]`,
+    tasks('c', b),
+  ),
+  inPlay(
+    'tasks add a role before post_tasks do',
+    'b/PART',
+    `tasks: [${a}], post_tasks: [${b}, ${reader}]`,
+  ),
+  inPlay(
+    'a role that is added again later counts already',
+    'a/PART',
+    `tasks: [${b}, ${a}, ${reader}, ${a}]`,
+  ),
+  inPlay('a role that is added again wins again', 'a/PART', `tasks: [${a}, ${b}, ${a}, ${reader}]`),
+  inPlay(
+    'a role that may be added again keeps its first place',
+    'b/PART or a/PART: b/PART',
+    `tasks: [${a}, ${b}, ${include('a', mayFail)}, ${reader}]`,
+  ),
+  inPlay(
+    'a role that is added for certain settles an earlier doubt',
+    'b/PART',
+    `tasks: [${include('a', mayHold)}], post_tasks: [${b}, ${reader}]`,
+  ),
+  inPlay(
+    'a file that is included again imports its role again',
+    'a/PART',
+    `tasks: [${includeFile}, ${b}, ${includeFile}, ${reader}]`,
+    { 't.yml': `[${importA}]` },
+  ),
+  inPlay(
+    'a file that is included again later only may win',
+    'b/PART or a/PART: b/PART',
+    `tasks: [${includeFile}, ${b}, ${reader}, ${includeFile}]`,
+    { 't.yml': `[${importA}]` },
+  ),
+  inPlay(
+    'an included file imports before it includes',
+    'b/PART',
+    `tasks: [${includeFile}, ${reader}]`,
+    {
+      't.yml': `[${b}, ${importA}]`,
+    },
+  ),
+  inPlay(
+    'an included role imports before it is added',
+    'b/PART',
+    `tasks: [${b}, ${reader}]`,
+    tasks('b', importA),
+  ),
+  inPlay(
+    'an included role includes after it is added',
+    'a/PART',
+    `tasks: [${b}, ${reader}]`,
+    tasks('b', a),
+  ),
+  inPlay(
+    'a role that is added after a loop with unknown items wins',
+    'b/PART',
+    `tasks: [{include_tasks: t.yml, loop: "{{ [hostvars.h.inventory_hostname] }}"}, ${b}, ${reader}]`,
+    { 't.yml': `[${a}]` },
+  ),
+].flat();
