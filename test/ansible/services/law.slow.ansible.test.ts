@@ -131,12 +131,17 @@ function dropRepeatedDependencies({ byHost }: PlayResult): PlayResult['byHost'] 
   );
 }
 
-/** Core 2.14 also loads a dependency once, so its handlers keep that place among those of a flush. */
-function moveReloadsFirst(byHost: PlayResult['byHost']): PlayResult['byHost'] {
+/** Core 2.14 loads a dependency, and a role without `vars`, only once, so its handlers keep that place in a flush. */
+function moveSharedFirst({ services }: Fleet, byHost: PlayResult['byHost']): PlayResult['byHost'] {
+  const plain = services.flatMap(({ roles, hasVars }) => roles.filter((_, at) => !hasVars[at]));
+  const repeated = plain.filter((role, at) => plain.indexOf(role) < at);
+  const isShared = (text: string): boolean =>
+    text.startsWith('reload') || repeated.some((role) => text.endsWith(` ${role} 0`));
   const reorder = (flush: string): string => {
     const texts = flush.split('|');
-    const reloads = texts.filter((text) => text.startsWith('reload'));
-    return [...reloads.toSorted(), ...texts.filter((text) => !reloads.includes(text))].join('|');
+    return [...texts.filter(isShared).toSorted(), ...texts.filter((text) => !isShared(text))].join(
+      '|',
+    );
   };
   const flushes = /(?:reload|restart|handler) [^|]*(?:\|(?:reload|restart|handler) [^|]*)*/g;
   return Object.fromEntries(
@@ -155,9 +160,9 @@ function listRunOnce({ events }: PlayResult): PlayResult['events'] {
 for (const ansible of await ansibleVersions())
   describe(`the roles of services run as in a plain playbook, with ${ansible.label}`, function () {
     this.timeout(300_000);
-    const normalise: typeof moveReloadsFirst = isAtLeast(ansible, 2, 15)
-      ? (byHost) => byHost
-      : moveReloadsFirst;
+    const normalise: typeof moveSharedFirst = isAtLeast(ansible, 2, 15)
+      ? (_, byHost) => byHost
+      : moveSharedFirst;
 
     for (const seed of seeds) {
       const serial = seed % 3 === 2 ? 2 : 0;
@@ -175,8 +180,8 @@ for (const ansible of await ansibleVersions())
           const result = await runPlay(ansible, cwd, [...args, ...tags]);
           const title = `${args.join(' ')}: ${JSON.stringify([project.services, project.hosts])}`;
           expect(result.code, result.output).to.equal(0);
-          expect(normalise(result.byHost), title).to.deep.equal(
-            normalise(dropRepeatedDependencies(plain)),
+          expect(normalise(fleet, result.byHost), title).to.deep.equal(
+            normalise(fleet, dropRepeatedDependencies(plain)),
           );
           expect(listRunOnce(result), title).to.deep.equal(listRunOnce(plain));
         }
