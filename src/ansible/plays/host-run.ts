@@ -14,6 +14,7 @@ import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { listAt, undecided, type NameScope, type Resolver } from '../playbooks/resolve-name.js';
 import { findSetters, runsBefore } from '../playbooks/run-time.js';
 import { contentsOf } from '../playbooks/scopes.js';
+import { mergesMaps } from '../vars-files/play-settings.js';
 import { addLinks, rankGroups, type GroupLinks } from '../vars-files/precedence.js';
 import { additions, listAddedNames, listAdditions, type FindAdder } from './added-hosts.js';
 import { findCertain } from './certain-value.js';
@@ -193,10 +194,11 @@ function describeHost(context: RunContext, run: HostRun, scope: TaskScope): Desc
           const other = findEntry(vars, name)?.value;
           return other !== undefined && !(own?.kind === 'string' && identical(own, other));
         };
+        const isMerged = own?.kind === 'map' && mergesMaps(project.files.all.config());
         const isRivalled =
           listSetByOthers(project, play, name).length > 0 ||
           (joinable !== undefined &&
-            listJoinable(joinable, name).some(
+            listJoinable(joinable, isMerged ? undefined : name).some(
               ({ vars, isUnread }) => isUnread === true || differs(vars),
             ));
         if (isRivalled) return undecided;

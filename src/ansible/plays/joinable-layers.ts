@@ -58,7 +58,15 @@ export function viewJoinable(
       .listLayers()
       .map(({ name }) => name),
   );
-  const links = [...joined.links, ...toJoined(possible, []).links];
+  // The parents of a join without a name give their depth to each group that fits it.
+  const guessed = unnamed.flatMap((join) =>
+    others.flatMap((group) =>
+      join.parents.length > 0 && !join.parents.includes(group) && fits(join, group)
+        ? { ...join, group }
+        : [],
+    ),
+  );
+  const links = [...joined.links, ...toJoined([...possible, ...guessed], []).links];
   const layers = folders
     .see(folder, host, { groups: [...joined.groups, ...others], links })
     .listLayers();

@@ -234,6 +234,8 @@ export interface UncomparedFile {
   readonly hosts: readonly string[];
   /** True for variables that were compared for some of the plays that load them. */
   readonly isPartlyCompared?: boolean;
+  /** True for a removed variables file that a play still names, without an alternative. */
+  readonly isStillNamed?: boolean;
   /** Set if all that is not compared is the order of the keys in these values. */
   readonly reordered?: readonly string[];
 }

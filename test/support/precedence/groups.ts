@@ -4,6 +4,7 @@ import {
   files,
   mayFail,
   mayHold,
+  merging,
   open,
   play,
   playsIn,
@@ -216,6 +217,20 @@ export const groupRows = [
     'g or a: a',
     'a g',
     `{group_by: {key: a, parents: p}, ${mayHold}}`,
+  ),
+  joins(
+    'a group whose name only a run decides wins by the depth that its parent gives it',
+    'g or a_h: a_h',
+    'a_h g',
+    `{group_by: {key: "a_${open}", parents: p}}`,
+  ),
+  merging(
+    row(
+      'a lower group that may be joined may add keys to a map that a task reads',
+      'UNSET or fact: fact',
+      { 'group_vars/g.yml': 'z: {own: 1}', 'group_vars/a.yml': 'z: {more: 1}' },
+      after(`{group_by: {key: a}, ${mayHold}}, ${set('fact', 'when: z.more is defined')}`),
+    ),
   ),
   row(
     'a group that may be joined may change what a task reads, by the depth that its parent gives it',

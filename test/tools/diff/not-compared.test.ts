@@ -18,6 +18,48 @@ describe('the files that diff does not compare, in two folders', () => {
   defineOpenNames(diffFolders);
 });
 
+describe('a removed variables file whose values decided nothing', () => {
+  const ofRole = 'roles/a/vars/f.yml';
+  const importRole = (name: string): string =>
+    `tasks: [include_role: {name: a, vars_from: "${name}"}]`;
+  for (const [keys, file, isListed, newKeys = keys] of [
+    ['vars_files: [vars/f.yml]', 'vars/f.yml', true],
+    ['vars_files: ["vars/{{ own }}.yml"]', 'vars/f.yml', true],
+    ['vars_files: [[vars/absent.yml, vars/f.yml]]', 'vars/f.yml', true],
+    ['vars_files: [[vars/f.yml, vars/g.yml]]', 'vars/f.yml', false],
+    ['vars_files: [vars/f.yml, vars/g.yml]', 'vars/f.yml', false, 'vars_files: [vars/g.yml]'],
+    ['tasks: [include_vars: f.yml]', 'vars/f.yml', true],
+    ['tasks: [{include_vars: "{{ item }}", loop: [f.yml, g.yml]}]', 'vars/f.yml', true],
+    [
+      'tasks: [{include_vars: "{{ item }}", with_first_found: [f.yml, g.yml]}]',
+      'vars/f.yml',
+      false,
+    ],
+    ['tasks: [include_vars: {dir: vars}]', 'vars/f.yml', false],
+    [importRole('f'), ofRole, true],
+    [importRole('{{ own }}'), ofRole, true],
+    ['roles: [a]', 'roles/a/vars/main.yml', false],
+  ] as const)
+    it(`is ${isListed ? '' : 'not '}listed after \`${keys}\` became \`${newKeys}\``, async () => {
+      const write = (own: string): string =>
+        `- {hosts: web, vars: {own: f}, pre_tasks: [set_fact: {x: 2}], ${own}, post_tasks: [debug: {var: x}]}\n`;
+      const paths = ['vars/f.yml', 'vars/g.yml', ofRole, 'roles/a/vars/main.yml'];
+      const files = {
+        ...Object.fromEntries(paths.map((path) => [path, 'x: 1\n'])),
+        'inventory.yaml': inventory,
+        'site.yml': write(keys),
+      };
+      const edit = { [file]: undefined, 'site.yml': write(newKeys) };
+      const { stdout } = await diffFolders(files, edit, ['--all-playbooks']);
+      const line = 'f.yml (removed, but a play may still need it)  reaches 1 host: web1';
+      if (isListed) expect(stdout).to.include(line);
+      else
+        expect(stdout)
+          .to.match(/no differences|^ {2}site\.yml/m)
+          .and.not.include(file);
+    });
+});
+
 describeBothWays('the files that diff does not compare', (diff) => {
   it('have the roles that only settings outside the project lead to', async () => {
     const files = {

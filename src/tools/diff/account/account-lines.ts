@@ -96,8 +96,9 @@ function describeReached(hosts: readonly string[]): string {
   return `${local}${counted(others.length, 'host')}: ${namesText(others, 3)}`;
 }
 
-function remarkOn({ action, reordered, isPartlyCompared }: UncomparedFile): string {
+function remarkOn({ action, reordered, isPartlyCompared, isStillNamed }: UncomparedFile): string {
   if (reordered !== undefined) return ` (the order of keys in ${listSome(reordered)})`;
+  if (isStillNamed) return ' (removed, but a play may still need it)';
   if (isPartlyCompared) return ' (compared only for other plays)';
   return action === 'changed' ? '' : ` (${action})`;
 }

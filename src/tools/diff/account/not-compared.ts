@@ -14,6 +14,7 @@ import type { ChangedFile } from './changed-files.js';
 import { showsAllOfPatterns } from './play-hosts.js';
 import { haveSameMeaning, omitPlayVars, omitRoleParameters } from './same-meaning.js';
 import { findUse, listReachedHosts, sortHosts } from './side-users.js';
+import { listStillNamed } from './still-named.js';
 
 /** What the comparison of plays has covered, on both sides. All paths are real paths. */
 export interface Coverage {
@@ -37,6 +38,7 @@ export function listNotCompared(
   coverage: Coverage = { plays: new Map(), files: new Set(), doubtful: new Set() },
 ): readonly UncomparedFile[] {
   const { system } = sides.new.inventory.files;
+  const stillNamed = once(() => listStillNamed(sides));
   return files
     .flatMap((file): UncomparedFile | [] => {
       const paths = mapBoth(sides, ({ inventory }, key) =>
@@ -53,7 +55,11 @@ export function listNotCompared(
       const [first] = reaches;
       if (first === undefined || (first.kind !== 'content' && haveSameMeaning(sides, file)))
         return [];
-      const isCovered = coverageTest(sides, file, coverage);
+      const isStillNamed =
+        key === 'old' &&
+        first.kind === 'variables' &&
+        stillNamed().has(sides.old.inventory.files.system.realPath(file.old));
+      const isCovered = isStillNamed ? () => false : coverageTest(sides, file, coverage);
       const open = reaches.flatMap((reach) =>
         reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
       );
@@ -67,6 +73,7 @@ export function listNotCompared(
         kind: first.kind,
         role: first.role && displayName(system.cwd, first.role),
         hosts: sortHosts(sides.new, hosts),
+        isStillNamed,
         isPartlyCompared: isPartlyCovered && first.kind === 'variables',
       };
     })
