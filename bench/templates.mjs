@@ -24,12 +24,18 @@ const templates = {
 
 const values = { domain: 'example.org', release: 'stable', port: 8443, data: '/srv', owner: 'ops' };
 
-/** The edited variable, and how many templates of each host read it. */
-const edits = { owner: 0, release: 5, port: 3, data: 2, domain: 15 };
+/** The edited variable, how many templates of each host read it, and the last name that `diff` lists. */
+const edits = [
+  { edited: 'owner', reached: 0, last: 'owner' },
+  { edited: 'release', reached: 5, last: 'mirror5' },
+  { edited: 'port', reached: 3, last: 'url' },
+  { edited: 'data', reached: 2, last: 'logs' },
+  { edited: 'domain', reached: 15, last: 'url' },
+];
 
 /** Sets the exit code if the limit is missed. */
 export function measureTemplates({ work, tool, env }, rounds) {
-  const rows = Object.entries(edits).map(([edited, reached]) => {
+  const rows = edits.map(({ edited, reached, last }) => {
     const commands = [false, true].map((isEvaluated) => {
       const sides = [undefined, edited].map((name) => {
         const folder = join(work, `templates-${edited}-${isEvaluated}-${name ?? 'old'}`);
@@ -38,7 +44,7 @@ export function measureTemplates({ work, tool, env }, rounds) {
         return join(folder, 'inventory.yaml');
       });
       const script = '"$0" diff "$1" "$2"; test $? = 1';
-      const expected = isEvaluated && reached > 0 ? 'through templates' : edited;
+      const expected = ` ${isEvaluated ? last : edited} `;
       return { command: ['sh', '-c', script, tool, ...sides], env, expected };
     });
     const [plain, evaluated] = measureInTurn(commands, rounds).map(({ seconds }) => seconds);
