@@ -90,7 +90,10 @@ export function applyEdit(
   { file, kind, isSaved }: Edit,
 ): EditedProject {
   const { folder, analysis } = project;
-  const names = Object.keys(other);
+  // An editor cannot give text to a link to a folder.
+  const names = Object.keys(other).filter(
+    (name) => kind === 'removed' || typeof other[name] === 'string',
+  );
   const name = names[file % names.length] ?? '';
   const path = join(folder, name);
   const text = {
