@@ -11,7 +11,7 @@ import { hasTemplatedName } from './steps.js';
 import { walkForAll, type StepFilter } from './walk-steps.js';
 
 export interface Exposure {
-  /** That of the task which adds the role. The role that is added last wins. */
+  /** Begins with that of the task which adds the role. The role that is added last wins. */
   readonly position: Step['position'];
   readonly isCertain: boolean;
 }
@@ -44,18 +44,23 @@ export function exposureLister(run: Run, anyHost: Run, step: Step): ExposureList
     const { byTask, unordered, gaps } = isSameForAll ? { ...ofHost(), gaps: [] } : ofAnyHost();
     return unordered.length + gaps.length > 0
       ? [atAnyTime]
-      : (byTask.get(task) ?? []).map((own) => exposureOf(own.step, false));
+      : (byTask.get(task) ?? []).map((own) => exposureOf(own.step, step, false));
   };
   return ({ node: task, how }) => {
     const around = how === 'import_role' ? listLeading(step).filter(isIncluded) : [];
     const loaded = around.filter(({ path }) => path === task.source.path);
     const own = [
-      ...(ofHost().byTask.get(task) ?? []).map((each) => exposureOf(each.step, hasCertainly(each))),
-      ...loaded.map((included) => exposureOf(included, true)),
+      ...(ofHost().byTask.get(task) ?? []).map((each) =>
+        exposureOf(each.step, step, hasCertainly(each)),
+      ),
+      ...loaded.map((included) => exposureOf(included, step, true)),
     ];
     if (own.length > 0) return own;
     const importing = around.filter((included) => mayImport(project, included));
-    return [...importing.map((included) => exposureOf(included, false)), ...listByOthers(task)];
+    return [
+      ...importing.map((included) => exposureOf(included, step, false)),
+      ...listByOthers(task),
+    ];
   };
 }
 
@@ -67,11 +72,17 @@ function indexCalls(
   return { ...calls, byTask: groupedBy(calls.steps, (own) => own.step.node) };
 }
 
-/** Ansible loads an import with the included file or role, before the first task of that. */
-function exposureOf(step: Step, isCertain: boolean): Exposure {
-  const adding =
-    step.task?.action === 'include_role' ? step : listLeading(step).findLast(isIncluded)?.parent;
-  return { position: adding?.position ?? [], isCertain };
+/**
+ * Ansible loads an import with the included file or role, before the first task of that, and adds each role after
+ * those that it imports. A reader inside that include has not met all of its imports, so they share one position.
+ */
+function exposureOf(step: Step, reader: Step, isCertain: boolean): Exposure {
+  const isInclude = step.task?.action === 'include_role';
+  const adding = isInclude ? step : listLeading(step).findLast(isIncluded)?.parent;
+  const start = adding?.position ?? [];
+  const isInside = start.every((index, at) => index === reader.position[at]);
+  const rank = isInside && !isInclude ? [] : [...step.position, Infinity];
+  return { position: [...start, -1, ...rank], isCertain };
 }
 
 function mayImport(project: Project, { path, play, use }: Step): boolean {

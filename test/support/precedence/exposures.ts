@@ -5,6 +5,7 @@ const include = (name: string, keys = ''): string =>
   `{include_role: {name: ${name}, public: true}, ${keys}}`;
 const [a, b] = [include('a'), include('b')];
 const [importA, includeFile] = ['{import_role: {name: a}}', '{include_tasks: t.yml}'];
+const importC = '{import_role: {name: c}}';
 const reader = '{include_role: {name: r}}';
 
 const inPlay = (title: string, answer: string, keys: string, ...parts: Part[]): PrecedenceRow[] =>
@@ -63,6 +64,22 @@ export const exposureRows: readonly PrecedenceRow[] = [
     'b/PART',
     `tasks: [${b}, ${reader}]`,
     tasks('b', importA),
+  ),
+  inPlay(
+    'an included role imports before it is added, although another role imports the same',
+    'b/PART',
+    `tasks: [${include('d', 'when: false')}], post_tasks: [${b}, ${reader}]`,
+    tasks('b', importC),
+    tasks('c', importA),
+    tasks('d', importC),
+  ),
+  inPlay(
+    'the imports of an included role keep their order, although another role shares one',
+    'b/PART',
+    `tasks: [${include('d', 'when: false')}], post_tasks: [${include('e')}, ${reader}]`,
+    tasks('c', importA),
+    tasks('d', importC),
+    tasks('e', `${importC}, {import_role: {name: b}}`),
   ),
   inPlay(
     'an included role includes after it is added',
