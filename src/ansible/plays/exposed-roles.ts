@@ -2,7 +2,7 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { Project, RoleUse } from '../playbooks/model.js';
+import type { Play, Project, RoleUse } from '../playbooks/model.js';
 import { linksOf } from '../playbooks/scopes.js';
 import { listOwn, type EarlierStep, type EarlierSteps } from './earlier-steps.js';
 import { isIncluded, listTurns } from './rounds.js';
@@ -30,9 +30,10 @@ const roleCalls: StepFilter = {
 
 export function exposureLister(run: Run, anyHost: Run, step: Step): ExposureLister {
   const { project } = run;
-  const [ofHost, ofAnyHost] = [
+  const [ofHost, ofAnyHost, ofPlay] = [
     once(() => indexCalls(run, step)),
     once(() => indexCalls(anyHost, step)),
+    once(() => indexCalls(run, step.play)),
   ];
   const hasCertainly = ({ step: call, isCertain }: EarlierStep): boolean =>
     isCertain && !hasTemplatedName(call) && listTurns(run, call).some((turn) => turn.isCertain);
@@ -44,21 +45,26 @@ export function exposureLister(run: Run, anyHost: Run, step: Step): ExposureList
     const { byTask, unordered, gaps } = isSameForAll ? { ...ofHost(), gaps: [] } : ofAnyHost();
     return unordered.length + gaps.length > 0
       ? [atAnyTime]
-      : (byTask.get(task) ?? []).map((own) => exposureOf(own.step, step, false));
+      : (byTask.get(task) ?? []).map((own) => exposureOf(own.step, false));
+  };
+  // An include around the step has also loaded the imports that come later.
+  const listLoaded = (task: Node, included: Step, isCertain: boolean): readonly Exposure[] => {
+    const imports = (ofPlay().byTask.get(task) ?? [])
+      .map((own) => own.step)
+      .filter((own) => findAdding(own)?.position.join() === included.parent?.position.join());
+    return (imports.length > 0 ? imports : [included]).map((own) => exposureOf(own, isCertain));
   };
   return ({ node: task, how }) => {
     const around = how === 'import_role' ? listLeading(step).filter(isIncluded) : [];
     const loaded = around.filter(({ path }) => path === task.source.path);
     const own = [
-      ...(ofHost().byTask.get(task) ?? []).map((each) =>
-        exposureOf(each.step, step, hasCertainly(each)),
-      ),
-      ...loaded.map((included) => exposureOf(included, step, true)),
+      ...(ofHost().byTask.get(task) ?? []).map((each) => exposureOf(each.step, hasCertainly(each))),
+      ...loaded.flatMap((included) => listLoaded(task, included, true)),
     ];
     if (own.length > 0) return own;
     const importing = around.filter((included) => mayImport(project, included));
     return [
-      ...importing.map((included) => exposureOf(included, step, false)),
+      ...importing.flatMap((included) => listLoaded(task, included, false)),
       ...listByOthers(task),
     ];
   };
@@ -66,23 +72,23 @@ export function exposureLister(run: Run, anyHost: Run, step: Step): ExposureList
 
 function indexCalls(
   run: Run,
-  step: Step,
+  part: Step | Play,
 ): EarlierSteps & { readonly byTask: ReadonlyMap<Node, readonly EarlierStep[]> } {
-  const calls = listOwn(run, step, roleCalls);
+  const calls = listOwn(run, part, roleCalls);
   return { ...calls, byTask: groupedBy(calls.steps, (own) => own.step.node) };
 }
 
-/**
- * Ansible loads an import with the included file or role, before the first task of that, and adds each role after
- * those that it imports. A reader inside that include has not met all of its imports, so they share one position.
- */
-function exposureOf(step: Step, reader: Step, isCertain: boolean): Exposure {
-  const isInclude = step.task?.action === 'include_role';
-  const adding = isInclude ? step : listLeading(step).findLast(isIncluded)?.parent;
-  const start = adding?.position ?? [];
-  const isInside = start.every((index, at) => index === reader.position[at]);
-  const rank = isInside && !isInclude ? [] : [...step.position, Infinity];
-  return { position: [...start, -1, ...rank], isCertain };
+/** Ansible loads an import with the included file or role, before the first task of that. */
+function findAdding(step: Step): Step | undefined {
+  return step.task?.action === 'include_role'
+    ? step
+    : listLeading(step).findLast(isIncluded)?.parent;
+}
+
+/** Of the roles that one task adds, each follows those that it imports. */
+function exposureOf(step: Step, isCertain: boolean): Exposure {
+  const start = findAdding(step)?.position ?? [];
+  return { position: [...start, -1, ...step.position, Infinity], isCertain };
 }
 
 function mayImport(project: Project, { path, play, use }: Step): boolean {

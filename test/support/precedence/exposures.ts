@@ -5,7 +5,7 @@ const include = (name: string, keys = ''): string =>
   `{include_role: {name: ${name}, public: true}, ${keys}}`;
 const [a, b] = [include('a'), include('b')];
 const [importA, includeFile] = ['{import_role: {name: a}}', '{include_tasks: t.yml}'];
-const importC = '{import_role: {name: c}}';
+const [importB, importC] = ['{import_role: {name: b}}', '{import_role: {name: c}}'];
 const reader = '{include_role: {name: r}}';
 
 const inPlay = (title: string, answer: string, keys: string, ...parts: Part[]): PrecedenceRow[] =>
@@ -79,7 +79,34 @@ export const exposureRows: readonly PrecedenceRow[] = [
     `tasks: [${include('d', 'when: false')}], post_tasks: [${include('e')}, ${reader}]`,
     tasks('c', importA),
     tasks('d', importC),
-    tasks('e', `${importC}, {import_role: {name: b}}`),
+    tasks('e', `${importC}, ${importB}`),
+  ),
+  ...Object.entries({
+    'after them': ['b/PART', `${importC}, ${importB}, ${reader}`],
+    'after them, in the other order': ['a/PART', `${importB}, ${importC}, ${reader}`],
+    'after a skipped one': [
+      'a/PART',
+      `{import_role: {name: b}, when: false}, ${importC}, ${reader}`,
+    ],
+    'after a skipped one that follows': [
+      'b/PART',
+      `${importC}, {import_role: {name: b}, when: false}, ${reader}`,
+    ],
+    'before a skipped one': [
+      'b/PART',
+      `${importC}, ${reader}, {import_role: {name: b}, when: false}`,
+    ],
+    'before them': ['b/PART', `${reader}, ${importA}, ${importB}`],
+    'between them': ['b/PART', `${importC}, ${reader}, ${importB}`],
+  }).flatMap(([place, [answer = '', list = '']]) =>
+    inPlay(
+      `the imports of an included file keep their order for a task ${place}`,
+      answer,
+      `tasks: [${include('d', 'when: false')}], post_tasks: [${includeFile}]`,
+      tasks('c', importA),
+      tasks('d', importC),
+      { 't.yml': `[${list}]` },
+    ),
   ),
   inPlay(
     'an included role includes after it is added',
