@@ -18,7 +18,7 @@ jobs:
     container:
       image: node:24-bookworm
       options: --init --privileged
-    timeout-minutes: 180
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v5
         with:
