@@ -13,7 +13,7 @@ from ansible.plugins import loader
 
 
 def load_builtin_plugins():
-    """Each project would spend half of its time on this. Loading the vars plugins early would switch them off."""
+    """Otherwise each project would do this again. Loading the vars plugins early would switch them off."""
     if hasattr(loader, "init_plugin_loader"):
         loader.init_plugin_loader()
     for kind in ("become", "callback", "connection", "inventory", "shell"):

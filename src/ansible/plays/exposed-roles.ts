@@ -85,7 +85,10 @@ function findAdding(step: Step): Step | undefined {
     : listLeading(step).findLast(isIncluded)?.parent;
 }
 
-/** Of the roles that one task adds, each follows those that it imports. */
+/**
+ * The roles that one task adds come before the steps below that task, hence `-1`. Each of them follows the roles
+ * that it imports, hence `Infinity`.
+ */
 function exposureOf(step: Step, isCertain: boolean): Exposure {
   const start = findAdding(step)?.position ?? [];
   return { position: [...start, -1, ...step.position, Infinity], isCertain };
