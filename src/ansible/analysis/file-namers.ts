@@ -23,6 +23,8 @@ import { varsKinds } from '../vars-files/vars-folder.js';
 /** Where the relative names in a file start. */
 export interface Origins {
   readonly role: string | undefined;
+  /** The roles that depend on that role or call it, also through others. */
+  readonly outerRoles: readonly string[];
   /** The folders of playbooks and inventories. */
   readonly folders: readonly string[];
 }
@@ -181,8 +183,19 @@ function compile(name: Written, root: string, origins: Origins): readonly PathTe
     const [fits, depth] = [fitting(pattern), pattern.split(sep).length];
     return (place) => fits(place) && (!staysFlat || place.split(sep).length === depth);
   });
-  return [...inSubfolders, ...beside];
+  const inOuterRoles = origins.outerRoles.map((role) => inOuterRole(name, root, role));
+  return [...inSubfolders, ...beside, ...inOuterRoles];
 }
+
+/** Folders such as `templates` are left out: they count for the plays of their own role, which are fewer. */
+function inOuterRole(name: Written, root: string, role: string): PathTest {
+  const tests = compile(name, root, { role, outerRoles: [], folders: [] });
+  const isInPart = (place: string): boolean =>
+    partOfRole.test(relativePath(role, place).split('/')[0] ?? '');
+  return (place) => tests.some((fits) => fits(place)) && !isInPart(place);
+}
+
+const partOfRole = /^(?:files|templates|vars|defaults|tasks|handlers)$/;
 
 /** The project may be at another place where it runs. */
 function endsAlike(path: string, root: string, place: string): boolean {
@@ -195,7 +208,7 @@ function endsAlike(path: string, root: string, place: string): boolean {
 function belowAnyFolder(path: string): PathTest {
   const [, first = '', second = ''] = path.replaceAll('../', '').split('/');
   const fits = fitting(path.replaceAll('../', '').replaceAll('/', sep));
-  if (/^(?:files|templates|vars|defaults|tasks|handlers)$/.test(second)) return fits;
+  if (partOfRole.test(second)) return fits;
   return (place) =>
     fits(place.replace(`${sep}roles${sep}${first}`, `${sep}roles${sep}${wildcard}`));
 }

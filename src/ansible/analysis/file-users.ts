@@ -17,6 +17,7 @@ import {
 } from './file-namers.js';
 import { listLinkedPaths } from './linked-paths.js';
 import { findDirectUse, listLoadedPaths, type FileUse, type FileUser } from './loaded-places.js';
+import { listOuterRoles } from './outer-roles.js';
 import { listRoleCallers } from './role-callers.js';
 
 export type { FileUse, FileUser };
@@ -120,6 +121,7 @@ function openOrigins(
     const isOfPlays = folders.length > 0 && folders.length === users.length;
     return {
       role,
+      outerRoles: role === undefined ? [] : listOuterRoles(project, role),
       folders: isOfPlays ? [...new Set([...folders, ...inventoryFolders])] : everywhere(),
     };
   };

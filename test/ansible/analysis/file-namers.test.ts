@@ -94,6 +94,32 @@ const rows: readonly Row[] = [
     },
   ],
   [
+    'a name that a role finds in the roles above it',
+    {
+      ...site('roles: [app]', 'roles: [other]'),
+      'roles/app/meta/main.yml': 'dependencies: [middle]\n',
+      'roles/middle/tasks/main.yml': '- include_role: {name: base}\n',
+      'roles/base/tasks/main.yml':
+        '- template: {src: extra/a.j2, dest: /a}\n- template: {src: ../more/b.j2, dest: /b}\n',
+      'roles/other/tasks/main.yml': '- ping:\n',
+    },
+    {
+      'roles/app/extra/a.j2': 'content: a',
+      'roles/app/more/b.j2': 'content: a',
+      'roles/middle/extra/a.j2': 'content: a',
+      'roles/other/extra/a.j2': '',
+    },
+  ],
+  [
+    'a template of a role whose dependency another play uses too',
+    {
+      ...site('roles: [app]', 'roles: [base]'),
+      'roles/app/meta/main.yml': 'dependencies: [base]\n',
+      'roles/base/tasks/main.yml': '- template: {src: a.j2, dest: /a}\n',
+    },
+    { 'roles/app/templates/a.j2': 'content of app: a' },
+  ],
+  [
     'a name beside a role and its tasks',
     inRole('copy: {src: one.conf, dest: /a}'),
     {
