@@ -49,9 +49,10 @@ export function exposureLister(run: Run, anyHost: Run, step: Step): ExposureList
   };
   // An include around the step has also loaded the imports that come later.
   const listLoaded = (task: Node, included: Step, isCertain: boolean): readonly Exposure[] => {
+    const start = included.parent?.position.join();
     const imports = (ofPlay().byTask.get(task) ?? [])
       .map((own) => own.step)
-      .filter((own) => findAdding(own)?.position.join() === included.parent?.position.join());
+      .filter((own) => findAdding(own)?.position.join() === start);
     return (imports.length > 0 ? imports : [included]).map((own) => exposureOf(own, isCertain));
   };
   return ({ node: task, how }) => {
