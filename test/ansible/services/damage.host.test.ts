@@ -31,6 +31,19 @@ for (const ansible of await exampleVersions()) {
       await shell('systemctl is-active ssh; test ! -e /var/lib/inventory-script/previous');
     });
 
+    it('gets that unit back while it waits for a restart, with no starts left', async () => {
+      const dropIn = '/run/systemd/system/ssh.service.d';
+      const limits = String.raw`[Unit]\nStartLimitBurst=1\nStartLimitIntervalSec=1h\n[Service]\nRestartSec=1h\n`;
+      const reload = 'systemctl daemon-reload; systemctl reset-failed ssh';
+      await shell(`mkdir -p ${dropIn}; printf '${limits}' > ${dropIn}/limits.conf; ${reload}`);
+      const { output } = await apply(2, 'sshd');
+      await shell(`rm -r ${dropIn}; ${reload}`);
+      expect(/The previous files are back.*/.exec(output)?.[0]).to.include(
+        'and running with them again: ssh.service',
+      );
+      await shell('systemctl is-active ssh');
+    });
+
     it('keeps the package of a present service that a new one would displace', async () => {
       expect((await apply(2, 'old-clock,new-clock')).output).to.include(
         'cannot install new-clock: that would remove old-clock, which the service old-clock declares',

@@ -114,6 +114,7 @@ def perform(run: Run, service: Service, process: Process, verb: str, reason: str
 
 
 def change_state(run: Run, service: Service, process: Process, verb: str) -> UnitState:
+    lift_start_limit(run, service, process.unit)
     before = run.host.units[process.unit]
     try:
         control_unit(run, process, verb)
@@ -122,6 +123,19 @@ def change_state(run: Run, service: Service, process: Process, verb: str) -> Uni
     except ServiceError as error:
         raise UnitError(run, process, str(error)) from None
     return run.host.units[process.unit]
+
+
+def lift_start_limit(run: Run, service: Service, unit: str) -> None:
+    """After repeated failures, systemd refuses to start a unit for a while.
+
+    A unit that is between two automatic restarts can have used up its starts too.
+    """
+    state = run.host.units[unit]
+    if state.is_up or state.active_state == "inactive":
+        return
+    run.modules.attempt("ansible.legacy.command", {"argv": ["systemctl", "reset-failed", unit]})
+    # That also resets the count of restarts, by which `check_state` notices a crash.
+    run.inspect([service])
 
 
 def set_enabled(run: Run, service: Service, process: Process) -> None:
@@ -188,9 +202,6 @@ def choose_action(run: Run, service: Service, process: Process) -> tuple[str, st
 def control_unit(run: Run, process: Process, verb: str) -> None:
     """The time is measured on the host, around systemctl alone."""
     unit = process.unit
-    if run.host.units[unit].active_state == "failed":
-        # After repeated failures, systemd refuses to start a unit for a while.
-        run.modules.attempt("ansible.legacy.command", {"argv": ["systemctl", "reset-failed", unit]})
     argv = ["timeout", f"{count_seconds(process.timeout):.9f}", "systemctl", verb, unit]
     result = run.modules.attempt("ansible.legacy.command", {"argv": argv})
     if result.get("rc") == EXIT_TIMED_OUT:
