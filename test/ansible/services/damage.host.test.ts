@@ -17,14 +17,15 @@ for (const ansible of await exampleVersions()) {
         'keep /etc/default/ssh, which belongs to openssh-server',
         'remove /etc/ssh/banner',
       ]);
-      expect(output).to.include('[WARNING]: sshd, config.main: /etc/ssh/sshd_config stays');
+      expect(output, output).to.include('[WARNING]: sshd, config.main: /etc/ssh/sshd_config stays');
       await shell('test -s /etc/ssh/sshd_config; test -s /etc/default/ssh');
     });
 
     it('gets a deleted file back if its shared unit fails without it', async () => {
       const before = await shell('cat /etc/ssh/sshd_config');
       change('sshd_config, template: {inline: ""}', 'sshd_config, state: absent');
-      expect((await apply(2, 'sshd')).output)
+      const { output } = await apply(2, 'sshd');
+      expect(output, output)
         .to.include('cannot restart ssh.service')
         .and.to.include('The previous files are back, and running with them again: ssh.service');
       expect(await shell('cat /etc/ssh/sshd_config')).to.equal(before);
@@ -38,14 +39,15 @@ for (const ansible of await exampleVersions()) {
       await shell(`mkdir -p ${dropIn}; printf '${limits}' > ${dropIn}/limits.conf; ${reload}`);
       const { output } = await apply(2, 'sshd');
       await shell(`rm -r ${dropIn}; ${reload}`);
-      expect(/The previous files are back.*/.exec(output)?.[0]).to.include(
-        'and running with them again: ssh.service',
+      expect(output, output).to.include(
+        'The previous files are back, and running with them again: ssh.service',
       );
       await shell('systemctl is-active ssh');
     });
 
     it('keeps the package of a present service that a new one would displace', async () => {
-      expect((await apply(2, 'old-clock,new-clock')).output).to.include(
+      const { output } = await apply(2, 'old-clock,new-clock');
+      expect(output, output).to.include(
         'cannot install new-clock: that would remove old-clock, which the service old-clock declares',
       );
       change('      old-clock: {}\n', '');
@@ -58,7 +60,8 @@ for (const ansible of await exampleVersions()) {
     it('ends a rollout if a daemon dies soon after its start, and restarts it in the next', async () => {
       const rollout = [...only('worker'), '-e', 'services_serial=1'];
       await shell('touch /run/fragile');
-      expect((await deploy(2, rollout)).output)
+      const { output } = await deploy(2, rollout);
+      expect(output, output)
         .to.include('worker.service failed after its start, within the 10 s of `services_settle`')
         .and.to.not.include('changed: [second]');
       await shell('rm /run/fragile');
