@@ -32,7 +32,8 @@ jobs:
           micromamba create --yes --prefix /opt/python --override-channels --channel conda-forge python=3.13 pip
           ln -s /opt/python/bin/python3.13 /usr/local/bin/
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: apt-get update
+      - name: Install the shells for the tests of completion
+        run: apt-get update && apt-get install --yes --no-install-recommends zsh fish
       - run: npm ci
       - run: npm run test:release
 
