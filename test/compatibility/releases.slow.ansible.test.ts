@@ -37,6 +37,7 @@ const digests = {
   '2c15739f': '70f9aa0ffd8e9c3f3a5d8dd45b08551f',
   '194a1258': '1fc497693049ddfbcc615eededa8b752',
   '636b1fe3': '3d3909aaee5aa0b641ed1c0d02f7af08',
+  '42e0bf04': '51b5144b887c7bc0a7b4704938180d01',
 };
 
 /**
