@@ -94,7 +94,11 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:util': ['cli/arguments/quick-parse.ts', 'base/diagnostics', 'cli/terminal/painter.ts'],
   'node:v8': ['lsp/project/lint-thread.ts'],
   'node:os': ['tools/cache', 'base/platform/machine.ts'],
-  'node:child_process': ['base/platform/system.ts', 'base/platform/machine-secrets.ts'],
+  'node:child_process': [
+    'base/platform/system.ts',
+    'base/platform/machine-secrets.ts',
+    'base/platform/run-now.ts',
+  ],
 };
 
 /** May be imported anywhere: pure functions. */

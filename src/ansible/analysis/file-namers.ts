@@ -48,7 +48,7 @@ interface Written extends FileName {
 }
 
 /** Whether a file is one in which names are searched. */
-export function mayNameFiles(path: string): boolean {
+function mayNameFiles(path: string): boolean {
   return /\.(?:ya?ml|j2|jinja2?)$|[/\\](?:templates|group_vars|host_vars)[/\\]/.test(path);
 }
 

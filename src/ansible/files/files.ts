@@ -52,8 +52,6 @@ export interface Files {
   change(path: string, text?: string): Files;
   /** Without unsaved texts. This is what another program, such as Ansible, reads. */
   saved(): Files;
-  /** Tries again what could not be read. For a revision that has fetched more of its files. */
-  retry(): Files;
   /** As Ansible sees them if it is started with this `ansible.cfg`. */
   withConfig(path: string): Files;
   /** The files of a revision, which share the syntax trees of equal files with these. */
@@ -137,21 +135,11 @@ function present(state: State): Files {
       ) as T,
     change: (path, text) => present(applyChange(state, saved, path, text)),
     saved: once(() => (unsaved.size === 0 ? files : present({ ...state, unsaved: new Map() }))),
-    retry: () => present(forgetFailures(state)),
     withConfig: (path) => files.keep(present, path, () => present(nameConfig(state, path))),
     atRevision: (tree) =>
       present({ ...start(tree.system, texts), revision: { tree, machine: files.machine } }),
   };
   return files;
-}
-
-function forgetFailures(state: State): State {
-  return {
-    ...state,
-    folders: openFolders(state.disk),
-    contents: new Map([...state.contents].filter(([, content]) => content.ok)),
-    bytes: new Map([...state.bytes].filter(([, read]) => 'bytes' in read)),
-  };
 }
 
 function nameConfig(state: State, path: string): State {
@@ -164,7 +152,6 @@ function nameConfig(state: State, path: string): State {
     revision: revision && {
       machine: configure(revision.machine),
       tree: {
-        ...revision.tree,
         system: configure(revision.tree.system),
         withUntracked: configure(revision.tree.withUntracked),
       },
@@ -172,10 +159,9 @@ function nameConfig(state: State, path: string): State {
   };
 }
 
-/** A revision may still fetch a file that it could not read. */
-function readKeepingYaml({ disk, revision, bytes }: State, path: string): FileRead {
+function readKeepingYaml({ disk, bytes }: State, path: string): FileRead {
   const read = bytes.get(path) ?? disk.readFile(path);
-  if (/\.ya?ml$/.test(path) && (revision === undefined || 'bytes' in read)) bytes.set(path, read);
+  if (/\.ya?ml$/.test(path)) bytes.set(path, read);
   return read;
 }
 
@@ -185,7 +171,7 @@ const decodeOnce = /* @__PURE__ */ oncePerObject((bytes: Uint8Array) => decodeTe
 const tooLarge = fail<NotRead>({ failure: 'too-large', detail: 'it is too large' });
 
 function readSaved(
-  { disk, revision, folders, contents, bytes }: State,
+  { disk, folders, contents, bytes }: State,
   path: string,
   maxBytes: number,
   toSource: (path: string, text: string) => Source,
@@ -195,7 +181,6 @@ function readSaved(
     return text.length > maxBytes ? tooLarge : memo(contents, path, () => ok(toSource(path, text)));
   const read = bytes.get(path) ?? disk.readFile(path);
   if ('bytes' in read && read.bytes.length > maxBytes) return tooLarge;
-  if (revision !== undefined && !('bytes' in read)) return fail(read);
   return memo(contents, path, () => {
     if (!('bytes' in read)) return fail(read);
     const decoded = decodeOnce(read.bytes);

@@ -51,7 +51,7 @@ export function readDefaults({ files }: Project, role: Role): readonly Entry[] {
 const binary =
   /\.(?:png|jpe?g|gif|ico|svg|pdf|gz|xz|bz2|zip|tgz|tar|rpm|deb|iso|img|jar|so|pyc|woff2?|ttf)$/i;
 
-export function mayHaveText(path: string): boolean {
+function mayHaveText(path: string): boolean {
   return !binary.test(path);
 }
 

@@ -40,7 +40,6 @@ import { checkSettings } from '../vars-files/check-settings.js';
 import { findAnsible } from '../ask/start-driver.js';
 import { checkLimits } from '../ask/check-limits.js';
 import type { Files } from '../files/files.js';
-import { readFetching } from '../files/revision-files.js';
 import { Positions } from './positions.js';
 import { findUnreadSources } from './unread-sources.js';
 
@@ -91,17 +90,14 @@ export async function askAnsible(
   const setup = { files, request, play };
   const refused = sources.length === 0 ? undefined : checkSettings(machine, config);
   if (refused !== undefined) return refuse(setup, [refused]);
-  const unreadSources = await readFetching(revision, files, ({ system }) =>
-    findUnreadSources(system, sources, request),
-  );
+  const unreadSources = findUnreadSources(files.system, sources, request);
   if (unreadSources.length === new Set(sources).size)
     return { value: { ...answerNothing(setup), unreadSources }, diagnostics: [] };
   const answer = await withAnsible(
     machine,
     async (session) => {
       const prefix = revision ? join(session.folder, 'revision') : '';
-      const failure =
-        revision && (await copyRevision(machine, revision, { ...request, play, prefix }));
+      const failure = revision && copyRevision(machine, revision, { ...request, play, prefix });
       return failure
         ? refuse(setup, [temporaryFileFault(failure)])
         : await ask(setup, session, prefix);

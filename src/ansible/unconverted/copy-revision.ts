@@ -15,23 +15,20 @@ interface CopyRequest {
 }
 
 /** Scripts and plugins may read the files beside them, so these are copied too if they may run. */
-export async function copyRevision(
+export function copyRevision(
   system: System,
   tree: RevisionTree,
   { sources, runsSources, play, prefix }: CopyRequest,
-): Promise<WriteFailure | undefined> {
+): WriteFailure | undefined {
   const files = tree.system;
   const parents = listParentFolders(play);
   const roots = runsSources
     ? parents
     : parents.flatMap((folder) => [join(folder, 'group_vars'), join(folder, 'host_vars')]);
-  let contents: ReadonlyMap<string, ReturnType<typeof readBytes>>;
-  do {
-    const paths = [...sources.filter((source) => isAbsolute(source)), ...roots].flatMap((root) =>
-      listBelow(files, root, []),
-    );
-    contents = new Map(paths.map((path) => [path, readBytes(files, path)]));
-  } while (await tree.fetchMissing());
+  const paths = [...sources.filter((source) => isAbsolute(source)), ...roots].flatMap((root) =>
+    listBelow(files, root, []),
+  );
+  const contents = new Map(paths.map((path) => [path, readBytes(files, path)]));
   for (const folder of new Set([
     ...parents,
     ...[...contents.keys()].map((path) => dirname(path)),

@@ -5,15 +5,13 @@
 import { fail, ok, type Result } from '../data/result.js';
 import type { RunOptions, System } from '../platform/system.js';
 
-export type GitOptions = Pick<RunOptions, 'input' | 'asBytes'>;
+export type GitOptions = Pick<RunOptions, 'input'>;
 
 export interface GitOutput {
   readonly stdout: string;
-  /** Standard output with `asBytes`. */
-  readonly output?: Uint8Array | undefined;
 }
 
-export interface FailedRun extends Pick<GitOutput, 'output'> {
+export interface FailedRun {
   /** Undefined if Git could not be started. */
   readonly exitCode: number | undefined;
   /** Git's standard error, or why it could not be started. */
@@ -58,6 +56,17 @@ export async function runGit(
   const env = { ...system.env, ...variables };
   const run = await system.run('git', [...settings, ...args], { cwd: folder, env, ...options });
   if (!('exitCode' in run)) return fail({ exitCode: undefined, detail: run.detail });
-  const { exitCode, stderr, output } = run;
-  return exitCode === 0 ? ok(run) : fail({ exitCode, detail: stderr, output });
+  const { exitCode, stderr } = run;
+  return exitCode === 0 ? ok(run) : fail({ exitCode, detail: stderr });
+}
+
+/** Blocks until Git ends, and returns what it printed. That is nothing, or only a part, if it fails. */
+export function runGitNow(
+  system: System,
+  folder: string,
+  args: readonly string[],
+  input?: string,
+): Uint8Array {
+  const options = { cwd: folder, env: { ...system.env, ...variables }, input };
+  return system.machine().runNow?.('git', [...settings, ...args], options) ?? new Uint8Array();
 }

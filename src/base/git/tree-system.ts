@@ -1,56 +1,19 @@
 /**
- * Exposes the files of a commit as a `System`. Links are followed inside the repository; paths
- * outside it are passed to the base system. Reading a file that is not loaded yet fails, and queues
- * it for the next fetch.
+ * Exposes the files of a commit as a `System`. Links are followed inside the repository, as are
+ * submodules that are checked out. Paths outside the repository are passed to the base system.
  */
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { decodeLeniently } from '../source/decode.js';
 import { relativePath } from '../source/relative-path.js';
+import { overlay, type FileRead, type System, type Unreadable } from '../platform/system.js';
 import {
-  maxFileBytes,
-  overlay,
-  type FileRead,
-  type System,
-  type Unreadable,
-} from '../platform/system.js';
-import type { Repository } from './repository.js';
-
-/** A file, a link, or the location of a submodule. */
-export interface TreeEntry {
-  readonly mode: string;
-  readonly id: string;
-  readonly repository: Repository;
-}
-
-/** The parts of a commit that have been read so far. */
-export interface Tree {
-  readonly base: System;
-  readonly root: string;
-  /** Keyed by path relative to the root, like `folders`, which holds the names in each folder. */
-  readonly entries: Map<string, TreeEntry>;
-  readonly folders: Map<string, Set<string>>;
-  readonly contents: Map<string, Uint8Array | 'missing'>;
-  /**
-   * The blob IDs that were requested but are not loaded yet. `modules` does the same for submodule
-   * paths.
-   */
-  readonly pendingBlobs: Map<string, Repository>;
-  readonly modules: Set<string>;
-  readonly failedModules: Map<string, string>;
-}
-
-export function isLink({ mode }: TreeEntry): boolean {
-  return mode === '120000';
-}
-
-export function isModule({ mode }: TreeEntry): boolean {
-  return mode === '160000';
-}
-
-/** Queues the content of an entry for the next fetch. */
-export function requestContent(tree: Tree, { id, repository }: TreeEntry): void {
-  if (!tree.contents.has(id)) tree.pendingBlobs.set(id, repository);
-}
+  isLink,
+  isModule,
+  openModule,
+  readContent,
+  type Tree,
+  type TreeEntry,
+} from './commit-files.js';
 
 /** What exists at a path, with links followed inside the repository. */
 type Location =
@@ -92,8 +55,8 @@ function follow(tree: Tree, path: string): Location | string {
     const prefix = end < 0 ? path : path.slice(0, end);
     const entry = tree.entries.get(prefix);
     if (entry !== undefined && isLink(entry)) {
-      const target = tree.contents.get(entry.id);
-      if (target === undefined || target === 'missing') return { kind: 'missing' };
+      const target = readContent(tree, entry);
+      if ('failure' in target) return { kind: 'missing' };
       return resolve(
         tree.root,
         dirname(prefix),
@@ -101,10 +64,10 @@ function follow(tree: Tree, path: string): Location | string {
         end < 0 ? '.' : path.slice(end + 1),
       );
     }
-    if (entry !== undefined && isModule(entry)) {
-      tree.modules.add(prefix);
-      return { kind: 'module', path: prefix };
-    }
+    if (entry !== undefined && isModule(entry))
+      return openModule(tree, prefix, entry)
+        ? follow(tree, path)
+        : { kind: 'module', path: prefix };
     if (end < 0) return entry === undefined ? { kind: 'missing' } : { kind: 'file', path, entry };
     if (entry !== undefined) return { kind: 'missing' };
   }
@@ -167,16 +130,9 @@ function read(tree: Tree, location: Location): FileRead {
     case 'missing':
       return failed('missing', 'no such file');
     case 'file': {
-      const bytes = tree.contents.get(location.entry.id);
-      if (bytes === undefined) requestContent(tree, location.entry);
-      if (bytes === undefined || bytes === 'missing')
-        return failed(
-          'io-error',
-          `the git object ${location.entry.id} is missing; in a partial clone, fetch it with \`git cat-file -e ${location.entry.id}\``,
-        );
-      return bytes.length > maxFileBytes
-        ? failed('too-large', `it has ${bytes.length} bytes; the limit is ${maxFileBytes}`)
-        : { bytes, stamp: { id: `git ${location.entry.id}`, changedAt: 0 } };
+      const bytes = readContent(tree, location.entry);
+      const stamp = { id: `git ${location.entry.id}`, changedAt: 0 };
+      return 'failure' in bytes ? bytes : { bytes, stamp };
     }
   }
 }

@@ -44,7 +44,5 @@ export function hideIgnored(disk: System, test: IgnoreTest): RevisionTree {
       },
     }),
     withUntracked: disk,
-    fetchMissing: () => Promise.resolve(false),
-    prefetch: () => Promise.resolve(),
   };
 }

@@ -40,6 +40,7 @@ import {
 } from './machine-files.js';
 import { secretInput, type SecretInput } from './machine-secrets.js';
 import { textFromBytes, rawPath } from './raw-path.js';
+import { runNow, type RunNowOptions } from './run-now.js';
 import { holdSignals, type SignalHold } from './signals.js';
 
 export type { HttpFailure, HttpRequest, HttpResponse } from './http-request.js';
@@ -103,6 +104,8 @@ export interface Machine {
   sleep(milliseconds: number): Promise<void>;
   /** Delays the signals that end the process until the hold is released. */
   holdSignals?(): SignalHold;
+  /** Runs a program to its end, and returns its standard output, whatever its exit code. */
+  runNow?(program: string, args: readonly string[], options: RunNowOptions): Uint8Array;
 }
 
 /** The machine that this process runs on. */
@@ -137,6 +140,7 @@ export function nodeMachine(): Machine {
     fetch: requestOverHttp,
     readInput,
     holdSignals,
+    runNow,
     secrets: secretInput,
     host,
     user: userName(),

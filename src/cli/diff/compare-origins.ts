@@ -55,7 +55,7 @@ export async function compareOrigins(
   const { consumers } = settings;
   const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
   const path = environment.typed[0] ?? origins.new.target;
-  const uses = consumers && (await findUses(analysis.files, { folders: consumers, tree }, path));
+  const uses = consumers && findUses(analysis.files, { folders: consumers, tree }, path);
   if (uses?.ok === false) return uses;
   const [old, current] = [openSide(before, origins.old), openSide(after, origins.new)];
   const inGit = await changed;

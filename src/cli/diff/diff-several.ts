@@ -45,8 +45,8 @@ export async function diffSeveral(
   for (const pair of pairs) {
     const { file, causes } = pair;
     const isCompared =
-      causes !== undefined || pair === main || (await mayBeUnread(machine, pair, settings));
-    const isReached = !isCompared && (await reachesEnvironment(system, pair, pair.changed));
+      causes !== undefined || pair === main || mayBeUnread(machine, pair, settings);
+    const isReached = !isCompared && reachesEnvironment(system, pair, pair.changed);
     const changed = Promise.resolve(ok(pair.changed));
     const compared =
       isCompared || isReached ? await compareOrigins(machine, pair, settings, changed) : undefined;
@@ -118,19 +118,14 @@ function mustBeRead(pair: InventoryPair, settings: SeveralSettings): boolean {
 }
 
 /** Whether an environment that no change affects has to be named as not compared. Ansible is not asked. */
-async function mayBeUnread(
-  { system }: Machine,
-  pair: InventoryPair,
-  settings: SeveralSettings,
-): Promise<boolean> {
-  const { environment, ask } = pair.new;
+function mayBeUnread({ system }: Machine, pair: InventoryPair, settings: SeveralSettings): boolean {
+  const { environment, analysis } = pair.new;
   if (environment?.typed.length !== 0) return false;
-  if ((await listRefusals(pair.new, settings.open)).length > 0) return true;
+  if (listRefusals(pair.new, settings.open).length > 0) return true;
   if (!mustBeRead(pair, settings)) return false;
-  const inFolders = await ask(({ files }) => {
-    const { read } = findSourceFiles(files.system, environment.sources, defaultIgnoredNames);
-    return findUnreadSources(files.system, read, settings.open);
-  });
+  const files = analysis.files.system;
+  const { read } = findSourceFiles(files, environment.sources, defaultIgnoredNames);
+  const inFolders = findUnreadSources(files, read, settings.open);
   return inFolders.length > 0 || findAnsible(system) === undefined;
 }
 

@@ -12,7 +12,7 @@ import {
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import { awaitBoth, mapBoth, type Both } from '../../tools/diff/both.js';
+import { mapBoth, type Both } from '../../tools/diff/both.js';
 import type { Comparison, DiffOperand } from '../../tools/diff/operands.js';
 import { commitsOf } from '../../tools/diff/revision-range.js';
 import {
@@ -67,7 +67,7 @@ export async function findSides(
           })),
         )
       : await findPlaces(machine, comparison, { ...request, files: [...paths, ...request.files] });
-  return places.ok ? await openPlaces(system, places.value, request) : places;
+  return places.ok ? openPlaces(system, places.value, request) : places;
 }
 
 async function findPlaces(
@@ -142,53 +142,49 @@ function findTarget(
   return source ?? (withPath.length === 0 ? system.cwd : undefined);
 }
 
-async function openPlaces(
+function openPlaces(
   system: System,
   places: Both<Place>,
   request: SideRequest,
-): Promise<Result<Origins, GitFailure>> {
-  const located = await awaitBoth(places, (place) => findAt(system, place, request));
+): Result<Origins, GitFailure> {
+  const located = mapBoth(places, (place) => findAt(system, place, request));
   if (!located.old.ok) return located.old;
   if (!located.new.ok) return located.new;
   const environments = { old: located.old.value, new: located.new.value };
-  const origins = await awaitBoth(places, async ({ snapshot, target, others }, key) => {
-    const other = environments[key === 'old' ? 'new' : 'old'];
+  const origins = mapBoth(places, ({ snapshot, target, others }, key) => {
+    const { files } = snapshot.analysis;
+    const [own, other] = [environments[key], environments[key === 'old' ? 'new' : 'old']];
     const sources = others.length > 0 ? others : [target];
     // A file that says nothing about its format, such as an empty one, has that of the other side.
-    const environment = await snapshot.ask(({ files }) => {
-      const own = environments[key];
-      const isUnclear =
-        other?.typed.length === 0 &&
-        findFormat(files.system, own?.sources ?? sources) === 'unknown';
-      if (!isUnclear) return own;
-      return borrowEnvironment(files, other.origin === 'named' ? { ...other, sources } : other);
-    });
-    return { ...snapshot, target, environment };
+    const isUnclear =
+      other?.typed.length === 0 && findFormat(files.system, own?.sources ?? sources) === 'unknown';
+    if (!isUnclear) return { ...snapshot, target, environment: own };
+    const expected = other.origin === 'named' ? { ...other, sources } : other;
+    return { ...snapshot, target, environment: borrowEnvironment(files, expected) };
   });
-  return ok(await dropMissingSources(origins));
+  return ok(dropMissingSources(origins));
 }
 
 function findAt(
   system: System,
   { snapshot, target, others, accepts }: Place,
   request: SideRequest,
-): Promise<Result<Environment | undefined, GitFailure>> {
-  return snapshot.ask(({ files }) => {
-    const own = accepts && findOnSide(files, { ...request, files: [] });
-    if (own?.ok === false) return own;
-    const follow = (paths: readonly string[]): readonly string[] =>
-      paths.map((path) => followFolders(system, path));
-    const environment = own?.value && {
-      ...own.value,
-      sources: follow(own.value.sources),
-      typed: follow(own.value.typed),
-    };
-    if (environment?.sources.some((source) => accepts?.(source)) === true) return ok(environment);
-    // The working directory is no source, although it may hold some.
-    const named = findOnSide(files, { ...request, files: others.length > 0 ? others : [target] });
-    const isSearch = accepts !== undefined && files.system.kindOf(target) === 'folder';
-    return named.ok && isSearch && named.value?.typed.length === 0 ? ok(undefined) : named;
-  });
+): Result<Environment | undefined, GitFailure> {
+  const { files } = snapshot.analysis;
+  const own = accepts && findOnSide(files, { ...request, files: [] });
+  if (own?.ok === false) return own;
+  const follow = (paths: readonly string[]): readonly string[] =>
+    paths.map((path) => followFolders(system, path));
+  const environment = own?.value && {
+    ...own.value,
+    sources: follow(own.value.sources),
+    typed: follow(own.value.typed),
+  };
+  if (environment?.sources.some((source) => accepts?.(source)) === true) return ok(environment);
+  // The working directory is no source, although it may hold some.
+  const named = findOnSide(files, { ...request, files: others.length > 0 ? others : [target] });
+  const isSearch = accepts !== undefined && files.system.kindOf(target) === 'folder';
+  return named.ok && isSearch && named.value?.typed.length === 0 ? ok(undefined) : named;
 }
 
 /**

@@ -2,11 +2,8 @@
  * Adds to the diff of an inventory what `diff` learns from the playbooks. Without a flag, they are read
  * only if the change can matter to them: a file beside the inventory's own, a group, or a lost variable.
  */
-import { createAsker, type Asker } from '../../ansible/files/revision-files.js';
-import { mayHaveText } from '../../ansible/playbooks/all-files.js';
 import { listServices } from '../../ansible/playbooks/service-plays.js';
 import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
-import { oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { listCandidates, listDiffering, type ChangedFile } from './account/changed-files.js';
@@ -15,11 +12,11 @@ import { findLostDefinitions, listRemovedNames } from './account/lost-definition
 import { listNotCompared } from './account/not-compared.js';
 import { comparePlayHosts } from './account/play-hosts.js';
 import { addReorderedFiles } from './account/reordered-files.js';
-import { mapBoth, type Both } from './both.js';
+import type { Both } from './both.js';
 import type { Change, Diff } from './model.js';
 import { findChangedOwners, type OwnerFiles } from './plays/changed-folders.js';
 import { comparePlays } from './plays/compare-plays.js';
-import { openPlaySides, prefetchProject, type OpenSide, type PlaySide } from './plays/play-side.js';
+import { openPlaySides, type OpenSide, type PlaySide } from './plays/play-side.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--all-playbooks`. */
@@ -35,91 +32,61 @@ interface Changed {
 /** `inGit` has the paths that Git shows as changed. */
 export async function addPlays(
   system: System,
-  sides: { readonly start: Both<OpenSide>; readonly inGit: readonly string[] },
+  { start, inGit }: { readonly start: Both<OpenSide>; readonly inGit: readonly string[] },
   listed: Diff,
   options: DiffPlayOptions,
 ): Promise<Outcome<Diff>> {
-  const ask = createChangeAsker(system, sides.start, options.playbooks, sides.inGit);
-  const outcome = await compareWithPlays(ask, sides.start, listed, options);
-  const diff = await accountForOrder(ask, outcome.value);
-  const lone = await ask((changed) => listLonePlaybooks(system, changed.sides));
-  return { ...outcome, value: { ...diff, notCompared: [...lone, ...(diff.notCompared ?? [])] } };
+  const sides = openPlaySides(system, start, options.playbooks);
+  const owners = findChangedOwners(sides);
+  const changed = { sides, owners, candidates: listCandidates(sides, owners, inGit) };
+  const { value: diff, diagnostics } = await compareWithPlays(changed, listed, options);
+  const { reordered = [], notCompared = [] } = diff;
+  const files = [
+    ...listLonePlaybooks(system, sides),
+    ...(reordered.length === 0
+      ? notCompared
+      : addReorderedFiles(sides.new, reordered, notCompared)),
+  ];
+  return { value: { ...diff, notCompared: files }, diagnostics };
 }
 
 async function compareWithPlays(
-  ask: Asker<Changed>,
-  start: Both<OpenSide>,
+  { sides, owners, candidates }: Changed,
   listed: Diff,
   { playbooks, takesAll, openKeyring }: DiffPlayOptions,
 ): Promise<Outcome<Diff>> {
   const isWhole = takesAll || playbooks.length > 0;
-  const first = await ask((changed) => changed);
-  const hasServices = [start.old, start.new].some(
+  const hasServices = [sides.old, sides.new].some(
     ({ inventory }) => listServices(inventory).length > 0,
   );
-  const comparesValues = isWhole || hasServices || first.owners.length > 0;
+  const comparesValues = isWhole || hasServices || owners.length > 0;
   const movesHosts = listed.changes.some(changesGroups);
-  const isNeeded = comparesValues || movesHosts || first.candidates.length > 0;
-  if (!isNeeded && listRemovedNames(first.sides, listed, []).length === 0)
+  const isNeeded = comparesValues || movesHosts || candidates.length > 0;
+  if (!isNeeded && listRemovedNames(sides, listed, []).length === 0)
     return { value: listed, diagnostics: [] };
-  const paths = new Set(first.candidates.flatMap((file) => [file.old, file.new]));
-  for (const { tree, root } of [first.sides.old, first.sides.new]) {
-    await prefetchProject(tree, root);
-    await tree?.prefetch((path) => paths.has(path));
-  }
-  const { diff, warnings, removed } = await ask(async ({ sides, owners, candidates }) => {
-    const files = listDiffering(sides, candidates);
-    const compare = (): Promise<ReturnType<typeof comparePlays>> =>
-      sides.new
-        .plays()
-        .withDecrypted(openKeyring, () => comparePlays(sides, { owners, files }, isWhole));
-    const inPlays = comparesValues
-      ? await sides.old.plays().withDecrypted(openKeyring, compare)
-      : undefined;
-    const amended = inPlays?.amend(listed) ?? listed;
-    const notCompared =
-      files.length === 0 ? [] : listNotCompared(sides, files, inPlays?.coverage());
-    const mayMove =
-      isWhole ||
-      movesHosts ||
-      notCompared.some(({ kind }) => kind === 'playbook') ||
-      files.some((file) => createsGroups(sides, file));
-    const ofOwners = owners.flatMap(({ paths: own }) =>
-      own.old.map((old) => ({ old, new: own.new.includes(old) ? old : '' })),
-    );
-    return {
-      diff: withPlays(
-        { ...amended, notCompared },
-        sides.new,
-        mayMove ? comparePlayHosts(sides) : [],
-        isWhole,
-      ),
-      warnings: inPlays?.warnings ?? [],
-      removed: listRemovedNames(sides, amended, [...files, ...ofOwners]),
-    };
-  });
-  const lost = await findLost(ask, removed);
-  return { value: { ...diff, notices: [...(diff.notices ?? []), ...lost] }, diagnostics: warnings };
-}
-
-function createChangeAsker(
-  system: System,
-  start: Both<OpenSide>,
-  playbooks: readonly string[],
-  inGit: readonly string[],
-): Asker<Changed> {
-  const ask = createAsker([start.old.tree, start.new.tree], start, (open) => mapBoth(open, retry));
-  const findChanged = oncePerObject((open: Both<OpenSide>): Changed => {
-    const sides = openPlaySides(system, open, playbooks);
-    const owners = findChangedOwners(sides);
-    return { sides, owners, candidates: listCandidates(sides, owners, inGit) };
-  });
-  return (question) => ask((open) => question(findChanged(open)));
-}
-
-function retry(side: OpenSide): OpenSide {
-  const { inventory, tree } = side;
-  return tree ? { ...side, inventory: { ...inventory, files: inventory.files.retry() } } : side;
+  const files = listDiffering(sides, candidates);
+  const compare = (): Promise<ReturnType<typeof comparePlays>> =>
+    sides.new
+      .plays()
+      .withDecrypted(openKeyring, () => comparePlays(sides, { owners, files }, isWhole));
+  const inPlays = comparesValues
+    ? await sides.old.plays().withDecrypted(openKeyring, compare)
+    : undefined;
+  const amended = inPlays?.amend(listed) ?? listed;
+  const notCompared = files.length === 0 ? [] : listNotCompared(sides, files, inPlays?.coverage());
+  const mayMove =
+    isWhole ||
+    movesHosts ||
+    notCompared.some(({ kind }) => kind === 'playbook') ||
+    files.some((file) => createsGroups(sides, file));
+  const ofPlays = mayMove ? comparePlayHosts(sides) : [];
+  const diff = withPlays({ ...amended, notCompared }, sides.new, ofPlays, isWhole);
+  const ofOwners = owners.flatMap(({ paths }) =>
+    paths.old.map((old) => ({ old, new: paths.new.includes(old) ? old : '' })),
+  );
+  const lost = findLost(sides, listRemovedNames(sides, amended, [...files, ...ofOwners]));
+  const notices = [...(diff.notices ?? []), ...lost];
+  return { value: { ...diff, notices }, diagnostics: inPlays?.warnings ?? [] };
 }
 
 function changesGroups({ subject }: Change): boolean {
@@ -156,22 +123,7 @@ function withPlays(
 }
 
 /** This searches every file of the project. */
-async function findLost(ask: Asker<Changed>, names: readonly string[]): Promise<readonly Change[]> {
-  if (names.length === 0) return [];
-  const { old, new: current } = await ask(({ sides }) => sides);
-  if (current.plays().project.plays.length === 0) return [];
-  for (const { tree, root } of [old, current]) await prefetchProject(tree, root, mayHaveText);
-  return await ask(({ sides }) => findLostDefinitions(sides, names));
-}
-
-/** This too searches every file of the project. */
-async function accountForOrder(ask: Asker<Changed>, diff: Diff): Promise<Diff> {
-  const { reordered = [], notCompared = [] } = diff;
-  if (reordered.length === 0) return diff;
-  const { tree, root } = await ask(({ sides }) => sides.new);
-  await prefetchProject(tree, root, mayHaveText);
-  return {
-    ...diff,
-    notCompared: await ask(({ sides }) => addReorderedFiles(sides.new, reordered, notCompared)),
-  };
+function findLost(sides: Both<PlaySide>, names: readonly string[]): readonly Change[] {
+  const isNeeded = names.length > 0 && sides.new.plays().project.plays.length > 0;
+  return isNeeded ? findLostDefinitions(sides, names) : [];
 }

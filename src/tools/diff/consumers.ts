@@ -5,7 +5,6 @@
  */
 import { dirname, resolve } from 'node:path';
 import { searchFolders } from '../../ansible/environments/search-folders.js';
-import { isWithin } from '../../base/source/relative-path.js';
 import type { ExportUse } from './exports.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
@@ -16,7 +15,6 @@ import { formatLocation } from '../../base/source/position.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Files } from '../../ansible/files/files.js';
-import { openRevisionFiles, readFetching } from '../../ansible/files/revision-files.js';
 
 /** The folders to search for consumers, either in a revision or on disk. */
 interface ConsumerScope {
@@ -25,25 +23,20 @@ interface ConsumerScope {
 }
 
 /** Finds the references to exports of the inventory at `path`, ordered by file and position. */
-export async function findUses(
+export function findUses(
   machine: Files,
   { folders, tree }: ConsumerScope,
   path: string,
-): Promise<Result<readonly ExportUse[], GitFailure>> {
+): Result<readonly ExportUse[], GitFailure> {
   const { system } = machine;
-  const files = tree?.system ?? system;
+  const files = tree === undefined ? machine : machine.atRevision(tree);
   const roots = folders.map((folder) => resolve(system.cwd, folder));
-  const missing = roots.findIndex((root) => files.kindOf(root) !== 'folder');
+  const missing = roots.findIndex((root) => files.system.kindOf(root) !== 'folder');
   if (missing >= 0)
     return fail({ problem: `folder \`${folders[missing] ?? ''}\` for consumers does not exist` });
-  await tree?.prefetch(
-    (file) => roots.some((root) => isWithin(root, file)) && /\.ya?ml$/.test(file),
-  );
-  const uses = await readFetching(tree, openRevisionFiles(machine, tree), (own) =>
-    searchFolders(own, roots, { followsLinks: true })
-      .paths.filter((inventory) => inventory !== path)
-      .flatMap((inventory) => usesIn(own.system, inventory, path, machine.texts.parseTyped)),
-  );
+  const uses = searchFolders(files, roots, { followsLinks: true })
+    .paths.filter((inventory) => inventory !== path)
+    .flatMap((inventory) => usesIn(files.system, inventory, path, machine.texts.parseTyped));
   // Remove duplicates: several inventories can include the same file.
   return ok([...new Map(uses.map((use) => [formatLocation(use.span), use])).values()]);
 }

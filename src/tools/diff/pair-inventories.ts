@@ -114,11 +114,12 @@ export async function pairInventories(
       : await findEmptyOperand(snapshots.value, search, words));
   if (failure !== undefined) return fail(failure);
   const members = mapBoth(listed, (side) => side.members);
-  const pairs = await openPairs(snapshots.value, members, { old: system.cwd, new: system.cwd });
+  const pairs = openPairs(snapshots.value, members, { old: system.cwd, new: system.cwd });
   const all = pairs.flatMap(listEnvironments);
-  const affected = await snapshots.value.new.ask((analysis) =>
-    affectedEnvironments(analysis.files, all, changed, { playbooks, machine: system }),
-  );
+  const affected = affectedEnvironments(snapshots.value.new.analysis.files, all, changed, {
+    playbooks,
+    machine: system,
+  });
   const isOwn = ({ role }: AffectingFile): boolean =>
     /^(?:inventory|include|hosts|state|variables)$/.test(role);
   const owned = new Set(
@@ -158,7 +159,7 @@ async function pairFolders(
   });
   if (members.old.length + members.new.length === 0)
     return fail({ problem: `no inventory found below \`${folders.old}\` or \`${folders.new}\`` });
-  const pairs = (await openPairs(snapshots, members, roots)).map((pair) => ({
+  const pairs = openPairs(snapshots, members, roots).map((pair) => ({
     ...pair,
     ...mapBoth(pair, (origin, key) => ({
       ...origin,
@@ -177,19 +178,17 @@ interface Listing {
   readonly failure: GitFailure | undefined;
 }
 
-function listMembers({ ask }: Snapshot, search: Search): Promise<Listing> {
-  return ask(async (analysis) => {
-    const { system } = analysis.files;
-    let failure: GitFailure | undefined;
-    const locate = locateQuietly(system, (notFound) => {
-      if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
-    });
-    const expanded = await expandOperands(analysis, { ...search, locate, takesUnconverted: true });
-    const members = [...groupedBy(expanded.value, ({ name }) => name).values()].map(
-      ([first]) => first,
-    );
-    return { members, isComplete: expanded.diagnostics.length === 0, failure };
+async function listMembers({ analysis }: Snapshot, search: Search): Promise<Listing> {
+  const { system } = analysis.files;
+  let failure: GitFailure | undefined;
+  const locate = locateQuietly(system, (notFound) => {
+    if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
   });
+  const expanded = await expandOperands(analysis, { ...search, locate, takesUnconverted: true });
+  const members = [...groupedBy(expanded.value, ({ name }) => name).values()].map(
+    ([first]) => first,
+  );
+  return { members, isComplete: expanded.diagnostics.length === 0, failure };
 }
 
 /** `words` are the operands as the user wrote them. */
@@ -212,29 +211,27 @@ async function findEmptyOperand(
 }
 
 /** What the search finds on one side only may still be there on the other, such as a file without hosts. */
-async function openPairs(
+function openPairs(
   snapshots: Both<Snapshot>,
   members: Both<readonly Member[]>,
   roots: Both<string>,
-): Promise<readonly InventoryPair[]> {
+): readonly InventoryPair[] {
   const pairs: InventoryPair[] = [];
   for (const pair of pairMembers(members, roots)) {
     const member = pair.new ?? pair.old;
     if (member === undefined) continue;
     const root = roots[pair.new ? 'new' : 'old'];
-    const origins = await awaitBoth(snapshots, async (snapshot, key) => {
+    const origins = mapBoth(snapshots, (snapshot, key) => {
       const own = pair[key];
       const expected = own
         ? narrowEnvironment(own)
         : move(narrowEnvironment(member), root, roots[key]);
-      const environment = own
-        ? expected
-        : await snapshot.ask(({ files }) => borrowEnvironment(files, expected));
+      const environment = own ? expected : borrowEnvironment(snapshot.analysis.files, expected);
       return { ...snapshot, target: expected.typed[0] ?? expected.sources[0] ?? '', environment };
     });
     const { path, environment } = member;
     const file = describeEnvironment(root, path ? { sources: [path] } : environment);
-    pairs.push({ ...(await dropMissingSources(origins)), file, member, causes: [], changed: [] });
+    pairs.push({ ...dropMissingSources(origins), file, member, causes: [], changed: [] });
   }
   return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));
 }

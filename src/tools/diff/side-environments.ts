@@ -9,7 +9,7 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { findEnvironment } from '../discover/find-environment.js';
-import { awaitBoth, mapBoth, type Both } from './both.js';
+import { mapBoth, type Both } from './both.js';
 import type { SideOrigin } from './side.js';
 
 export interface SideRequest {
@@ -68,17 +68,16 @@ export function borrowEnvironment({ system }: Files, other: Environment): Enviro
  * Drops the sources that a side lacks, because they were added or removed. One that the command line
  * names beside others, and that neither side has, stays and is an error.
  */
-export async function dropMissingSources(origins: Both<SideOrigin>): Promise<Origins> {
+export function dropMissingSources(origins: Both<SideOrigin>): Origins {
   const all = [origins.old, origins.new].flatMap(({ environment }) => environment?.sources ?? []);
-  const lacking = await awaitBoth(origins, ({ ask, environment }) =>
-    ask(
-      ({ files }) =>
-        new Set(
-          [...all, ...(environment?.typed ?? [])].filter(
-            (path) => isAbsolute(path) && files.system.kindOf(path) === undefined,
-          ),
+  const lacking = mapBoth(
+    origins,
+    ({ analysis, environment }) =>
+      new Set(
+        [...all, ...(environment?.typed ?? [])].filter(
+          (path) => isAbsolute(path) && analysis.files.system.kindOf(path) === undefined,
         ),
-    ),
+      ),
   );
   const isNowhere = (path: string): boolean => lacking.old.has(path) && lacking.new.has(path);
   const isNamed = [origins.old, origins.new].some(

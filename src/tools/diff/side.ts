@@ -6,7 +6,6 @@ import { dirname } from 'node:path';
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { findPlaybookFolder } from '../../ansible/environments/playbook-folder.js';
-import { readFetching } from '../../ansible/files/revision-files.js';
 import {
   listDocuments,
   sortDiagnostics,
@@ -64,7 +63,7 @@ export async function loadSide(
   origin: SideOrigin,
   options: LoadOptions,
 ): Promise<LoadedSide> {
-  const { kind, name, commit, target, tree, environment } = origin;
+  const { kind, name, commit, target, tree, environment, analysis } = origin;
   const first = environment?.typed[0] ?? environment?.sources[0] ?? target;
   const path = describeEnvironment(system.cwd, { sources: [first] });
   const otherSources = (environment?.sources.length ?? 1) - 1;
@@ -81,16 +80,15 @@ export async function loadSide(
     valid: !hasErrors(unreadSources) && !hasErrors(diagnostics),
   });
   const empty = { side: emptySide(target) };
-  const refusals = await listRefusals(origin, options.open);
+  const refusals = listRefusals(origin, options.open);
   if (environment === undefined || refusals.length > 0)
     return describe({ value: empty, diagnostics: [] }, refusals);
-  const opened = await openEnvironment(origin, environment, options.open);
+  const playbookDir = options.open.playbookDir ?? findPlaybookFolder(analysis.files, environment);
+  const opened = await analysis.open(environment, { ...options.open, playbookDir });
   const { isSound, format } = opened.value;
   const unreadSources = listUnread(opened.value, environment);
   if (format !== 'typed' && !isSound) return describe({ ...opened, value: empty }, unreadSources);
-  const { value, diagnostics } = await readFetching(tree, opened.value.files, (files) =>
-    readSide(system, { ...opened.value, files }, options.play),
-  );
+  const { value, diagnostics } = await readSide(system, opened.value, options.play);
   const all = sortDiagnostics(opened.value, [...opened.diagnostics, ...diagnostics]);
   return describe({ value, diagnostics: all }, unreadSources);
 }
@@ -105,41 +103,13 @@ function listUnread(inventory: OpenInventory, { sources }: Environment): readonl
 }
 
 /** The errors that are certain before Ansible starts. A part of an environment is not compared. */
-export async function listRefusals(
-  { environment, ask }: SideOrigin,
+export function listRefusals(
+  { environment, analysis }: SideOrigin,
   options: OpenOptions,
-): Promise<readonly Diagnostic[]> {
+): readonly Diagnostic[] {
   return environment?.typed.length === 0
-    ? await ask(({ files }) => findUnreadSources(files.system, environment.sources, options))
+    ? findUnreadSources(analysis.files.system, environment.sources, options)
     : [];
-}
-
-/**
- * If an inventory's folder has at most this many files, they probably all belong to it and are
- * prefetched.
- */
-const maxPrefetchedFiles = 500;
-
-/** A revision first fetches the settings and the typed inventory, so that Ansible is asked only once. */
-async function openEnvironment(
-  { tree, ask }: Snapshot,
-  environment: Environment,
-  given: OpenOptions,
-): Promise<Outcome<OpenInventory>> {
-  const { typed } = environment;
-  for (const path of typed) {
-    const isOwn = (file: string): boolean =>
-      /\.(?:ya?ml|json)$/.test(file) && isWithin(dirname(path), file);
-    await tree?.prefetch(isOwn, maxPrefetchedFiles);
-  }
-  const playbookDir = await ask(({ files }) => {
-    files.config();
-    return findPlaybookFolder(files, environment);
-  });
-  const options = { ...given, playbookDir: given.playbookDir ?? playbookDir };
-  if (typed.length > 0 && environment.sources.some((source) => source !== typed[0]))
-    await ask((analysis) => analysis.open({ ...environment, sources: typed }, options));
-  return await ask((analysis) => analysis.open(environment, options));
 }
 
 /** The hosts with their variables files, and what the services and exports of a typed inventory read. */

@@ -1,7 +1,7 @@
 /** What a side of `diff` reads: a revision, the working tree or the whole disk. Each has one analysis. */
 import { createAnalysis, type Analysis } from '../../ansible/analysis/analysis.js';
-import { createAsker, type Asker } from '../../ansible/files/revision-files.js';
 import { ok, type Result } from '../../base/data/result.js';
+import type { Blobs } from '../../base/git/blobs.js';
 import type { Commit, GitFailure, Repository } from '../../base/git/repository.js';
 import { openRevision, type RevisionTree } from '../../base/git/revision-tree.js';
 import { hideIgnored, readIgnored, type IgnoreTest } from '../../base/git/unignored-tree.js';
@@ -15,7 +15,7 @@ export interface Snapshot extends Pick<SideName, 'kind' | 'name' | 'commit'> {
   readonly tree: RevisionTree | undefined;
   /** Whether a path is in a role or collection that is read from the disk, because Git ignores it. */
   readonly isInstalled: (path: string) => boolean;
-  readonly ask: Asker<Analysis>;
+  readonly analysis: Analysis;
 }
 
 /** This machine, and the analysis of its files. */
@@ -31,8 +31,7 @@ export interface Snapshots extends Both<Snapshot> {
 const never = (): boolean => false;
 
 export function snapshotOfDisk({ analysis }: Machine, kind: SideName['kind'], name = ''): Snapshot {
-  const ask: Snapshot['ask'] = async (question) => await question(analysis);
-  return { kind, name, commit: undefined, tree: undefined, isInstalled: never, ask };
+  return { kind, name, commit: undefined, tree: undefined, isInstalled: never, analysis };
 }
 
 /**
@@ -52,11 +51,10 @@ export async function openSnapshots(
       ? addInstalledRoles(own, disk, isIgnored)
       : { tree: own, isInstalled: never };
     const kind = commit ? 'revision' : 'working tree';
-    const start = createAnalysis(system, machine.analysis.files.atRevision(tree));
-    const ask = createAsker([tree], start, ({ files }) => createAnalysis(system, files.retry()));
-    return { kind, name: commit?.revision ?? '', commit: commit?.id, tree, isInstalled, ask };
+    const analysis = createAnalysis(system, machine.analysis.files.atRevision(tree));
+    return { kind, name: commit?.revision ?? '', commit: commit?.id, tree, isInstalled, analysis };
   };
-  const contents = new Map<string, Uint8Array | 'missing'>();
+  const blobs: Blobs = new Map();
   const open = async (commit: Commit | undefined): Promise<Result<Snapshot, GitFailure>> => {
     if (commit === undefined)
       return ok(
@@ -64,7 +62,7 @@ export async function openSnapshots(
           ? present(hideIgnored(disk, isIgnored), commit)
           : snapshotOfDisk(machine, 'working tree'),
       );
-    const tree = await openRevision(system, repository, commit, contents);
+    const tree = await openRevision(system, repository, commit, blobs);
     return tree.ok ? ok(present(tree.value, commit)) : tree;
   };
   const [before, after] = await Promise.all([open(commits.old), open(commits.new)]);

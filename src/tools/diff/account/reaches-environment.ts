@@ -1,6 +1,8 @@
 /** Decides without reading its hosts whether a changed file can reach an environment or its plays. */
 import { openFileUses } from '../../../ansible/analysis/file-users.js';
 import { maxQuickFiles, mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
+import type { Environment } from '../../../ansible/environments/environment.js';
+import type { Files } from '../../../ansible/files/files.js';
 import { isNeverInventory } from '../../../ansible/files/file-kind.js';
 import { once } from '../../../base/data/memo.js';
 import { findRoot } from '../../../ansible/playbooks/find-playbooks.js';
@@ -9,53 +11,47 @@ import { findSourceFolders } from '../../../ansible/vars-files/play-settings.js'
 import type { System } from '../../../base/platform/system.js';
 import { listTypedDependencies } from '../../discover/typed-dependencies.js';
 import type { Both } from '../both.js';
-import { prefetchProject } from '../plays/play-side.js';
 import type { SideOrigin } from '../side.js';
 
 /** `system` is this machine, and the paths are absolute. */
-export async function reachesEnvironment(
+export function reachesEnvironment(
   system: System,
   origins: Both<SideOrigin>,
   changed: readonly string[],
-): Promise<boolean> {
+): boolean {
   let paths = changed;
-  for (const { environment, tree, ask } of [origins.new, origins.old]) {
+  for (const { environment, analysis } of [origins.new, origins.old]) {
     if (environment === undefined || paths.length === 0) continue;
-    const { sources, typed, config } = environment;
-    const root = await ask(({ files }) => {
-      const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
-      return findRoot(system, folder, (config ? files.withConfig(config) : files).config());
-    });
-    await prefetchProject(tree, root);
-    const { isReached, missing } = await ask(({ files }) => {
-      const own = config === undefined ? files : files.withConfig(config);
-      const parts = typed
-        .flatMap((path) => listTypedDependencies(files.store(), path).own)
-        .flatMap(([role, each]) => (role === 'include' || role === 'service' ? each : []));
-      const inFolders = files.walk(
-        sources.filter((path) => files.system.kindOf(path) === 'folder'),
-      );
-      const others = inFolders.files.filter(
-        (path) => typed.length === 0 && !isNeverInventory(path),
-      );
-      const ownFiles = [...sources, ...typed, ...parts, ...others].filter(
-        (path) => files.system.kindOf(path) === 'file',
-      );
-      const uses = once(() =>
-        openFileUses(openProject(own, { inventories: sources, root }), ownFiles),
-      );
-      const reaches = (path: string): boolean =>
-        files.system.kindOf(path) !== undefined &&
-        (paths.length > maxQuickFiles || mayBeReached(files, root, ownFiles, path)) &&
-        uses()(files.system.realPath(path)) !== undefined;
-      return {
-        isReached: paths.some(reaches),
-        // A playbook may have become another kind of file.
-        missing: paths.filter((path) => !files.system.kindOf(path) || /\.ya?ml$/.test(path)),
-      };
-    });
-    if (isReached) return true;
-    paths = missing;
+    const { files } = analysis;
+    if (reachesOnSide(system, files, environment, paths)) return true;
+    // A playbook may have become another kind of file.
+    paths = paths.filter((path) => !files.system.kindOf(path) || /\.ya?ml$/.test(path));
   }
   return false;
+}
+
+function reachesOnSide(
+  system: System,
+  files: Files,
+  { sources, typed, config }: Environment,
+  paths: readonly string[],
+): boolean {
+  const own = config === undefined ? files : files.withConfig(config);
+  const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
+  const root = findRoot(system, folder, own.config());
+  const parts = typed
+    .flatMap((path) => listTypedDependencies(files.store(), path).own)
+    .flatMap(([role, each]) => (role === 'include' || role === 'service' ? each : []));
+  const inFolders = files.walk(sources.filter((path) => files.system.kindOf(path) === 'folder'));
+  const others = inFolders.files.filter((path) => typed.length === 0 && !isNeverInventory(path));
+  const ownFiles = [...sources, ...typed, ...parts, ...others].filter(
+    (path) => files.system.kindOf(path) === 'file',
+  );
+  const uses = once(() => openFileUses(openProject(own, { inventories: sources, root }), ownFiles));
+  return paths.some(
+    (path) =>
+      files.system.kindOf(path) !== undefined &&
+      (paths.length > maxQuickFiles || mayBeReached(files, root, ownFiles, path)) &&
+      uses()(files.system.realPath(path)) !== undefined,
+  );
 }

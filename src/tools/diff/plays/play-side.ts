@@ -3,7 +3,6 @@ import { dirname, resolve, join, basename } from 'node:path';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { findRoot } from '../../../ansible/playbooks/find-playbooks.js';
 import { openPlays, openProjectOf, type Plays } from '../../../ansible/plays/open-plays.js';
-import { mayNameFiles } from '../../../ansible/analysis/file-namers.js';
 import { readBack } from '../../../ansible/output/read-back.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
@@ -38,7 +37,7 @@ export interface PlaySide extends OpenSide {
   readonly identify: (path: string) => string;
 }
 
-/** `system` is this machine. Call it again after a revision has fetched more files. */
+/** `system` is this machine. */
 export function openPlaySides(
   system: System,
   sides: Both<OpenSide>,
@@ -86,20 +85,6 @@ export function openPlaySides(
       identify,
     };
   });
-}
-
-const maxPrefetchedFiles = 20_000;
-
-/** Fetches at once what reading the plays would ask a revision for, file by file. */
-export async function prefetchProject(
-  tree: RevisionTree | undefined,
-  root: string,
-  isNeeded = (name: string): boolean => mayNameFiles(name) || /\.(?:cfg|sample)$/.test(name),
-): Promise<void> {
-  await tree?.prefetch(
-    (path) => path.startsWith(root) && isNeeded(path.slice(root.length)),
-    maxPrefetchedFiles,
-  );
 }
 
 export const readInventory = oncePerObject(({ side }: PlaySide) => readBack(side.resolved));
