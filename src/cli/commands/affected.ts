@@ -1,4 +1,5 @@
-/** `affected [REVISIONS]`: prints the inventories in the working tree that a change can affect. */
+/** `affected [REVISIONS]`: prints the paths of the inventories in the working tree that a change can affect. */
+import { memo } from '../../base/data/memo.js';
 import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
 import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';
@@ -49,10 +50,15 @@ export const affectedCommand = defineCommand({
       causes: changes,
     }));
     if (json) return { exitCode: 0, stdout: `${jsonForTerminals({ inventories })}\n`, stderr: '' };
-    const lines = inventories.flatMap((inventory) => [
-      inventory.file,
-      ...(why ? inventory.causes.map(({ file, role }) => `  ${file} (${role})`) : []),
-    ]);
+    // Several environments can share a source.
+    const reasonsByPath = new Map<string, Set<string>>();
+    for (const inventory of inventories)
+      for (const path of inventory.sources ?? [inventory.file]) {
+        const reasons = memo(reasonsByPath, path, () => new Set<string>());
+        for (const { file, role } of why ? inventory.causes : [])
+          reasons.add(`  ${file} (${role})`);
+      }
+    const lines = [...reasonsByPath].flatMap(([path, reasons]) => [path, ...reasons]);
     return {
       exitCode: 0,
       stdout: lines.map((line) => `${escapeControls(line)}\n`).join(''),

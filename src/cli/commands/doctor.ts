@@ -29,6 +29,7 @@ import { inspectInventoryFolders } from '../../tools/doctor/inventory-folder.js'
 import { inspectUnconverted } from '../../tools/doctor/unconverted.js';
 import {
   isAdvisory,
+  isWhollySkipped,
   skipWithoutAnsible,
   openUnconverted,
   type Opened,
@@ -110,12 +111,18 @@ function examineUnconverted(
     const message = `\`${member.name}\` was not checked, because \`ansible-inventory\` is not on the PATH`;
     return [{ subject: 'inventory', level: 'note', message }];
   }
+  const { skipReason } = opened;
+  if (isWhollySkipped(opened)) {
+    const message = `\`${member.name}\` was skipped: ${skipReason ?? ''}`;
+    return [{ subject: 'inventory', level: 'note', message }];
+  }
+  const unreadLevel = member.isBesideTyped ? 'warning' : 'error';
   const folder = member.environment.sources.find((path) => files.system.kindOf(path) === 'folder');
   const findings = [
-    ...inspectUnconverted(member.name, opened, member.isBesideTyped ? 'warning' : 'error'),
+    ...inspectUnconverted(member.name, opened, skipReason === undefined ? unreadLevel : 'hint'),
     ...inspectInventoryFolders(files.system, folder, undefined),
   ];
-  return isAdvisory(member)
+  return isAdvisory(member, opened)
     ? findings.map((finding) => (finding.level === 'ok' ? finding : { ...finding, level: 'note' }))
     : findings;
 }
@@ -140,7 +147,7 @@ async function examineSeveral(
 ): Promise<CommandResult> {
   const chosen = await chooseInventories(system, targets, takeUnconverted(request.reading));
   const { analysis, members, allMembers, allPaths } = chosen;
-  const opened = await openUnconverted(analysis, members, request.reading);
+  const opened = await openUnconverted(chosen, request.reading);
   const hasTyped = allPaths.length > 0 || allMembers.length === 0;
   const general = bySubject([
     ...chosen.errors.map(({ message, help }): CheckResult => ({
@@ -174,10 +181,14 @@ async function examineSeveral(
     }
   }
   const distinct = [...general, ...problems.values()];
-  const failed = inventories.filter(({ findings }) =>
+  const failed = inventories.map(({ findings }) =>
     fails([...general.slice(chosen.errors.length), ...findings], request),
-  ).length;
-  lines.push(`${totalOf(chosen, failed)} (${countsText(distinct)})`);
+  );
+  const skipped = members.filter(
+    (member, index) => opened.get(member)?.skipReason && !failed[index],
+  );
+  const total = totalOf(chosen, failed.filter(Boolean).length, skipped.length);
+  lines.push(`${total} (${countsText(distinct)})`);
   const stdout =
     request.format === 'json'
       ? jsonForTerminals({ findings: distinct, ...countsOf(distinct), inventories })

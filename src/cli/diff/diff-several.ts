@@ -4,6 +4,7 @@ import { defaultIgnoredNames } from '../../ansible/environments/source-folders.j
 import { findAnsible } from '../../ansible/ask/start-driver.js';
 import { findUnreadSources } from '../../ansible/unconverted/unread-sources.js';
 import { pushAll } from '../../base/data/arrays.js';
+import { once } from '../../base/data/memo.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -11,8 +12,9 @@ import { isWithin } from '../../base/source/relative-path.js';
 import type { InventoryPair } from '../../tools/diff/pair-inventories.js';
 import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
 import type { InventoryDiff, LeftOut, NotCompared } from '../../tools/diff/render-several.js';
-import { listRefusals } from '../../tools/diff/side.js';
+import { listRefusals, loadSide } from '../../tools/diff/side.js';
 import type { Machine } from '../../tools/diff/snapshots.js';
+import { canReadNamed, findSkipReason } from '../../tools/discover/skip-unread.js';
 import {
   compareOrigins,
   sideMessages,
@@ -42,6 +44,9 @@ export async function diffSeveral(
   const main = settings.showsMain ? pairs.find((pair) => isMain(pair, settings)) : undefined;
   const inventories: InventoryDiff[] = [];
   const sides: Record<'counted' | 'advisory', SideOutcome[]> = { counted: [], advisory: [] };
+  const maySkip = once(() =>
+    canReadNamed(pairs, async (pair) => (await loadSide(system, pair.new, settings)).inventory),
+  );
   for (const pair of pairs) {
     const { file, causes } = pair;
     const isCompared =
@@ -54,7 +59,7 @@ export async function diffSeveral(
     const { result, sides: own = [] } = compared?.value ?? {};
     const entry = { file, causes: causes ?? [], isReached, isMain: pair === main };
     if (result === 'errors' || isAbsent(pair)) {
-      const { reason, isFailure } = explainRefusal(pair, own, settings);
+      const { reason, isFailure } = await explainRefusal(pair, own, settings, maySkip);
       // Files that are only listed never fail the command.
       const refusal = { reason, isFailure: isFailure && (!isReached || settings.play.takesAll) };
       inventories.push({ ...entry, leftOut: [], result: refusal });
@@ -75,11 +80,16 @@ function isAbsent({ old, new: current }: InventoryPair): boolean {
   return old.environment === undefined && current.environment === undefined;
 }
 
-function explainRefusal(
+async function explainRefusal(
   pair: InventoryPair,
   sides: readonly SideOutcome[],
   settings: SeveralSettings,
-): NotCompared {
+  maySkip: () => Promise<boolean>,
+): Promise<NotCompared> {
+  const diagnostics = sides.flatMap((side) => side.diagnostics);
+  const skipReason = findSkipReason(pair.member, diagnostics);
+  if (skipReason !== undefined && (await maySkip()))
+    return { reason: skipReason, isFailure: false };
   const reason = isAbsent(pair) ? 'its sources do not exist' : findReason(sides);
   const { isBesideTyped, isOptional = false } = pair.member;
   const hasErrors = reason === undefined && !isBesideTyped && !isOptional;

@@ -14,7 +14,7 @@ import type { PlaybookChoice } from '../../tools/lint/plays/open-project.js';
 import { readConfiguredLevels } from '../../tools/lint/settings.js';
 import { resolveUnconverted } from '../inventory/with-inventory.js';
 import {
-  explainAdvisory,
+  describeResult,
   skipWithoutAnsible,
   weighFindings,
   type Opened,
@@ -37,10 +37,9 @@ export function lintEnvironment(member: Member, opened: Opened, settings: Settin
   );
   return {
     file: member.name,
-    diagnostics: weighFindings(member, inventory, findings, settings.strict),
-    describe: (left) => [
-      `${member.name}: ${summarize(inventory.isSound, left)}${explainAdvisory(member, left)}`,
-    ],
+    diagnostics: weighFindings(member, opened, findings, settings.strict),
+    describe: (left) => [describeResult(member, opened, left, summarize(inventory.isSound, left))],
+    isSkipped: opened.skipReason !== undefined,
     varsFiles: [...inventory.varsFiles.keys()],
   };
 }

@@ -105,11 +105,11 @@ async function lintMembers(
   inventories: Inventories,
   request: LintRequest,
 ): Promise<readonly LintReport[]> {
-  const { analysis, members, paths } = inventories;
+  const { members, paths } = inventories;
   const typed = await lintAllTyped(system, inventories, request);
   if (members.length === paths.length) return typed;
   const byName = new Map(typed.map((report) => [report.file, report]));
-  const opened = await openUnconverted(analysis, members, request.reading);
+  const opened = await openUnconverted(inventories, request.reading);
   return members.flatMap((member): LintReport | [] => {
     const outcome = opened.get(member);
     return outcome ? lintEnvironment(member, outcome, request) : (byName.get(member.name) ?? []);

@@ -4,37 +4,51 @@
  * nobody has named.
  * Loads late: most projects with typed inventories have no such environment.
  */
-import type { Analysis, OpenOptions } from '../../ansible/analysis/analysis.js';
+import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import { findPlaybookFolder } from '../../ansible/environments/playbook-folder.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import type { Member } from '../../tools/discover/member.js';
+import { canReadNamed, findSkipReason, wasRead } from '../../tools/discover/skip-unread.js';
 import type { InventoryReport } from '../terminal/check-result.js';
 
-export type Opened = Outcome<OpenInventory>;
+export interface Opened extends Outcome<OpenInventory> {
+  /** Set if it is encrypted or dynamic, wholly or in part, and that does not fail the check. */
+  readonly skipReason?: string;
+}
 
 /** Each start of Ansible is a process that takes up to a few hundred megabytes. */
 const maxProcesses = 4;
 
 /** Has no entry for a typed inventory. */
 export async function openUnconverted(
-  analysis: Analysis,
-  members: readonly Member[],
+  { analysis, members, allMembers }: Inventories,
   options: OpenOptions,
 ): Promise<ReadonlyMap<Member, Opened>> {
   const waiting = members.filter(({ path }) => path === undefined).values();
   const opened = new Map<Member, Opened>();
+  const open = ({ environment }: Member): Promise<Opened> => {
+    const playbookDir = options.playbookDir ?? findPlaybookFolder(analysis.files, environment);
+    return analysis.open(environment, { ...options, playbookDir });
+  };
   const work = async (): Promise<void> => {
-    for (const member of waiting) {
-      const playbookDir =
-        options.playbookDir ?? findPlaybookFolder(analysis.files, member.environment);
-      opened.set(member, await analysis.open(member.environment, { ...options, playbookDir }));
-    }
+    for (const member of waiting) opened.set(member, await open(member));
   };
   // Prompts for passwords must not overlap, and neither may scripts that were written to run alone.
   const isSerial = options.runsSources || options.vault.length > 0;
   await Promise.all(Array.from({ length: isSerial ? 1 : maxProcesses }, work));
-  return opened;
+  const skipped = [...opened].flatMap(([member, { value, diagnostics }]) => {
+    const skipReason = findSkipReason(member, [...value.unreadSources, ...diagnostics]);
+    return skipReason === undefined ? [] : [[member, { value, diagnostics, skipReason }] as const];
+  });
+  const maySkip =
+    skipped.length > 0 &&
+    (await canReadNamed(
+      allMembers.map((member) => ({ member })),
+      async ({ member }) => (opened.get(member) ?? (await open(member))).value,
+    ));
+  return maySkip ? new Map([...opened, ...skipped]) : opened;
 }
 
 /** Undefined unless Ansible is missing, and the check does not depend on it. */
@@ -49,22 +63,33 @@ export function skipWithoutAnsible(
 }
 
 /** Whether nothing that is found in an environment may change the exit code. */
-export function isAdvisory({ isBesideTyped, isOptional, environment }: Member): boolean {
+export function isAdvisory(member: Member, opened: Opened): boolean {
+  const { isBesideTyped, isOptional, environment } = member;
+  if (isWhollySkipped(opened)) return true;
   return isOptional === true || (isBesideTyped && environment.origin === 'found');
+}
+
+export function isWhollySkipped({ value, skipReason }: Opened): boolean {
+  return skipReason !== undefined && !wasRead(value);
 }
 
 /** Gives the findings of an environment their final severity. `isStrict` makes warnings errors. */
 export function weighFindings(
   member: Member,
-  { unreadSources }: OpenInventory,
+  opened: Opened,
   findings: readonly Diagnostic[],
   isStrict: boolean,
 ): readonly Diagnostic[] {
+  const { unreadSources, isSound } = opened.value;
   const isUnreadSource = ({ code, span }: Diagnostic): boolean =>
     unreadSources.some((gap) => gap.code === code && gap.span.source.path === span.source.path);
-  return findings.map((finding): Diagnostic => {
+  const counted =
+    opened.skipReason === undefined
+      ? findings
+      : findings.filter((finding) => isSound && !isUnreadSource(finding));
+  return counted.map((finding): Diagnostic => {
     if (finding.severity === 'hint') return finding;
-    if (isAdvisory(member)) return { ...finding, severity: 'warning' };
+    if (isAdvisory(member, opened)) return { ...finding, severity: 'warning' };
     if (isStrict) return { ...finding, severity: 'error' };
     return member.isBesideTyped && isUnreadSource(finding)
       ? { ...finding, severity: 'warning' }
@@ -72,9 +97,20 @@ export function weighFindings(
   });
 }
 
-/** The end of the summary line of an environment. */
-export function explainAdvisory(member: Member, findings: readonly Diagnostic[]): string {
-  return isAdvisory(member) && findings.some(({ severity }) => severity === 'warning')
-    ? '; this does not fail the check, because neither -i nor ansible.cfg names it'
-    : '';
+/** The line of an environment. `summary` says what was found in it. */
+export function describeResult(
+  member: Member,
+  opened: Opened,
+  findings: readonly Diagnostic[],
+  summary: string,
+): string {
+  const { name } = member;
+  const { skipReason } = opened;
+  if (skipReason !== undefined)
+    return isWhollySkipped(opened)
+      ? `${name}: skipped: ${skipReason}`
+      : `${name}: ${summary}; skipped in part: ${skipReason}`;
+  return isAdvisory(member, opened) && findings.some(({ severity }) => severity === 'warning')
+    ? `${name}: ${summary}; this does not fail the check, because neither -i nor ansible.cfg names it`
+    : `${name}: ${summary}`;
 }

@@ -35,7 +35,7 @@ export interface CheckReport {
 export interface InventoryReport extends CheckReport {
   /** The display name of the inventory. */
   readonly file: string;
-  /** True if it was not checked. Its line says why. */
+  /** True if it was not checked, or only in part. Its line says why. */
   readonly isSkipped?: boolean;
 }
 
@@ -84,7 +84,7 @@ export function combineReports(
     }
   const diagnostics = [...distinct.values()];
   const failed = reports.filter((report) => hasErrors(report.diagnostics)).length;
-  const skipped = reports.filter(({ isSkipped }) => isSkipped === true).length;
+  const skipped = reports.filter((each) => each.isSkipped && !hasErrors(each.diagnostics)).length;
   // The search for these is a guess, so the user should see what it has found.
   const chosen = new Set(inventories.members);
   const unaffected = inventories.allMembers.filter((each) => !each.path && !chosen.has(each));

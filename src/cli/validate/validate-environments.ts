@@ -11,7 +11,7 @@ import type { Member } from '../../tools/discover/member.js';
 import { levelUnreadSource, readConfiguredLevels } from '../../tools/lint/settings.js';
 import { resolveUnconverted } from '../inventory/with-inventory.js';
 import {
-  explainAdvisory,
+  describeResult,
   openUnconverted,
   skipWithoutAnsible,
   weighFindings,
@@ -20,11 +20,11 @@ import {
 import { withSeverity, type InventoryReport } from '../terminal/check-result.js';
 
 export async function validateEnvironments(
-  { analysis, members }: Inventories,
+  inventories: Inventories,
   reading: OpenOptions,
   isStrict: boolean,
 ): Promise<readonly InventoryReport[]> {
-  const opened = await openUnconverted(analysis, members, reading);
+  const opened = await openUnconverted(inventories, reading);
   return [...opened].map(
     ([member, outcome]) =>
       skipWithoutAnsible(member, outcome) ?? validate(member, outcome, isStrict),
@@ -42,7 +42,7 @@ function validate(member: Member, opened: Opened, isStrict: boolean): InventoryR
     )
     .filter(({ severity }) => severity !== 'hint');
   const skippedParts = warnings.filter(({ code }) => code === 'import/skipped-part');
-  const diagnostics = weighFindings(member, inventory, [...levelled, ...skippedParts], isStrict);
+  const diagnostics = weighFindings(member, opened, [...levelled, ...skippedParts], isStrict);
   const counts = (['error', 'warning'] as const).map((severity) =>
     counted(withSeverity(diagnostics, severity).length, severity),
   );
@@ -55,6 +55,11 @@ function validate(member: Member, opened: Opened, isStrict: boolean): InventoryR
   const verdict = isSound
     ? `${size.join(', ')}: ${hasErrors(diagnostics) ? 'NOT valid' : 'valid'}`
     : 'NOT valid, cannot be read';
-  const line = `${member.name}: ${verdict} (${counts.join(', ')})${explainAdvisory(member, diagnostics)}`;
-  return { file: member.name, diagnostics, lines: [line] };
+  const line = describeResult(member, opened, diagnostics, `${verdict} (${counts.join(', ')})`);
+  return {
+    file: member.name,
+    diagnostics,
+    lines: [line],
+    isSkipped: opened.skipReason !== undefined,
+  };
 }

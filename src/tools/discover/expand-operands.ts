@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { Analysis } from '../../ansible/analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { listUnignored } from '../../ansible/environments/search-folders.js';
+import type { Files } from '../../ansible/files/files.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -10,10 +11,10 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
-import { typedMember, unconvertedMember, type Member } from './member.js';
+import { isNamed, typedMember, unconvertedMember, type Member } from './member.js';
 import { mergeNamed, type Expansion } from './merge-named.js';
 import type { Targets } from './targets.js';
-import { findEnvironment } from './find-environment.js';
+import { findEnvironment, isLocked } from './find-environment.js';
 
 export interface Operands extends Pick<Targets, 'operands' | 'flagCount' | 'isRecursive'> {
   /** Finds the one typed inventory of an operand that is not searched. */
@@ -40,10 +41,39 @@ export async function expandOperands(
     expansions.push({ ...outcome, path, isFlag: index < (request.flagCount ?? 0) });
   }
   const merged = mergeNamed(system, expansions);
+  const members = markRequired(analysis.files, merged);
   return {
-    value: merged.flatMap(({ members }) => members),
+    value: request.takesUnconverted === true ? leaveLockedToAnsible(system, members) : members,
     diagnostics: merged.flatMap(({ diagnostics }) => diagnostics),
   };
+}
+
+/** A folder on the command line names an environment if it has only one. */
+function markRequired(files: Files, expansions: readonly Expansion[]): readonly Member[] {
+  const isInUse = ({ environment: { origin, config } }: Member): boolean =>
+    origin === 'named' ||
+    (origin === 'configured' && (config === undefined || config === files.config().file?.path));
+  const required = expansions.flatMap(({ path, members }) =>
+    members.length === 1 && path !== files.system.cwd ? members : members.filter(isInUse),
+  );
+  const names = new Set(required.map(({ name }) => name));
+  return expansions
+    .flatMap(({ members }) => members)
+    .map((member) => (names.has(member.name) ? { ...member, isRequired: true } : member));
+}
+
+/** Beside a named environment, an encrypted `inventory.yaml` is like any other encrypted source. */
+function leaveLockedToAnsible(system: System, members: readonly Member[]): readonly Member[] {
+  if (!members.some(isNamed)) return members;
+  const locked = new Set(
+    members.filter((each) => each.path && !isNamed(each) && isLocked(system, [each.path])),
+  );
+  const hasTyped = members.some((member) => member.path && !locked.has(member));
+  return members.map((member) =>
+    locked.has(member)
+      ? unconvertedMember(system.cwd, { ...member.environment, typed: [] }, hasTyped)
+      : { ...member, isBesideTyped: member.isBesideTyped && hasTyped },
+  );
 }
 
 type Contents = Pick<Expansion, 'members' | 'diagnostics'>;

@@ -91,7 +91,8 @@ function listConfigured(system: System): readonly string[] {
   return resolveSources(system, sources);
 }
 
-function isLocked(system: System, sources: readonly string[]): boolean {
+/** Whether a file with our usual name is encrypted as a whole, so that its format is unknown. */
+export function isLocked(system: System, sources: readonly string[]): boolean {
   return sources
     .flatMap((path) => [path, ...inventoryNames.map((name) => join(path, name))])
     .some(

@@ -17,6 +17,13 @@ export interface Member {
   readonly isBesideTyped: boolean;
   /** True for one with only scripts and plugins that a search has found beside others. It fails no command. */
   readonly isOptional?: boolean;
+  /** True if the command line or the settings in use name it. It is never skipped. */
+  readonly isRequired?: boolean;
+}
+
+/** Whether the command line or any `ansible.cfg` names it. */
+export function isNamed({ isRequired, environment }: Member): boolean {
+  return isRequired === true || environment.origin === 'configured';
 }
 
 export function typedMember(cwd: string, path: string, environment: Environment): Member {

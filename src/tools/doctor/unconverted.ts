@@ -1,5 +1,6 @@
 /** Checks an environment in Ansible's own formats: whether Ansible can read its sources and variables files. */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { Severity } from '../../base/diagnostics/codes.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { positionAt } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
@@ -11,7 +12,7 @@ import { inspectVarsFiles } from './vars-files.js';
 export function inspectUnconverted(
   name: string,
   { value: inventory, diagnostics: read }: Outcome<OpenInventory>,
-  unreadLevel: 'error' | 'warning',
+  unreadLevel: Severity,
 ): readonly CheckResult[] {
   const { files, isSound, unreadSources } = inventory;
   const diagnostics = new Set([...read, ...inventory.select(everything).diagnostics]);
