@@ -16,7 +16,8 @@ export const starterInventory = `#!/usr/bin/env inventory-script
 plugin: inventory-script
 
 ansible:
-  child_order: written # a play visits the groups of tags in the order in which they are defined
+  child_order: written  # a play visits the groups of tags in the order in which they are defined
+  group_variables: true # plays on \`localhost\`, and hosts that a play adds, get \`vars\` too
 
 # Variables of all hosts. They have the lowest precedence.
 vars:
@@ -55,9 +56,10 @@ hosts:
 
   - name: db1
     tags: [office]
-    transport: {type: ssh, host: 192.0.2.7, user: admin}
-    vars:
-      rack: a3                  # variables of a host have the highest precedence
+    vars:                       # variables of a host have the highest precedence
+      ansible_host: 192.0.2.7   # Ansible connects to it with ssh, unless a play says \`connection: local\`
+      ansible_user: admin
+      rack: a3
 
   # Many similar hosts: web01.example.org to web12.example.org.
   # - name: web[01:12].example.org

@@ -178,20 +178,17 @@ function writeEntry(sourceName: string, fields: readonly NamedField[]): string[]
   const withUse = (...uses: readonly ChosenField['use'][]): NamedField[] =>
     fields.filter(({ use }) => uses.includes(use));
   const settings = withUse('host', 'port', 'user', 'connection');
-  // A transport has one type, so records with their own connections need Ansible's variables.
-  const isSsh = withUse('connection').length === 0;
+  // A transport would also set `ansible_connection`, which overrides `connection: local` in a play.
   const variables = [
-    ...(isSsh ? [] : settings.map((field) => `ansible_${field.use}: ${refer(field)}`)),
+    ...settings.map((field) => `ansible_${field.use}: ${refer(field)}`),
     ...withUse('variable').map(
       (field) => `${reservedWords.test(field.name) ? 'host_' : ''}${field.name}: ${refer(field)}`,
     ),
   ];
-  const transport = settings.map((field) => `, ${field.use}: ${refer(field)}`).join('');
   return [
     `- each: ${sourceName}`,
     ...withUse('name').map((field) => `  name: ${refer(field)}`),
     ...(withUse('tag').length === 0 ? [] : [`  tags: [${withUse('tag').map(refer).join(', ')}]`]),
-    ...(isSsh && transport !== '' ? [`  transport: {type: ssh${transport}}`] : []),
     ...(variables.length === 0 ? [] : ['  vars:', ...variables.map((line) => `    ${line}`)]),
   ];
 }
