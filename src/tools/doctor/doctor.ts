@@ -122,7 +122,7 @@ export async function examineInventory(
     ),
     ...(source === undefined
       ? []
-      : inspectFile(system, {
+      : await inspectFile(system, {
           path,
           name: displayName(system.cwd, path),
           text: source.text,

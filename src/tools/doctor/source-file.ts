@@ -12,6 +12,7 @@ import { commandFor } from '../../base/text/own-command.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { findProgram, programPaths } from '../../base/platform/find-program.js';
 import { ok, type CheckResult } from './finding.js';
+import { inspectGitMode } from './git-mode.js';
 import { noexecMount } from './noexec-mount.js';
 import { withPluginFindings } from './plugin.js';
 import { findBesideWheel } from '../../base/platform/wheel.js';
@@ -30,12 +31,15 @@ export interface SourceFile {
 }
 
 /** Returns all findings about the file itself. */
-export function inspectFile(system: System, file: SourceFile): readonly CheckResult[] {
+export async function inspectFile(
+  system: System,
+  file: SourceFile,
+): Promise<readonly CheckResult[]> {
   const shebang = /^#![ \t]*([^\r\n]*)/.exec(file.text)?.[1]?.trim();
   const hasReturn = /^#![^\r\n]*\r/.test(file.text);
   return withPluginFindings(system, file, [
     ...inspectFolder(system, file),
-    inspectExecution(system, file, shebang),
+    await inspectExecution(system, file, shebang),
     ...(shebang === undefined
       ? []
       : [hasReturn ? carriageReturn : inspectShebang(system, shebang)]),
@@ -63,14 +67,15 @@ function inspectFolder(system: System, { path, namedFolder }: SourceFile): reado
   ];
 }
 
-function inspectExecution(
+async function inspectExecution(
   system: System,
   { path, name }: SourceFile,
   shebang: string | undefined,
-): CheckResult {
+): Promise<CheckResult> {
   const word = shellWord(name);
   const isExecutable = system.machine().mayExecute(path);
-  if (isExecutable && shebang !== undefined) return ok('exec-bit', `\`${name}\` is executable`);
+  if (isExecutable && shebang !== undefined)
+    return (await inspectGitMode(system, path)) ?? ok('exec-bit', `\`${name}\` is executable`);
   if (shebang !== undefined) {
     const { kind, reason, remedy } = explainNotExecutable(system, path);
     return {
