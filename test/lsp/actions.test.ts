@@ -86,8 +86,8 @@ const fixes: readonly (readonly [string, string, string])[] = [
   ],
   [
     'hosts: [{name: "x:22"}]',
-    'Write `name: x, transport: {type: ssh, port: 22}`',
-    '[{name: x, transport',
+    'Write `name: x, vars: {ansible_port: 22}`',
+    '[{name: x, vars',
   ],
   [
     'hosts: [{name: x, transport: {type: ssh, host: "ssh://ops@web:2"}}]',

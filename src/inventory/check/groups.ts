@@ -110,7 +110,12 @@ function reserved(definition: Name, label: string, group: string): Diagnostic {
     isReservedKey(group)
       ? `${label} would become the group \`${group}\`, a name that Ansible reserves for its own values`
       : `${label} would become the group \`${group}\`, which Ansible creates itself`,
-    { help: 'choose another name' },
+    {
+      help:
+        group === 'all'
+          ? 'put the variables of all hosts below the top-level `vars`, or choose another name'
+          : 'choose another name',
+    },
   );
 }
 

@@ -8,6 +8,7 @@ import type {
   Name,
   NameList,
 } from '../model/inventory.js';
+import type { Help } from '../../base/diagnostics/suggestion.js';
 import { unknownNameHelp } from '../../formats/yaml/advice.js';
 import { pushAll } from '../../base/data/arrays.js';
 
@@ -71,9 +72,15 @@ export function unknownTags(
       unknown.set(reference.name, reference);
   return [...unknown.values()].map((tag) =>
     diagnostic('check/unknown-tag', tag, `unknown tag \`${tag.name}\` in ${owner}`, {
-      help: unknownNameHelp(tag.name, tags),
+      help: unknownTagHelp(tag.name, tags),
     }),
   );
+}
+
+function unknownTagHelp(name: string, tags: Inventory['tags']): Help | undefined {
+  return name === 'all' || name === 'ungrouped'
+    ? 'remove it: Ansible fills this group itself'
+    : unknownNameHelp(name, tags);
 }
 
 /** Reports every repetition of a name in `names`. */

@@ -234,7 +234,7 @@ function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: Pendi
 
 /**
  * False if a reported error hides some definitions: a section name is misspelt, a section has the
- * wrong type, or the file is in Ansible's own inventory format.
+ * wrong type, tags are written as `groups`, or the file is in Ansible's own inventory format.
  */
 function hasAllDefinitions(root: MapNode, kind: FileKind): boolean {
   const fields = topLevelFields[kind];
@@ -242,6 +242,7 @@ function hasAllDefinitions(root: MapNode, kind: FileKind): boolean {
     if (!fields.includes(key))
       return (
         sections.get(nearest(key, fields) ?? '')?.definesNamesIn === undefined &&
+        key !== 'groups' &&
         !isAnsibleGroup(root, key)
       );
     const expected = sections.get(key)?.definesNamesIn;

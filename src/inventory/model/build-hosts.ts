@@ -4,6 +4,7 @@
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { writeName } from '../../formats/yaml/advice.js';
+import { iniHostHelp } from '../schema/ini-host.js';
 import { isIPv6 } from '../../base/text/address.js';
 import { expandRange, hasRange, countRange, maxHostsOfRanges } from './host-range.js';
 import type { Host, HostDefinition, Name, TextNode, Transport } from './inventory.js';
@@ -116,8 +117,9 @@ function badHostName(span: Name, name: string): Diagnostic {
   return diagnostic('schema/invalid-name', span, `\`${name}\` is not a host name`, {
     help:
       port !== null && isHostName(port[1] ?? '')
-        ? `name the host \`${port[1] ?? ''}\` and put the port into \`transport: {type: ssh, port: ${port[2] ?? ''}}\``
-        : 'start with a letter or digit and use only letters, digits, `-` and `_`, with single dots between labels; or write an IP address',
+        ? `name the host \`${port[1] ?? ''}\` and put the port into \`vars: {ansible_port: ${port[2] ?? ''}}\``
+        : (iniHostHelp(name) ??
+          'start with a letter or digit and use only letters, digits, `-` and `_`, with single dots between labels; or write an IP address'),
   });
 }
 

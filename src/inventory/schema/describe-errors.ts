@@ -2,7 +2,6 @@
  * Turns ajv's errors into diagnostics at the offending key or value, with advice.
  * Loads late: a valid file needs neither these words nor the schema.
  */
-import { connectionTypeHelp, groupFieldHelp } from './field-aliases.js';
 import type { ErrorObject } from 'ajv';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Help } from '../../base/diagnostics/suggestion.js';
@@ -14,7 +13,6 @@ import {
 } from '../../formats/yaml/advice.js';
 import { describeNode } from '../../formats/yaml/describe-node.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
-import { importHelp } from '../../base/text/own-command.js';
 import type { Span } from '../../base/source/source.js';
 import { describeExpected, quoteHelp } from './describe.js';
 import {
@@ -25,9 +23,10 @@ import {
   type FileKind,
   type DataLocation,
 } from './locate.js';
-import { misnamedField, fieldAliasHelp } from './field-aliases.js';
+import { findHostKey, habitFieldHelp, habitValueHelp, iniSectionHelp } from './ansible-habits.js';
+import { fitsPointer } from './inline-text.js';
+import { connectionTypeHelp, misnamedField, fieldAliasHelp } from './field-aliases.js';
 import { missingFieldHelp, translateValue, shorthandHelp } from './shorthands.js';
-import { isAnsibleGroup } from './sections.js';
 
 /** Fields that are allowed in a service's declaration but not in its file. */
 const declarationOnly = new Set(['order', 'file', 'services', 'name', 'tags', 'hosts']);
@@ -132,9 +131,9 @@ function isWrapper({ node, schema }: DataLocation, field: string): boolean {
 function unknownFieldHelp(located: ErrorLocation, field: string, kind: FileKind): Help | undefined {
   const allowedFields = fieldsOf(located.schema, located.node);
   const fieldHelp =
-    movedFieldHelp(located, field, kind) ??
-    groupFieldHelp(located, field, located.pointer) ??
     fieldAliasHelp(located, field, located.pointer) ??
+    (kind === 'service_file' ? undefined : habitFieldHelp(located, field, located.pointer)) ??
+    movedFieldHelp(located, field, kind) ??
     spacedHelp(field, allowedFields);
   if (fieldHelp !== undefined) return fieldHelp;
   const suggested = unknownKeywordHelp(field, allowedFields);
@@ -166,8 +165,6 @@ function movedFieldHelp(located: ErrorLocation, field: string, kind: FileKind): 
   if (pluginHelp !== undefined) return pluginHelp;
   if (pointer === '/ansible' && Object.hasOwn(schemaOf('inventory').properties ?? {}, field))
     return `move \`${field}\` to the top of the file`;
-  if (pointer === '' && isAnsibleGroup(located.node, field))
-    return importHelp(located.node.source.name);
   return undefined;
 }
 
@@ -210,7 +207,9 @@ function missingField(
   kind: FileKind,
   reported: ReadonlySet<string>,
 ): Diagnostic | undefined {
-  const misnamed = misnamedField(located, field, located.pointer);
+  const misnamed =
+    misnamedField(located, field, located.pointer) ??
+    (fitsPointer('/hosts/*', located.pointer) ? findHostKey(located.node) : undefined);
   if (misnamed !== undefined)
     return reported.has(errorKey('additionalProperties', located.pointer, misnamed))
       ? undefined
@@ -254,13 +253,15 @@ function valueHelp(value: string, allowed: readonly string[]): Help | undefined 
     : suggestName(value, equivalent, { isCertain: true });
 }
 
-function badName(located: DataLocation, name: string): Diagnostic {
+function badName(located: ErrorLocation, name: string): Diagnostic {
   return diagnostic(
     'schema/invalid-name',
     entrySpan(located, name),
     `\`${name}\` is not a valid name`,
     {
-      help: 'start with a letter or digit and use only letters, digits, `-` and `_` (all ASCII)',
+      help:
+        (located.pointer === '/tags' ? iniSectionHelp(name) : undefined) ??
+        'start with a letter or digit and use only letters, digits, `-` and `_` (all ASCII)',
     },
   );
 }
@@ -271,7 +272,12 @@ function wrongType(located: ErrorLocation): Diagnostic {
     'schema/wrong-type',
     valueSpan(located),
     `${subject}expected ${describeExpected(located.schema)}, got ${describeNode(located.node)}`,
-    { help: shorthandHelp(located, located.pointer) ?? quoteHelp(located) },
+    {
+      help:
+        habitValueHelp(located, located.pointer) ??
+        shorthandHelp(located, located.pointer) ??
+        quoteHelp(located),
+    },
   );
 }
 

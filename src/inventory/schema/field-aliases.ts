@@ -29,9 +29,10 @@ const fieldAliases: readonly FieldAlias[] = [
   {
     parentPattern: '/hosts/*',
     names: /^(?:hostname|host|address|ip|ansible_host)$/,
-    field: 'transport',
-    value: '{type: ssh, host: $}',
+    field: 'vars',
+    value: '{ansible_host: $}',
   },
+  { parentPattern: '/hosts/*', names: /^(?:host_?vars|variables)$/, field: 'vars' },
   { parentPattern: '/hosts/*', names: /^(?:groups?|roles?)$/, field: 'tags' },
   {
     parentPattern: '/hosts/*/transport',
@@ -54,9 +55,13 @@ const fieldAliases: readonly FieldAlias[] = [
     names: /^(?:bastion|jump|jump_host)$/,
     field: 'proxy_jump',
   },
-  { parentPattern: '/tags/*', names: /^(?:priority|precedence|weight)$/, field: 'order' },
+  {
+    parentPattern: '/tags/*',
+    names: /^(?:(?:ansible_group_)?priority|precedence|weight)$/,
+    field: 'order',
+  },
   { parentPattern: '/tags/*', names: /^(?:parents?|inherits|extends)$/, field: 'includes' },
-  { parentPattern: '/tags/*', names: /^variables$/, field: 'vars' },
+  { parentPattern: '/tags/*', names: /^(?:group_vars|variables)$/, field: 'vars' },
   { parentPattern: '/services/*', names: /^priority$/, field: 'order' },
   { parentPattern: '/services/*', names: /^(?:path|src)$/, field: 'file' },
   { parentPattern: '/secret_sources/*', names: /^(?:path|src)$/, field: 'file' },
@@ -110,22 +115,6 @@ export function fieldAliasHelp(
   if (alias.value === undefined) return anyOf(advice.text, suggestName(name, alias.field));
   // An anchor, alias or tag between the key and its value would be lost.
   return textAt(span) === `${name}: ${valueText}` ? advice : advice.text;
-}
-
-/** Help for a field that a group of Ansible would have, but a tag does not. */
-export function groupFieldHelp(
-  { name: tag = '' }: DataLocation,
-  field: string,
-  pointer: string,
-): string | undefined {
-  if (!fitsPointer('/tags/*', pointer)) return undefined;
-  if (field === 'hosts')
-    return `a tag does not list its hosts: write \`tags: [${tag}]\` on each of them, below the top-level \`hosts\``;
-  if (field === 'children')
-    return `a tag does not list its children: write \`includes: [${tag}]\` in each of them`;
-  return field === 'transport'
-    ? 'a tag has no transport: set it on the hosts or in `host_defaults`, or set variables such as `ansible_user` in the `vars` of the tag'
-    : undefined;
 }
 
 const connectionPlugin =

@@ -126,7 +126,7 @@ const compounds: ReadonlyMap<string, RegExp> = new Map([
     'host',
     /^(?:ssh:\/\/)?(?:(?<user>[\w.-]+)@)?\[?(?<host>\w[\w.-]*|[\da-f:]+(?=\]))\]?(?::(?<port>\d+))?\/?$/i,
   ],
-  ['name', /^(?<name>[\w.-]+):(?<transport>\d+)$/],
+  ['name', /^(?<name>[\w.-]+):(?<vars>\d+)$/],
 ]);
 
 function splitField({ entry, parent, isFlow }: LocatedField): QuickFix[] {
@@ -141,7 +141,7 @@ function splitField({ entry, parent, isFlow }: LocatedField): QuickFix[] {
   )
     return [];
   const fields = parts.map(({ key, value }) => {
-    if (key === 'transport') return `transport: {type: ssh, port: ${Number(value)}}`;
+    if (key === 'vars') return `vars: {ansible_port: ${Number(value)}}`;
     return `${key}: ${key === 'port' ? Number(value) : scalar(value)}`;
   });
   const separator = isFlow ? ', ' : `\n${indentOf(entry.source, entry.start)}`;

@@ -122,10 +122,16 @@ export function explainKeyLine(context: ErrorContext): Explanation | undefined {
   const start = lineWithoutColon(context);
   if (start === undefined) return undefined;
   const line = withoutComment(text.slice(start).split(/[\r\n]/, 1)[0] ?? '');
-  const help = /^[\w.-]+:\S/.test(line)
+  const help = missingColonHelp(line);
+  return { start, end: start + line.length, message: 'expected `key: value` on this line', help };
+}
+
+function missingColonHelp(line: string): string {
+  if (/^\[[\w.-]+(?::vars|:children)?\]\s*$/.test(line))
+    return 'YAML has no sections as INI has: write the name of the group as a key, and indent its contents';
+  return /^[\w.-]+:\S/.test(line)
     ? 'put a space after the colon'
     : 'put `:` after the key, or indent the line if it continues the value above';
-  return { start, end: start + line.length, message: 'expected `key: value` on this line', help };
 }
 
 /**
