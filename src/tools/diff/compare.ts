@@ -12,6 +12,7 @@ import { hidePlainText } from './hide-plain-text.js';
 import { splitReorders } from './key-order.js';
 import { matchHosts, movedHosts, type HostMatches } from './match-hosts.js';
 import { findTagRenames, type TagRenames } from './match-tags.js';
+import { compareMemberOrder } from './member-order.js';
 import { compareMemberships, compareMergedGroups } from './memberships.js';
 import type { Change, Diff, Side, SideKey } from './model.js';
 import { compareSecretSources, compareServices } from './services.js';
@@ -36,19 +37,21 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const { pairs } = matches;
   const variables = compareVariables(old, current, pairs, renames);
   const sides = { old: old.resolved, new: current.resolved };
+  const ofHosts = compareHosts(matches, old);
   const compareDefinitions = (): readonly Change[] => {
     const tags = compareTags(old, current, pairs, renames);
-    return [
+    const ofGroups = [
       ...(isUnconverted ? tags.flatMap(asGroupChange) : tags),
       ...compareGroups(old, current, pairs, renames),
       ...compareChildOrder(old, current, renames),
       ...compareGroupVariables(old, current, renames, variables.changes),
       ...compareMergedGroups(sides, pairs),
     ];
+    return [...ofGroups, ...compareMemberOrder(sides, pairs, [...ofHosts, ...ofGroups])];
   };
   let changes: readonly Change[] = [
     ...(isConversion ? [] : compareOptions(old, current)),
-    ...compareHosts(matches, old),
+    ...ofHosts,
     ...(isConversion ? compareMemberships(sides, pairs) : compareDefinitions()),
     ...compareServices(old, current, pairs, renames),
     ...compareSecretSources(old, current),

@@ -31,6 +31,9 @@ export function displayNode(node: Node, keys?: readonly string[]): DisplayValue 
     isSecret,
     holdsPlainText: holdsPlainText(node),
     parts: isSecret || hidden !== node ? undefined : partsOf(node),
+    ...(node.kind === 'list' &&
+      hidden.kind === 'list' &&
+      !isRedacted(hidden) && { listItems: () => ({ compared: node.items, shown: hidden.items }) }),
   };
 }
 
@@ -52,7 +55,7 @@ function holdsPlainText(node: Node): boolean {
   return 'value' in node && node.kind !== 'bool';
 }
 
-function wordsOf(node: Node): string {
+export function wordsOf(node: Node): string {
   if (node.kind === 'unknown' || node.kind === 'unset') return nodeToJson(node, words, '');
   if (secrecyOf(node) === 'vault-text') return `!vault ${redacted}`;
   if (isRedacted(node)) return redacted;

@@ -20,7 +20,8 @@ import {
 } from './change-line.js';
 import { derivedLines, movesConnection } from './derived/derived-lines.js';
 import { groupByHosts, type HostGroup } from './host-groups.js';
-import { maxShortChange, partDifference, type PartDifference } from './part-differences.js';
+import { maxShortChange } from './part-differences.js';
+import { partLines } from './part-lines.js';
 import type { Aspect, Cause, Change, Diff, Subject, DisplayValue } from './model.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
@@ -160,6 +161,7 @@ function blockOf(change: Change): Block {
   const subjectName = `${prefix}${[name, ...(keys.length === 0 ? [] : [pathText(keys)])].join(' ')}`;
   if (action === 'joined' || action === 'left') return memberBlock(change, subjectName);
   if (keys[0] === 'listed') return [listedLine(change)];
+  if (action === 'moved') return orderLines(change);
   const title = action === 'renamed' ? `${prefix}${change.old?.name ?? ''} → ${name}` : subjectName;
   const hostsText = hosts === undefined ? '' : affectedHostsText(subject, hosts);
   return [
@@ -168,6 +170,19 @@ function blockOf(change: Change): Block {
     ...originLines(change),
     ...consumerLines(change),
   ];
+}
+
+/** Both orders are cut to the place where they first differ. */
+function orderLines({ name, old, new: current }: Change): Block {
+  const [before, after] = contrast(valueText(old), valueText(current));
+  const title = `group ${name}, order of hosts`;
+  return before.length + after.length <= maxShortChange
+    ? [line('~', [title, `${before} → ${after}`, positionText(current)])]
+    : [
+        line('~', [title, positionText(current)]),
+        line('-', [`  ${before}`]),
+        line('+', [`  ${after}`]),
+      ];
 }
 
 function affectedHostsText(subject: Change['subject'], hosts: readonly string[]): string {
@@ -248,12 +263,9 @@ function valueLines(
   }
   const [before, after] = contrast(valueText(old), valueText(current));
   const isLong = valueText(old).length + valueText(current).length > maxShortChange;
-  const parts = isLong ? partDifference(old.value, current.value) : undefined;
+  const parts = isLong ? partLines(old.value, current.value) : undefined;
   if (parts !== undefined)
-    return [
-      line(sign, [title, hostsText, positionsText({ old, new: current })]),
-      ...partLines(parts),
-    ];
+    return [line(sign, [title, hostsText, positionsText({ old, new: current })]), ...parts];
   if (before.length + after.length <= maxShortChange)
     return [
       line(sign, [title, `${before} → ${after}`, hostsText, positionsText({ old, new: current })]),
@@ -262,22 +274,6 @@ function valueLines(
     line(sign, [title, hostsText]),
     line('-', [`  ${before}`, positionText(old)]),
     line('+', [`  ${after}`, positionText(current)]),
-  ];
-}
-
-/** The maximum number of items or lines shown for one change. */
-const maxParts = 20;
-
-function partLines({ unit, counts: [before, after], removed, added }: PartDifference): Block {
-  if (removed.length + added.length === 0)
-    return [line(' ', [`  same ${before} ${unit} in a different order`])];
-  const rest = Math.max(0, removed.length - maxParts) + Math.max(0, added.length - maxParts);
-  return [
-    ...removed.slice(0, maxParts).map((text) => line('-', [`  ${shorten(text, maxValueLength)}`])),
-    ...added.slice(0, maxParts).map((text) => line('+', [`  ${shorten(text, maxValueLength)}`])),
-    line(' ', [
-      `  ${rest === 0 ? '' : `and ${rest} more; `}${before === after ? `of ${before} ${unit}` : `${before} → ${after} ${unit}`}`,
-    ]),
   ];
 }
 

@@ -72,7 +72,7 @@ export function compareMemberships(
 }
 
 /** A group that no tag defines gets the start of the inventory. */
-function locateGroups(resolved: ResolvedInventory): (group: string) => Span {
+export function locateGroups(resolved: ResolvedInventory): (group: string) => Span {
   const spans = new Map<string, Span>();
   for (const { inventory } of [resolved, resolved.merged?.whole ?? resolved])
     for (const tag of inventory.tags.values())

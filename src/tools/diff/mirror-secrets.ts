@@ -79,8 +79,8 @@ function idOf({ node, path }: ComparedLeaf): string {
   return `${path} ${String(isRedacted(node))} ${JSON.stringify(contentOf(node))}`;
 }
 
-/** `exactJson` alone rejects unknown values. */
-function contentOf(node: Node): unknown {
+/** It contains secrets, and must not be printed. `exactJson` alone rejects unknown values. */
+export function contentOf(node: Node): unknown {
   if (node.kind === 'list') return node.items.map(contentOf);
   if (node.kind === 'map') return node.entries.map(({ key, value }) => [key, contentOf(value)]);
   return node.kind === 'unknown' ? node.text : exactJson(node);

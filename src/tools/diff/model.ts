@@ -65,8 +65,8 @@ export type Subject =
   | 'variable';
 
 /**
- * `joined` and `left`: hosts gained or lost the tag, group, service or play. `moved`: the position of hosts in the order,
- * or of keys in a map, changed.
+ * `joined` and `left`: hosts gained or lost the tag, group, service or play. `moved`: the position of hosts in the
+ * inventory or in a group, or of keys in a map, changed.
  */
 export type Action = 'added' | 'removed' | 'changed' | 'renamed' | 'joined' | 'left' | 'moved';
 
@@ -82,6 +82,14 @@ export interface DisplayValue {
   readonly holdsPlainText?: boolean;
   /** The items of a list or the lines of a string, if nothing in it is redacted. */
   readonly parts?: Parts | undefined;
+  /** The items of a list, unless it is redacted as a whole. */
+  readonly listItems?: () => ListItems;
+}
+
+export interface ListItems {
+  /** These may hold secrets, and are never printed. */
+  readonly compared: readonly Node[];
+  readonly shown: readonly Node[];
 }
 
 /** The parts of a value in order, computed on demand. */
@@ -238,7 +246,14 @@ export interface UncomparedFile {
   readonly isStillNamed?: boolean;
   /** Set if all that is not compared is the order of the keys in these values. */
   readonly reordered?: readonly string[];
+  /** True if no play is known to load it. Its hosts are then all that it may reach. */
+  readonly isUncertain?: boolean;
+  /** Why it cannot be read on a side. */
+  readonly reason?: string;
 }
+
+/** A changed file that is neither compared, nor likely to matter to Ansible. */
+export type OtherFile = Pick<UncomparedFile, 'file' | 'action'>;
 
 /** All changes, in the order in which they are displayed. */
 export interface Diff {
@@ -248,6 +263,9 @@ export interface Diff {
   /** The maps whose keys have moved, without an effect on a template in a variable. */
   readonly reordered?: readonly Change[];
   readonly notCompared?: readonly UncomparedFile[];
+  readonly otherFiles?: readonly OtherFile[];
+  /** The project's own lookup plugins, which may read what changed. */
+  readonly ownLookups?: readonly string[];
   /** True if the variables of plays and roles were compared. */
   readonly comparesPlays?: boolean;
   /** True for an inventory in Ansible's own formats, which has groups in place of tags. */
