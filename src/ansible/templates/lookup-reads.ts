@@ -33,6 +33,7 @@ const options = new Map<string, readonly (readonly string[])[]>([
   ['hashi_vault', [['ansible_hashi_vault_', '']]],
   ['vault_kv2_get', [['ansible_hashi_vault_', '']]],
   ['passwordstore', [['passwordstore', '']]],
+  ['dependent', [anyName]],
   ['inventory_hostnames', [['groups']]],
 ]);
 
@@ -93,7 +94,7 @@ function readsOfPlugin(
 ): readonly Reading[] {
   const name = shortPluginName(plugin).replace(/^community\.(?:general|hashi_vault)\./, '');
   if (name === 'template') return [{ pattern: anyName, through: 'file' }];
-  if (name !== 'vars' && name !== 'varnames')
+  if (name !== 'vars' && name !== 'varnames' && name !== 'merge_variables')
     return (
       options.get(name)?.map((pattern) => ({ pattern, through: 'option' as const })) ?? [
         { pattern: anyName, through: 'plugin' },

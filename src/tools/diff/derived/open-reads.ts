@@ -1,5 +1,5 @@
 /** Finds a change that a template without a public result may read, although it does not name the variable. */
-import { readsIn, type OpenRead } from '../../../ansible/playbooks/file-reads.js';
+import type { OpenRead } from '../../../ansible/playbooks/file-reads.js';
 import { fitsPattern, hasFixedText } from '../../../ansible/playbooks/name-pattern.js';
 import { listTemplates, type Path } from '../../../ansible/templates/convert-value.js';
 import type { Evaluator } from '../../../ansible/templates/evaluator.js';
@@ -8,7 +8,7 @@ import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Change } from '../model.js';
 import { findReadChange, type ChangeIndex } from './change-index.js';
-import { readsOtherHosts } from './reach.js';
+import { listOpenReads, readsOtherHosts } from './reach.js';
 
 /** A value of a host on one side. */
 export interface Start {
@@ -52,7 +52,7 @@ export function createOpenReadComparer(
   };
   return (start, follow) => {
     for (const { node, path } of listTemplates(start.node, start.path)) {
-      const { open } = readsIn(node);
+      const open = listOpenReads(node);
       if (open.length === 0) continue;
       const { kind, isSecret } = start.evaluator.evaluate(start.scope, node, path);
       for (const read of kind === 'unknown' || isSecret ? open : []) {

@@ -17,7 +17,12 @@ export type Readers = ReadonlyMap<string, ReadonlySet<string>>;
 const nothing = '';
 
 export function readsOtherHosts({ through }: OpenRead): boolean {
-  return through === 'file' || through === 'plugin';
+  return through === 'file';
+}
+
+/** A lookup plugin that is not known counts as reading only its arguments, as nearly all do. */
+export function listOpenReads(node: Node): readonly OpenRead[] {
+  return readsIn(node).open.filter(({ through }) => through !== 'plugin');
 }
 
 /** Reads each map of variables once, however many hosts get it. */
@@ -26,11 +31,10 @@ export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInvent
   const add = (key: string, value: Node): void => {
     if (!containsTemplate(value)) return;
     const name = variableName(key, inventory.ansible);
-    const reads = readsIn(value);
     // Like these two, a lookup reads variables that the template does not name.
     const words = [
-      ...reads.words(),
-      ...reads.open.map((read) => (readsOtherHosts(read) ? 'hostvars' : 'vars')),
+      ...readsIn(value).words(),
+      ...listOpenReads(value).map((read) => (readsOtherHosts(read) ? 'hostvars' : 'vars')),
     ];
     for (const word of words.length > 0 ? words : [nothing])
       memo(readers, word, () => new Set<string>()).add(name);
