@@ -1,11 +1,13 @@
 /** Loads both sides of one inventory, compares them, and reports their errors. */
 import { ok, type Result } from '../../base/data/result.js';
-import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
-import { startOf } from '../../base/source/source.js';
+import { isNowhere, startOf } from '../../base/source/source.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import { onBothSides } from '../../tools/diff/account/changed-files.js';
+import type { Claims } from '../../tools/diff/account/unclaimed-files.js';
 import { awaitBoth, type Both } from '../../tools/diff/both.js';
 import { compareInventories } from '../../tools/diff/compare.js';
 import { findUses } from '../../tools/diff/consumers.js';
@@ -19,7 +21,7 @@ import {
   type SideOrigin,
 } from '../../tools/diff/side.js';
 import type { Machine } from '../../tools/diff/snapshots.js';
-import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
+import { diagnosticsText, listMissingValues, notAppliedText } from '../terminal/report-failure.js';
 
 export interface CompareSettings extends LoadOptions {
   /** Folders of inventories that may use the exports; undefined if not requested. */
@@ -31,6 +33,8 @@ export type SideOutcome = Omit<LoadedSide, 'side' | 'inventory'>;
 
 interface ComparedSides {
   readonly result: Compared | 'errors';
+  /** Undefined if a side has errors. */
+  readonly claims?: Claims | undefined;
   /** The old side comes first. */
   readonly sides: readonly SideOutcome[];
 }
@@ -61,7 +65,7 @@ export async function compareOrigins(
   const inGit = await changed;
   if (!inGit.ok) return inGit;
   const listed = { ...compareInventories(before.side, after.side, uses?.value), notCompared: [] };
-  const { value: diff, diagnostics } =
+  const { value, diagnostics } =
     old && current
       ? await addPlays(
           system,
@@ -69,11 +73,31 @@ export async function compareOrigins(
           listed,
           settings.play,
         )
-      : { value: listed, diagnostics: [] };
-  return ok({
-    result: { diff, names: { old: before.name, new: after.name } },
-    sides: [...sides, { name: after.name, valid: true, diagnostics, unreadSources: [] }],
-  });
+      : {
+          value: { diff: listed, claims: claimOwnFiles([before, after], inGit.value) },
+          diagnostics: [],
+        };
+  const all = [...sides, { name: after.name, valid: true, diagnostics, unreadSources: [] }];
+  const unread = listMissingValues(distinctWarnings(all)).map(describeWarning);
+  const names = { old: before.name, new: after.name };
+  const result = { diff: value.diff, names, unread, hosts: after.inventory?.listHosts() ?? [] };
+  return ok({ result, claims: value.claims, sides: all });
+}
+
+/** An inventory that is added or removed is compared without its plays. */
+function claimOwnFiles(sides: readonly LoadedSide[], changed: readonly string[]): Claims {
+  const claimed = new Set(
+    sides.flatMap(({ side, inventory }) => [
+      ...side.documents.map(({ source }) => source.path),
+      ...(inventory?.sourceFiles.map(({ path }) => path) ?? []),
+      ...(inventory?.varsFiles.keys() ?? []),
+    ]),
+  );
+  return { claimed, unclaimed: changed.map(onBothSides) };
+}
+
+function describeWarning({ span, message }: Diagnostic): string {
+  return isNowhere(span) ? message : `${span.source.name}: ${message}`;
 }
 
 /** What a typed inventory has replaced need not be readable. The typed one then counts as added. */
@@ -114,7 +138,7 @@ export function sideMessages(
   colour: boolean | undefined,
 ): string {
   const invalid = sides.filter(({ valid }) => !valid);
-  if (invalid.length === 0) return warnings(system, sides, colour);
+  if (invalid.length === 0) return notAppliedText(system, distinctWarnings(sides), colour);
   const printed = new Set<string>();
   const texts = invalid.map(({ name, diagnostics }) => {
     const errors = diagnostics.filter(({ severity, span, message }) => {
@@ -131,21 +155,13 @@ export function sideMessages(
 }
 
 /** Gives each warning once, even if both sides are affected. */
-function warnings(
-  system: System,
-  sides: readonly SideOutcome[],
-  colour: boolean | undefined,
-): string {
+function distinctWarnings(sides: readonly SideOutcome[]): readonly Diagnostic[] {
   const diagnosticsByMessage = new Map(
     sides
       .flatMap(({ diagnostics }) => [...diagnostics].reverse())
       .map((diagnostic) => [`${diagnostic.code} ${diagnostic.message}`, diagnostic]),
   );
-  return notAppliedText(
-    system,
-    [...diagnosticsByMessage.values()].sort((a, b) =>
-      formatLocation(a.span) < formatLocation(b.span) ? -1 : 1,
-    ),
-    colour,
+  return [...diagnosticsByMessage.values()].sort((a, b) =>
+    formatLocation(a.span) < formatLocation(b.span) ? -1 : 1,
   );
 }

@@ -1,4 +1,5 @@
 /** `diff` for several environments. One that cannot be compared does not stop the others. */
+import { resolve } from 'node:path';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';
 import { defaultIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { findAnsible } from '../../ansible/ask/start-driver.js';
@@ -10,11 +11,15 @@ import type { GitFailure } from '../../base/git/repository.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { InventoryPair } from '../../tools/diff/pair-inventories.js';
+import { onBothSides } from '../../tools/diff/account/changed-files.js';
+import type { Rest } from '../../tools/diff/account/other-files.js';
+import type { Claims } from '../../tools/diff/account/unclaimed-files.js';
 import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
 import type { InventoryDiff, LeftOut, NotCompared } from '../../tools/diff/render-several.js';
 import { listRefusals, loadSide } from '../../tools/diff/side.js';
 import type { Machine } from '../../tools/diff/snapshots.js';
 import { canReadNamed, findSkipReason } from '../../tools/discover/skip-unread.js';
+import { accountForFiles, type Claimant } from './account-for-files.js';
 import {
   compareOrigins,
   sideMessages,
@@ -32,6 +37,8 @@ export interface SeveralSettings extends CompareSettings {
 
 export interface SeveralDiffs {
   readonly inventories: readonly InventoryDiff[];
+  /** The changed files that none of them is known to use. */
+  readonly rest: Rest;
   readonly stderr: string;
 }
 
@@ -47,6 +54,7 @@ export async function diffSeveral(
   const maySkip = once(() =>
     canReadNamed(pairs, async (pair) => (await loadSide(system, pair.new, settings)).inventory),
   );
+  const claimants: Claimant[] = [];
   for (const pair of pairs) {
     const { file, causes } = pair;
     const isCompared =
@@ -56,7 +64,8 @@ export async function diffSeveral(
     const compared =
       isCompared || isReached ? await compareOrigins(machine, pair, settings, changed) : undefined;
     if (compared?.ok === false) return fail(compared.error);
-    const { result, sides: own = [] } = compared?.value ?? {};
+    const { result, sides: own = [], claims } = compared?.value ?? {};
+    claimants.push(toClaimant(machine, pair, claims));
     const entry = { file, causes: causes ?? [], isReached, isMain: pair === main };
     if (result === 'errors' || isAbsent(pair)) {
       const { reason, isFailure } = await explainRefusal(pair, own, settings, maySkip);
@@ -73,7 +82,20 @@ export async function diffSeveral(
   const messages = [sides.counted, sides.advisory].map((own) =>
     sideMessages(system, own, settings.colour),
   );
-  return ok({ inventories, stderr: messages.join('') });
+  return ok({ inventories, rest: accountForFiles(system, claimants), stderr: messages.join('') });
+}
+
+/** The line of an inventory that is not compared names the files that affect it. */
+function toClaimant(
+  { system }: Machine,
+  pair: InventoryPair,
+  claims: Claims | undefined,
+): Claimant {
+  if (claims !== undefined) return { origins: pair, claims };
+  const claimed = new Set(
+    pair.causes?.map(({ file }) => resolve(system.realPath(system.cwd), file)),
+  );
+  return { origins: pair, claims: { claimed, unclaimed: pair.changed.map(onBothSides) } };
 }
 
 function isAbsent({ old, new: current }: InventoryPair): boolean {

@@ -44,6 +44,7 @@ import { explainNotFound } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
+import { accountForFiles } from './account-for-files.js';
 import { compareOrigins, sideMessages, type CompareSettings } from './compare-origins.js';
 import { diffSeveral, listLeftOut } from './diff-several.js';
 import { findSides } from './find-sides.js';
@@ -118,15 +119,19 @@ async function runSingle(
   if (compared === undefined)
     return notFoundResult(system, request, located ?? locate([...files, ...paths]), origins.value);
   if (!compared.ok) return failureResult(compared.error);
-  const { result, sides } = compared.value;
+  const { result, sides, claims } = compared.value;
   const stderr = sideMessages(system, sides, request.colour);
   if (result === 'errors') return { exitCode: 2, stdout: '', stderr };
-  const { diff, names } = result;
+  const { names, unread, hosts } = result;
+  const rest = accountForFiles(system, claims ? [{ origins: origins.value, claims }] : [], hosts);
+  const notCompared = [...(result.diff.notCompared ?? []), ...rest.notCompared];
+  const diff = { ...result.diff, notCompared, otherFiles: rest.otherFiles };
   const leftOut = listLeftOut(machine, origins.value, sides);
   const render = {
     text: () => renderDiffText(diff, names, painter(system, request.colour)),
     json: () => renderDiffJson(diff, names, undefined, leftOut),
-    markdown: () => renderDiffMarkdown(diff, names, { command: textCommandLine(options), leftOut }),
+    markdown: () =>
+      renderDiffMarkdown(diff, names, { command: textCommandLine(options), leftOut, unread }),
   };
   const ofOthers =
     onDisk && inGit.ok ? await noteOtherEnvironments(machine, onDisk, inGit.value) : '';
@@ -170,11 +175,11 @@ async function runSeveral(
   const settings = { ...options, colour, mainSources, showsMain: options.format === 'json' };
   const compared = await diffSeveral(machine, pairs.value, settings);
   if (!compared.ok) return failureResult(compared.error);
-  const { inventories, stderr } = compared.value;
+  const { inventories, rest, stderr } = compared.value;
   const render = {
-    text: () => renderSeveralText(inventories, painter(system, colour)),
-    json: () => renderSeveralJson(inventories),
-    markdown: () => renderSeveralMarkdown(inventories, textCommandLine(options)),
+    text: () => renderSeveralText(inventories, rest, painter(system, colour)),
+    json: () => renderSeveralJson(inventories, rest),
+    markdown: () => renderSeveralMarkdown(inventories, rest, textCommandLine(options)),
   };
   const stdout = render[options.format]();
   return { exitCode: exitCodeOf(inventories), exitCodeOnWriteError: 2, stdout, stderr };

@@ -49,8 +49,12 @@ export function notAppliedText(
   diagnostics: readonly Diagnostic[],
   colour?: boolean,
 ): string {
-  const warnings = diagnostics.filter(({ code }) => missingValueCodes.has(code));
-  return besideValuesText(system, warnings, colour);
+  return diagnosticsText(system, listMissingValues(diagnostics), colour);
+}
+
+/** The warnings that say why a value may be missing. */
+export function listMissingValues(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  return foldEncryptedFiles(diagnostics.filter(({ code }) => missingValueCodes.has(code)));
 }
 
 /** Like `diagnosticsText`, for the messages of a command that prints values. */

@@ -6,16 +6,25 @@ import { listServices } from '../../ansible/playbooks/service-plays.js';
 import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
-import { listCandidates, listDiffering, type ChangedFile } from './account/changed-files.js';
+import {
+  differs,
+  listCandidates,
+  listChanged,
+  listReachable,
+  type ChangedFile,
+} from './account/changed-files.js';
 import { listLonePlaybooks } from './account/lone-playbooks.js';
 import { findLostDefinitions, listRemovedNames } from './account/lost-definitions.js';
 import { listNotCompared } from './account/not-compared.js';
+import { listOwnLookups } from './account/own-lookups.js';
 import { comparePlayHosts } from './account/play-hosts.js';
 import { addReorderedFiles } from './account/reordered-files.js';
-import type { Both } from './both.js';
+import { findClaims, type ChangedFiles, type Claims } from './account/unclaimed-files.js';
+import { listUnreadable, withoutUnreadable } from './account/unreadable-files.js';
+import { mapBoth, type Both } from './both.js';
 import type { Change, Diff } from './model.js';
-import { findChangedOwners, type OwnerFiles } from './plays/changed-folders.js';
-import { comparePlays } from './plays/compare-plays.js';
+import { findChangedOwners } from './plays/changed-folders.js';
+import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
 import { openPlaySides, type OpenSide, type PlaySide } from './plays/play-side.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
@@ -23,10 +32,9 @@ export interface DiffPlayOptions extends PlaybookOptions {
   readonly takesAll: boolean;
 }
 
-interface Changed {
-  readonly sides: Both<PlaySide>;
-  readonly owners: readonly OwnerFiles[];
-  readonly candidates: readonly ChangedFile[];
+export interface DiffWithPlays {
+  readonly diff: Diff;
+  readonly claims: Claims;
 }
 
 /** `inGit` has the paths that Git shows as changed. */
@@ -35,37 +43,49 @@ export async function addPlays(
   { start, inGit }: { readonly start: Both<OpenSide>; readonly inGit: readonly string[] },
   listed: Diff,
   options: DiffPlayOptions,
-): Promise<Outcome<Diff>> {
+): Promise<Outcome<DiffWithPlays>> {
   const sides = openPlaySides(system, start, options.playbooks);
-  const owners = findChangedOwners(sides);
-  const changed = { sides, owners, candidates: listCandidates(sides, owners, inGit) };
-  const { value: diff, diagnostics } = await compareWithPlays(changed, listed, options);
-  const { reordered = [], notCompared = [] } = diff;
-  const files = [
-    ...listLonePlaybooks(system, sides),
-    ...(reordered.length === 0
-      ? notCompared
-      : addReorderedFiles(sides.new, reordered, notCompared)),
-  ];
-  return { value: { ...diff, notCompared: files }, diagnostics };
+  const [all, owners] = [listChanged(sides, inGit), findChangedOwners(sides)];
+  const files = mapBoth(sides, ({ inventory }) => inventory.files);
+  const differing = listCandidates(sides, owners, all).filter((file) => differs(files, file));
+  const changed = { all, owners, differing, reachable: listReachable(sides, differing) };
+  const { diff, inPlays } = await compareWithPlays(sides, changed, listed, options);
+  const readable = withoutUnreadable(diff, sides.new, listUnreadable(sides, differing));
+  const { changes, reordered = [], notCompared = [] } = readable;
+  const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
+  const complete: Diff = {
+    ...readable,
+    hosts: {
+      ...diff.hosts,
+      touched: sides.new.inventory.listHosts().filter((host) => touched.has(host)).length,
+    },
+    notCompared: [
+      ...listLonePlaybooks(system, sides),
+      ...(reordered.length === 0
+        ? notCompared
+        : addReorderedFiles(sides.new, reordered, notCompared)),
+    ],
+    ownLookups: changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project),
+  };
+  const claims = findClaims(sides, changed, () => inPlays?.coverage());
+  return { value: { diff: complete, claims }, diagnostics: inPlays?.warnings ?? [] };
 }
 
 async function compareWithPlays(
-  { sides, owners, candidates }: Changed,
+  sides: Both<PlaySide>,
+  { owners, reachable: files }: ChangedFiles,
   listed: Diff,
   { playbooks, takesAll, openKeyring }: DiffPlayOptions,
-): Promise<Outcome<Diff>> {
+): Promise<{ readonly diff: Diff; readonly inPlays?: PlayChanges | undefined }> {
   const isWhole = takesAll || playbooks.length > 0;
   const hasServices = [sides.old, sides.new].some(
     ({ inventory }) => listServices(inventory).length > 0,
   );
   const comparesValues = isWhole || hasServices || owners.length > 0;
   const movesHosts = listed.changes.some(changesGroups);
-  const isNeeded = comparesValues || movesHosts || candidates.length > 0;
-  if (!isNeeded && listRemovedNames(sides, listed, []).length === 0)
-    return { value: listed, diagnostics: [] };
-  const files = listDiffering(sides, candidates);
-  const compare = (): Promise<ReturnType<typeof comparePlays>> =>
+  const isNeeded = comparesValues || movesHosts || files.length > 0;
+  if (!isNeeded && listRemovedNames(sides, listed, []).length === 0) return { diff: listed };
+  const compare = (): Promise<PlayChanges> =>
     sides.new
       .plays()
       .withDecrypted(openKeyring, () => comparePlays(sides, { owners, files }, isWhole));
@@ -80,13 +100,12 @@ async function compareWithPlays(
     notCompared.some(({ kind }) => kind === 'playbook') ||
     files.some((file) => createsGroups(sides, file));
   const ofPlays = mayMove ? comparePlayHosts(sides) : [];
-  const diff = withPlays({ ...amended, notCompared }, sides.new, ofPlays, isWhole);
+  const diff = withPlays({ ...amended, notCompared }, ofPlays, isWhole);
   const ofOwners = owners.flatMap(({ paths }) =>
     paths.old.map((old) => ({ old, new: paths.new.includes(old) ? old : '' })),
   );
   const lost = findLost(sides, listRemovedNames(sides, amended, [...files, ...ofOwners]));
-  const notices = [...(diff.notices ?? []), ...lost];
-  return { value: { ...diff, notices }, diagnostics: inPlays?.warnings ?? [] };
+  return { diff: { ...diff, notices: [...(diff.notices ?? []), ...lost] }, inPlays };
 }
 
 function changesGroups({ subject }: Change): boolean {
@@ -101,24 +120,13 @@ function createsGroups(sides: Both<PlaySide>, file: ChangedFile): boolean {
 }
 
 /** The hosts of a play are a difference only for those who have asked to compare plays. */
-function withPlays(
-  diff: Diff,
-  { inventory }: PlaySide,
-  ofPlays: readonly Change[],
-  isWhole: boolean,
-): Diff {
+function withPlays(diff: Diff, ofPlays: readonly Change[], isWhole: boolean): Diff {
   const counts = ({ isUncertain }: Change): boolean => isWhole && isUncertain !== true;
-  const changes = [...diff.changes, ...ofPlays.filter(counts)];
-  const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
     ...diff,
-    changes,
+    changes: [...diff.changes, ...ofPlays.filter(counts)],
     comparesPlays: isWhole,
     notices: ofPlays.filter((change) => !counts(change)),
-    hosts: {
-      ...diff.hosts,
-      touched: inventory.listHosts().filter((host) => touched.has(host)).length,
-    },
   };
 }
 

@@ -9,7 +9,7 @@ import { originData } from '../query/explain/explain-text.js';
 import { createAllowance } from './derived/allowance.js';
 import { derivedJson } from './derived/derived-json.js';
 import { hostSets } from './host-groups.js';
-import type { Aspect, Cause, Change, Diff, UncomparedFile } from './model.js';
+import type { Aspect, Cause, Change, Diff, OtherFile, UncomparedFile } from './model.js';
 import type { SideName, SideNames } from './render-text.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
@@ -28,7 +28,7 @@ export function renderDiffJson(
 
 /** The fields of the document, each with its JSON. */
 export function listDiffFields(
-  { changes, hosts, notices = [], notCompared }: Diff,
+  { changes, hosts, notices = [], notCompared, otherFiles, ownLookups = [] }: Diff,
   { old, new: current }: SideNames,
   allowance = createAllowance(),
 ): Pairs {
@@ -60,6 +60,8 @@ export function listDiffFields(
     ['changes', jsonList(texts, style, '  ')],
     ...(notices.length === 0 ? [] : [['notices', jsonList(noticeTexts, style, '  ')] as const]),
     ...optional('not_compared', fileTexts, (items) => jsonList(items, style, '  ')),
+    ...optional('other_files', otherFiles, otherFilesJson),
+    ...(ownLookups.length === 0 ? [] : [['own_lookups', JSON.stringify(ownLookups)] as const]),
     [
       'host_sets',
       jsonList(
@@ -73,7 +75,7 @@ export function listDiffFields(
 
 /** Without `numberOf`, the hosts are left out. */
 export function uncomparedJson(
-  { file, action, kind, role, hosts }: UncomparedFile,
+  { file, action, kind, role, hosts, isUncertain, reason }: UncomparedFile,
   numberOf?: (names: readonly string[]) => number,
 ): string {
   return object([
@@ -81,9 +83,21 @@ export function uncomparedJson(
     ['action', string(action)],
     ['kind', string(kind)],
     ...optional('role', role, string),
+    ...optional('uncertain', isUncertain, String),
+    ...optional('reason', reason, string),
     ...optional('host_count', numberOf, () => String(hosts.length)),
     ...optional('host_set', numberOf, (find) => String(find(hosts))),
   ]);
+}
+
+export function otherFilesJson(files: readonly OtherFile[]): string {
+  const items = files.map(({ file, action }) =>
+    object([
+      ['file', string(file)],
+      ['action', string(action)],
+    ]),
+  );
+  return jsonList(items, style, '  ');
 }
 
 function sideJson({ kind, name, commit, path, exists }: SideName): string {

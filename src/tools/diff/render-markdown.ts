@@ -6,6 +6,9 @@
  */
 import { maxOf } from '../../base/data/arrays.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import { shorten } from '../../base/text/shorten.js';
+import { listClosingLines } from './account/account-lines.js';
+import { line } from './change-line.js';
 import { sectionsOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
 import { hasNews, summaryOf } from './summary.js';
 import type { Diff } from './model.js';
@@ -28,6 +31,8 @@ export interface MarkdownOptions {
   readonly command?: string;
   /** The sources without which the sides were compared. */
   readonly leftOut?: readonly { readonly file: string }[];
+  /** The warnings on what could not be read. A reviewer does not see standard error. */
+  readonly unread?: readonly string[];
 }
 
 export function renderDiffMarkdown(
@@ -37,18 +42,21 @@ export function renderDiffMarkdown(
     limit = maxMarkdownLength,
     command = 'inventory-script diff',
     leftOut = [],
+    unread = [],
   }: MarkdownOptions = {},
 ): string {
   const title = `**Inventory:** ${codeSpan(sideText(old))} → ${codeSpan(sideText(current))}`;
-  const unread = leftOut.map(({ file }) => codeSpan(escapeControls(file))).join(', ');
-  const caveat = unread === '' ? '' : ` Not compared: ${unread}.`;
-  if (!hasNews(diff))
-    return `${title}\n\n${unread === '' ? 'No changes for Ansible' : 'No differences'}.${caveat}\n`;
-  const sections = sectionsOf(diff);
-  const head = `${title}\n\n${summaryOf(diff, sections)}.${caveat}\n`;
+  const without = leftOut.map(({ file }) => quote(file)).join(', ');
+  const caveat = without === '' ? '' : ` Not compared: ${without}.`;
+  const ofChanges = sectionsOf(diff);
+  const isWhole = leftOut.length + unread.length === 0;
+  const equal = isWhole ? 'No changes for Ansible' : 'No differences';
+  const head = `${title}\n\n${hasNews(diff) ? summaryOf(diff, ofChanges) : equal}.${caveat}\n`;
+  const sections = [...ofChanges, ...listUnreadSections(unread)];
+  const closing = closingMarkdown(diff);
   const shares = sharesOf(
     sections.map((section) => sectionMarkdown(section, Infinity).text.length + 1),
-    limit - head.length - reserve,
+    limit - head.length - closing.length - reserve,
   );
   const parts = sections.map((section, index) =>
     sectionMarkdown(section, (shares[index] ?? 0) - 1),
@@ -58,9 +66,31 @@ export function renderDiffMarkdown(
     omitted === 0
       ? []
       : [
-          `… and ${counted(omitted, 'more line')}, too many for a comment. To see all changes, run ${codeSpan(escapeControls(command))}.\n`,
+          `… and ${counted(omitted, 'more line')}, too many for a comment. To see all changes, run ${quote(command)}.\n`,
         ];
-  return [head, ...parts.map(({ text }) => text), ...rest].join('\n');
+  return [head, ...parts.map(({ text }) => text), ...rest].join('\n') + closing;
+}
+
+/** The last lines, each as a paragraph. */
+export function closingMarkdown(diff: Parameters<typeof listClosingLines>[0]): string {
+  return listClosingLines(diff, quote)
+    .map((text) => `\n${text}.\n`)
+    .join('');
+}
+
+const maxUnread = 12;
+
+export function listUnreadSections(warnings: readonly string[]): readonly DiffSection[] {
+  const rest = warnings.length > maxUnread ? [`… and ${warnings.length - maxUnread} more`] : [];
+  const blocks = [...warnings.slice(0, maxUnread), ...rest].map((text) => [
+    line(' ', [shorten(text, 400)]),
+  ]);
+  const label = counted(warnings.length, 'warning');
+  return warnings.length === 0 ? [] : [{ title: 'Could not be read', count: 0, label, blocks }];
+}
+
+export function quote(name: string): string {
+  return codeSpan(escapeControls(name));
 }
 
 /**
@@ -79,7 +109,7 @@ export function sharesOf(lengths: readonly number[], room: number): readonly num
 }
 
 /** As many lines of a section as fit. */
-function sectionMarkdown(
+export function sectionMarkdown(
   { title, count, label = counted(count, 'change'), blocks }: DiffSection,
   room: number,
 ): { readonly text: string; readonly omitted: number } {
@@ -92,7 +122,7 @@ function sectionMarkdown(
   const fullText = wrap(lines);
   if (fullText.length <= room) return { text: fullText, omitted: 0 };
   let length = wrap([]).length + countLength;
-  const fits = lines.findIndex((line) => (length += line.length + 1) > room);
+  const fits = lines.findIndex((text) => (length += text.length + 1) > room);
   const omitted = lines.length - fits;
   return {
     text: wrap([...lines.slice(0, fits), `  … ${counted(omitted, 'more line')}`]),
@@ -114,7 +144,7 @@ function longestTicks(blocks: readonly Block[]): number {
 }
 
 /** Wraps a string in a code span, even if it contains backticks. */
-export function codeSpan(text: string): string {
+function codeSpan(text: string): string {
   const ticks = '`'.repeat(
     maxOf(
       [...text.matchAll(/`+/g)].map(([run]) => run.length),

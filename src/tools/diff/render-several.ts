@@ -6,13 +6,23 @@
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
 import { counted } from '../../base/text/counted.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import { listClosingLines, listFileSections } from './account/account-lines.js';
+import type { Rest } from './account/other-files.js';
 import { sectionsOf } from './lines.js';
 import { hasNews, summaryOf } from './summary.js';
 import type { Diff, UncomparedFile } from './model.js';
 import { createAllowance } from './derived/allowance.js';
-import { listDiffFields, renderDiffJson, uncomparedJson } from './render-json.js';
-import { codeSpan, maxMarkdownLength, renderDiffMarkdown, sharesOf } from './render-markdown.js';
-import { renderDiffText, type DiffPaint, type SideNames } from './render-text.js';
+import { listDiffFields, otherFilesJson, renderDiffJson, uncomparedJson } from './render-json.js';
+import {
+  closingMarkdown,
+  listUnreadSections,
+  maxMarkdownLength,
+  quote,
+  renderDiffMarkdown,
+  sectionMarkdown,
+  sharesOf,
+} from './render-markdown.js';
+import { renderDiffText, sectionText, type DiffPaint, type SideNames } from './render-text.js';
 
 export interface InventoryDiff {
   /** The display name of the inventory. */
@@ -50,6 +60,10 @@ const noticeMarker = '<!-- inventory-script: notices -->\n';
 export interface Compared {
   readonly diff: Diff;
   readonly names: SideNames;
+  /** The warnings on what could not be read. */
+  readonly unread: readonly string[];
+  /** The hosts of the new side. */
+  readonly hosts: readonly string[];
 }
 
 const maxShownCauses = 3;
@@ -59,16 +73,22 @@ const maxShownCauses = 3;
 const minDiffLength = 2000;
 
 /** Formats the non-empty diffs, followed by one line per inventory and a total. */
-export function renderSeveralText(inventories: readonly InventoryDiff[], paint: DiffPaint): string {
+export function renderSeveralText(
+  inventories: readonly InventoryDiff[],
+  rest: Rest,
+  paint: DiffPaint,
+): string {
   const diffs = withNews(inventories).map(({ diff, names }) => renderDiffText(diff, names, paint));
   const lines = inventories.map((inventory) =>
     escapeControls(summaryLine(inventory, (name) => name)),
   );
-  return `${[...diffs, ...lines, totalOf(inventories)].join('\n')}\n`;
+  const files = listFileSections(rest).map((section) => `${sectionText(section, paint)}\n`);
+  const end = [totalOf(inventories, rest), ...listClosingLines(rest)];
+  return `${[...diffs, ...files, ...lines, ...end].join('\n')}\n`;
 }
 
 /** `{format, equal, inventories: [{file, status, causes, reason?, left_out?, diff?}]}`; `diff` as for one inventory. */
-export function renderSeveralJson(inventories: readonly InventoryDiff[]): string {
+export function renderSeveralJson(inventories: readonly InventoryDiff[], rest: Rest): string {
   const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
   const allowance = createAllowance();
   const items = inventories.map((inventory) => {
@@ -93,10 +113,11 @@ export function renderSeveralJson(inventories: readonly InventoryDiff[]): string
     format: '1',
     equal: String(exitCodeOf(inventories) === 0),
     not_compared: jsonList(
-      listUncompared(inventories).map((file) => uncomparedJson(file)),
+      listUncompared(inventories, rest).map((file) => uncomparedJson(file)),
       style,
       '  ',
     ),
+    other_files: otherFilesJson(rest.otherFiles),
     inventories: jsonList(items, style, '  '),
   };
   return `${jsonObject(Object.entries(fields), style, '')}\n`;
@@ -105,18 +126,18 @@ export function renderSeveralJson(inventories: readonly InventoryDiff[]): string
 /** One comment of at most `maxMarkdownLength` characters. `command` prints everything. */
 export function renderSeveralMarkdown(
   inventories: readonly InventoryDiff[],
+  rest: Rest,
   command: string,
 ): string {
-  const code = (text: string): string => codeSpan(escapeControls(text));
   const items = (['errors', 'not_compared', 'changed', 'equal'] as const)
     .flatMap((status) => inventories.filter((inventory) => statusOf(inventory) === status))
-    .map((inventory) => `- ${summaryLine(inventory, code)}\n`);
+    .map((inventory) => `- ${summaryLine(inventory, quote)}\n`);
   const listed = leadingWithin(items, maxMarkdownLength / 3);
   const unlisted =
     listed.length < items.length ? `- … and ${items.length - listed.length} more\n` : '';
-  const head = `**${totalOf(inventories)}**\n\n${listed.join('')}${unlisted}`;
+  const head = `**${totalOf(inventories, rest)}**\n\n${listed.join('')}${unlisted}`;
   const note = (count: number): string =>
-    `\n… and the changes of ${counted(count, 'more inventory', 'more inventories')}. To see all changes, run ${code(command)}.\n`;
+    `\n… and the changes of ${counted(count, 'more inventory', 'more inventories')}. To see all changes, run ${quote(command)}.\n`;
   const changed = withNews(inventories);
   const isIncomplete = inventories.some(({ result, causes, leftOut, isReached }) =>
     isCompared(result)
@@ -125,9 +146,14 @@ export function renderSeveralMarkdown(
         )
       : causes.length > 0 || isReached,
   );
-  const hasNotices = changed.some(({ diff }) => diff.changes.length === 0);
+  const hasNotices =
+    rest.notCompared.length > 0 || changed.some(({ diff }) => diff.changes.length === 0);
   const markers = (hasNotices ? noticeMarker : '') + (isIncomplete ? incompleteMarker : '');
-  const end = markers === '' ? '' : `\n${markers}`;
+  const unread = inventories.flatMap(({ result }) => (isCompared(result) ? result.unread : []));
+  const shared = [...listFileSections(rest), ...listUnreadSections([...new Set(unread)])].map(
+    (section) => `\n${sectionMarkdown(section, maxMarkdownLength / 8).text}`,
+  );
+  const end = shared.join('') + closingMarkdown(rest) + (markers === '' ? '' : `\n${markers}`);
   const room = maxMarkdownLength - head.length - note(inventories.length).length - end.length;
   const section = ({ diff, names }: Compared, limit: number): string =>
     `\n${renderDiffMarkdown(diff, names, { limit, command })}`;
@@ -181,40 +207,43 @@ function withNews(inventories: readonly InventoryDiff[]): readonly Compared[] {
   return [...new Set([...all.filter(({ diff }) => diff.changes.length > 0), ...all])];
 }
 
-/** The files that any inventory lists, each once. */
-function listUncompared(inventories: readonly InventoryDiff[]): readonly UncomparedFile[] {
+/** The files that any inventory lists, and those that none is known to use, each once. */
+function listUncompared(
+  inventories: readonly InventoryDiff[],
+  rest: Rest,
+): readonly UncomparedFile[] {
   const files = withNews(inventories).flatMap(({ diff }) => diff.notCompared ?? []);
-  return [...new Map(files.map((each) => [each.file, each])).values()];
+  return [...new Map([...files, ...rest.notCompared].map((each) => [each.file, each])).values()];
 }
 
 function summaryLine(
   { file, causes, result, leftOut }: InventoryDiff,
-  quote: (name: string) => string,
+  mark: (name: string) => string,
 ): string {
   const causeNames = causes
     .slice(0, maxShownCauses)
     .map((cause) =>
-      cause.file === file ? 'the file itself' : `${quote(cause.file)} (${cause.role})`,
+      cause.file === file ? 'the file itself' : `${mark(cause.file)} (${cause.role})`,
     );
   const rest =
     causes.length > causeNames.length ? ` and ${causes.length - causeNames.length} more` : '';
-  const without = leftOut.map((source) => `; ${quote(source.file)} is not compared`);
-  return `${quote(file)}: ${resultText(result, quote)}${without.join('')}${causeNames.length === 0 ? '' : `; affected by ${causeNames.join(', ')}${rest}`}`;
+  const without = leftOut.map((source) => `; ${mark(source.file)} is not compared`);
+  return `${mark(file)}: ${resultText(result, mark)}${without.join('')}${causeNames.length === 0 ? '' : `; affected by ${causeNames.join(', ')}${rest}`}`;
 }
 
-function resultText(result: InventoryDiff['result'], quote: (text: string) => string): string {
+function resultText(result: InventoryDiff['result'], mark: (text: string) => string): string {
   if (result === undefined) return 'not affected';
   if (!isCompared(result))
     return result.reason === undefined
       ? 'has errors, not compared'
-      : `not compared: ${quote(result.reason.replaceAll('`', ''))}`;
+      : `not compared: ${mark(result.reason.replaceAll('`', ''))}`;
   const { diff, names } = result;
   if (!names.old.exists) return `added with ${counted(diff.hosts.new, 'host')}`;
   if (!names.new.exists) return `removed with ${counted(diff.hosts.old, 'host')}`;
   return summaryOf(diff, sectionsOf(diff));
 }
 
-function totalOf(inventories: readonly InventoryDiff[]): string {
+function totalOf(inventories: readonly InventoryDiff[], rest: Rest): string {
   const count = (status: Status): number =>
     inventories.filter((inventory) => statusOf(inventory) === status).length;
   const counts = [
@@ -223,7 +252,7 @@ function totalOf(inventories: readonly InventoryDiff[]): string {
     ...(count('errors') === 0 ? [] : [`${count('errors')} with errors`]),
     ...(count('not_compared') === 0 ? [] : [`${count('not_compared')} not compared`]),
   ];
-  const { length } = listUncompared(inventories);
+  const { length } = listUncompared(inventories, rest);
   const files = length === 0 ? '' : `; ${counted(length, 'changed file')} not compared`;
   return `${counted(inventories.length, 'inventory', 'inventories')}: ${counts.join(', ')}${files}`;
 }

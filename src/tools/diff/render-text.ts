@@ -3,7 +3,8 @@
  * are escaped.
  */
 import { escapeControls } from '../../base/text/terminal.js';
-import { sectionsOf, type ChangeLine } from './lines.js';
+import { listClosingLines } from './account/account-lines.js';
+import { sectionsOf, type ChangeLine, type DiffSection } from './lines.js';
 import { hasNews, summaryOf } from './summary.js';
 import type { Diff } from './model.js';
 
@@ -35,17 +36,17 @@ export function renderDiffText(
   paint: DiffPaint,
 ): string {
   const head = [paint('-', `--- ${sideText(old)}`), paint('+', `+++ ${sideText(current)}`)];
-  if (!hasNews(diff)) return [...head, 'no differences', ''].join('\n');
+  const closing = listClosingLines(diff);
+  if (!hasNews(diff)) return [...head, 'no differences', ...closing, ''].join('\n');
   const sections = sectionsOf(diff);
-  const texts = sections.map(({ title, blocks }) =>
-    [
-      paint('title', title),
-      ...blocks.flatMap((block) =>
-        block.map(({ sign, text }) => paint(sign, lineText(sign, text))),
-      ),
-    ].join('\n'),
-  );
-  return `${[...head, summaryOf(diff, sections), '', texts.join('\n\n')].join('\n')}\n`;
+  const texts = sections.map((section) => sectionText(section, paint));
+  const body = [...texts, ...(closing.length === 0 ? [] : [closing.join('\n')])].join('\n\n');
+  return `${[...head, summaryOf(diff, sections), '', body].join('\n')}\n`;
+}
+
+export function sectionText({ title, blocks }: DiffSection, paint: DiffPaint): string {
+  const lines = blocks.flat().map(({ sign, text }) => paint(sign, lineText(sign, text)));
+  return [paint('title', title), ...lines].join('\n');
 }
 
 /** The line with its sign. */

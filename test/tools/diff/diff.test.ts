@@ -107,6 +107,7 @@ describe('diff', () => {
     {"subject": "variable", "action": "changed", "name": "n", "keys": ["n"], "old": {"value": 12345678901234567890123, "place": {"file": "/fleet/a.yaml", "line": 1, "column": 34}}, "new": {"value": 12345678901234567890124, "place": {"file": "/fleet/b.yaml", "line": 1, "column": 34}}, "cause": {"kind": "tag", "name": "web", "order": 5, "how": "edited"}, "host_count": 2, "host_set": 1}
   ],
   "not_compared": [],
+  "other_files": [],
   "host_sets": [
     ["db2"],
     ["web1","web2"]

@@ -1,6 +1,7 @@
 /** What a lookup may read counts as read, and nothing else. */
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
+import { diffFolders } from '../../support/diff-edits.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 /** Only `web1` has the change. */
@@ -49,8 +50,12 @@ const rows: readonly (readonly [string, RegExp | undefined, boolean])[] = [
   ["lookup('template', 'ports.j2')", mayOnAll, false],
   ["lookup('first_found', ['{{ port_live }}.yml', 'any.yml'])", may, true],
   ["lookup('first_found', [stage ~ '.yml'])", undefined, false],
-  ["lookup(ansible_fqdn, 'x')", mayOnAll, true],
-  ["query('acme.web.ports')", mayOnAll, true],
+  ["lookup(ansible_fqdn, 'x')", undefined, true],
+  ["query('acme.web.ports')", undefined, true],
+  ["query('acme.web.ports', port_live)", may, true],
+  ["lookup('community.general.onepassword', 'mail', field=stage)", undefined, true],
+  ["lookup('community.general.merge_variables', 'port_')", may, true],
+  ["lookup('community.general.merge_variables', '__users')", undefined, false],
   ["lookup('file', port_live)", may, true],
   ["lookup('env', 'HOME')", undefined, false],
   ["lookup('ansible.builtin.file', 'key.pub')", undefined, false],
@@ -95,6 +100,23 @@ describe('a template with a lookup', () => {
       .to.match(/read in +direct.yml:1/)
       .and.match(/read in +through.yml:1 +through reader/);
     expect(stdout).to.include('1 other play does not visibly read it');
+  });
+
+  it("names the project's own plugin once, in place of each value that calls it", async () => {
+    const files = {
+      'inventory.yaml': inventory("{{ lookup('role_var', 'a') }}", {}),
+      'lookup_plugins/role_var.py': '',
+      'lookup_plugins/never_called.py': '',
+    };
+    const edit = {
+      'inventory.yaml': inventory("{{ lookup('role_var', 'a') }}", { port_live: 81 }),
+    };
+    const { stdout } = await diffFolders(files, edit, []);
+    expect(stdout).to.not.include('reader');
+    expect(stdout).to.match(/\nThe project's lookup plugin role_var may read what changed\n$/);
+    const json = await diffFolders(files, edit, ['--json']);
+    expect(JSON.parse(json.stdout)).to.have.deep.property('own_lookups', ['role_var']);
+    expect((await diffFolders(files, {}, [])).stdout).to.not.include('role_var');
   });
 
   it('hides a password that it reads', async () => {

@@ -62,7 +62,7 @@ type Row = readonly [string, string | undefined, string | null, (string | null)?
 const rows: readonly Row[] = [
   ['vars/app.yml', 'size: 2\n', 'web1', null],
   ['vars/app.yml', '# A comment.\nsize:   1\n', null],
-  ['vars/unused.yml', 'size: 2\n', null],
+  ['vars/unused.yml', 'size: 2\n', all],
   ['site.yml', site.replace('size: 1', 'size: 2'), all, null],
   ['site.yml', site.replace('level: 1', 'level: 3'), all, null],
   ['site.yml', site.replace('size: 1', 'size: 2').replace('--now', '--later'), all],

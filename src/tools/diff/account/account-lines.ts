@@ -3,6 +3,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { counted } from '../../../base/text/counted.js';
 import { namesText } from '../../../base/text/fold-ranges.js';
+import { escapeControls } from '../../../base/text/terminal.js';
 import { line, type Block, type DiffSection } from '../change-line.js';
 import type { Change, Diff, UncomparedFile } from '../model.js';
 
@@ -21,15 +22,42 @@ export function describeNotices(
 export function listFileSections({
   notCompared = [],
   comparesPlays,
-}: Diff): readonly DiffSection[] {
+}: Pick<Diff, 'notCompared' | 'comparesPlays'>): readonly DiffSection[] {
   if (notCompared.length === 0) return [];
   const hasVariables = notCompared.some(
-    ({ kind, reordered }) =>
-      (kind === 'variables' && reordered === undefined) || kind === 'playbook',
+    ({ kind, reordered, isUncertain }) =>
+      (kind === 'variables' && reordered === undefined && !isUncertain) || kind === 'playbook',
   );
   const hint = line(' ', ['--all-playbooks compares the variables of plays and roles']);
-  const blocks = [...fileBlocks(notCompared), ...(hasVariables && !comparesPlays ? [[hint]] : [])];
+  const unreadable = notCompared.flatMap(({ file, reason }) =>
+    reason === undefined ? [] : [[line(' ', [file, reason])]],
+  );
+  const readable = notCompared.filter(({ reason }) => reason === undefined);
+  const blocks = [
+    ...withinBound(unreadable, 'file', (block) => block),
+    ...fileBlocks(readable.filter(({ isUncertain }) => !isUncertain)),
+    ...fileBlocks(readable.filter(({ isUncertain }) => isUncertain)),
+    ...(hasVariables && !comparesPlays ? [[hint]] : []),
+  ];
   return [{ title: 'Not compared', count: 0, label: counted(notCompared.length, 'file'), blocks }];
+}
+
+/** The last lines of a diff. `quote` marks a name. */
+export function listClosingLines(
+  { ownLookups = [], otherFiles = [] }: Pick<Diff, 'ownLookups' | 'otherFiles'>,
+  quote: (name: string) => string = escapeControls,
+): readonly string[] {
+  const list = (names: readonly string[]): string => listSome(names.map(quote), 3);
+  const plugins = ownLookups.length === 1 ? 'plugin' : 'plugins';
+  const files = counted(otherFiles.length, 'other file');
+  return [
+    ...(ownLookups.length === 0
+      ? []
+      : [`The project's lookup ${plugins} ${list(ownLookups)} may read what changed`]),
+    ...(otherFiles.length === 0
+      ? []
+      : [`${files} changed: ${list(otherFiles.map(({ file }) => file))}`]),
+  ];
 }
 
 /** Plays that gain or lose the same hosts share a line. */
@@ -82,7 +110,7 @@ function fileBlocks(files: readonly UncomparedFile[]): readonly Block[] {
     return [
       line(' ', [
         `${folder === '' ? '' : `${folder}: `}${listSome(names, 3)}`,
-        `reaches ${describeReached(hosts)}`,
+        group[0].isUncertain ? 'no play is known to load it' : `reaches ${describeReached(hosts)}`,
       ]),
     ];
   });

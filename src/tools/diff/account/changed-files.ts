@@ -1,6 +1,7 @@
 /** Lists the files that differ between the sides, apart from those that the inventory's comparison covers. */
 import { dirname, join } from 'node:path';
 import { maxQuickFiles, mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
+import type { Files } from '../../../ansible/files/files.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { maxEntries } from '../../../ansible/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
@@ -29,16 +30,23 @@ export async function askGitForChanges(
   return lookup.ok ? await changedFiles(system, lookup.value.repository, from, to) : lookup;
 }
 
-/** It may list equal files too. Two copies of a project have all their files as candidates. */
+/** It may list equal files too. Of two copies of a project, it lists all. */
+export function listChanged(
+  sides: Both<PlaySide>,
+  inGit: readonly string[],
+): readonly ChangedFile[] {
+  return sides.old.root === sides.new.root ? inGit.map(onBothSides) : pairCopies(sides);
+}
+
+export function onBothSides(path: string): ChangedFile {
+  return { old: path, new: path };
+}
+
 export function listCandidates(
   sides: Both<PlaySide>,
   owners: readonly OwnerFiles[],
-  inGit: readonly string[],
+  all: readonly ChangedFile[],
 ): readonly ChangedFile[] {
-  const all =
-    sides.old.root === sides.new.root
-      ? inGit.map((path) => ({ old: path, new: path }))
-      : pairCopies(sides);
   const isCovered = mapBoth(sides, (side, key) =>
     coverageTest(
       side,
@@ -117,11 +125,11 @@ function listTypedFiles({ loaded, files, path }: OpenInventory): readonly string
   );
 }
 
-export function listDiffering(
+/** Leaves out the files that nothing can reach, where that is quick to see. */
+export function listReachable(
   sides: Both<PlaySide>,
-  candidates: readonly ChangedFile[],
+  files: readonly ChangedFile[],
 ): readonly ChangedFile[] {
-  const files = candidates.filter((file) => differs(sides, file));
   return files.length > maxQuickFiles ? files : files.filter((file) => mayMatter(sides, file));
 }
 
@@ -141,8 +149,8 @@ function mayMatter(sides: Both<PlaySide>, file: ChangedFile): boolean {
 }
 
 /** False if only the mode has changed. A folder is a submodule or a link, which Git has compared. */
-function differs(sides: Both<PlaySide>, file: ChangedFile): boolean {
-  const { old, new: current } = mapBoth(sides, ({ inventory: { files } }, key) =>
+export function differs(sides: Both<Files>, file: ChangedFile): boolean {
+  const { old, new: current } = mapBoth(sides, (files, key) =>
     files.system.kindOf(file[key]) === undefined ? undefined : files.system.readFile(file[key]),
   );
   if (old === undefined || current === undefined) return old !== current;

@@ -81,7 +81,11 @@ export function listNotCompared(
 }
 
 /** What the named playbooks do not reach may be a file of another one. A playbook can lose hosts. */
-function findReaches(sides: Both<PlaySide>, file: ChangedFile, own: SideKey): readonly Reach[] {
+export function findReaches(
+  sides: Both<PlaySide>,
+  file: ChangedFile,
+  own: SideKey,
+): readonly Reach[] {
   const findOn = (key: SideKey): readonly Reach[] => {
     for (const open of [sides[key].plays, sides[key].allPlays]) {
       const use = findUse(open(), file[key]);

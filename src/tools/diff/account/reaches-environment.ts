@@ -6,6 +6,7 @@ import type { Files } from '../../../ansible/files/files.js';
 import { isNeverInventory } from '../../../ansible/files/file-kind.js';
 import { once } from '../../../base/data/memo.js';
 import { findRoot } from '../../../ansible/playbooks/find-playbooks.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
 import { openProject } from '../../../ansible/playbooks/project.js';
 import { findSourceFolders } from '../../../ansible/vars-files/play-settings.js';
 import type { System } from '../../../base/platform/system.js';
@@ -33,12 +34,11 @@ export function reachesEnvironment(
 function reachesOnSide(
   system: System,
   files: Files,
-  { sources, typed, config }: Environment,
+  environment: Environment,
   paths: readonly string[],
 ): boolean {
-  const own = config === undefined ? files : files.withConfig(config);
-  const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
-  const root = findRoot(system, folder, own.config());
+  const { sources, typed } = environment;
+  const { root, open } = locateProject(system, files, environment);
   const parts = typed
     .flatMap((path) => listTypedDependencies(files.store(), path).own)
     .flatMap(([role, each]) => (role === 'include' || role === 'service' ? each : []));
@@ -47,11 +47,23 @@ function reachesOnSide(
   const ownFiles = [...sources, ...typed, ...parts, ...others].filter(
     (path) => files.system.kindOf(path) === 'file',
   );
-  const uses = once(() => openFileUses(openProject(own, { inventories: sources, root }), ownFiles));
+  const uses = once(() => openFileUses(open(), ownFiles));
   return paths.some(
     (path) =>
       files.system.kindOf(path) !== undefined &&
       (paths.length > maxQuickFiles || mayBeReached(files, root, ownFiles, path)) &&
       uses()(files.system.realPath(path)) !== undefined,
   );
+}
+
+/** The project around an environment, which is read only when it is opened. */
+export function locateProject(
+  system: System,
+  files: Files,
+  { sources, config }: Environment,
+): { readonly root: string; readonly open: () => Project } {
+  const own = config === undefined ? files : files.withConfig(config);
+  const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
+  const root = findRoot(system, folder, own.config());
+  return { root, open: () => openProject(own, { inventories: sources, root }) };
 }

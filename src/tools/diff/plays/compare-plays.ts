@@ -4,7 +4,7 @@
  */
 import type { TaskScope } from '../../../ansible/playbooks/model.js';
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
-import { memo } from '../../../base/data/memo.js';
+import { memo, once } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { matchHosts } from '../match-hosts.js';
 import { findTagRenames } from '../match-tags.js';
@@ -111,8 +111,11 @@ export function comparePlays(
   const gaps = listWarnedGaps(sides.new, isWhole, whole.hosts);
   return {
     amend: (diff) => amendDiff(diff, changes, withVars, differences),
-    warnings: warnOfGaps([...gaps, ...listEncrypted(whole, changes.inFiles)]),
-    coverage: () => describeCoverage(sides, whole, reached),
+    warnings: [
+      ...warnOfGaps([...gaps, ...listEncrypted(whole, changes.inFiles)]),
+      ...warnOfFormerGaps(sides, isWhole),
+    ],
+    coverage: once(() => describeCoverage(sides, whole, reached)),
   };
 }
 
@@ -201,6 +204,23 @@ function listWarnedGaps(
     return gaps.filter(({ kind, span }) => kind !== 'templated' || open.has(span));
   };
   return [...project.gaps, ...project.plays.flatMap(listInPlay)];
+}
+
+/** What only the old side lacks makes the values in it look added. */
+function warnOfFormerGaps(sides: Both<PlaySide>, isWhole: boolean): readonly Diagnostic[] {
+  const { old, new: current } = mapBoth(sides, (side) => {
+    const { project } = side.plays();
+    const inPlays = isWhole ? project.plays.flatMap((play) => contentsOf(project, play).gaps) : [];
+    return [...project.gaps, ...inPlays].filter(
+      ({ kind }) => kind === 'invalid' || kind === 'limit' || (isWhole && kind === 'missing-role'),
+    );
+  });
+  const identify = ({ kind, name, span }: Gap, side: PlaySide): string =>
+    kind === 'missing-role' ? name : side.identify(span.source.path);
+  const remaining = new Set(current.map((gap) => identify(gap, sides.new)));
+  return warnOfGaps(old.filter((gap) => !remaining.has(identify(gap, sides.old)))).map(
+    (warning) => ({ ...warning, message: `on the old side, ${warning.message}` }),
+  );
 }
 
 /** The encrypted files of the plays that see a changed value, which they may override, unless they are `listed`. */

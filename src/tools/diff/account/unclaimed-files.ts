@@ -1,0 +1,79 @@
+/** Finds the changed files that neither an inventory nor its plays are known to use. */
+import { join } from 'node:path';
+import { isPlay } from '../../../ansible/analysis/file-users.js';
+import type { Both } from '../both.js';
+import type { OwnerFiles } from '../plays/changed-folders.js';
+import { readInventory, type PlaySide } from '../plays/play-side.js';
+import type { ChangedFile } from './changed-files.js';
+import { findReaches, type Coverage } from './not-compared.js';
+
+/** What one comparison has made of the files that may have changed. */
+export interface Claims {
+  /** The paths of those that it has compared, or listed as not compared. */
+  readonly claimed: ReadonlySet<string>;
+  readonly unclaimed: readonly ChangedFile[];
+}
+
+export interface ChangedFiles {
+  readonly all: readonly ChangedFile[];
+  readonly owners: readonly OwnerFiles[];
+  /** Those that differ, and that the comparison of the inventory does not cover. */
+  readonly differing: readonly ChangedFile[];
+  /** Those among them that something may reach. */
+  readonly reachable: readonly ChangedFile[];
+}
+
+export function findClaims(
+  sides: Both<PlaySide>,
+  { all, owners, differing, reachable }: ChangedFiles,
+  coverage: () => Coverage | undefined,
+): Claims {
+  const listUsers = (file: ChangedFile): ReturnType<typeof findReaches> =>
+    findReaches(sides, file, sides.new.inventory.files.system.kindOf(file.new) ? 'new' : 'old');
+  const isSource = (file: ChangedFile): boolean =>
+    sides.old.unreadSources.includes(file.old) || sides.new.unreadSources.includes(file.new);
+  const reached = new Set(reachable.filter((file) => isSource(file) || listUsers(file).length > 0));
+  const unloaded = new Set(
+    owners.flatMap((own) => (isLoaded(sides, own) ? [] : [...own.paths.old, ...own.paths.new])),
+  );
+  const isNamedByPlay = (file: ChangedFile): boolean =>
+    coverage()?.files.has(file.old) === true ||
+    coverage()?.files.has(file.new) === true ||
+    listUsers(file).some(({ users }) => users.some(isPlay));
+  const unclaimed = new Set([
+    ...differing.filter((file) => !reached.has(file)),
+    ...all.filter(
+      (file) =>
+        (unloaded.has(file.old) || unloaded.has(file.new)) &&
+        !reached.has(file) &&
+        !isNamedByPlay(file),
+    ),
+  ]);
+  return {
+    claimed: new Set(all.flatMap((file) => (unclaimed.has(file) ? [] : file.new))),
+    unclaimed: [...unclaimed],
+  };
+}
+
+/** Whether a side has the group or host, and reads the folder of its files. */
+function isLoaded(
+  sides: Both<PlaySide>,
+  { kind, owner, parent, side: finder }: OwnerFiles,
+): boolean {
+  const identity = finder.identify(join(parent, kind, owner));
+  return [sides.new, sides.old].some((side) => {
+    const { groups, hosts } = readInventory(side);
+    const { project } = side.plays();
+    const { system } = side.inventory.files;
+    const folders = [
+      ...project.inventoryFolders,
+      ...project.plays.map(({ folder }) => folder.path),
+    ];
+    return (
+      (kind === 'group_vars' ? groups : hosts).has(owner) &&
+      [...new Set(folders)].some(
+        (folder) => side.identify(join(system.realPath(folder), kind, owner)) === identity,
+      )
+    );
+  });
+}
