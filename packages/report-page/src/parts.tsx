@@ -5,6 +5,10 @@ import { indented, wordsOf } from './json-text.js';
 import type { Part } from './model.js';
 import { linkTo, type ViewName } from './route.js';
 
+export const footerNote =
+  'Encrypted and sensitive values are redacted, and so are variables that look like secrets. ' +
+  'Any other unencrypted secret is shown. This page loads nothing.';
+
 /** The placeholder that replaces secrets in the data. */
 export const RedactedWord = createContext('');
 

@@ -17,14 +17,17 @@ import { plainType } from '../../formats/yaml/read/plain-scalars.js';
 import { rawOfNode } from '../../inventory/expr/convert.js';
 import { list, type Raw, type Unknown, type Value } from '../../inventory/expr/expressions.js';
 import type { Obstacle } from './template-inventory.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 
 /** The keys and list indexes that lead to a value, beginning with the variable. */
 export type Path = readonly (string | number)[];
 
+type Flag = 'isSecret' | 'hasPassword' | 'readsHidden';
+
 export interface Placeholders {
-  /** Called whenever an expression reads a sensitive value or an unencrypted password. */
-  readonly mark: (flag: 'isSecret' | 'hasPassword') => void;
+  /** Called whenever an expression reads a sensitive value or an unencrypted secret. */
+  readonly mark: (flag: Flag) => void;
   readonly decrypt: (ciphertext: string) => Value;
   readonly isPasswordName: (path: Path) => boolean;
 }
@@ -36,6 +39,9 @@ export interface Templates {
 }
 
 export type Converter = (node: Node, path: Path, templates: Templates) => Raw;
+
+/** `shown` is the same value with its unencrypted secrets hidden. */
+type PartConverter = (node: Node, shown: Node, path: Path, templates: Templates) => Raw;
 
 export function isTemplate(node: Node): node is StringNode {
   return node.kind === 'string' && holdsTemplate(node.value);
@@ -87,9 +93,16 @@ export function createPasswordTest(): (path: Path) => boolean {
 /** Lists and maps without templates are converted once for all hosts. */
 export function createConverter({ mark, decrypt, isPasswordName }: Placeholders): Converter {
   const shared = new WeakMap<Node, Raw>();
-  const convertPublic: Converter = (node, path, templates) => {
+  const convertPublic: PartConverter = (node, shown, path, templates) => {
     if (node.kind !== 'unset' && node.pythonType !== undefined)
       return convertPythonValue(node, node.pythonType);
+    const convertPart = (part: Node, index: number, key: string | number): Raw =>
+      convert(
+        part,
+        shown === node ? part : (partAt(shown, index) ?? part),
+        [...path, key],
+        templates,
+      );
     switch (node.kind) {
       case 'string':
         return holdsTemplate(node.value)
@@ -103,29 +116,39 @@ export function createConverter({ mark, decrypt, isPasswordName }: Placeholders)
       case 'unknown':
         return unknownBecause({ kind: 'upstream', message: unknownText(node).slice(1, -1) });
       case 'list':
-        return list(node.items.map((item, index) => convert(item, [...path, index], templates)));
+        return list(node.items.map((item, index) => convertPart(item, index, index)));
       case 'map':
-        return convertMap(node, (entry) => convert(entry.value, [...path, entry.key], templates));
+        return convertMap(node, (entry, index) => convertPart(entry.value, index, entry.key));
       default:
         return rawOfNode(node);
     }
   };
-  const convertAny: Converter = (node, path, templates) => {
-    const raw = convertPublic(node, path, templates);
-    const isSecret = isSensitive(node) && node.kind !== 'unknown';
-    if (!isSecret && !(isPasswordName(path) && isPlainSecret(String(path.at(-1)), node)))
-      return raw;
+  const findFlag = (node: Node, shown: Node, path: Path): Flag | undefined => {
+    if (isSensitive(node)) return node.kind === 'unknown' ? undefined : 'isSecret';
+    if (shown === node || node.kind === 'map' || node.kind === 'list') return undefined;
+    const isPassword = isPasswordName(path) && isPlainSecret(String(path.at(-1)), node);
+    return isPassword ? 'hasPassword' : 'readsHidden';
+  };
+  const convertAny: PartConverter = (node, shown, path, templates) => {
+    const raw = convertPublic(node, shown, path, templates);
+    const flag = findFlag(node, shown, path);
+    if (flag === undefined) return raw;
     return deferred(() => {
-      mark(isSecret ? 'isSecret' : 'hasPassword');
+      mark(flag);
       // The engine resolves a placeholder that a placeholder returns.
       return raw as Value;
     });
   };
-  const convert: Converter = (node, path, templates) =>
+  const convert: PartConverter = (node, shown, path, templates) =>
     (node.kind === 'map' || node.kind === 'list') && !containsTemplate(node)
-      ? memo(shared, node, () => convertAny(node, path, templates))
-      : convertAny(node, path, templates);
-  return convert;
+      ? memo(shared, node, () => convertAny(node, shown, path, templates))
+      : convertAny(node, shown, path, templates);
+  return (node, path, templates) => convert(node, hidePlainSecrets(node, path), path, templates);
+}
+
+function partAt(node: Node, index: number): Node | undefined {
+  if (node.kind === 'map') return node.entries[index]?.value;
+  return node.kind === 'list' ? node.items[index] : undefined;
 }
 
 /** Of the types that YAML has beyond those of JSON, the engine only models dates. */
@@ -139,16 +162,16 @@ function convertPythonValue(node: Node, pythonType: string): Raw {
   return unknownBecause({ kind: 'unsupported', message });
 }
 
-function convertMap(node: MapNode, convertValue: (entry: Entry) => Raw): Raw {
+function convertMap(node: MapNode, convertValue: (entry: Entry, index: number) => Raw): Raw {
   const entries = new Map<string | bigint, { key: Value; value: Raw }>();
-  for (const entry of node.entries) {
+  for (const [index, entry] of node.entries.entries()) {
     const key = readKey(entry);
     if (key === undefined)
       return unknownBecause({
         kind: 'unsupported',
         message: `the key \`${entry.key}\` may not be a string for Ansible`,
       });
-    entries.set(key, { key, value: convertValue(entry) });
+    entries.set(key, { key, value: convertValue(entry, index) });
   }
   return { kind: 'dict', entries };
 }

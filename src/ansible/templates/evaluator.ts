@@ -45,6 +45,7 @@ import {
   type ParsedTemplates,
 } from './parse-template.js';
 import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 import { includesNote, type ResultNote } from './notes.js';
 
@@ -210,19 +211,20 @@ function finish(
   stack.push(caller);
   const result = interpreter.finish(start);
   const { isSecret, hasPassword, readsDiffering } = caller;
+  const secrecy = { isSecret, hasPassword, readsHidden: hasPassword || caller.readsHidden };
   const notes = oldCore && readsDiffering ? addOldCoreNote(caller.notes, oldCore) : caller.notes;
-  if (result.kind === 'omit') return { kind: 'omit', isSecret, hasPassword, notes };
+  if (result.kind === 'omit') return { kind: 'omit', ...secrecy, notes };
   const node = result.kind === 'value' ? nodeOfResult(result.value, span) : undefined;
   if (node === undefined) {
     const failure = describeFailure(result);
     const obstacle = allowForUnread(
-      hasPassword ? hideValues(failure, isWritten) : failure,
+      secrecy.readsHidden ? hideValues(failure, isWritten) : failure,
       caller.hasUnreadFiles,
     );
-    return { kind: 'unknown', obstacle, isSecret, hasPassword, notes };
+    return { kind: 'unknown', obstacle, ...secrecy, notes };
   }
   const value = isSecret ? asSensitive(node) : node;
-  return { kind: 'value', value, isSecret, hasPassword, notes };
+  return { kind: 'value', value, ...secrecy, notes };
 }
 
 /** Evaluates a template for the innermost frame. Templates inside its value stay placeholders. */
@@ -247,6 +249,13 @@ function resolve(state: State, scope: TemplateScope, node: StringNode, path: Pat
   return unknown === undefined ? value : stopAt(unknown);
 }
 
+/** The name of a template may make its result a secret, and so may what is written around its outputs. */
+function isHiddenResult({ source, start, end }: StringNode, path: Path, value: Value): boolean {
+  if (typeof value !== 'string') return false;
+  const result = { kind: 'unsafe', value, source, start, end };
+  return hidePlainSecrets(result, path) !== result;
+}
+
 /** After an exceeded limit the frame has no value, and is evaluated again when it is next read. */
 function evaluateFrame(
   state: State,
@@ -268,6 +277,7 @@ function evaluateFrame(
     frame.lookups = [];
     frame.indirect = undefined;
     frame.value = render(state, scope, node, frame);
+    frame.readsHidden ||= isHiddenResult(node, path, frame.value);
     if (!frame.isSecret) latest.set(node, frame);
   } catch (error) {
     frame.unknown = interpreter.unknownOf(error);
@@ -295,6 +305,7 @@ function hasSameInput(
   return (
     !frame.isSecret &&
     frame.hasPassword === earlier.hasPassword &&
+    frame.readsHidden === earlier.readsHidden &&
     frame.readsEscaped === earlier.readsEscaped &&
     frame.readsDiffering === earlier.readsDiffering &&
     frame.notes.length === earlier.notes.length &&

@@ -18,6 +18,7 @@ export interface Frame {
   indirect: Lookup[] | undefined;
   isSecret: boolean;
   hasPassword: boolean;
+  readsHidden: boolean;
   /** True if it has read a variable of a host whose files were not all read. */
   hasUnreadFiles: boolean;
   /** True if it has read a value whose Python type this program does not model. */
@@ -49,6 +50,7 @@ export function createFrame(path: Path, host: string | undefined): Frame {
     indirect: undefined,
     isSecret: false,
     hasPassword: false,
+    readsHidden: false,
     hasUnreadFiles: false,
     hasOpaqueType: false,
     readsEscaped: false,
@@ -72,6 +74,7 @@ export function addNotes(frame: Frame, notes: readonly ResultNote[]): void {
 export function inherit(reader: Frame, read: Frame): void {
   reader.isSecret ||= read.isSecret;
   reader.hasPassword ||= read.hasPassword;
+  reader.readsHidden ||= read.readsHidden;
   reader.hasUnreadFiles ||= read.hasUnreadFiles;
   reader.hasOpaqueType ||= read.hasOpaqueType;
   reader.readsEscaped ||= read.isEscaped;

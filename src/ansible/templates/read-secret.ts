@@ -37,7 +37,7 @@ export function createSecretReader(
     readSecret,
     mark: (flag) => {
       if (flag === 'isSecret') readSecret();
-      else current().hasPassword = true;
+      else current()[flag] = true;
     },
     decrypt: (ciphertext) => {
       const text = decrypt(ciphertext);

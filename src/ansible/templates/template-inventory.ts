@@ -58,7 +58,9 @@ export interface Obstacle {
 export type Evaluation = {
   /** True if a secret was read. The kind, the obstacle and the notes are then secret too. */
   readonly isSecret: boolean;
-  /** True if an unencrypted password was read. Output that tends to be published hides the result. */
+  /** True if an unencrypted secret of any form was read. Output that tends to be published hides the result. */
+  readonly readsHidden: boolean;
+  /** True if its own key calls that secret a password. Such a result does not even decide what a play runs. */
   readonly hasPassword: boolean;
   /** Sentences about what could make a play see another result. */
   readonly notes: readonly ResultNote[];

@@ -2,12 +2,13 @@
 import { memo, oncePerObject } from '../data/memo.js';
 import { overlappingRanges } from '../source/ranges.js';
 import type { Source, Span } from '../source/source.js';
+import { takesValue } from './inline-secrets.js';
+import { findLabel, findLabelledValues, isValueKey } from './labelled-values.js';
 import { canBeSecret, mayBePlainSecret, type KeyedValue } from './plain-secrets.js';
 import { redactRanges } from './redact-text.js';
-import { asSensitive, isRedacted } from './secrecy.js';
+import { asSensitive, isRedacted, redacted } from './secrecy.js';
 import { classifyName, isDescription } from './secret-names.js';
-import { findUrlPasswords } from './url-passwords.js';
-import { findWrittenSecrets } from './written-secrets.js';
+import { findSecretsInString, findWrittenSecrets } from './written-secrets.js';
 
 type Value = KeyedValue & Partial<Span>;
 
@@ -21,7 +22,8 @@ const hiddenValues = {
 
 /**
  * Marks the unencrypted secrets in a value as sensitive, so that they are displayed as redacted, and
- * replaces the passwords in its URLs. Returns the same object if there are none.
+ * replaces those that are only a part of a string. Returns the same object if there are none. Lists
+ * and maps keep their shape.
  */
 export function hidePlainSecrets<T extends Value>(node: T, keys: Keys = []): T {
   const names = keys.filter((key) => typeof key === 'string');
@@ -33,7 +35,7 @@ export function hidePlainSecrets<T extends Value>(node: T, keys: Keys = []): T {
 
 function holdsSecrets(key: string): boolean {
   const name = classifyName(key);
-  return name === 'secret' || name === 'secrets' || /credentials$/i.test(key);
+  return name === 'secret' || name === 'secrets' || name === 'vaulted' || /credentials$/i.test(key);
 }
 
 /** `isInside` is true below a key such as `db_passwords`. */
@@ -44,7 +46,15 @@ function hide(node: Value, key: string, isInside: boolean): Value {
   const isAmong = isInside || holdsSecrets(key);
   return memo(hiddenValues[isAmong ? 'amongSecrets' : 'other'], node, () => {
     const parts = entries ?? items?.map((value) => ({ key: '', value })) ?? [];
-    const hidden = parts.map((part) => ({ ...part, value: hide(part.value, part.key, isAmong) }));
+    const label = entries && findLabel(entries);
+    const nameOf = (own: string, index: number): string => {
+      if (items !== undefined) return findFlag(items, index) ?? '';
+      return label !== undefined && isValueKey(own) ? label : own;
+    };
+    const hidden = parts.map((part, index) => ({
+      ...part,
+      value: hide(part.value, nameOf(part.key, index), isAmong),
+    }));
     if (hidden.every(({ value }, index) => value === parts[index]?.value)) return node;
     return entries
       ? { ...node, entries: hidden }
@@ -52,16 +62,43 @@ function hide(node: Value, key: string, isInside: boolean): Value {
   });
 }
 
+/** The name that an item has from the one before it, as in `[--password, hunter2]`. */
+function findFlag(items: readonly Value[], index: number): string | undefined {
+  const [flag, own] = [items[index - 1]?.value, items[index]?.value];
+  const isArgument = typeof flag === 'string' && takesValue(flag) && !String(own).startsWith('-');
+  return isArgument ? flag.replace(/^-+/, '') : undefined;
+}
+
 function hideScalar(node: Value, key: string, isInside: boolean): Value {
-  if (mayBePlainSecret(key, node) || isAliasOfSecret(node)) return asSensitive(node);
+  const name = (isValueKey(key) ? findWrittenLabel(node) : undefined) ?? key;
+  if (mayBePlainSecret(name, node) || isAliasOfSecret(node)) return asSensitive(node);
   if (isInside && !isDescription(key) && canBeSecret(node)) return asSensitive(node);
-  if (typeof node.value !== 'string') return node;
-  const passwords = findUrlPasswords(node.value);
-  return passwords.length === 0 ? node : { ...node, value: redactRanges(node.value, passwords) };
+  return typeof node.value === 'string' ? hideInString(node) : node;
+}
+
+const hideInString = /* @__PURE__ */ oncePerObject((node: Value): Value => {
+  const text = String(node.value);
+  const secrets = findSecretsInString(text);
+  if (secrets.length === 0) return node;
+  const value = redactRanges(text, secrets);
+  return value.trim() === redacted ? asSensitive(node) : { ...node, value };
+});
+
+const labelsOf = /* @__PURE__ */ oncePerObject(({ text }: Source) => findLabelledValues(text));
+
+/** A value may be shown without the map around it, so its label is looked up where it is written. */
+function findWrittenLabel({ source, start = 0 }: Value): string | undefined {
+  const labels = source && labelsOf(source);
+  if (source === undefined || labels?.size === 0) return undefined;
+  const before = source.text.slice(Math.max(0, start - 100), start);
+  const key = /\b\w+["']?[ \t]*:[^:]*$/.exec(before)?.[0];
+  return key === undefined ? undefined : labels?.get(start - key.length);
 }
 
 const secretsBesideAliases = /* @__PURE__ */ oncePerObject(({ text }: Source) =>
-  /&[\w-]/.test(text) && /\*[\w-]/.test(text) ? findWrittenSecrets(text) : [],
+  /&[\w-]/.test(text) && /\*[\w-]/.test(text)
+    ? findWrittenSecrets(text).filter(({ key }) => key !== '')
+    : [],
 );
 
 /** An alias has the position of its anchor, so the text there tells whether it is a secret. */

@@ -4,7 +4,7 @@
  * and `written-secrets.ts` for text. Commands that print values on request hide nothing.
  */
 import { isSensitive, type InspectedValue } from './secrecy.js';
-import { classifyName, isDescription } from './secret-names.js';
+import { classifyName, isDescription, isSwitch } from './secret-names.js';
 import { isVaultText } from './vault-text.js';
 
 export interface KeyedValue extends InspectedValue {
@@ -21,12 +21,16 @@ export function isPlainSecret(key: string, node: InspectedValue): boolean {
 export function mayBePlainSecret(key: string, node: InspectedValue): boolean {
   const name = classifyName(key);
   if (name === undefined || !canBeSecret(node, key)) return false;
-  return name === 'secret' || !/^(?:[-\d.]+|yes|no|true|false|on|off)$/i.test(String(node.value));
+  if (name === 'secret') return true;
+  const text = String(node.value);
+  if (isSwitch(text)) return false;
+  if (name === 'likely') return !/^\d$|^[\w./-]+\.(?:pem|key)$/.test(text);
+  return (name === 'vaulted' && typeof node.value === 'string') || !/^[-\d.]+$/.test(text);
 }
 
 /**
  * Whether a value is a number or a string. Empty strings and templates do not count. Nor do paths
- * and URLs, except in Ansible's own passwords.
+ * and URLs, except in Ansible's own passwords, and URLs in the variables of a vault.
  */
 export function canBeSecret(node: InspectedValue, key = ''): boolean {
   if (isSensitive(node)) return false;
@@ -35,8 +39,13 @@ export function canBeSecret(node: InspectedValue, key = ''): boolean {
   if ((kind !== 'string' && kind !== 'unsafe') || typeof value !== 'string') return false;
   if (value === '' || (kind === 'string' && /\{[{%]/.test(value))) return false;
   if (key.startsWith('ansible_') && classifyName(key) === 'secret') return true;
-  return !/^(?:[~/]|\.\.?\/|https?:)/.test(value) || isBase64(value);
+  if (key.endsWith('_pass') && key.includes('proxy') && upstreamAddress.test(value)) return false;
+  if (/^https?:/.test(value)) return classifyName(key) === 'vaulted';
+  return !/^(?:[~/]|\.\.?\/)/.test(value) || isBase64(value);
 }
+
+/** A `proxy_pass` is either the password for a proxy, or where a web server sends requests. */
+const upstreamAddress = /^(?:[\w.-]+:\d{2,5}(?:\/|$)|unix:|\$[a-z_]+$)/;
 
 /** One in 64 random values starts with a slash. Unlike a path, it has padding or mixes cases wildly. */
 function isBase64(text: string): boolean {
@@ -57,7 +66,7 @@ function isEncrypted(text: string): boolean {
  */
 export function listUnencrypted<T extends KeyedValue>(key: string, node: T): readonly T[] {
   const name = classifyName(key);
-  if (name === undefined || name === 'possible' || isSensitive(node)) return [];
+  if ((name !== 'secret' && name !== 'secrets') || isSensitive(node)) return [];
   const values = node.entries?.flatMap((entry) =>
     isDescription(entry.key) || classifyName(entry.key) === 'secret' ? [] : entry.value,
   );

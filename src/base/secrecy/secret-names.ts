@@ -2,10 +2,12 @@
 
 /**
  * `secret`: the value is one, as in `db_password_prod`. `secrets`: the values in it are, as in
- * `db_passwords`. `possible`: a string may be one, as in `password_of_admin` or `private_key`,
- * which is reason enough to hide it, but not to report it.
+ * `db_passwords`. The other kinds are reason enough to hide a value, but not to report it. `likely`:
+ * a string or number probably is one, as in `dbpass`. `possible`: a string may be one, as in
+ * `password_of_admin` or `private_key`. `vaulted`: the strings in it are, as in the `vault_x` that
+ * Ansible's documentation has `x: "{{ vault_x }}"` read.
  */
-export type SecretName = 'secret' | 'secrets' | 'possible';
+export type SecretName = 'secret' | 'secrets' | 'likely' | 'possible' | 'vaulted';
 
 const noun =
   '(?:password|passwd|passphrase|(?<![^_])(?:pass|pwd|pw|psk|secret|token|secret_key_base|' +
@@ -14,6 +16,11 @@ const variant =
   '(?:_?\\d{1,4}|_(?:prod|production|live|stage|staging|dev|development|test|qa|uat|old|new|plain|b64|base64|value)){0,3}';
 const one = new RegExp(`${noun}${variant}$|^ansible_(?:\\w+_)?session_key$`);
 const several = new RegExp(`${noun}s${variant}$`);
+const likely = new RegExp(
+  '(?:(?<!by|com|sur|over|under|ask|proxy|multi|kee|last|low|high)pass|pwd?|secret|token|masterauth|' +
+    '(?<![^_])(?:salt|pepper|authorization|sig|erlang_cookie)|' +
+    `(?:priv|shared|account|gossip|shared_access)_?key)${variant}$`,
+);
 const somewhere = new RegExp(
   `(?:${noun}|(?<![^_])(?:credential|(?:private|access|signing|license|master)_?key))s?(?![^_])`,
   'g',
@@ -28,14 +35,33 @@ const descriptions: ReadonlySet<string> = new Set(
   uri url user username var version`.split(/\s+/),
 );
 
-/** Most names have none of these, and need no closer look. */
-const hint = /pass|pw|psk|secret|token|key|credential/i;
+/** The directives of nginx that name an upstream. */
+const upstream = /(?:(?:nginx|apache2?|httpd)_(?:[a-z]+_){0,3}proxy|fastcgi|uwsgi|scgi|grpc)_pass$/;
+
+/** HashiCorp Vault's settings start with `vault_` too. They are known by their last word, their first, or as a whole. */
+const vaultSetting = new RegExp(
+  [
+    '_(?:addr|backend|bucket|cert|certificate|datacenter|dir|directory|disabled?|duration|enabled?|files?|format|group|' +
+      'iface|label|level|method|mode|mount|parallel|path|port|protocol|pubkey|public_key|region|scheme|size|suffix|' +
+      'template|time|timeout|ttl|type|version)$',
+    '^vault_(?:architecture|backend|cluster|listener|log|plugins?|raft|service_registration|storage|systemd|telemetry)(?![^_])',
+    '^vault_(?:(?:api|bind|listen|node|server|service)_)?(?:address|domain|host|name|url)$',
+    '^vault_(?:config|id|identity|identity_list|namespace|role|user)$',
+  ].join('|'),
+);
+
+/** Most names and texts have none of these, and need no closer look. */
+export const secretHint =
+  /pass|pw|psk|secret|token|key|credential|salt|pepper|auth|cookie|sig|vault_/i;
 
 export function classifyName(key: string): SecretName | undefined {
-  if (!hint.test(key)) return undefined;
+  if (!secretHint.test(key)) return undefined;
   const name = toSnakeCase(key);
+  if (upstream.test(name)) return undefined;
   if (one.test(name)) return 'secret';
   if (several.test(name)) return 'secrets';
+  if (likely.test(name)) return 'likely';
+  if (key.startsWith('vault_') && !vaultSetting.test(name)) return 'vaulted';
   const last = [...name.matchAll(somewhere)].at(-1);
   if (last === undefined) return undefined;
   const rest = name.slice(last.index + last[0].length).split('_');
@@ -45,6 +71,10 @@ export function classifyName(key: string): SecretName | undefined {
 /** Whether a key among secrets holds something else, as `name` does in a list of tokens. */
 export function isDescription(key: string): boolean {
   return descriptions.has(toSnakeCase(key).split('_').at(-1) ?? '');
+}
+
+export function isSwitch(text: string): boolean {
+  return /^(?:yes|no|true|false|on|off)$/i.test(text);
 }
 
 function toSnakeCase(key: string): string {

@@ -12,8 +12,8 @@ const placeholder = /^(?:\{[{%]|\$\{)/;
 
 export function findUrlPasswords(text: string): readonly OffsetRange[] {
   if (!text.includes('://')) return [];
-  const parameters = [...text.matchAll(parameter)].filter(
-    ([, name = '']) => classifyName(name) === 'secret',
+  const parameters = [...text.matchAll(parameter)].filter(([, name = '']) =>
+    ['secret', 'likely'].includes(classifyName(name) ?? ''),
   );
   return [...text.matchAll(afterUser), ...text.matchAll(asUser), ...parameters].flatMap((match) => {
     const [start = 0, end = 0] = match.indices?.at(-1) ?? [];

@@ -1,7 +1,10 @@
-/** Recognises unencrypted secrets in text that may not parse, so that diagnostics can hide them. */
-import type { OffsetRange } from '../source/ranges.js';
+/** Recognises unencrypted secrets in text: in a file that may not parse, in a message, or inside a string. */
+import { overlappingRanges, type OffsetRange } from '../source/ranges.js';
+import { findInlineSecrets } from './inline-secrets.js';
+import { findLabelledValues } from './labelled-values.js';
 import { canBeSecret, isPlainSecret, mayBePlainSecret } from './plain-secrets.js';
-import { classifyName, isDescription } from './secret-names.js';
+import { classifyName, isDescription, secretHint } from './secret-names.js';
+import { findEncodedSecrets, findShapedSecrets } from './shaped-secrets.js';
 import { findUrlPasswords } from './url-passwords.js';
 
 /** The value of a secret in a text, without its quotes. */
@@ -12,7 +15,8 @@ export interface WrittenSecret extends OffsetRange {
 /** A name with its `:` or `=`, and the anchor and tag of the value. */
 const assignment =
   /(?<![\w-])([\w-]+)["']?[ \t]*([:=])[ \t]*((?:(?:&[\w-]+|!(?:unsafe|vault|!\w+))(?:[ \t]+|$)){0,2})/gm;
-const quoted = /"(?:[^"\\\r\n]|\\.)*"(?![^\s,}\]])|'(?:[^'\r\n]|'')*'(?![^\s,}\]])/y;
+const word = String.raw`"[^"\\\r\n]*(?:\\.[^"\\\r\n]*)*"|'[^'\r\n]*(?:''[^'\r\n]*)*'`;
+const quoted = new RegExp(String.raw`(?:${word})(?![^\s,}\]])`, 'y');
 /** A bracket that is not just the first character of a word. */
 const collection = /^[[{](?![^\s,:\]}]+(?:[\r\n]|$))/;
 /** Such as `${network.token}`, which names an export. */
@@ -26,41 +30,96 @@ const withoutSign = /(?:^[ \t]*|got: )(\w+_\w+)[ \t]+([^\s=:#]\S*)(?=[ \t]*$)/dg
 const aliasing = /(?<![\w-])([\w-]+)["']?[ \t]*:[ \t]*\*([\w-]+)/g;
 
 /**
- * Finds the secrets in YAML, JSON, INI or a message, from `NAME: VALUE` and `NAME=VALUE` alone, and
- * in URLs. In case of doubt, a value extends to the end of its line.
+ * Finds the secrets in YAML, JSON, INI or a message, from `NAME: VALUE` and `NAME=VALUE`, and inside
+ * values. In case of doubt, a value extends to the end of its line.
  */
 export function findWrittenSecrets(text: string): readonly WrittenSecret[] {
-  const secrets: WrittenSecret[] = [
-    ...findUrlPasswords(text).map((range) => ({ ...range, key: '' })),
-    ...findWithoutSign(text),
+  const named = [...findWithoutSign(text), ...findAssigned(text)];
+  const others = [...findOnLines(text), ...findInEscapedStrings(text)]
+    .filter((range) => !overlappingRanges(named, range).some((own) => covers(own, range)))
+    .map((range) => ({ ...range, key: '' }));
+  return [...named, ...others].sort((left, right) => left.start - right.start);
+}
+
+/** Finds the secrets inside a string, which may be a command or a whole file. The ranges may overlap. */
+export function findSecretsInString(text: string): readonly OffsetRange[] {
+  // Most strings are one short word.
+  if (!/[^\w.-]|^.{20}/.test(text)) return [];
+  const isStructured = /[\n[{]/.test(text) && secretHint.test(text);
+  const blocks = isStructured ? findAssigned(text).filter(({ isNested }) => isNested) : [];
+  return [...findOnLines(text), ...blocks];
+}
+
+function findOnLines(text: string): readonly OffsetRange[] {
+  const findPlain = (plain: string): readonly OffsetRange[] => [
+    ...findUrlPasswords(plain),
+    ...findShapedSecrets(plain),
+    ...findInlineSecrets(plain),
   ];
+  const encoded = findEncodedSecrets(text, (decoded) => findPlain(decoded).length > 0);
+  return [...findPlain(text), ...encoded];
+}
+
+/** The strings in double quotes whose escapes, such as `\n`, stand in the way of seeing a secret. */
+function findInEscapedStrings(text: string): readonly OffsetRange[] {
+  if (!text.includes('\\')) return [];
+  return [...text.matchAll(/(?<!\\)"(.*?)(?:(?<!\\)"|$)/gm)].flatMap(
+    ({ 1: written = '', index }) => {
+      const value = written.replace(/\\([n"\\])/g, (_, own: string) => (own === 'n' ? '\n' : own));
+      const holdsSecret = value !== written && findSecretsInString(value).length > 0;
+      return holdsSecret ? { start: index + 1, end: index + 1 + written.length } : [];
+    },
+  );
+}
+
+function covers(outer: OffsetRange, inner: OffsetRange): boolean {
+  return outer.start <= inner.start && inner.end <= outer.end;
+}
+
+interface AssignedSecret extends WrittenSecret {
+  /** True if it takes the structure of YAML or JSON to tell that the name belongs to it. */
+  readonly isNested: boolean;
+}
+
+function findAssigned(text: string): readonly AssignedSecret[] {
+  const secrets: AssignedSecret[] = [];
+  const labels = findLabelledValues(text);
   const anchors = new Set(text.match(/&[\w-]+/g)?.map((anchor) => `*${anchor.slice(1)}`));
   const isLiteral = ({ start, end, isQuoted }: WrittenValue): boolean => {
     const value = text.slice(start, end);
     return isQuoted ? !reference.test(value) : !(notSecret.test(value) || anchors.has(value));
   };
-  const keysOfAnchors = new Map<string | undefined, string>();
-  for (const [, key = '', anchor] of anchors.size === 0 ? [] : text.matchAll(aliasing))
-    if (classifyName(key) !== undefined) keysOfAnchors.set(anchor, key);
+  const keysOfAnchors = findKeysOfAnchors(anchors.size === 0 ? '' : text);
   const pattern = new RegExp(assignment);
   for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
     const [, own = '', sign = '', properties = ''] = match;
     const isNamed = classifyName(own) !== undefined;
-    const key = isNamed ? own : keysOfAnchors.get(/&([\w-]+)/.exec(properties)?.[1]);
+    const label = labels.get(match.index);
+    const key = isNamed ? own : (label ?? keysOfAnchors.get(/&([\w-]+)/.exec(properties)?.[1]));
     if (key === undefined || properties.includes('!vault')) continue;
     const kind = properties.includes('!unsafe') ? 'unsafe' : 'string';
     const members = listMembers(text, key, match.index, pattern.lastIndex);
     for (const { start, end } of members.filter(isLiteral))
-      if (canBeSecret({ kind, value: text.slice(start, end) })) secrets.push({ key, start, end });
+      if (canBeSecret({ kind, value: text.slice(start, end) }))
+        secrets.push({ key, start, end, isNested: true });
     if (members.length > 0) continue;
     const value = findValue(text, match.index, pattern.lastIndex, sign);
     const { start, end } = value;
     const isSecret =
       isLiteral(value) && mayBePlainSecret(key, { kind, value: text.slice(start, end) });
-    if (isSecret) secrets.push({ key, start, end });
+    const isNested = label !== undefined || text.slice(match.index, start).includes('\n');
+    if (isSecret) secrets.push({ key, start, end, isNested });
     pattern.lastIndex = Math.max(end, pattern.lastIndex);
   }
-  return secrets.sort((left, right) => left.start - right.start);
+  return secrets;
+}
+
+/** The names of secrets whose value is an alias, by its anchor. */
+function findKeysOfAnchors(text: string): ReadonlyMap<string | undefined, string> {
+  const keys = new Map<string | undefined, string>();
+  for (const [, key = '', anchor] of text.matchAll(aliasing))
+    if (classifyName(key) !== undefined) keys.set(anchor, key);
+  return keys;
 }
 
 function findWithoutSign(text: string): readonly WrittenSecret[] {
@@ -74,8 +133,7 @@ interface WrittenValue extends OffsetRange {
   readonly isQuoted: boolean;
 }
 
-const word = String.raw`"(?:[^"\\\r\n]|\\.)*"|'(?:[^'\r\n]|'')*'`;
-const label = String.raw`["']?([\w.-]+)["']?:[ \t]+`;
+const label = String.raw`["']?([\w.-]+)(?:["']:[ \t]*|:[ \t]+)`;
 const anchor = String.raw`(?:&[\w-]+[ \t]+)?`;
 const flowMember = new RegExp(
   String.raw`\s*(?:${label})?${anchor}(${word}|[^\s"',[\]{}]+)\s*(?:,|(?=[\]}]))`,
@@ -96,7 +154,7 @@ function listMembers(
   start: number,
 ): readonly WrittenValue[] {
   const name = classifyName(key);
-  if (name === 'possible') return [];
+  if (name === 'possible' || name === 'likely') return [];
   const matches: RegExpExecArray[] = [];
   if (text[start] === '[' || text[start] === '{') {
     flowMember.lastIndex = start + 1;
@@ -109,7 +167,7 @@ function listMembers(
       if (match !== null) matches.push(match);
     }
   return matches.flatMap(({ 1: own, 2: value = '', indices }) => {
-    if (own !== undefined && (name !== 'secrets' || isDescription(own))) return [];
+    if (own !== undefined && (name === 'secret' || isDescription(own))) return [];
     const [from = 0, to = 0] = indices?.[2] ?? [];
     const quotes = Number(/^["']/.test(value));
     return { start: from + quotes, end: to - quotes, isQuoted: quotes > 0 };

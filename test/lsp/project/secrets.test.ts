@@ -1,4 +1,5 @@
 import { expect } from 'chai';
+import { privateKey, secretForms, mark } from '../../base/secrecy/unencrypted-forms.js';
 import { useProjectEditors, type ProjectEditor } from '../../support/project-editor.js';
 import { defaults, shop, template } from './shop.js';
 
@@ -79,6 +80,12 @@ describe('secrets in the editor', () => {
     ['a name that only suggests a secret', 'private_key', undefined],
     ['an alias of a password', 'copy', undefined],
     ['the password in a URL', "mirror.split(':')[2]", undefined],
+    ['a private key, through a filter', 'tls_key | indent(2) | b64encode', undefined],
+    ['a password in an environment', "env[1].split('=') | last", undefined],
+    ['a value beside the name of a password', 'settings[0].value', undefined],
+    ['a password that is written in a template', 'command | b64encode', undefined],
+    ['a variable of a vault', 'vault_result', undefined],
+    ['the item beside a password', 'env[0]', '`"TZ=UTC"`'],
     ['the names beside passwords', "users | map(attribute='name') | join", '`"ann"`'],
   ] as const)
     it(`are ${shown ? 'not assumed' : 'hidden'} in a result that reads ${title}`, async () => {
@@ -91,6 +98,11 @@ db_password: &word hunter3
 copy: *word
 mirror: https://me:hunter4@mirror.invalid/
 users: [{name: ann, password: hunter5}]
+tls_key: ${JSON.stringify(privateKey)}
+env: [TZ=UTC, DB_PASSWORD=hunter6]
+settings: [{name: DB_PASSWORD, value: hunter7}]
+command: "backup --password=hunter8 {{ 1 }}"
+vault_result: hunter9
 result: "{{ ${expression} }}"
 `,
         [template]: '{{ result }}',
@@ -98,6 +110,22 @@ result: "{{ ${expression} }}"
       const hover = await editor.hover(template, 'r|>esult');
       expect(hover).to.include(`${shown ?? '`<redacted>`'} on 3 hosts`);
     });
+
+  it('are hidden in a hover, whatever their form', async () => {
+    const names = secretForms.map(([, name], index) => (name === 'x' ? `x${index}` : name));
+    const lines = secretForms.map(
+      ([, , value], index) => `${names[index]}: ${JSON.stringify(value)}`,
+    );
+    const editor = await start({
+      ...shop,
+      'group_vars/all.yml': lines.join('\n'),
+      [template]: names.map((name) => `{{ ${name} }}\n`).join(''),
+    });
+    for (const [index, [title, , , hidden = mark]] of secretForms.entries()) {
+      const hover = await editor.hover(template, `{{ |>${names[index]} }}`);
+      expect(hover, title).to.include('on 3 hosts').and.not.include(hidden);
+    }
+  });
 
   it('appear in no answer about the exports of an upstream', async () => {
     const editor = await start({

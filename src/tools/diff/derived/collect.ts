@@ -67,11 +67,12 @@ export function createCollector(context: CollectorContext): Collector {
       // The plain text on one side may be the secret of the other.
       const isSecret = involvesSecret(before) || involvesSecret(after);
       const hasPassword = before.hasPassword || after.hasPassword;
+      const readsHidden = before.readsHidden || after.readsHidden;
       const [old, current] = isSecret
         ? [secret, secret]
         : allowance(
-            toResult(values.old, publishers.old, hasPassword),
-            toResult(values.new, publishers.new, hasPassword),
+            toResult(values.old, publishers.old, readsHidden),
+            toResult(values.new, publishers.new, readsHidden),
           );
       const hosts = [host];
       collected.last = { before, after, hosts };
@@ -103,14 +104,14 @@ function involvesSecret(evaluation: Evaluation): boolean {
 function toResult(
   { evaluation, ...written }: EvaluatedValue,
   publisher: () => Publisher,
-  hasPassword: boolean,
+  readsHidden: boolean,
 ): TemplateResult {
   if (evaluation.kind === 'omit') return omitted;
   if (evaluation.kind === 'value')
     return {
       kind: 'value',
       node: evaluation.value,
-      publish: () => publisher().outline(written, hasPassword),
+      publish: () => publisher().outline(written, readsHidden),
     };
   const { obstacle } = evaluation;
   return {

@@ -100,7 +100,7 @@ function markTemplate(
       : !isLimited(compared) &&
         !compared.isSecret &&
         !(compared.kind === 'value' && sameValue(compared.value, result.value));
-  if (result.hasPassword || (!isChanged && holdsText(result.value))) return asSensitive(node);
+  if (result.readsHidden || (!isChanged && holdsText(result.value))) return asSensitive(node);
   return isChanged && result.value.kind !== 'bool' ? node : result.value;
 }
 

@@ -39,7 +39,7 @@ export interface WrittenValue {
 
 export interface Publisher {
   /** What may be shown of a known result. Parts that are hidden are sensitive. */
-  readonly outline: (value: WrittenValue, hasPassword: boolean) => Node;
+  readonly outline: (value: WrittenValue, readsHidden: boolean) => Node;
   /** Why a result is not known, without the untouched strings that the message may quote. */
   readonly explain: (value: WrittenValue, obstacle: Obstacle) => string;
 }
@@ -72,10 +72,10 @@ export function createPublisher(
     return evaluator.openScope(pair[key].host.name, variables);
   });
   return {
-    outline({ pair, node, path }, hasPassword) {
+    outline({ pair, node, path }, readsHidden) {
       const scope = scopeOf(pair);
       const evaluate = (template: Node): Evaluation => evaluator.evaluate(scope, template, []);
-      return outline({ evaluate, hasPassword }, node, findMarked(scope, path)) ?? hiddenAt(node);
+      return outline({ evaluate, readsHidden }, node, findMarked(scope, path)) ?? hiddenAt(node);
     },
     explain({ pair, node, path }, obstacle) {
       const marked = evaluator.evaluate(scopeOf(pair), node, path);
@@ -102,8 +102,8 @@ function findMarked({ variables }: TemplateScope, [name, ...keys]: Path): Node |
 interface Context {
   /** With the marked variables. */
   readonly evaluate: (template: Node) => Evaluation;
-  /** True if the result has read a recognised password, about which not even a boolean may tell. */
-  readonly hasPassword: boolean;
+  /** True if the result has read a recognised secret, about which not even a boolean may tell. */
+  readonly readsHidden: boolean;
 }
 
 /** `marked` is the same value with its untouched strings marked. Undefined stands for `omit`. */
@@ -134,11 +134,11 @@ function outlineTemplate(context: Context, node: StringNode): Node | undefined {
   return { ...spanOf(node), kind: 'unsafe', value: texts.join('') };
 }
 
-function findShown({ hasPassword }: Context, evaluation: Evaluation): Node | undefined {
+function findShown({ readsHidden }: Context, evaluation: Evaluation): Node | undefined {
   if (evaluation.kind !== 'value') return undefined;
   const { value, isSecret } = evaluation;
-  if (value.kind === 'bool' && !hasPassword) return { ...value, sensitive: false };
-  return isSecret || evaluation.hasPassword ? undefined : value;
+  if (value.kind === 'bool' && !readsHidden) return { ...value, sensitive: false };
+  return isSecret || evaluation.readsHidden ? undefined : value;
 }
 
 /** One `{{ … }}` of a template. */
