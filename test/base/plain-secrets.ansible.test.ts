@@ -32,7 +32,7 @@ describe('unencrypted secrets', () => {
     ['tokens: [one, "t w o"]\ndb_passwords: {app: three, user: x}', 'one', 't w o', 'three'],
     ['api_token:\n- one # c\n- name: x\nb:\n- x', 'one'],
     ['db_passwords:\n  app: &a one\n\n  web: "two"\n  other: *a\nb: x', 'one', 'two'],
-    ['url: mysql://app:o@ne@db/x?ssl=1&password=two', 'o@ne', 'two', 'two'],
+    ['url: mysql://app:o@ne@db/x?ssl=1&password=two', 'o@ne', 'two'],
     ['a: http://db:80/x@y\nb: ssh://git@db:22\nc: db://app:{{pw}}@db\nmax_tokens: 100'],
   ] as const)
     it(`are found in ${JSON.stringify(text)}`, () => {

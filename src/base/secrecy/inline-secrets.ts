@@ -11,7 +11,8 @@ const quote = String.raw`\\?["']`;
 /** What may stand between a name and its value. */
 const separators = {
   sign: String.raw`(?:${quote}\]?)?(?:[ \t]{1,99}=>?[ \t]{0,99}|=>[ \t]{0,99}|=)(?![=>])`,
-  colon: String.raw`${quote}[ \t]?:[ \t]{0,99}|:[ \t]{1,99}`,
+  /** With the anchor and tag of YAML. An alias or vault text is no value. */
+  colon: String.raw`(?:${quote}[ \t]?:|:[ \t])[ \t]{0,99}(?:(?:&[\w-]+|!unsafe|!!\w+) ){0,2}(?![ \t*]|&[\w-]+\s|!vault)`,
   /** Also between two items of a list, and after the name in `define('NAME', 'VALUE')`. */
   space: String.raw`(?:${quote})?(?:,[ \t]{0,99}|\r?\n {0,99}- )|[ \t]{1,99}`,
   element: '>',
@@ -96,7 +97,7 @@ function takesArgument(word: string, before: string, after: string): boolean {
   if (/^["'][^\s"']/.test(after)) return true;
   // A directive such as `requirepass` has a line of its own, and one argument.
   const isAlone = before.trim() === '' && /^\S+[ \t]*(?:[\r\n]|$)/.test(after);
-  return isAlone && !/^(?:[A-Z][a-z]+|pass|token|secret|salt|sig)$/.test(word);
+  return isAlone && !/^(?:[A-Z][a-z]+|pass|password|token|secret|salt|sig)$/.test(word);
 }
 
 function until(text: string, start: number, ending: RegExp): OffsetRange {
