@@ -78,6 +78,19 @@ describe('the account of changed files, with Git,', () => {
       .and.not.to.match(/not compared|other file/i);
   });
 
+  it('takes a file for compared if the inventory reads it through a link', async () => {
+    const files = {
+      'a/inventory.yaml': project['inventory.yaml'],
+      'a/group_vars': { linkTo: '../b/group_vars' },
+      'b/group_vars/all.yml': 'x: 1\n',
+    };
+    const edit = { 'b/group_vars/all.yml': 'x: 2\n' };
+    const { stdout } = await diffWorkingTree(files, edit, ['-i', 'a']);
+    expect(stdout)
+      .to.include('~ x  1 → 2')
+      .and.not.to.match(/not compared|other file/i);
+  });
+
   it('says in the comment what could not be read on either side', async () => {
     const files = { ...project, 'site.yml': '- {hosts: all, roles: [gone, lost]}\n' };
     const edit = { 'site.yml': '- {hosts: all, roles: [lost]}\n' };

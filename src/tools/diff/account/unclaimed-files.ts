@@ -33,9 +33,7 @@ export function findClaims(
   const isSource = (file: ChangedFile): boolean =>
     sides.old.unreadSources.includes(file.old) || sides.new.unreadSources.includes(file.new);
   const reached = new Set(reachable.filter((file) => isSource(file) || listUsers(file).length > 0));
-  const unloaded = new Set(
-    owners.flatMap((own) => (isLoaded(sides, own) ? [] : [...own.paths.old, ...own.paths.new])),
-  );
+  const unloaded = listUnloaded(sides, owners);
   const isNamedByPlay = (file: ChangedFile): boolean =>
     coverage()?.files.has(file.old) === true ||
     coverage()?.files.has(file.new) === true ||
@@ -53,6 +51,16 @@ export function findClaims(
     claimed: new Set(all.flatMap((file) => (unclaimed.has(file) ? [] : file.new))),
     unclaimed: [...unclaimed],
   };
+}
+
+/** A folder of variables may be a link to that of another inventory. */
+function listUnloaded(sides: Both<PlaySide>, owners: readonly OwnerFiles[]): ReadonlySet<string> {
+  const listTargets = ({ paths }: OwnerFiles): readonly string[] =>
+    (['old', 'new'] as const).flatMap((key) =>
+      paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
+    );
+  const loaded = new Set(owners.filter((own) => isLoaded(sides, own)).flatMap(listTargets));
+  return new Set(owners.flatMap(listTargets).filter((path) => !loaded.has(path)));
 }
 
 /** Whether a side has the group or host, and reads the folder of its files. */
