@@ -109,12 +109,12 @@ function readsOfPlugin(
     : own.map(patternOfArgument).flatMap(patternsOfExpression).map(byArgument);
 }
 
-function textOf(tokens: readonly JinjaToken[]): string {
+export function textOf(tokens: readonly JinjaToken[]): string {
   return tokens.map(({ text }) => text).join('');
 }
 
 /** Splits the tokens at a separator outside brackets, up to a bracket that closes without having opened. */
-function split(
+export function split(
   tokens: readonly JinjaToken[],
   separator: RegExp,
 ): { parts: JinjaToken[][]; isClosed: boolean } {
@@ -135,7 +135,7 @@ function splitArguments(tokens: readonly JinjaToken[]): readonly JinjaToken[][] 
 }
 
 /** What the strings in `'port_' ~ stage`, `'%s_port' % kind` or `'{{ kind }}_port'` say about the result. */
-function patternOfArgument(tokens: readonly JinjaToken[]): readonly string[] {
+export function patternOfArgument(tokens: readonly JinjaToken[]): readonly string[] {
   if (tokens.length === 0 || split(tokens, /^(?:if|or|and)$/).parts.length > 1) return anyName;
   const open = '\0';
   const texts = split(tokens, /^[~+]$/).parts.map(([first, ...rest]) => {

@@ -7,7 +7,7 @@ import { constructedGroup } from '../../inventory/model/safe-name.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Span } from '../../base/source/source.js';
 import { removable, type Finding, plain } from './finding.js';
-import { hasHosts, inventoryOf, type Linted } from './linted.js';
+import { findGroupTarget, hasHosts, inventoryOf, type Linted } from './linted.js';
 import { unknownNamesIn } from './unknown-names.js';
 import { countBefore } from '../../base/data/arrays.js';
 
@@ -28,7 +28,7 @@ export function findEmptyGroups(linted: Linted): Finding[] {
       // A condition that fails or has a misspelt name needs to be corrected, not removed.
       const { expression } = group;
       const explainedBy = [...findSkipped(expression.span), ...unknownNamesIn(expression, linted)];
-      const isTargeted = linted.project?.findTarget(constructedGroup(group.name)) !== undefined;
+      const isTargeted = findGroupTarget(linted, constructedGroup(group.name)) !== undefined;
       return explainedBy.length > 0 || isTargeted
         ? { ...plain(finding), explainedBy }
         : removable(finding, `Remove the group \`${group.name}\``);

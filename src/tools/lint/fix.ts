@@ -4,7 +4,7 @@
  * against this inventory and all known inventories that share its files. Their output must stay the
  * same, except for the empty groups of removed tags and services. Removals that change anything
  * else are rejected individually. Does not write files.
- * A tag without hosts stays if hosts could join its group: through a play, from another inventory that
+ * A tag without hosts stays if a play may read its group, or if hosts could join that: through a play, from another inventory that
  * `ansible.cfg` names or, with `group_variables: true`, from any play. So does text that cannot be removed
  * cleanly, such as an anchor that an alias needs.
  */

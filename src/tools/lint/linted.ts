@@ -25,12 +25,18 @@ export interface Neighbours {
   readonly shared: ReadonlySet<string>;
 }
 
+export interface GroupTarget {
+  readonly span: Span;
+  /** False if a computed name may give the group. */
+  readonly isCertain: boolean;
+}
+
 /** What the command adds to the rules that the editor runs too. */
 export interface ProjectRules {
   /** The levels in `ansible.cfg`. */
   readonly levels: LintSettings;
-  /** Where a play targets a group, or a task fills or reads it. */
-  readonly findTarget: (group: string) => Span | undefined;
+  /** Where a play targets a group, or a task fills or reads it. Also searches the files of the inventory. */
+  readonly findTarget: (group: string, resolution: Resolution) => GroupTarget | undefined;
   /** Decrypts the variables files of the inventory's hosts, for later calls of `openInputs`. */
   readonly decrypt: (resolution: Resolution, keyring: Decrypter) => Promise<void>;
   /** `merged` is the inventory together with the other sources of `ansible.cfg`. */
@@ -136,6 +142,14 @@ function* usedDefinitions({ resolved }: Resolution): Generator<Tag | Service> {
 /** Returns the inventory that is being linted. */
 export function inventoryOf({ resolution }: Linted): Inventory {
   return resolution.loaded.inventory;
+}
+
+/** Where a play relies on a group, or may do so. Such a group is never removed. */
+export function findGroupTarget(
+  { project, resolution }: Linted,
+  group: string,
+): GroupTarget | undefined {
+  return project?.findTarget(group, resolution);
 }
 
 export function filesOf({ resolution }: Linted): readonly FileDefinitions[] {

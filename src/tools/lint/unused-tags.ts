@@ -9,7 +9,7 @@ import { pathAt } from '../../formats/yaml/path-at.js';
 import { memo } from '../../base/data/memo.js';
 import { type Span, spanOf } from '../../base/source/source.js';
 import { plain, removable, type Finding } from './finding.js';
-import { hasHosts, inventoryOf, type Linted } from './linted.js';
+import { findGroupTarget, hasHosts, inventoryOf, type GroupTarget, type Linted } from './linted.js';
 import { holdsAnchor } from './removal-edits.js';
 import { isReachedByData } from './data-reach.js';
 
@@ -28,14 +28,8 @@ export function findUnusedTags(linted: Linted): Finding[] {
       includers.length === 0
         ? ''
         : `, and it is only included by unused tags: ${includers.map(({ name }) => `\`${name}\``).join(', ')}`;
-    const target = linted.project?.findTarget(tagGroup(tag.name, ansible));
-    if (target !== undefined)
-      return plain(
-        diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
-          related: [{ span: spanOf(target), message: 'its group is used here' }],
-          help: 'add it to a host, or remove it together with that use',
-        }),
-      );
+    const target = findGroupTarget(linted, tagGroup(tag.name, ansible));
+    if (target !== undefined) return plain(reportTargeted(tag, target));
     const message = `tag \`${tag.name}\` is unused: no host has it${suffix}`;
     const report = (help: string): Diagnostic =>
       diagnostic('lint/unused-tag', tag, message, { help });
@@ -51,6 +45,16 @@ export function findUnusedTags(linted: Linted): Finding[] {
     )
       return plain(report('remove it, unless a play adds hosts to its group'));
     return removable(report('remove it, or add it to a host'), `Remove the tag \`${tag.name}\``);
+  });
+}
+
+function reportTargeted(tag: Tag, { span, isCertain }: GroupTarget): Diagnostic {
+  const message = isCertain ? 'its group is used here' : 'its group may be used here';
+  return diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
+    related: [{ span: spanOf(span), message }],
+    help: isCertain
+      ? 'add it to a host, or remove it together with that use'
+      : 'add it to a host, or remove it unless a play reads its group by a computed name',
   });
 }
 
@@ -85,7 +89,7 @@ export function findUnusedServices(linted: Linted): Finding[] {
       const finding = removable(warning, `Remove the service \`${service.name}\``);
       // If unused tags assign the service, they must be removed first, or they would refer to a
       // missing service.
-      const isTargeted = linted.project?.findTarget(serviceGroup(service.name)) !== undefined;
+      const isTargeted = findGroupTarget(linted, serviceGroup(service.name)) !== undefined;
       return assignments.length === 0 && !isTargeted ? finding : { ...finding, fix: undefined };
     });
 }

@@ -14,7 +14,7 @@ import { everything } from '../../../inventory/resolve/select.js';
 import type { ProjectRules } from '../linted.js';
 import { readConfiguredLevels } from '../settings.js';
 import { openInputs, type LintedProject } from '../open-inputs.js';
-import { findTargets } from './targeted-groups.js';
+import { findPossibleTargets } from './targeted-groups.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { listServices } from '../../../ansible/playbooks/service-plays.js';
 import { memo } from '../../../base/data/memo.js';
@@ -57,7 +57,7 @@ export function openProjectRules(
   };
   return {
     levels: readConfiguredLevels(system),
-    findTarget: findTargets(project.use),
+    findTarget: findPossibleTargets(project.use),
     openInputs: open,
     async decrypt(resolution, keyring) {
       const layers = resolution.valid ? open(resolution).files.listLayers() : [];

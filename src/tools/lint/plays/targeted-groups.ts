@@ -1,12 +1,17 @@
 /** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { compileGlob } from '../../../ansible/output/glob.js';
+import { listGroupReads } from '../../../ansible/playbooks/computed-groups.js';
+import { fitsPattern } from '../../../ansible/playbooks/name-pattern.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { canCreate, listCreated } from '../../../ansible/playbooks/run-time.js';
-import { once } from '../../../base/data/memo.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { once, oncePerObject } from '../../../base/data/memo.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { regexMatcher } from '../../../inventory/expr/expressions.js';
+import type { Resolution } from '../../../pipeline.js';
+import type { ProjectRules } from '../linted.js';
 
 /** Returns a function that finds a play that targets a group, or a task that fills or reads it. */
 export function findTargets({ project, text }: FileUse): (group: string) => Span | undefined {
@@ -32,6 +37,22 @@ export function findTargets({ project, text }: FileUse): (group: string) => Span
           .includes(group),
       )
     );
+  };
+}
+
+/** Like `findTargets`, but also finds the computed names that may give a group. */
+export function findPossibleTargets(use: FileUse): ProjectRules['findTarget'] {
+  const findNamed = findTargets(use);
+  const listReads = oncePerObject(({ loaded }: Resolution) => {
+    const sources = loaded.workspace.documents.map(({ source }) => source);
+    const reads = listGroupReads(use.project, sources);
+    return [...groupedBy(reads, ({ pattern }) => JSON.stringify(pattern)).values()];
+  });
+  return (group, resolution) => {
+    const span = findNamed(group);
+    if (span !== undefined) return { span, isCertain: true };
+    const [read] = listReads(resolution).find(([{ pattern }]) => fitsPattern(pattern, group)) ?? [];
+    return read && { span: read.span, isCertain: read.pattern.length === 1 };
   };
 }
 
