@@ -1,5 +1,5 @@
 /**
- * Applies the limits on aliases and ranges to Ansible's own formats, before Ansible reads them. It
+ * Applies the limits on size, aliases and ranges to Ansible's own formats, before Ansible reads them. It
  * has no limits itself, and would run until the memory ends.
  */
 import type { Source, Span } from '../../base/source/source.js';
@@ -14,6 +14,7 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { hasShebang } from '../../base/text/shebang.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
+import { readSource } from '../../inventory/load/read-source.js';
 import {
   measureRange,
   maxHostsOfRange,
@@ -47,6 +48,7 @@ export function checkLimits(
   const patterns: Pattern[] = [];
   for (const path of [...inventories, ...allVarsFiles(folders)]) {
     const read = readBytes(system, path);
+    if (!read.ok && read.error.failure === 'too-large') return readSource(system, path).diagnostics;
     const text = read.ok ? decodeLeniently(read.value) : '';
     const hasRanges =
       inventories.has(path) && /\[\w*:\w+(?::\d+)?\]/.test(text) && !hasShebang(text);

@@ -41,7 +41,7 @@ export function openFolders(disk: System): Folders {
     kindOf: (path) => memo(kinds, path, findKind),
     realPath,
     hasSeenFile: (path) => kinds.get(path) === 'file',
-    // Other files may be large or binary, and the quick way has no limit.
+    // Other files may be binary, and would then be read twice.
     readQuickly: (path) =>
       parents.has(path) && /\.(?:ya?ml|j2)$/.test(path) ? scanner?.readText(path) : undefined,
   };

@@ -6,18 +6,24 @@ import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { withValue } from '../../inventory/resolve/overlay.js';
+import { maxFileBytes } from '../../base/platform/system.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { displayName } from '../../base/source/display-name.js';
 import { positionAt } from '../../base/source/position.js';
 import { startOf, type Source } from '../../base/source/source.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
-import type { Decrypter, Files } from '../files/files.js';
+import type { Decrypter, Files, NotRead } from '../files/files.js';
 
 /** A file, and the group or host that it is for. */
 export interface VarsPath extends Pick<VarsFile, 'kind' | 'owner'> {
   readonly path: string;
 }
+
+const reasons: Partial<Record<NotRead['failure'], string>> = {
+  'not-text': 'is not UTF-8 text',
+  'too-large': `is larger than the limit of ${maxFileBytes / 2 ** 20} MiB`,
+};
 
 /** An encrypted file is returned as unread: pass it to `decryptVarsFile`. */
 export function readVarsFile(files: Files, { kind, owner, path }: VarsPath): VarsFile {
@@ -25,8 +31,7 @@ export function readVarsFile(files: Files, { kind, owner, path }: VarsPath): Var
   const file = { kind, owner, isEncrypted: read.ok && isVaultText(read.value.text) };
   if (!read.ok) {
     const empty = { path, name: displayName(files.system.cwd, path), text: '' };
-    const isText = read.error.failure !== 'not-text';
-    return asUnread(file, empty, isText ? 'cannot be opened' : 'is not UTF-8 text');
+    return asUnread(file, empty, reasons[read.error.failure] ?? 'cannot be opened');
   }
   if (file.isEncrypted) return asUnread(file, read.value, 'is encrypted', passwordHelp);
   const vars = parseVars(files, read.value);

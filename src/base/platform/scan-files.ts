@@ -1,7 +1,7 @@
 /** Faster reads for a search through thousands of files: no stamps, and one system call for a folder. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { replacementCharacter } from './raw-path.js';
-import type { System } from './system.js';
+import { maxFileBytes, type System } from './system.js';
 
 export interface FolderEntry {
   readonly name: string;
@@ -11,7 +11,7 @@ export interface FolderEntry {
 
 export interface FileScanner {
   list(folder: string): readonly FolderEntry[] | undefined;
-  /** Only for what `list` calls a file. Undefined unless it can be read and is valid UTF-8. */
+  /** Only for what `list` calls a file. Undefined unless it can be read, is within the size limit, and is valid UTF-8. */
   readText(path: string): string | undefined;
 }
 
@@ -34,6 +34,7 @@ export function openScanner(system: System): FileScanner | undefined {
     },
     readText(path) {
       try {
+        if (statSync(path).size > maxFileBytes) return undefined;
         const text = readFileSync(path, 'utf8');
         return text.includes(replacementCharacter) || text.startsWith('\ufeff') ? undefined : text;
       } catch {

@@ -58,7 +58,10 @@ function listCandidates(system: System): readonly string[] {
 
 function readConfigFile(system: System, path: string): ConfigFile | undefined {
   const read = system.readFile(path);
-  if (!('bytes' in read)) return undefined;
+  if (!('bytes' in read))
+    return read.failure === 'too-large'
+      ? { ...parseConfig(''), path, rejection: read.detail }
+      : undefined;
   // Like Ansible, this keeps a byte-order mark and tolerates bytes that are not UTF-8.
   const text = Buffer.from(read.bytes).toString();
   const parsed = parseConfig(text);

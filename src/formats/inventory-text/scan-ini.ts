@@ -55,7 +55,7 @@ function addItem(parent: Item, span: Span, key: string): Item {
  * part of the value.
  */
 const literalBeforeComment =
-  /^\s*(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[-+]?(?:0|[1-9]\d*)(?:\.\d*)?|True|False|None|[[{(](?:"[^"]*"|'[^']*'|True|False|None|[^"'#A-Za-z])*[\]})])(?=\s*#)/;
+  /^\s*(?:"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:\\.[^'\\]*)*'|[-+]?(?:0|[1-9]\d*)(?:\.\d*)?|True|False|None|[[{(](?:"[^"]*"|'[^']*'|True|False|None|[^"'#A-Za-z])*[\]})])(?=\s*#)/;
 
 function scanVariable(section: Item, span: Span): Item {
   const item = addAssignment(section, span);
@@ -65,7 +65,7 @@ function scanVariable(section: Item, span: Span): Item {
 }
 
 /** Matches a shell word. Any unquoted `#` starts a comment. */
-const word = /\s*((?:"(?:[^"\\]|\\.)*"|'[^']*'|\\.|[^\s"'\\#])+)/gy;
+const word = /\s*((?:"[^"\\]*(?:\\.[^"\\]*)*"|'[^']*'|\\.|[^\s"'\\#]+)+)/gy;
 
 function scanMember(section: Item, line: Span): Item {
   const { source } = line;

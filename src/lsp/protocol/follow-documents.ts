@@ -1,12 +1,12 @@
 /** Keeps the session and the projects in sync with the editor's open documents. */
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import type { TextDocuments } from 'vscode-languageserver/node';
-import type { System } from '../../base/platform/system.js';
+import { maxFileBytes, type System } from '../../base/platform/system.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { decodeText } from '../../base/source/decode.js';
 import type { RequestContext } from './request-context.js';
 
-/** An editor may show the plain text of an encrypted file. Such a document counts as closed. */
+/** An editor may show the plain text of an encrypted file. Such a document counts as closed, as does one past the size limit. */
 export function followDocuments(
   documents: TextDocuments<TextDocument>,
   { paths, session, projects }: Pick<RequestContext, 'paths' | 'session' | 'projects'>,
@@ -25,8 +25,11 @@ export function followDocuments(
     projects.change({ path, isClosed: true });
   };
   const put = (path: string, text: string): void => {
-    session().put(path, text);
-    projects.change({ path, text });
+    if (Buffer.byteLength(text) > maxFileBytes) close(path);
+    else {
+      session().put(path, text);
+      projects.change({ path, text });
+    }
   };
   const follow =
     (findPath: (uri: string) => string | undefined, update: (path: string, text: string) => void) =>

@@ -25,9 +25,9 @@ export function explainConflictMarker({ text }: ErrorContext): Explanation | und
 
 /** Explains a leading `[web]`, which indicates an Ansible INI inventory. */
 export function explainIni({ text }: ErrorContext, source: Source): Explanation | undefined {
-  const section = /^(?:\s*(?:[#;].*)?\r?\n)*(\[[\w.:-]+\])[ \t]*\r?\n[ \t]*[^\s,\]}]/.exec(text);
+  const start = Math.max(0, text.search(/^[ \t]*[^\s#;]/m));
+  const section = /^(\[[\w.:-]+\])[ \t]*\r?\n[ \t]*[^\s,\]}]/.exec(text.slice(start));
   if (section?.[1] === undefined) return undefined;
-  const start = section[0].indexOf(section[1]);
   return {
     start,
     end: start + section[1].length,

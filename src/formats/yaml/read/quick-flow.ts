@@ -25,7 +25,7 @@ const quotedKey = /"[^"\\\n]*"(?=:)|'[^'\n]*'(?=:)/y;
 /** The most common item: a single word without spaces or colons. */
 const word = /[A-Za-z0-9_][A-Za-z0-9_./-]*(?=[,\]}])/y;
 const plain =
-  /(?:[A-Za-z0-9_./~+($^<\\=;]|-(?=[^\s,[\]{}])|[\u0080-\uffff])(?:[^\s,[\]{}:#]|:(?=[^\s,[\]{}])| +(?=[^\s,[\]{}#]))*/y;
+  /(?:[A-Za-z0-9_./~+($^<\\=;]|-(?=[^\s,[\]{}])|[\u0080-\uffff])(?:[^\s,[\]{}:#]+|:(?=[^\s,[\]{}])| +(?=[^\s,[\]{}#]))*/y;
 
 /**
  * Reads a value that starts on this line and belongs to a key or dash at column `indent`. Only a

@@ -16,7 +16,7 @@ export const key = /[A-Za-z0-9_][A-Za-z0-9_./-]*(?=: |:\n)/y;
 export const quotedKey = /"[^"\\\n]*"(?=: )|'[^'\n]*'(?=: )/y;
 const blockHeader = /\|-? *\n/y;
 const doubleQuoted = /"[^"\\\n\t]*"/y;
-const singleQuoted = /'(?:[^'\n\t]|'')*'/y;
+const singleQuoted = /'[^'\n\t]*(?:''[^'\n\t]*)*'/y;
 const plainStart = /[A-Za-z0-9_./~+($^<\\=;]|-(?=[^\s,[\]{}])|[\u0080-\uffff]/y;
 /** The most common value: a single word without spaces or colons that ends the line. */
 const word = /[A-Za-z0-9_][A-Za-z0-9_./-]*(?=\n)/y;

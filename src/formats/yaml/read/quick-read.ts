@@ -37,20 +37,18 @@ export interface ParsedSection {
   readonly entry: Entry | undefined;
 }
 
-/** Leading comments and the `---` line. */
-const head = /(?: *(?:#[^\n]*)?\n)*--- *\n/y;
+const startMarker = /(?<![^\n])--- *\n/y;
 
 /**
  * Returns the text with a final line break, and the document's start; undefined if it needs the
  * full parser.
  */
-function documentIn({
-  text,
-}: Source): { readonly text: string; readonly start: number } | undefined {
-  head.lastIndex = 0;
-  const start = head.test(text) ? head.lastIndex : 0;
+function documentIn(source: Source): { readonly text: string; readonly start: number } | undefined {
+  const text = source.text.endsWith('\n') ? source.text : `${source.text}\n`;
+  startMarker.lastIndex = contentAt(text, 0);
+  const start = startMarker.test(source.text) ? startMarker.lastIndex : 0;
   if (unusual.test(start === 0 ? text : text.slice(start))) return undefined;
-  return { text: text.endsWith('\n') ? text : `${text}\n`, start };
+  return { text, start };
 }
 
 function readerAt(

@@ -102,5 +102,5 @@ function blockScalar(text: string, token: CST.BlockScalar, properties: Propertie
 
 /** Returns the indentation of the first non-blank line, or -1. */
 function firstIndent(content: string): number {
-  return /^(?:[ ]*(?:\r\n|[\r\n]))*([ ]*)(?=[^ \r\n])/.exec(content)?.[1]?.length ?? -1;
+  return /(?<![^\r\n]) *(?=[^ \r\n])/.exec(content)?.[0].length ?? -1;
 }
