@@ -25,6 +25,14 @@ export interface Diagnostic {
   readonly secrets?: readonly (readonly Span[])[];
   /** Alternative edits that fix it, the most likely first; absent if there are none. */
   readonly suggestions?: readonly Suggestion[];
+  /** How an earlier release reported the same mistake (`moved-findings.ts`). */
+  readonly formerly?: readonly FormerFinding[];
+}
+
+export interface FormerFinding {
+  readonly code: Code;
+  readonly path: string;
+  readonly line: number;
 }
 
 /** A result that is usable even if there are diagnostics. */

@@ -8,6 +8,11 @@ export interface Explainable {
   readonly explainedBy?: readonly Diagnostic[];
 }
 
+/** Equal for a finding and its mention in `explainedBy`. */
+export function identify({ code, span }: Diagnostic): string {
+  return `${code} ${span.start} ${span.source.path}`;
+}
+
 export interface Foldable extends Explainable {
   readonly fold?: {
     /** Findings with the same code, severity and key are folded. */

@@ -4,7 +4,8 @@
  * that is not a comment. Matching text inside a string does not count. Errors cannot be suppressed.
  */
 import { codes } from '../../base/diagnostics/codes.js';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Diagnostic, FormerFinding } from '../../base/diagnostics/diagnostic.js';
 import { isAnyLintCode } from '../../base/diagnostics/lint-codes.js';
 import { lineRange, positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -79,7 +80,10 @@ export function mayBeSilenced(name: string): boolean {
   return code.startsWith('import/') ? isAnyLintCode(code) : codes[code].severity !== 'error';
 }
 
-/** Filters out suppressed items. Adds the span of each code that suppressed something to `used`. */
+/**
+ * Filters out suppressed items. Adds the span of each code that suppressed something to `used`. A finding is
+ * also suppressed if all those are that an earlier release reported for it with one code.
+ */
 export function withoutSilenced<T>(
   items: readonly T[],
   diagnosticOf: (item: T) => Diagnostic,
@@ -97,13 +101,20 @@ export function withoutSilenced<T>(
     }
     byLine.set(key, codesOnLine);
   }
+  const findNames = (findings: readonly FormerFinding[]): readonly Span[] => {
+    const names = findings.flatMap(
+      ({ code, path, line }) => byLine.get(`${line} ${path}`)?.get(code) ?? [],
+    );
+    return names.length === findings.length ? names : [];
+  };
   return items.filter((item) => {
-    const { code, span, severity } = diagnosticOf(item);
-    const codeSpan = byLine
-      .get(`${positionAt(span.source, span.start).line} ${span.source.path}`)
-      ?.get(code);
-    if (codeSpan === undefined || severity === 'error' || !mayBeSilenced(code)) return true;
-    used?.add(codeSpan);
-    return false;
+    const { code, span, severity, formerly = [] } = diagnosticOf(item);
+    if (severity === 'error' || !mayBeSilenced(code)) return true;
+    const own = { code, path: span.source.path, line: positionAt(span.source, span.start).line };
+    const names = [...groupedBy([own, ...formerly], (each) => each.code).values()].flatMap(
+      findNames,
+    );
+    for (const name of names) used?.add(name);
+    return names.length === 0;
   });
 }

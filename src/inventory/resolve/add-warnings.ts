@@ -7,6 +7,8 @@ import type { Span } from '../../base/source/source.js';
 import type { Declarations } from '../check/types.js';
 import type { Workspace } from '../load/load.js';
 import type { ResolvedInventory } from './resolve.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { formerlyAs } from '../../base/diagnostics/moved-findings.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Steps } from '../../base/data/steps.js';
 import {
@@ -29,6 +31,8 @@ import { findMergeOverlaps } from './merge-overlaps.js';
 export interface Silencing {
   readonly comments: readonly IgnoreComment[];
   readonly used: ReadonlySet<Span>;
+  /** The warnings before the comments were applied. */
+  readonly unfiltered: readonly Diagnostic[];
 }
 
 /** These checks depend on a single file, so inventories that share the file also share the results. */
@@ -51,9 +55,8 @@ export function* addWarnings(
   const readings = documents.flatMap(readingsOf);
   yield;
   const sorted = sort([
-    ...withoutOddSpaceNames(diagnostics, blanks),
+    ...addOddBlanks(diagnostics, blanks),
     ...readings,
-    ...blanks.map(warnOfOddBlank),
     ...documents.flatMap(findMergeOverlaps),
     ...documents.flatMap(checkVaultValues),
     ...findSimilarVariables(files, declarations?.variables),
@@ -61,25 +64,29 @@ export function* addWarnings(
   ]);
   const comments = documents.flatMap(commentsOf);
   const used = new Set<Span>();
+  const unfiltered = withoutFollowUps(sorted);
   return {
-    diagnostics: withoutSilenced(withoutFollowUps(sorted), (each) => each, comments, used),
-    silencing: { comments, used },
+    diagnostics: withoutSilenced(unfiltered, (each) => each, comments, used),
+    silencing: { comments, used, unfiltered },
   };
 }
 
-/**
- * Drops warnings about variable names that contain an unusual space, since the space itself is
- * reported.
- */
-function withoutOddSpaceNames(
+/** The warning about an unusual space replaces that about the name of a variable which contains it. */
+function addOddBlanks(
   diagnostics: readonly Diagnostic[],
   blanks: readonly OddBlank[],
 ): readonly Diagnostic[] {
   if (blanks.length === 0) return diagnostics;
   const scalars = new Set(blanks.map(({ scalar }) => positionKey(scalar)));
-  return diagnostics.filter(
-    ({ code, span }) => code !== 'check/variable-name' || !scalars.has(positionKey(span)),
-  );
+  const isReplaced = ({ code, span }: Diagnostic): boolean =>
+    code === 'check/variable-name' && scalars.has(positionKey(span));
+  const replaced = groupedBy(diagnostics.filter(isReplaced), ({ span }) => positionKey(span));
+  return [
+    ...diagnostics.filter((each) => !isReplaced(each)),
+    ...blanks.map((blank) =>
+      formerlyAs(warnOfOddBlank(blank), replaced.get(positionKey(blank.scalar)) ?? []),
+    ),
+  ];
 }
 
 function positionKey({ source, start }: Span): string {

@@ -3,7 +3,6 @@
  * has errors, earlier findings move with the text, and those in the edited range are dropped.
  */
 import { severityRanks, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { isLintCode } from '../../base/diagnostics/lint-codes.js';
 import type { Finding } from '../../tools/lint/finding.js';
 import { lintOptionSteps } from '../../tools/lint/neighbours.js';
 import { lintSteps } from '../../tools/lint/lint.js';
@@ -40,8 +39,8 @@ export function createLinting(): Linting {
   return {
     diagnostics(analysis) {
       const settings = readSettings(analysis.resolution.loaded.workspace);
-      const reported = analysis.resolution.diagnostics.flatMap((diagnostic) =>
-        isLintCode(diagnostic.code) ? (withLintLevel(diagnostic, settings) ?? []) : [diagnostic],
+      const reported = analysis.resolution.diagnostics.flatMap(
+        (diagnostic) => withLintLevel(diagnostic, settings) ?? [],
       );
       const findings =
         current.get(analysis) ?? shiftFindings(last.get(analysis.path) ?? [], analysis);

@@ -5,7 +5,7 @@
 import { minOf } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { severityRanks, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Explainable } from '../../base/diagnostics/folding.js';
+import { identify, type Explainable } from '../../base/diagnostics/folding.js';
 import { withLintLevel, type LintSettings } from './settings.js';
 
 /** `findings` are not silenced. `others` are printed with them, and have their levels already. */
@@ -33,8 +33,4 @@ export function applyLevels<T extends Explainable>(
     ({ diagnostic: { severity }, explainedBy = [] }) =>
       severity === 'error' || explainedBy.every((cause) => rankOf(cause) > severityRanks[severity]),
   );
-}
-
-function identify({ code, span }: Diagnostic): string {
-  return `${code} ${span.start} ${span.source.path}`;
 }

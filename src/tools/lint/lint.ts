@@ -12,7 +12,7 @@ import { fixOfAdopted } from './adopted.js';
 import type { Finding } from './finding.js';
 import { elsewhereFinder, lintedOf, type LintedOptions } from './linted.js';
 import { runRules } from './run-rules.js';
-import { withLintLevel, readSettings, type LintSettings } from './settings.js';
+import { findLevel, withLintLevel, readSettings, type LintSettings } from './settings.js';
 
 /** Returns all findings of an inventory. */
 export function lint(resolution: Resolution, options: LintedOptions): Finding[] {
@@ -68,7 +68,9 @@ export function findingsWithAdopted(resolution: Resolution, options: LintedOptio
 export function adoptedFrom(resolution: Resolution, levels?: LintSettings): Diagnostic[] {
   const settings = readSettings(resolution.loaded.workspace, levels);
   return resolution.diagnostics.flatMap((diagnostic) =>
-    diagnostic.severity === 'error' || isLintCode(diagnostic.code)
+    diagnostic.severity === 'error' ||
+    isLintCode(diagnostic.code) ||
+    findLevel(diagnostic, settings)
       ? (withLintLevel(diagnostic, settings) ?? [])
       : [],
   );

@@ -3,7 +3,7 @@
  * settings give them their levels, and then those with one cause are folded.
  * If one mistake breaks two rules, only the finding that names the cause is reported. The other stays if it is
  * an error, if its level is higher, or if the first is turned off. A comment that silences the first hides the
- * other only if that is a hint.
+ * other only if that is a hint. A finding also obeys the comments and levels of a former code (`moved-findings.ts`).
  */
 import { join } from 'node:path';
 import { once } from '../../base/data/memo.js';
@@ -13,6 +13,7 @@ import { secretsOf } from '../../base/diagnostics/conceal.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { foldFindings } from '../../base/diagnostics/folding.js';
 import { findCode } from '../../base/diagnostics/former-codes.js';
+import { linkMovedFindings } from '../../base/diagnostics/moved-findings.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { applyLevels } from './apply-levels.js';
@@ -53,12 +54,14 @@ export function* runRules(
     ...resolution?.silencing,
     sources: resolution?.loaded.workspace.documents.map(({ source }) => source) ?? [],
   });
+  const validated = resolution?.silencing?.unfiltered.map(plain) ?? [];
+  const link = linkMovedFindings([...validated, ...ofTyped, ...ofProject]);
   const reported = [
     // For these, the editor offers to add the comment.
-    ...silencer.filter(ofTyped),
+    ...silencer.filter(ofTyped.map(link)),
     // A comment for one of Ansible's warnings also silences the findings that stand for it.
     ...silencer
-      .filter(reviseAnsibleWarnings(silencer.filter(ofProject), inputs))
+      .filter(reviseAnsibleWarnings(silencer.filter(ofProject.map(link)), inputs))
       .map(silencer.advise),
   ];
   const ofSettings = [

@@ -73,12 +73,20 @@ function locateKey(system: System, path: string, key: string): Span {
   return start < 0 ? startOf(source) : { source, start, end: start + key.length };
 }
 
+/** The level of a finding's own code, or else that of a code which it had in an earlier release. */
+export function findLevel(
+  { code, formerly = [] }: Diagnostic,
+  { levelOf }: LintSettings,
+): LintLevel | undefined {
+  return levelOf(code) ?? formerly.map((former) => levelOf(former.code)).find(Boolean);
+}
+
 /** The diagnostic with the severity set in the inventory; undefined if it is off. */
 export function withLintLevel(
   original: Diagnostic,
-  { levelOf }: LintSettings,
+  settings: LintSettings,
 ): Diagnostic | undefined {
-  const level = original.severity === 'error' ? undefined : levelOf(original.code);
+  const level = original.severity === 'error' ? undefined : findLevel(original, settings);
   if (level === 'off') return undefined;
   return level === undefined ? original : { ...original, severity: level };
 }

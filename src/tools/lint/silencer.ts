@@ -59,9 +59,13 @@ export function createSilencer(
     return matches.length > 0;
   };
   const relocate = (finding: Diagnostic): Diagnostic => {
-    const { span } = finding;
+    const { span, formerly = [] } = finding;
     return {
       ...finding,
+      formerly: formerly.map((former) => ({
+        ...former,
+        path: sources.get(findTarget(former.path))?.path ?? former.path,
+      })),
       span: { ...span, source: sources.get(realPath(span.source)) ?? span.source },
     };
   };

@@ -26,14 +26,16 @@ import { variableLayers } from '../../inventory/model/variable-layers.js';
 
 export function findUnknownNames(linted: Linted): Finding[] {
   const { ansible } = inventoryOf(linted);
-  const { loaded, diagnostics } = linted.resolution;
+  const { loaded, diagnostics, silencing } = linted.resolution;
   if (!loaded.workspace.complete) return [];
   const expressions = [
     ...[...ansible.compose, ...ansible.groups].map(({ expression }) => expression),
     ...ansible.keyedGroups.map(({ key }) => key),
   ];
   // `validate` already reports a variable that makes an expression fail.
-  const reported = groupedBy(diagnostics, ({ span }) => linted.locationKey(span));
+  const reported = groupedBy(silencing?.unfiltered ?? diagnostics, ({ span }) =>
+    linted.locationKey(span),
+  );
   return expressions
     .flatMap((expression) => unknownNamesIn(expression, linted))
     .map((finding) => ({
