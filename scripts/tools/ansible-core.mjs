@@ -1,12 +1,13 @@
 /**
  * Finds an ansible-core on this machine, or installs one into the project's ignored folder `.cache/ansible/`.
  * The tests need two: the oldest supported version (2.14, Debian 12) and the newest that runs on the machine's Python. Each comes
- * from the cache, the machine itself, pip, or the Debian package, which is unpacked but not installed. Nothing outside `.cache/`
- * is changed.
+ * from the cache, pip, or the Debian package, which is unpacked but not installed. They never use the machine's own, which
+ * sees that machine's collections and Python packages. Nothing outside `.cache/` is changed.
  */
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { buildFolder, cacheRoot } from './cache-folder.mjs';
 import { debianPackages, unpackDebian } from './debian-packages.mjs';
 import { foldersOnPath } from './on-path.mjs';
@@ -17,6 +18,7 @@ export { run };
 
 const cacheFolder = join(cacheRoot, 'ansible');
 const marker = 'complete.json';
+const noSettings = fileURLToPath(new URL('no-settings.cfg', import.meta.url));
 
 /** The oldest supported ansible-core, followed by fallbacks in case the machine's Python is too new for it. */
 const oldest = [
@@ -68,7 +70,7 @@ export async function findCores(minors, log = logToStderr) {
 
 /** Any ansible-core: the machine's own, else one from the cache, else a new install. Undefined if none is available. */
 export async function findAnyAnsible(log = logToStderr) {
-  const installed = await findOnMachine(() => true);
+  const installed = await findOnMachine();
   if (installed !== undefined) return installed;
   return (await findNewest(log)).ansible ?? (await findOldest(log)).ansible;
 }
@@ -103,11 +105,8 @@ export function commandOf(ansible, program) {
  * warnings about packages that Ansible imports.
  */
 export function isolatedEnv(ansible, home, more = {}) {
-  const kept = Object.entries(process.env).filter(
-    ([name]) => !/^(ANSIBLE_|INVENTORY_SCRIPT_|NODE_EXTRA_CA_CERTS|PYTHON|LC_|LANG)/.test(name),
-  );
   return {
-    ...Object.fromEntries(kept),
+    ...withoutSettings(),
     HOME: home,
     LC_ALL: 'C.UTF-8',
     PYTHONWARNINGS: 'ignore',
@@ -120,10 +119,16 @@ export function isolatedEnv(ansible, home, more = {}) {
   };
 }
 
+function withoutSettings() {
+  return Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^(ANSIBLE_|INVENTORY_SCRIPT_|NODE_EXTRA_CA_CERTS|PYTHON|LC_|LANG)/.test(name),
+    ),
+  );
+}
+
 async function findOldest(log) {
   const reasons = [];
-  const installed = await findOnMachine((version) => version.startsWith('2.14.'));
-  if (installed !== undefined) return { ansible: installed, missing: [] };
   const wanted = oldest[0].version;
   const pythons = await findPythons(oldestMinor);
   for (const { version, minors } of oldest) {
@@ -159,8 +164,7 @@ async function findNewest(log) {
     );
     if (ansible !== undefined) return { ansible, missing: [] };
   }
-  const installed = await findOnMachine(() => true);
-  return { ansible: installed, missing: [missingLine('the newest', reasons)] };
+  return { missing: [missingLine('the newest', reasons)] };
 }
 
 function missingLine(version, reasons) {
@@ -169,12 +173,12 @@ function missingLine(version, reasons) {
     : `${version}: ${[...new Set(reasons)].join('; ')}`;
 }
 
-/** The ansible-core on the PATH, if `wanted` accepts its version. */
-async function findOnMachine(wanted) {
+/** The ansible-core on the PATH. */
+async function findOnMachine() {
   for (const folder of foldersOnPath()) {
     if (!existsSync(join(folder, 'ansible-inventory'))) continue;
     const ansible = await verified({ kind: 'machine', folder, python: '' });
-    if (ansible !== undefined && wanted(ansible.version)) return ansible;
+    if (ansible !== undefined) return ansible;
   }
   return undefined;
 }
@@ -226,7 +230,8 @@ async function readInstall(folder) {
 async function verified(install) {
   const { command, args, env } = commandOf(install, 'ansible-inventory');
   const { code, stdout } = await run(command, [...args, '--version'], {
-    env: { ...process.env, ...env },
+    // With a broken setting of the user, an intact installation would not run.
+    env: { ...withoutSettings(), LC_ALL: 'C.UTF-8', ANSIBLE_CONFIG: noSettings, ...env },
   });
   const version = /\[core (\d+\.\d+\.[^\]\s]+)\]/.exec(stdout)?.[1];
   if (code !== 0 || version === undefined) return undefined;

@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 
 const execute = promisify(execFile);
 
-/** The package and its missing dependencies. Rejects if the machine has no apt or if there is no such package. */
+/** The package, even if it is installed, and its missing dependencies. Rejects if the machine has no apt or if there is no such package. */
 export async function debianPackages(name) {
   try {
     return await simulate(name);
@@ -38,6 +38,7 @@ async function simulate(name) {
   const { stdout } = await execute('apt-get', [
     'install',
     '--simulate',
+    '--reinstall',
     '--no-install-recommends',
     name,
   ]);
