@@ -2,7 +2,8 @@
  * Starts the driver with the Python interpreter that `ansible-inventory` uses, regardless of how
  * Ansible was installed.
  */
-import { delimiter, dirname, resolve } from 'node:path';
+import { delimiter, dirname } from 'node:path';
+import { programPaths } from '../../base/platform/find-program.js';
 import type { InputPipe, OutputPipe, ProgramRun, System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { findBesideWheel } from '../../base/platform/wheel.js';
@@ -63,10 +64,7 @@ export async function startDriver(system: System, script: string): Promise<Start
 export function findAnsible(system: System): string | undefined {
   return (
     findBesideWheel(system, program) ??
-    (system.env.PATH ?? '')
-      .split(delimiter)
-      .map((folder) => resolve(system.cwd, folder, program))
-      .find((path) => system.kindOf(path) === 'file')
+    programPaths(system, program).find((path) => system.kindOf(path) === 'file')
   );
 }
 

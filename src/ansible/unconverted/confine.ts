@@ -9,6 +9,7 @@ import { settings } from '../../formats/ansible-config/settings.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { readSections } from '../../inventory/load/recognize.js';
 import { fileStart } from '../ask/log-diagnostics.js';
+import { searchPathOf } from '../../base/platform/find-program.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
@@ -38,7 +39,6 @@ const defaultParsers = ['host_list', 'yaml', 'ini', 'toml'];
 const parsers = new Set([...defaultParsers, 'advanced_host_list']);
 /** These only run for a script or a plugin's configuration file, and such sources are refused. */
 const runners = new Set(['script', 'auto', 'constructed', 'generator']);
-const searchPaths = ['PATH', 'PYTHONPATH', 'LD_LIBRARY_PATH'];
 const filesPlugin = 'host_group_vars';
 
 const trustHelp = 'if you trust this project, pass `--run-sources`';
@@ -72,7 +72,10 @@ export function confineEnvironment(
   return {
     ...Object.fromEntries(Object.entries(env).filter(([name]) => !/^_?ANSIBLE_/.test(name))),
     // An empty or relative item of a search path would find programs and modules in the project.
-    ...Object.fromEntries(searchPaths.map((name) => [name, withoutProject(env[name])])),
+    PYTHONPATH: withoutProject(env.PYTHONPATH),
+    LD_LIBRARY_PATH: withoutProject(env.LD_LIBRARY_PATH),
+    // Without a PATH, the system would search its default folders. `home` has no programs.
+    PATH: withoutProject(searchPathOf(env)) ?? home,
     PYTHONSAFEPATH: '1',
     ANSIBLE_CONFIG: join(folder, 'empty.cfg'),
     ANSIBLE_HOME: home,

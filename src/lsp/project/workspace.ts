@@ -7,6 +7,7 @@ import { openAnalysis, type Analysis } from '../../ansible/analysis/analysis.js'
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { findKind } from '../../ansible/files/file-kind.js';
+import { searchPathOf } from '../../base/platform/find-program.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -132,7 +133,7 @@ function confine(machine: System, { folders, isTrusted, ansiblePath }: Workspace
     cwd,
     ansiblePath.replace(/^~(?=[/\\])/, () => machine.env.HOME ?? '~'),
   );
-  const paths = [...(ansiblePath === '' ? [] : [own]), machine.env.PATH ?? ''];
+  const paths = [...(ansiblePath === '' ? [] : [own]), searchPathOf(machine.env)];
   return overlay(machine, { cwd, env: { ...machine.env, PATH: paths.join(delimiter) } });
 }
 

@@ -11,6 +11,7 @@ import {
   type Related,
 } from '../../base/diagnostics/diagnostic.js';
 import { resolvePath } from '../../pipeline.js';
+import { searchPathOf } from '../../base/platform/find-program.js';
 import type { System } from '../../base/platform/system.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { shellWord } from '../../base/text/shell-word.js';
@@ -141,7 +142,7 @@ export async function readCopy(
     path,
     {
       INVENTORY_SCRIPT_CACHE: '0',
-      PATH: [join(session.folder, 'programs'), system.env.PATH ?? ''].join(delimiter),
+      PATH: [join(session.folder, 'programs'), searchPathOf(system.env)].join(delimiter),
     },
     isReduced,
   );
