@@ -3,20 +3,14 @@
  * the user's and the machine's settings, with `inventory-script` of this checkout on the PATH. Found or installed
  * once per process; unavailable versions are reported on stderr.
  */
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as core from '../../scripts/tools/ansible-core.mjs';
 import { findPythons, pythonsOf } from '../../scripts/tools/pythons.mjs';
+import { temporaryFolder } from './temporary-folder.js';
+
+export { temporaryFolder };
 
 export type RunResult = core.RunResult;
 
@@ -51,37 +45,10 @@ export const tool = join(projectRoot, 'bin', 'inventory-script');
 /** The Python that runs modules. Every core supports 3.11, and Debian's build of it is optimised. */
 const [modulePython] = pythonsOf(await findPythons(11), 11, 11);
 
-const noConfig = 'no-settings.cfg';
+const noConfig = '.ansible.cfg';
 
-let temporaryRoot: string | undefined;
-let counter = 0;
 let programs: string | undefined;
 let versions: Promise<Ansible[]> | undefined;
-
-/** A new empty folder, outside the checkout, removed when the process ends; its path has no links. */
-export function temporaryFolder(name = 'folder'): string {
-  if (temporaryRoot === undefined) {
-    const root = realpathSync(mkdtempSync(join(tmpdir(), 'inventory-script-test-')));
-    temporaryRoot = root;
-    process.on('exit', () => {
-      removeTree(root);
-    });
-  }
-  counter += 1;
-  const folder = join(temporaryRoot, `${name}-${counter}`);
-  mkdirSync(folder);
-  return folder;
-}
-
-/** Starts again if a program that is about to exit adds a file; `maxRetries` would not see it. */
-function removeTree(root: string, retriesLeft = 5): void {
-  try {
-    rmSync(root, { recursive: true, force: true });
-  } catch (error) {
-    if (retriesLeft === 0 || (error as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw error;
-    removeTree(root, retriesLeft - 1);
-  }
-}
 
 /** A PATH on which `inventory-script` is this checkout's, and `node` the one that runs the tests. */
 export function toolPath(): string {
@@ -89,7 +56,7 @@ export function toolPath(): string {
     programs = temporaryFolder('programs');
     symlinkSync(tool, join(programs, 'inventory-script'));
   }
-  return [programs, dirname(process.execPath), process.env.PATH ?? ''].join(delimiter);
+  return [programs, process.env.PATH ?? ''].join(delimiter);
 }
 
 /** All versions to test with; empty if none is available, which a test must count as a failure. */

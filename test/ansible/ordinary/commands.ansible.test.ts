@@ -1,5 +1,5 @@
 /** The commands on inventories in Ansible's own formats. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem, type System } from '../../../src/base/platform/system.js';
@@ -234,6 +234,18 @@ describe('an ordinary inventory', function () {
     expect(exitCode).to.equal(1);
     expect(stderr).to.match(/^.*`ansible-inventory` is not on the PATH.*\n$/);
   });
+
+  for (const PATH of [undefined, '', '.', ':bin'])
+    it(`does not look for Ansible in the project if the PATH is ${JSON.stringify(PATH)}`, async () => {
+      const cwd = createProject({
+        'hosts.ini': 'web1\n',
+        'ansible-inventory': '#!./python -E\n',
+        python: '#!/bin/sh\n: > ran\n',
+      });
+      const { stderr } = await run({ ...nodeSystem, cwd, env: { PATH } }, 'hosts -i hosts.ini');
+      expect(existsSync(join(cwd, 'ran'))).to.equal(false);
+      expect(stderr).to.match(/(?:not on|add it to) the PATH/);
+    });
 
   it('redacts the values of encrypted files, and names those that stay closed', async () => {
     const secret = oldest.systemIn(
