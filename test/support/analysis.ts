@@ -83,30 +83,35 @@ export interface EditedProject {
   readonly unsaved: ReadonlyMap<string, string>;
 }
 
-/** Takes a file of `other`, which the project may not have yet. Removing a file is always saved. */
+/**
+ * Takes a file of `other`, which the project may not have yet. Removing a file is always saved, and
+ * so is each edit of a link to a folder, because an editor cannot open one.
+ */
 export function applyEdit(
   project: EditedProject,
   other: Files,
   { file, kind, isSaved }: Edit,
 ): EditedProject {
   const { folder, analysis } = project;
-  // An editor cannot give text to a link to a folder.
-  const names = Object.keys(other).filter(
-    (name) => kind === 'removed' || typeof other[name] === 'string',
-  );
-  const name = names[file % names.length] ?? '';
+  const names = Object.keys(other);
+  const name = names[file % names.length];
+  if (name === undefined) throw new Error('there is no file to edit');
   const path = join(folder, name);
-  const text = {
-    other: other[name] as string,
+  const content = {
+    other: other[name],
     template: `${variableNames[0] ?? ''}: "{{ ${variableNames[1] ?? ''} | default(hostvars.h1.size) }}"\n`,
     broken: `${variableNames.join(': [')}\n`,
     removed: undefined,
   }[kind];
   const unsaved = new Map(project.unsaved);
-  if (text !== undefined && !isSaved)
-    return { folder, analysis: analysis.change(path, text), unsaved: unsaved.set(path, text) };
-  if (text === undefined) rmSync(path, { force: true });
-  else writeFiles(folder, { [name]: text });
+  if (typeof content === 'string' && typeof other[name] === 'string' && !isSaved)
+    return {
+      folder,
+      analysis: analysis.change(path, content),
+      unsaved: unsaved.set(path, content),
+    };
+  if (content === undefined) rmSync(path, { force: true });
+  else writeFiles(folder, { [name]: content });
   unsaved.delete(path);
   return { folder, analysis: analysis.change(path), unsaved };
 }

@@ -8,6 +8,7 @@ import { writeFiles, type Files } from './repository.js';
 export interface Place {
   readonly file?: string;
   readonly line?: number;
+  readonly column?: number;
   readonly message: string;
 }
 

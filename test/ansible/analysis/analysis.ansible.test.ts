@@ -13,7 +13,15 @@ import type { System } from '../../../src/base/platform/system.js';
 import { parseDocument } from '../../../src/formats/yaml/read/parse.js';
 import { everything } from '../../../src/inventory/resolve/select.js';
 import { plainText } from '../../../src/tools/query/show/look-up-value.js';
-import { applyEdit, ask, edit, question, type EditedProject } from '../../support/analysis.js';
+import {
+  applyEdit,
+  ask,
+  edit,
+  question,
+  type Edit,
+  type EditedProject,
+  type Question,
+} from '../../support/analysis.js';
 import { temporaryFolder } from '../../support/ansible.js';
 import { importServers } from '../../support/import.js';
 import { propertyRuns } from '../../support/property-runs.js';
@@ -62,6 +70,32 @@ const open = (analysis: Analysis, vault: readonly string[] = []) =>
     { playbookDir: undefined, vault, runsSources: false },
   );
 
+/** The edits take their files from `other`. */
+async function checkEdits(
+  files: Files,
+  other: Files,
+  edits: readonly (readonly [Edit, Question])[],
+): Promise<void> {
+  const folder = create(files);
+  let project: EditedProject = { folder, analysis: start(folder), unsaved: new Map() };
+  for (const [index, [change, asked]] of edits.entries()) {
+    await ask(await open(project.analysis), asked);
+    const names = Object.keys(other).filter((name) => index % 2 === 0 || name.includes('_vars/'));
+    const name = names[change.file % names.length] ?? 'site.yml';
+    // Ansible sees neither an unsaved source nor an unsaved error. The table below has these cases.
+    const isSaved = change.isSaved || name.endsWith('hosts.ini');
+    const kind = change.kind === 'broken' && name.includes('_vars/') ? 'other' : change.kind;
+    project = applyEdit(project, { [name]: other[name] ?? '' }, { file: 0, kind, isSaved });
+  }
+  const answers = [];
+  for (const [, asked] of edits) answers.push(await ask(await open(project.analysis), asked));
+  for (const [path, text] of project.unsaved)
+    writeFiles(folder, { [path.slice(folder.length + 1)]: text });
+  const fresh = await open(start(folder));
+  for (const [index, [, asked]] of edits.entries())
+    expect(answers[index]).to.deep.equal(await ask(fresh, asked));
+}
+
 describe('an analysis of an INI inventory', function () {
   this.timeout(600_000);
 
@@ -82,32 +116,28 @@ describe('an analysis of an INI inventory', function () {
 
   it('answers after any edits as a new one does once they are saved', async () => {
     const steps = fc.array(fc.tuple(edit, question), { minLength: 8, maxLength: 8 });
-    await fc.assert(
-      fc.asyncProperty(roleProject, roleProject, steps, async (files, other, edits) => {
-        const folder = create(files);
-        let project: EditedProject = { folder, analysis: start(folder), unsaved: new Map() };
-        for (const [index, [change, asked]] of edits.entries()) {
-          await ask(await open(project.analysis), asked);
-          const names = Object.keys(other).filter(
-            (name) => index % 2 === 0 || name.includes('_vars/'),
-          );
-          const name = names[change.file % names.length] ?? 'site.yml';
-          // Ansible sees neither an unsaved source nor an unsaved error. The table below has these cases.
-          const isSaved = change.isSaved || name.endsWith('hosts.ini');
-          const kind = change.kind === 'broken' && name.includes('_vars/') ? 'other' : change.kind;
-          project = applyEdit(project, { [name]: other[name] ?? '' }, { file: 0, kind, isSaved });
-        }
-        const answers = [];
-        for (const [, asked] of edits) answers.push(await ask(await open(project.analysis), asked));
-        for (const [path, text] of project.unsaved)
-          writeFiles(folder, { [path.slice(folder.length + 1)]: text });
-        const fresh = await open(start(folder));
-        for (const [index, [, asked]] of edits.entries())
-          expect(answers[index]).to.deep.equal(await ask(fresh, asked));
-      }),
-      propertyRuns(4),
-    );
+    await fc.assert(fc.asyncProperty(roleProject, roleProject, steps, checkEdits), propertyRuns(4));
   });
+
+  for (const kind of ['other', 'template', 'broken', 'removed'] as const)
+    it(`answers as a new one does after a link to the roles is edited: ${kind}`, async () => {
+      const link = { 'sub/roles': { linkTo: '../roles' } };
+      const files = {
+        ...(kind !== 'other' && link),
+        'inventory/hosts.ini': 'h1\n',
+        'roles/r0/defaults/main.yml': 'v0: 1\n',
+        'roles/r0/tasks/main.yml': '- debug: {var: v0}\n',
+        'site.yml': '- import_playbook: sub/play.yml\n',
+        'sub/play.yml': '- {hosts: all, roles: [r0]}\n',
+      };
+      const asked: Question = {
+        command: 'explain',
+        host: 'h1',
+        name: 'v0',
+        playbook: ['site.yml'],
+      };
+      await checkEdits(files, link, [[{ file: 0, kind, isSaved: false }, asked]]);
+    });
 
   const project = {
     'ansible.cfg': '[defaults]\n',

@@ -5,10 +5,16 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { ansibleVersions, projectRoot, type Ansible } from '../../support/ansible.js';
 import { importServers } from '../../support/import.js';
-import { createProject, listFindings, type ReportedFinding } from '../../support/lint-findings.js';
+import {
+  createProject,
+  listFindings,
+  type Place,
+  type ReportedFinding,
+} from '../../support/lint-findings.js';
 import type { Files } from '../../support/repository.js';
 
 const [server] = await importServers(1);
+const seed = fc.readConfigureGlobal().seed ?? Date.now();
 
 const names = ['app_a', 'app_b', 'app_m'];
 const variables = fc.subarray([...names, 'app_unread'], { minLength: 1, maxLength: 3 });
@@ -58,7 +64,7 @@ const plan = fc.record({
 
 type Plan = typeof plan extends fc.Arbitrary<infer T> ? T : never;
 
-/** Each value has a line of its own, and no two are equal. */
+/** No two values are equal. */
 function writeProject({
   inline,
   files,
@@ -130,16 +136,26 @@ function isRemovable({ code, severity }: ReportedFinding): boolean {
   );
 }
 
+/** Overwrites one key and its value with spaces, so that the others on its line stay where they are. */
+function blankEntry(folder: string, { file = '', line = 0, column = 0 }: Place): void {
+  const lines = readFileSync(join(folder, file), 'utf8').split('\n');
+  const text = lines[line - 1] ?? '';
+  // Another finding may have removed the entry already.
+  const entry = /^(?:\w+(?:: |=)(?:\{.*?\}|\d+),?| )/.exec(text.slice(column - 1))?.[0];
+  if (entry === undefined) expect.fail(`no key at ${file}:${line}:${column}`);
+  const rest = text.slice(column - 1 + entry.length);
+  lines[line - 1] = text.slice(0, column - 1) + ' '.repeat(entry.length) + rest;
+  writeFileSync(join(folder, file), lines.join('\n'));
+}
+
 function remove(folder: string, findings: readonly ReportedFinding[]): void {
   const isFile = ({ code }: ReportedFinding): boolean => code === 'import/unused-vars-file';
   for (const finding of findings.filter((one) => !isFile(one)))
-    for (const { file = '', line = 0 } of [
+    for (const place of [
       finding,
       ...finding.related.filter(({ message }) => message.startsWith('also')),
-    ]) {
-      const lines = readFileSync(join(folder, file), 'utf8').split('\n');
-      writeFileSync(join(folder, file), lines.with(line - 1, '').join('\n'));
-    }
+    ])
+      blankEntry(folder, place);
   for (const { file = '' } of findings.filter(isFile))
     rmSync(join(folder, file), { recursive: true, force: true });
 }
@@ -160,40 +176,53 @@ async function runPlays(
     .map((output) => (output.match(/SAW .*|^fatal: \[\w+\]/gm) ?? []).sort());
 }
 
+/** Returns the findings that it has removed. */
+async function checkRemoval(files: Files, playbook: string): Promise<readonly ReportedFinding[]> {
+  const [ansible] = await ansibleVersions();
+  if (ansible === undefined) throw new Error('no Ansible');
+  const [before, after] = [createProject(files), createProject(files)];
+  const system = server.systemIn(after);
+  const env = { ...system.env, ANSIBLE_CONFIG: undefined };
+  const findings = (await listFindings({ ...system, env }, ['inventory/hosts'])).filter(
+    isRemovable,
+  );
+  remove(after, findings);
+  const sources = ['inventory/hosts', 'inventory/staging'].filter((source) => source in files);
+  const runsIn = (folder: string) =>
+    sources.map((source) => [folder, ['-i', source, playbook]] as const);
+  const seen = await runPlays(ansible, [...runsIn(before), ...runsIn(after)]);
+  const context = `SEED=${seed}\n${JSON.stringify({ files, findings }, null, 1)}`;
+  expect(seen[0]?.join(), context).to.include('SAW');
+  expect(seen.slice(sources.length), context).to.deep.equal(seen.slice(0, sources.length));
+  return findings;
+}
+
 describe('what lint calls unused', function () {
   this.timeout(1_200_000);
 
   it('can be removed without changing what plays see', async () => {
-    const [ansible] = await ansibleVersions();
-    if (ansible === undefined) throw new Error('no Ansible');
-    const seed = fc.readConfigureGlobal().seed ?? Date.now();
     const plans = fc.sample(plan, { seed, numRuns: Number(process.env.LINT_PROJECTS ?? 30) });
-    const removed: string[] = [];
-    for (const one of plans) {
-      const files = writeProject(one);
-      const [before, after] = [createProject(files), createProject(files)];
-      const system = server.systemIn(after);
-      const env = { ...system.env, ANSIBLE_CONFIG: undefined };
-      const findings = (await listFindings({ ...system, env }, ['inventory/hosts'])).filter(
-        isRemovable,
-      );
-      remove(after, findings);
-      removed.push(...findings.map(({ code }) => code));
-      const sources = [
-        'inventory/hosts',
-        ...(one.other === undefined ? [] : ['inventory/staging']),
-      ];
-      const runsIn = (folder: string) =>
-        sources.map((source) => [folder, ['-i', source, `${one.folder}site.yml`]] as const);
-      const seen = await runPlays(ansible, [...runsIn(before), ...runsIn(after)]);
-      const context = `SEED=${seed}\n${JSON.stringify({ files, findings }, null, 1)}`;
-      expect(seen[0]?.join(), context).to.include('SAW');
-      expect(seen.slice(sources.length), context).to.deep.equal(seen.slice(0, sources.length));
-    }
-    expect(removed).to.include.members([
+    const removed: ReportedFinding[] = [];
+    for (const one of plans)
+      removed.push(...(await checkRemoval(writeProject(one), `${one.folder}site.yml`)));
+    expect(removed.map(({ code }) => code)).to.include.members([
       'import/unused-value',
       'import/unused-vars-file',
       'lint/unread-variable',
     ]);
+  });
+
+  it('can be removed from a line whose other key is read', async () => {
+    const files = {
+      'inventory/hosts': 'h1\n',
+      'site.yml': `- hosts: all
+  gather_facts: false
+  vars: {app_a: 1, app_m: {"k0": 2}}
+  tasks:
+    - debug: {msg: "SAW {{ app_a | default('unset') }} {{ app_b | default('unset') }}"}
+`,
+    };
+    const removed = await checkRemoval(files, 'site.yml');
+    expect(removed.map(({ line, column }) => [line, column])).to.deep.equal([[3, 20]]);
   });
 });
