@@ -151,8 +151,9 @@ export async function withAnsible<T>(
       if (failure !== undefined) return fail(temporaryFileFault(failure));
     }
     const env = { ...environment(folder.path), ANSIBLE_LOCAL_TEMP: join(folder.path, 'tmp') };
-    const start = await startDriver(overlay(system, { env }), script);
-    if (!('connection' in start)) return fail(startFault(system, start));
+    const forAnsible = overlay(system, { env });
+    const start = await startDriver(forAnsible, script);
+    if (!('connection' in start)) return fail(startFault(forAnsible, start));
     const { result: settings } = JSON.parse(start.greeting) as { result: AnsibleSettings };
     try {
       return ok(await work(createSession(start.connection, settings, folder.path)));
