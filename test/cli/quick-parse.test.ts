@@ -45,7 +45,7 @@ describe('the quick parser of command lines', () => {
         fc.tuple(flag, text).map((pair) => pair.join('=')),
       );
       const accepted = fc
-        .sample(fc.array(word, { maxLength: 5 }), { numRuns: 1000, seed: 1 })
+        .sample(fc.array(word, { maxLength: 5 }), { numRuns: 1000 })
         .map((args) => [command.name, ...args])
         .filter((words) => quickParse(command, words) !== undefined)
         .sort((a, b) => b.length - a.length);

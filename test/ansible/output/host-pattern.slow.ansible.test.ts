@@ -282,7 +282,6 @@ describe('globs', () => {
     const globs = fc
       .sample(fc.tuple(fc.array(letters, { maxLength: 7 }), fc.array(letters, { maxLength: 4 })), {
         numRuns: 3000,
-        seed: 9,
       })
       .map(([glob, text]) => [glob.join(''), text.join('')] as const);
     const script =

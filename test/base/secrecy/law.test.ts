@@ -234,7 +234,6 @@ describe('secrecy', () => {
           },
         ],
       ],
-      seed: 1,
       endOnFailure: true,
     });
   });

@@ -41,7 +41,7 @@ describe('wordSpan', () => {
           `${before} other ${after}`,
         );
       }),
-      { numRuns: 200, seed: 1 },
+      { numRuns: 200 },
     );
   });
 

@@ -122,7 +122,7 @@ describe('validate with several inventories', () => {
         ]);
         expect(await diagnosticsOf(fleet, 'i0 i1')).to.have.members([...separate]);
       }),
-      { numRuns: 40, seed: 1 },
+      { numRuns: 40 },
     );
   });
 });

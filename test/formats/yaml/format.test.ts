@@ -8,7 +8,7 @@ import { parse, rootOf, sourceOf, treeOf } from '../../support/syntax.js';
 import { mutated, wellFormed } from '../../support/yaml-documents.js';
 import { yamlSamples } from '../../support/yaml-samples.js';
 
-const runs = { numRuns: 150, seed: 1 };
+const runs = { numRuns: 150 };
 
 function format(text: string, range?: { start: number; end: number }): string {
   const { value: edits, diagnostics } = formatDocument(sourceOf(text), range);

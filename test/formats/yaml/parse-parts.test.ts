@@ -78,7 +78,7 @@ describe('parsing in parts', () => {
         if (whole.value.root === undefined) expect(outcome.value.root).to.equal(undefined);
         else expect(view(outcome)).to.deep.equal(view(whole));
       }),
-      { numRuns: 100, seed: 1 },
+      { numRuns: 100 },
     );
   });
 

@@ -9,7 +9,7 @@ import { parse, sourceOf, writtenText } from '../../support/syntax.js';
 import { anyPieces, mutated, wellFormed } from '../../support/yaml-documents.js';
 import { yamlSamples } from '../../support/yaml-samples.js';
 
-const runs = { numRuns: 300, seed: 1 };
+const runs = { numRuns: 300 };
 
 function expectSameShape(scanned: Node | undefined, parsed: Node): void {
   if (scanned === undefined) expect.fail(`no value at ${parsed.start}`);

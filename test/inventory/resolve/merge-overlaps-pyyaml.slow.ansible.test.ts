@@ -46,7 +46,7 @@ describe('merge keys compared with PyYAML', () => {
 
   for (const ansible of versions) {
     it(`always get a warning if ${ansible.label} reads them differently`, async () => {
-      const samples = [...new Set(fc.sample(documents, { numRuns: 2000, seed: 1 }))];
+      const samples = [...new Set(fc.sample(documents, { numRuns: 2000 }))];
       const { stdout, stderr } = await ansible.run(
         'python',
         [
