@@ -35,6 +35,7 @@ describe('the isolation of the tests', () => {
     variables: `env | grep -E '^(${Object.keys(userVariables).join('|')})='`,
     ansibleSettings: 'cat ~/.ansible.cfg',
     gitSettings: 'git config commit.gpgSign',
+    gitSystemSettings: `GIT_CONFIG_SYSTEM='${home}/.gitconfig' git config commit.gpgSign`,
     programs: 'command -v ansible-inventory; command -v inventory-script; other',
     downloadSettings: 'cat ~/.npmrc ~/.config/pip/pip.conf; echo $https_proxy $no_proxy',
     seed: 'echo $SEED',
@@ -71,6 +72,7 @@ describe('the isolation of the tests', () => {
       variables: '',
       ansibleSettings: '',
       gitSettings: '',
+      gitSystemSettings: '',
       programs: 'runs',
       downloadSettings:
         'fund=false\n[global]\nhttp://proxy.invalid localhost,127.0.0.1,::1,mirror.invalid',

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { run, type RunResult } from '../../scripts/tools/ansible-core.mjs';
 import { temporaryFolder, tool } from '../support/ansible.js';
+import { temporaryHome } from '../support/isolate/home.js';
 
 /** An object store that supports conditional writes and ignores signatures. */
 function objectStore(): Server {
@@ -59,7 +60,7 @@ describe('with four gigabytes of address space', () => {
       cwd: folder,
       env: {
         PATH: process.env.PATH,
-        HOME: folder,
+        HOME: temporaryHome(),
         AWS_ACCESS_KEY_ID: 'AKIDEXAMPLE',
         AWS_SECRET_ACCESS_KEY: 'secret',
       },

@@ -164,7 +164,7 @@ describe('replacing a file', () => {
     const path = join(temporaryFolder('user-files'), 'file');
     writeFileSync(path, 'old');
     const acl =
-      "entries = [(1, 6, -1), (2, 4, 12345), (4, 0, -1), (16, 4, -1), (32, 0, -1)]\nacl = struct.pack('<I', 2) + b''.join(struct.pack('<HHi', *each) for each in entries)\n";
+      "entries = [(1, 6, -1), (2, 4, os.getuid()), (4, 0, -1), (16, 4, -1), (32, 0, -1)]\nacl = struct.pack('<I', 2) + b''.join(struct.pack('<HHi', *each) for each in entries)\n";
     await attributes(
       `${acl}os.setxattr(path, 'user.note', b'kept')\nos.setxattr(path, 'system.posix_acl_access', acl)`,
       path,

@@ -7,6 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from 'chai';
 import { temporaryFolder, tool } from '../support/ansible.js';
 import { startOnTerminal } from '../support/terminal.js';
+import { temporaryHome } from '../support/isolate/home.js';
 
 /** A `--watch` process on pipes, whose output is consumed in order. */
 interface Watching {
@@ -21,7 +22,7 @@ function start(folder: string, args: readonly string[]): Watching {
   // Both streams through one pipe, so that they arrive in the order in which they were written.
   const child = spawn('/bin/sh', ['-c', 'exec "$0" "$@" 2>&1', process.execPath, tool, ...args], {
     cwd: folder,
-    env: { PATH: process.env.PATH, HOME: folder },
+    env: { PATH: process.env.PATH, HOME: temporaryHome() },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   const ended = once(child, 'close') as Promise<[number | null]>;

@@ -69,9 +69,7 @@ async function expectSession(
     writeFileSync(join(folder, name), text);
   }
   const ansible = (await ansibleVersions()).at(-1) ?? expect.fail('no Ansible');
-  const PATH = [dirname(tool), dirname(process.execPath), ansible.programs, process.env.PATH].join(
-    delimiter,
-  );
+  const PATH = [dirname(tool), ansible.programs, process.env.PATH].join(delimiter);
   const { stdout, stderr } = await run(command, [...args], {
     cwd: folder,
     env: { ...env, PATH, HOME: folder, HOVERED_FILES: Object.keys(hovers).join(' ') },

@@ -3,7 +3,7 @@
  * steps run as a runner would run them. In place of npm, a script links the build of this checkout.
  */
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import { parseAllDocuments } from 'yaml';
 import { nodeSystem } from '../../src/base/platform/system.js';
@@ -58,7 +58,7 @@ describe('in the CI of examples/company,', function () {
   this.timeout(120_000);
   const [action] = documentsOf('action.yml') as [{ inputs: Inputs; runs: { steps: Step[] } }];
   const runner = temporaryFolder('runner');
-  const searchPath = `${runner}:${dirname(process.execPath)}:${process.env.PATH ?? ''}`;
+  const searchPath = `${runner}:${process.env.PATH ?? ''}`;
   let repository: TestRepository;
   let server: ReviewServer;
 

@@ -1,7 +1,7 @@
 /** The npm package as users get it: packed and installed once, then run and imported from there. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { expect } from 'chai';
 import manifest from '../../package.json' with { type: 'json' };
 import { projectRoot as root, temporaryFolder } from '../support/ansible.js';
@@ -63,8 +63,9 @@ describe('the package', function () {
       cwd: folder,
       encoding: 'utf8',
       env: {
+        HOME: process.env.HOME,
         ...env,
-        PATH: [join(folder, 'bin'), dirname(process.execPath), '/usr/bin', '/bin'].join(delimiter),
+        PATH: [join(folder, 'bin'), process.env.PATH].join(delimiter),
       },
     });
 

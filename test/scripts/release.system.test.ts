@@ -39,7 +39,7 @@ describe('a release', () => {
   const publish = 'node "$SCRIPTS/publish.mjs"';
 
   function shell(script: string): SpawnSyncReturns<string> {
-    const PATH = [join(folder, 'build/bin'), dirname(process.execPath), process.env.PATH].join(':');
+    const PATH = [join(folder, 'build/bin'), process.env.PATH].join(':');
     return spawnSync('sh', ['-ec', script], {
       cwd: folder,
       encoding: 'utf8',

@@ -11,6 +11,7 @@ import {
   type PublishDiagnosticsParams,
 } from 'vscode-languageserver-protocol/node';
 import { tool } from './ansible.js';
+import { temporaryHome } from './isolate/home.js';
 
 export interface LanguageClient {
   readonly connection: ProtocolConnection;
@@ -48,7 +49,7 @@ export async function startClient(
 ): Promise<LanguageClient> {
   const child: ChildProcessWithoutNullStreams = spawn(program, [...before, ...args], {
     cwd: folder,
-    env: { PATH: process.env.PATH, HOME: folder },
+    env: { PATH: process.env.PATH, HOME: temporaryHome() },
   });
   let stderr = '';
   child.stderr.setEncoding('utf8').on('data', (chunk: string) => (stderr += chunk));

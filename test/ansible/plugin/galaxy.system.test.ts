@@ -6,6 +6,7 @@ import { findGalaxyImporter } from '../../../scripts/tools/python-tools.mjs';
 import { version } from '../../../src/base/platform/version.js';
 import { projectRoot, temporaryFolder } from '../../support/ansible.js';
 import { withCollection } from '../../support/plugin.js';
+import { temporaryHome } from '../../support/isolate/home.js';
 
 const programs = await findGalaxyImporter();
 
@@ -13,7 +14,7 @@ function runIn(cwd: string, program: string, ...args: string[]): Promise<RunResu
   const env = {
     ...withCollection,
     PATH: [programs, process.env.PATH].join(delimiter),
-    HOME: temporaryFolder('home'),
+    HOME: temporaryHome(),
     PYTHONPATH: withCollection.ANSIBLE_COLLECTIONS_PATH,
     LC_ALL: 'C.UTF-8',
     // `lint.system.test.ts` runs it with a stricter profile.

@@ -114,7 +114,7 @@ const rows: Readonly<Record<string, Row>> = {
   },
   'runs the program of the shebang': {
     files: { 'a.yaml': `#!${tool} --tag=b\n${key}${body}` },
-    env: { PATH: `${join(process.execPath, '..')}:/usr/bin:/bin` },
+    env: { PATH: process.env.PATH ?? '' },
     hosts: 'two',
   },
   'finds inventory.yml from the configuration file, and selects its tags': {

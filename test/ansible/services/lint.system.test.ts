@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import { delimiter, join } from 'node:path';
 import { run } from '../../../scripts/tools/ansible-core.mjs';
 import { findAnsibleLint } from '../../../scripts/tools/ansible-lint.mjs';
-import { temporaryFolder } from '../../support/ansible.js';
 import { installCollection } from '../../support/services.js';
+import { temporaryHome } from '../../support/isolate/home.js';
 
 const programs = await findAnsibleLint();
 
@@ -18,7 +18,7 @@ describe('the role and the playbook', () => {
         cwd: join(collections, 'ansible_collections/inventory_script/core'),
         env: {
           PATH: [programs, process.env.PATH].join(delimiter),
-          HOME: temporaryFolder('home'),
+          HOME: temporaryHome(),
           LC_ALL: 'C.UTF-8',
           ANSIBLE_COLLECTIONS_PATH: collections,
         },

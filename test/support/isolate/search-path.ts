@@ -1,17 +1,22 @@
 /** The PATH of the tests: the user's, without Ansible and without an installed release of this program. */
-import { readdirSync, symlinkSync } from 'node:fs';
+import { readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { foldersOnPath } from '../../../scripts/tools/on-path.mjs';
+import { foldersOnPath, programOnPath } from '../../../scripts/tools/on-path.mjs';
 import { temporaryFolder } from '../temporary-folder.js';
 
 export function isHiddenProgram(name: string): boolean {
   return /^(?:ansible|inventory-script)(?:$|-)/.test(name);
 }
 
-/** Its `node` is the one that runs the tests. */
+/** Its `node` is the one that runs the tests, and its `git` ignores `/etc` in any environment. */
 export function createSearchPath(): string {
-  const first = temporaryFolder('node');
+  const first = temporaryFolder('first');
   symlinkSync(process.execPath, join(first, 'node'));
+  const git = programOnPath('git');
+  if (git !== undefined) {
+    const script = `#!/bin/sh\nGIT_CONFIG_NOSYSTEM=1 GIT_ATTR_NOSYSTEM=1 exec '${git}' "$@"\n`;
+    writeFileSync(join(first, 'git'), script, { mode: 0o755 });
+  }
   return [first, ...foldersOnPath().map(withoutHiddenPrograms)].join(delimiter);
 }
 

@@ -30,8 +30,6 @@ const direct = [
 export const fixedVariables = {
   LANG: 'C.UTF-8',
   TZ: 'UTC',
-  GIT_CONFIG_NOSYSTEM: '1',
-  GIT_ATTR_NOSYSTEM: '1',
   // No test asks a cloud's metadata service for credentials, unless it names a mock of its own.
   AWS_EC2_METADATA_DISABLED: 'true',
   NO_PROXY: direct,
