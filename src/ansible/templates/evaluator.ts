@@ -121,7 +121,7 @@ function openEvaluator(
     convert,
     trial,
     spend: interpreter.spend,
-    resolve: (scope, node, path) => resolve(state, scope, node, path),
+    resolve: (scope, node, path) => readResult(state, scope, node, path),
   });
   const { parse, listPaths, noteWritten, isWritten } = createTemplateReader(parsed);
   const state: State = {
@@ -249,11 +249,14 @@ function resolve(state: State, scope: TemplateScope, node: StringNode, path: Pat
   return unknown === undefined ? value : stopAt(unknown);
 }
 
-/** The name of a template may make its result a secret, and so may what is written around its outputs. */
-function isHiddenResult({ source, start, end }: StringNode, path: Path, value: Value): boolean {
-  if (typeof value !== 'string') return false;
-  const result = { kind: 'unsafe', value, source, start, end };
-  return hidePlainSecrets(result, path) !== result;
+/** For a template that another reads. Its name may make its result a secret, and so may the text around its outputs. */
+function readResult(state: State, scope: TemplateScope, node: StringNode, path: Path): Value {
+  const value = resolve(state, scope, node, path);
+  const [reader, frame] = [state.stack.at(-1), scope.frames.get(node)];
+  if (typeof value !== 'string' || reader === undefined || frame === undefined) return value;
+  const result = { kind: 'unsafe', value, source: node.source, start: node.start, end: node.end };
+  reader.readsHidden ||= frame.isHidden ??= hidePlainSecrets(result, path) !== result;
+  return value;
 }
 
 /** After an exceeded limit the frame has no value, and is evaluated again when it is next read. */
@@ -277,7 +280,6 @@ function evaluateFrame(
     frame.lookups = [];
     frame.indirect = undefined;
     frame.value = render(state, scope, node, frame);
-    frame.readsHidden ||= isHiddenResult(node, path, frame.value);
     if (!frame.isSecret) latest.set(node, frame);
   } catch (error) {
     frame.unknown = interpreter.unknownOf(error);

@@ -19,6 +19,8 @@ export interface Frame {
   isSecret: boolean;
   hasPassword: boolean;
   readsHidden: boolean;
+  /** Whether its own result looks like a secret. Undefined until another template reads it. */
+  isHidden: boolean | undefined;
   /** True if it has read a variable of a host whose files were not all read. */
   hasUnreadFiles: boolean;
   /** True if it has read a value whose Python type this program does not model. */
@@ -51,6 +53,7 @@ export function createFrame(path: Path, host: string | undefined): Frame {
     isSecret: false,
     hasPassword: false,
     readsHidden: false,
+    isHidden: undefined,
     hasUnreadFiles: false,
     hasOpaqueType: false,
     readsEscaped: false,

@@ -97,7 +97,8 @@ function takesArgument(word: string, before: string, after: string): boolean {
   if (/^["'][^\s"']/.test(after)) return true;
   // A directive such as `requirepass` has a line of its own, and one argument.
   const isAlone = before.trim() === '' && /^\S+[ \t]*(?:[\r\n]|$)/.test(after);
-  return isAlone && !/^(?:[A-Z][a-z]+|pass|password|token|secret|salt|sig)$/.test(word);
+  const isOrdinaryWord = /^(?:[A-Z][a-z]+|pass|password|token|secret|salt|sig)$/.test(word);
+  return isAlone && !(isOrdinaryWord && /^[A-Za-z]+[.!?]?(?!\S)/.test(after));
 }
 
 function until(text: string, start: number, ending: RegExp): OffsetRange {
@@ -122,6 +123,10 @@ const toolPatterns = [
   String.raw`\bcurl${flags}(?:-u ?|--user[ =])["']?[^\s:]{1,99}:${argument}`,
   String.raw`\b(?:IDENTIFIED|identified) (?:\w{1,9} \w{1,40} )?(?:BY|by) ${argument}`,
   String.raw`\bBearer (?=[a-z]{0,99}[A-Z\d])([\w.~+/=-]{8}[\w.~+/=-]*)`,
+  String.raw`(?<=^|["']|[:-] )(?:Bearer|Basic(?= \w[a-z]{0,99}[A-Z\d])) ([\w.~+/=-]+)(?![^\r\n"'])`,
+  String.raw`\bsmbclient${flags}-U ?[^\s%]{1,99}%${argument}`,
+  String.raw`\bjdbc:oracle:\w{1,9}:\w{1,99}/([^\s@]{1,200})(?=@)`,
+  String.raw`\b(?:Pwd|PWD|Password)=\{([^{}\r\n]{1,200})(?=\})`,
   String.raw`\w:([^\s@:]{1,200})(?=@(?:tcp|unix)\()`,
 ];
 const tool = new RegExp(toolPatterns.join('|'), 'g');

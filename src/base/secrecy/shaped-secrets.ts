@@ -50,9 +50,11 @@ const webhook =
 
 export function findShapedSecrets(text: string): readonly OffsetRange[] {
   if (text.search(shaped) < 0 && text.search(webhook) < 0) return [];
-  const hooks = [...text.matchAll(webhook)].flatMap(({ 1: path = '', indices }) => {
+  const hooks = [...text.matchAll(webhook)].flatMap(({ 0: whole, 1: path = '', indices }) => {
     const [start = 0, end = 0] = indices?.[1] ?? [];
-    return path.split(/[^\w-]/).some(looksRandom) ? { start, end } : [];
+    const isOfChat =
+      /^\/\/hooks\.slack\.com\/|^\/webhooks\/\d+\//.test(whole) && !path.includes('{');
+    return isOfChat || path.split(/[^\w-]/).some(looksRandom) ? { start, end } : [];
   });
   return [...[...text.matchAll(shaped)].map(rangeOf), ...hooks];
 }
