@@ -30,7 +30,7 @@ export function displayNode(node: Node, keys?: readonly string[]): DisplayValue 
     words: wordsOf(hidden),
     isSecret,
     holdsPlainText: holdsPlainText(node),
-    parts: isSecret || hidden !== node ? undefined : partsOf(node),
+    parts: isSecret || isRedacted(hidden) ? undefined : partsOf(hidden),
     ...(node.kind === 'list' &&
       hidden.kind === 'list' &&
       !isRedacted(hidden) && { listItems: () => ({ compared: node.items, shown: hidden.items }) }),

@@ -80,7 +80,7 @@ export interface DisplayValue {
   readonly isSecret: boolean;
   /** True if it shows a string or number that could be the plain text of a secret. */
   readonly holdsPlainText?: boolean;
-  /** The items of a list or the lines of a string, if nothing in it is redacted. */
+  /** The items of a list or the lines of a string, unless it holds an encrypted or sensitive value. */
   readonly parts?: Parts | undefined;
   /** The items of a list, unless it is redacted as a whole. */
   readonly listItems?: () => ListItems;

@@ -80,6 +80,12 @@ const rows: readonly (readonly [string, unknown, unknown, readonly string[]])[] 
     ],
   ],
   [
+    'a line changes in a text that has a password',
+    `# ${long}\nDB_PASSWORD=hunter2\nPORT=1\n`,
+    `# ${long}\nDB_PASSWORD=hunter2\nPORT=2\n`,
+    ['-   PORT=1', '+   PORT=2', '    of 3 lines'],
+  ],
+  [
     'long strings differ at their ends',
     ['a', 'b', `${long}-old`],
     ['a', 'b', `${long}-new`],
