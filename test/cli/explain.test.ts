@@ -168,7 +168,7 @@ describe('explain', () => {
     expect(exitCode).to.equal(0);
     expect(stdout).to.match(/^check\/unknown-tag \(error\)\n\nA host or a tag names a tag/);
     expect(stdout).to.include('\n  $ inventory-script validate\n\nFix: ');
-    expect(stdout).to.match(/\nhttps:\/\/\S+\/docs\/codes\.md#checkunknown-tag\n$/);
+    expect(stdout).not.to.include('.invalid');
   });
 
   it('prints the same as JSON', async () => {

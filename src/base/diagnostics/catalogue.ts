@@ -22,9 +22,23 @@ export function summarizeCode(code: Code): string {
   return /^.*?\.(?=\s|$)/s.exec(cause)?.[0] ?? cause;
 }
 
-/** The URL of the code's entry in the published reference. */
+/** The URL of the code's entry in the published reference. Undefined while the project's address is a placeholder. */
+export function findPublishedUrl(
+  code: Code,
+  homepage: string = packageJson.homepage,
+): string | undefined {
+  return /^\w+:\/\/[^/]+\.invalid(?:\/|$)/.test(homepage)
+    ? undefined
+    : `${homepage}/blob/main/docs/codes.md#${anchorOfCode(code)}`;
+}
+
+/** The URL of the code's entry in the reference. If that is not published, a `data:` URL that holds the entry. */
 export function urlOfCode(code: Code | FormerCode): string {
-  return `${packageJson.homepage}/blob/main/docs/codes.md#${anchorOfCode(findCode(code))}`;
+  const current = findCode(code);
+  return (
+    findPublishedUrl(current) ??
+    `data:text/plain;charset=utf-8,${encodeURIComponent(`# ${current}\n\n${markdownOfCode(current)}`)}`
+  );
 }
 
 /** The anchor that GitHub gives a heading with the code as its text. */

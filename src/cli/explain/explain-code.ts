@@ -1,5 +1,10 @@
 /** `explain CODE`: prints the meaning of a diagnostic code, an example, and the fix. */
-import { describeCode, summarizeCode, urlOfCode } from '../../base/diagnostics/catalogue.js';
+import {
+  describeCode,
+  findPublishedUrl,
+  summarizeCode,
+  urlOfCode,
+} from '../../base/diagnostics/catalogue.js';
 import type { Example } from '../../base/diagnostics/code-description.js';
 import { codes, type Code } from '../../base/diagnostics/codes.js';
 import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
@@ -40,6 +45,7 @@ function codeJson(code: Code): string {
 function codeText(code: Code, columns: number): string {
   const width = Math.min(columns, maxWidth);
   const { cause, situation, example, fix, corrected } = describeCode(code);
+  const url = findPublishedUrl(code);
   const parts = [
     `${code} (${codes[code].severity})`,
     wrap(cause, width),
@@ -47,7 +53,7 @@ function codeText(code: Code, columns: number): string {
     ...(example === undefined ? [] : ['Example:', ...exampleLines(example)]),
     wrap(`Fix: ${fix}`, width),
     ...(corrected === undefined ? [] : ['Corrected:', ...exampleLines(corrected, example)]),
-    urlOfCode(code),
+    ...(url === undefined ? [] : [url]),
   ];
   return `${parts.join('\n\n')}\n`;
 }
