@@ -23,8 +23,7 @@ import { diagnosticsPublisher } from './protocol/publish-diagnostics.js';
 import { Projects } from './project/projects.js';
 import { RequestQueue } from './protocol/request-queue.js';
 import { Scheduler, type ScheduledWork } from './session/scheduler.js';
-import { serveFeatures, capabilities } from './protocol/serve-features.js';
-import { lensCapabilities } from './protocol/serve-lenses.js';
+import { serveFeatures, featureCapabilities } from './protocol/serve-features.js';
 import { createSession, type Session } from './session/session.js';
 import { textDocuments } from './protocol/text-documents.js';
 
@@ -72,6 +71,7 @@ export function serveConnection(
     // Behave as if `validate` were run in the first workspace folder.
     const cwd = folders[0] ?? system.cwd;
     session = createSession(overlay(disk.system, { cwd }), { inventory, folders });
+    requests.start();
     return initializeResult(client, version);
   });
   connection.onInitialized(() => {
@@ -101,8 +101,7 @@ function initializeResult(client: Client, version: string): InitializeResult {
     capabilities: {
       positionEncoding: 'utf-16',
       textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: true },
-      ...capabilities,
-      ...lensCapabilities(client),
+      ...featureCapabilities(client),
     },
     serverInfo: { name: 'inventory-script', version },
   };

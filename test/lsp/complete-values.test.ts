@@ -93,7 +93,7 @@ const described: readonly (readonly [string, string, string, string])[] = [
   [
     'vars:\n  resolvers: |>',
     'network.dns',
-    'list<ip> Resolvers\n\nvalue: `["192.0.2.53"]`',
+    'list<ip> Resolvers\n\nvalue: ["192.0.2.53"]',
     'network.size',
   ],
   ['vars:\n  a: |>', 'network.vpc_id', 'ID of a VPC\n\nknown after apply', 'network.db.port'],
@@ -107,7 +107,7 @@ const described: readonly (readonly [string, string, string, string])[] = [
   ],
   ['vars: {a: "${network.login.|>"}', 'password', 'sensitive', 'login'],
   ['vars: {a: "${network.|>"}', 'dns', 'Resolvers', 'port'],
-  ['vars: {a: "${network.db.|>"}', 'port', 'Port of the database\n\nvalue: `5432`', 'dns'],
+  ['vars: {a: "${network.db.|>"}', 'port', 'Port of the database\n\nvalue: 5432', 'dns'],
   ['hosts: [{name: a, vars: {|>}}]', 'rack', '', 'device'],
   ['hosts: [{name: a, vars: {|>}}]', 'ansible_become', 'another user', 'mode'],
   [

@@ -143,7 +143,7 @@ describe('lsp', () => {
       source: 'inventory-script',
       severity: 1,
     });
-    expect(diagnostic?.codeDescription?.href).to.match(/\/docs\/codes\.md#checkunknown-tag$/);
+    expect(JSON.stringify(diagnostic)).not.to.include('.invalid');
     expect(diagnostic?.range).to.deep.equal({
       start: index,
       end: { ...index, character: index.character + 3 },

@@ -45,6 +45,7 @@ function startServer() {
   const server = queue.connect((options) =>
     createConnection(new StreamMessageReader(up), new StreamMessageWriter(down), options),
   );
+  queue.start();
   server.onRequest(() => edits);
   server.onDidChangeTextDocument(() => {
     edits++;

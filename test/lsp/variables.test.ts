@@ -217,7 +217,6 @@ ansible:
       'stgae',
       'missing',
     ]);
-    expect(diagnostics[0]?.codeDescription?.href).to.match(/docs\/codes\.md#lintunknown-name$/);
   });
 
   it('has semantic tokens for names, references and expressions', async () => {

@@ -12,6 +12,7 @@ import {
 } from 'vscode-languageserver-protocol/node';
 import { tool } from './ansible.js';
 import { temporaryHome } from './isolate/home.js';
+import { usualCapabilities } from './client-capabilities.js';
 
 export interface LanguageClient {
   readonly connection: ProtocolConnection;
@@ -73,7 +74,7 @@ export async function startClient(
     processId: process.pid,
     rootUri: pathToFileURL(folder).href,
     workspaceFolders: [{ uri: pathToFileURL(folder).href, name: 'fleet' }],
-    capabilities: {},
+    capabilities: usualCapabilities,
   });
   await connection.sendNotification('initialized', {});
   const uri = (path: string): string => pathToFileURL(path).href;

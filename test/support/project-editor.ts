@@ -12,6 +12,7 @@ import type {
 } from 'vscode-languageserver/node';
 import { nodeSystem, overlay, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder, type Ansible } from './ansible.js';
+import { usualCapabilities } from './client-capabilities.js';
 import { memorySystem, type MemoryEntry } from './memory-system.js';
 import { ServerConnection, type Files } from './protocol-editor.js';
 
@@ -205,7 +206,7 @@ export function useProjectEditors(): (
     editors.push(editor);
     await editor.request('initialize', {
       processId: null,
-      capabilities: {},
+      capabilities: usualCapabilities,
       initializationOptions,
       rootUri: editor.uri(),
     });

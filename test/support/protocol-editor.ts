@@ -19,11 +19,13 @@ import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { System } from '../../src/base/platform/system.js';
 import { serveConnection } from '../../src/lsp/server.js';
 import { validatePath } from '../../src/pipeline.js';
+import { usualCapabilities } from './client-capabilities.js';
 import { memorySystem, type MemoryEntry } from './memory-system.js';
 
 export type Files = Readonly<Record<string, string>>;
 
 export interface EditorOptions {
+  /** Each section replaces that of `usualCapabilities`. */
   readonly capabilities?: ClientCapabilities;
   readonly initializationOptions?: object;
   /** Relative to `/fleet`, which is the default. */
@@ -184,7 +186,7 @@ export function useEditors(): (files: Files, options?: EditorOptions) => Promise
     const workspaceFolders = folders.map((name) => ({ name, uri: uriOf(name) }));
     const result = await editor.ask<InitializeResult>('initialize', {
       processId: null,
-      capabilities,
+      capabilities: { ...usualCapabilities, ...capabilities },
       initializationOptions,
       workspaceFolders,
     });

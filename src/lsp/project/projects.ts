@@ -117,6 +117,8 @@ export class Projects {
   stop(): void {
     clearTimeout(this.timer);
     this.isLinted = false;
+    // The answer of a run that is under way no longer counts.
+    this.unsent = undefined;
   }
 
   private warn(): void {

@@ -2,13 +2,13 @@
 import {
   CompletionItemKind,
   InsertTextFormat,
-  MarkupKind,
   type CompletionItem,
   type CompletionList,
 } from 'vscode-languageserver/node';
 import type { Candidate } from '../complete/candidate.js';
 import type { Client } from './client.js';
 import { maxHosts } from '../complete/complete-names.js';
+import { toMarkup } from './markup.js';
 import type { OpenDocument } from './positions.js';
 
 const itemKinds: Readonly<Record<Candidate['kind'], CompletionItemKind>> = {
@@ -35,6 +35,14 @@ const itemKinds: Readonly<Record<Candidate['kind'], CompletionItemKind>> = {
   snippet: CompletionItemKind.Snippet,
 };
 
+/** An editor that lists no kinds knows only those up to `Reference`. */
+const olderKinds: ReadonlyMap<CompletionItemKind, CompletionItemKind> = new Map([
+  [CompletionItemKind.Folder, CompletionItemKind.File],
+  [CompletionItemKind.EnumMember, CompletionItemKind.Value],
+  [CompletionItemKind.Constant, CompletionItemKind.Value],
+  [CompletionItemKind.TypeParameter, CompletionItemKind.Class],
+]);
+
 /** The VS Code command that opens the menu. Other editors can implement it under the same name. */
 const reopen = { title: 'Continue completion', command: 'editor.action.triggerSuggest' };
 /** Matches inserted text after which there is more to complete. */
@@ -46,8 +54,10 @@ export function toCompletions(
   document: OpenDocument,
   client: Client,
 ): CompletionItem[] | CompletionList {
-  const support = client.capabilities.textDocument?.completion?.completionItem;
-  const takesMarkdown = support?.documentationFormat?.includes(MarkupKind.Markdown) === true;
+  const { completionItem: support, completionItemKind } =
+    client.capabilities.textDocument?.completion ?? {};
+  const replacedKinds = completionItemKind?.valueSet === undefined ? olderKinds : undefined;
+  const formats = support?.documentationFormat;
   const items = candidates.flatMap((offer): CompletionItem[] => {
     const { label, kind, detail, documentation, start, end, rank, filter = label } = offer;
     const snippet = support?.snippetSupport === true ? offer.snippet : undefined;
@@ -55,7 +65,7 @@ export function toCompletions(
     const newText = snippet ?? offer.insert;
     const item: CompletionItem = {
       label,
-      kind: itemKinds[kind],
+      kind: replacedKinds?.get(itemKinds[kind]) ?? itemKinds[kind],
       sortText: `${rank}${label}`,
       filterText: filter,
       textEdit: {
@@ -64,10 +74,10 @@ export function toCompletions(
       },
     };
     if (detail !== undefined) item.detail = detail;
-    if (documentation !== undefined)
-      item.documentation = takesMarkdown
-        ? { kind: MarkupKind.Markdown, value: documentation }
-        : documentation;
+    if (documentation !== undefined) {
+      const markup = toMarkup(documentation, formats);
+      item.documentation = formats === undefined ? markup.value : markup;
+    }
     if (snippet !== undefined) item.insertTextFormat = InsertTextFormat.Snippet;
     if (kind !== 'snippet' && unfinished.test(newText) && client.hasCommand(reopen.command))
       item.command = reopen;

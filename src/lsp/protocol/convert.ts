@@ -2,23 +2,19 @@
 import {
   DiagnosticSeverity,
   DiagnosticTag,
-  DocumentSymbol,
-  SymbolKind,
   type Diagnostic as ProtocolDiagnostic,
   type Location,
-  type SymbolInformation,
+  type PublishDiagnosticsClientCapabilities,
   type TextEdit,
   type WorkspaceEdit,
 } from 'vscode-languageserver/node';
-import { urlOfCode } from '../../base/diagnostics/catalogue.js';
+import { findPublishedUrl } from '../../base/diagnostics/catalogue.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { reportsUnusedConfig } from '../../tools/lint/finding.js';
+import { formatLocation } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import type { Edit } from '../actions/edits.js';
-import type { NameKind } from '../navigate/mentions.js';
-import type { OutlineSymbol } from '../navigate/outline.js';
 import { rangeOf } from './positions.js';
-import type { WorkspaceName } from '../navigate/workspace-symbols.js';
 
 /** Returns the URI that the client uses for a path. */
 export interface Uris {
@@ -31,27 +27,33 @@ const severities = {
   hint: DiagnosticSeverity.Hint,
 } as const;
 
+/** For an editor that cannot show related places, they are lines of the message. */
 export function toDiagnostic(
   { code, severity, span, message, related, help }: Diagnostic,
   uris: Uris,
+  support: PublishDiagnosticsClientCapabilities = {},
 ): ProtocolDiagnostic {
-  return {
+  const showsRelated = support.relatedInformation === true;
+  const notes = showsRelated
+    ? []
+    : related.map((note) => `${formatLocation(note.span)}: ${note.message}`);
+  const converted: ProtocolDiagnostic = {
     range: rangeOf(code.startsWith('source/') ? widenToLine(span) : span),
     severity: severities[severity],
     code,
-    codeDescription: { href: urlOfCode(code) },
     source: 'inventory-script',
-    ...(reportsUnusedConfig(code) ? { tags: [DiagnosticTag.Unnecessary] } : {}),
-    message: help === undefined ? message : `${message}\n${help}`,
-    ...(related.length === 0
-      ? {}
-      : {
-          relatedInformation: related.map((note) => ({
-            location: toLocation(note.span, uris),
-            message: note.message,
-          })),
-        }),
+    message: [message, ...notes, ...(help === undefined ? [] : [help])].join('\n'),
   };
+  const href = support.codeDescriptionSupport === true ? findPublishedUrl(code) : undefined;
+  if (href !== undefined) converted.codeDescription = { href };
+  if (support.tagSupport !== undefined && reportsUnusedConfig(code))
+    converted.tags = [DiagnosticTag.Unnecessary];
+  if (showsRelated && related.length > 0)
+    converted.relatedInformation = related.map((note) => ({
+      location: toLocation(note.span, uris),
+      message: note.message,
+    }));
+  return converted;
 }
 
 /** The span of a record is empty, so that messages do not quote it. An editor shows the line anyway. */
@@ -79,62 +81,4 @@ export function toWorkspaceEdit(edits: readonly Edit[], paths: Uris): WorkspaceE
   for (const { span, text } of edits)
     (changes[paths.uriOf(span.source.path)] ??= []).push({ range: rangeOf(span), newText: text });
   return { changes };
-}
-
-const symbolKinds: Readonly<Record<OutlineSymbol['kind'], SymbolKind>> = {
-  section: SymbolKind.Namespace,
-  host: SymbolKind.Object,
-  tag: SymbolKind.Constant,
-  service: SymbolKind.Module,
-  component: SymbolKind.Field,
-  type: SymbolKind.Class,
-  value: SymbolKind.Variable,
-  upstream: SymbolKind.Package,
-};
-
-export function toSymbol({
-  name,
-  detail,
-  kind,
-  span,
-  nameSpan,
-  children,
-}: OutlineSymbol): DocumentSymbol {
-  return DocumentSymbol.create(
-    name,
-    detail,
-    symbolKinds[kind],
-    rangeOf(span),
-    rangeOf(nameSpan),
-    children.map(toSymbol),
-  );
-}
-
-const outlineKinds: Readonly<Record<NameKind, OutlineSymbol['kind']>> = {
-  host: 'host',
-  tag: 'tag',
-  service: 'service',
-  binary: 'component',
-  config: 'component',
-  process: 'component',
-  type: 'type',
-  upstream: 'upstream',
-  export: 'value',
-  variable: 'value',
-  field: 'value',
-  'secret source': 'value',
-  'host source': 'value',
-  'source field': 'value',
-};
-
-export function toWorkspaceSymbol(
-  { name, kind, span, owner }: WorkspaceName,
-  uris: Uris,
-): SymbolInformation {
-  return {
-    name,
-    kind: symbolKinds[outlineKinds[kind]],
-    location: toLocation(span, uris),
-    containerName: `${kind} in ${owner}`,
-  };
 }

@@ -11,7 +11,7 @@ import { shiftDiagnostics } from '../session/shift-diagnostics.js';
 import { toDiagnostic } from './convert.js';
 import type { RequestContext } from './request-context.js';
 
-type Publishing = Pick<RequestContext, 'session' | 'projects' | 'paths'> & {
+type Publishing = Pick<RequestContext, 'session' | 'projects' | 'paths' | 'client'> & {
   readonly connection: Connection;
   readonly documents: { get(uri: string): { readonly version: number } | undefined };
 };
@@ -28,6 +28,7 @@ export function diagnosticsPublisher({
   paths,
   session,
   projects,
+  client,
 }: Publishing): () => void {
   const ofSession = new Map<string, readonly Diagnostic[]>();
   const published = new Map<string, string>();
@@ -53,13 +54,14 @@ export function diagnosticsPublisher({
     const files = new Map(
       [...ofSession.keys(), ...ofProjects.keys()].map((path) => [path, listIn(path)]),
     );
+    const support = client.capabilities.textDocument?.publishDiagnostics;
     for (const [path, diagnostics] of changesOf(files, published)) {
       const uri = paths.uriOf(path);
-      const version = documents.get(uri)?.version;
+      const version = support?.versionSupport === true ? documents.get(uri)?.version : undefined;
       void connection.sendDiagnostics({
         uri,
         ...(version === undefined ? {} : { version }),
-        diagnostics: diagnostics.map((diagnostic) => toDiagnostic(diagnostic, paths)),
+        diagnostics: diagnostics.map((diagnostic) => toDiagnostic(diagnostic, paths, support)),
       });
     }
   };

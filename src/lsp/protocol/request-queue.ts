@@ -1,7 +1,8 @@
 /**
  * Holds requests back until the analysis has caught up with the edits, so that their handlers can be
  * synchronous without blocking the server. Completion never waits: it uses the last analysis. A
- * request that is cancelled before its handler starts is answered as cancelled.
+ * request that is cancelled before its handler starts is answered as cancelled. Before `initialize`
+ * and after `shutdown`, no message but `exit` reaches its handler.
  */
 import {
   LSPErrorCodes,
@@ -12,6 +13,7 @@ import {
   type RequestMessage,
 } from 'vscode-languageserver/node';
 import type { Steps } from '../../base/data/steps.js';
+import { findRefusal, isNotificationDropped, lifecycleRefusals, type Phase } from './lifecycle.js';
 import type { Scheduler } from '../session/scheduler.js';
 import { propertyOf } from '../session/settings.js';
 
@@ -30,6 +32,7 @@ const automaticMethods =
   /^(?:textDocument\/)?(?:semanticTokens|inlayHint|codeLens|codeAction|foldingRange|documentSymbol|documentLink|documentHighlight|hover)\b/;
 
 const refusals = {
+  ...lifecycleRefusals,
   cancelled: new ResponseError(LSPErrorCodes.RequestCancelled, 'the request was cancelled'),
   outdated: new ResponseError(LSPErrorCodes.ContentModified, 'the document has changed'),
 };
@@ -42,6 +45,7 @@ const refusalPrefix = '$/refuse/';
 export class RequestQueue {
   /** By request ID, oldest first. */
   private readonly waiting = new Map<unknown, WaitingRequest>();
+  private phase: Phase = 'new';
 
   constructor(private readonly scheduler: Pick<Scheduler, 'isCurrent' | 'hurry' | 'stop'>) {}
 
@@ -66,6 +70,11 @@ export class RequestQueue {
     return connection;
   }
 
+  /** Call this when `initialize` has succeeded. An editor may repeat one that has failed. */
+  start(): void {
+    this.phase = 'running';
+  }
+
   isEmpty(): boolean {
     return this.waiting.size === 0;
   }
@@ -79,21 +88,36 @@ export class RequestQueue {
   }
 
   private receive(message: Message, dispatch: Dispatch): void {
+    if (Message.isRequest(message)) {
+      this.receiveRequest(message, dispatch);
+      return;
+    }
     if (Message.isNotification(message)) {
       const { method, params } = message;
+      if (isNotificationDropped(this.phase, method)) return;
       if (method === '$/cancelRequest') this.release(propertyOf(params, 'id'), 'cancelled');
       else if (/^textDocument\/did(?:Change|Close)$/.test(method)) this.beforeEdit(uriIn(params));
-    } else if (Message.isRequest(message) && !immediateMethods.test(message.method)) {
-      if (message.method === 'shutdown') {
-        for (const id of this.waiting.keys()) this.release(id);
-        this.scheduler.stop();
-      } else if (!this.scheduler.isCurrent()) {
-        this.waiting.set(message.id, { request: message, dispatch });
-        this.scheduler.hurry(!automaticMethods.test(message.method));
-        return;
-      }
     }
     dispatch(message);
+  }
+
+  private receiveRequest(request: RequestMessage, dispatch: Dispatch): void {
+    const { id, method } = request;
+    const refusal = findRefusal(this.phase, method);
+    if (refusal === undefined && method === 'shutdown') {
+      for (const waitingId of this.waiting.keys()) this.release(waitingId);
+      this.scheduler.stop();
+      this.phase = 'shutDown';
+    } else if (
+      refusal === undefined &&
+      !immediateMethods.test(method) &&
+      !this.scheduler.isCurrent()
+    ) {
+      this.waiting.set(id, { request, dispatch });
+      this.scheduler.hurry(!automaticMethods.test(method));
+      return;
+    }
+    dispatch(redirect(request, refusal));
   }
 
   /** Answers or refuses waiting requests before an edit invalidates their positions. */
@@ -109,10 +133,12 @@ export class RequestQueue {
     if (waitingRequest === undefined) return;
     this.waiting.delete(id);
     const { request, dispatch } = waitingRequest;
-    const message: RequestMessage =
-      refusal === undefined ? request : { ...request, method: refusalPrefix + refusal };
-    dispatch(message);
+    dispatch(redirect(request, refusal));
   }
+}
+
+function redirect(request: RequestMessage, refusal?: keyof typeof refusals): RequestMessage {
+  return refusal === undefined ? request : { ...request, method: refusalPrefix + refusal };
 }
 
 function uriIn(params: unknown): unknown {

@@ -1,7 +1,6 @@
 /** Registers the handlers for LSP requests. */
 import {
   InlayHintKind,
-  MarkupKind,
   type Connection,
   type Hover,
   type ServerCapabilities,
@@ -16,33 +15,42 @@ import { askProject } from './ask-project.js';
 import { completeInProject } from '../project/completion.js';
 import { findDefinitionsAt } from '../project/definition.js';
 import { hoverInProject } from '../project/hover.js';
-import { toLocations, toSymbol } from './convert.js';
+import type { Client } from './client.js';
+import { toLocations } from './convert.js';
+import { toMarkup } from './markup.js';
+import { toDocumentSymbols } from './symbols.js';
 import { hoverAt } from '../navigate/hover.js';
 import { definitionsAt, linksIn } from '../navigate/navigate.js';
 import { hintsIn, outlineOf } from '../navigate/outline.js';
 import { rangeOf, unitOffset } from './positions.js';
-import { actionCapabilities, serveActions } from './serve-actions.js';
+import { actionCapabilities, listActionCommands, serveActions } from './serve-actions.js';
+import { serveCommands } from './serve-commands.js';
 import { serveFormatting } from './serve-formatting.js';
-import { serveLenses } from './serve-lenses.js';
+import { listLensCommands, serveLenses } from './serve-lenses.js';
 import { nameCapabilities, serveNames } from './serve-names.js';
 import { serveTokens, tokenCapabilities } from './serve-tokens.js';
 import type { LocatedDocument } from '../session/session.js';
 
 /** The capabilities of the server besides diagnostics. */
-export const capabilities: ServerCapabilities = {
-  completionProvider: { triggerCharacters: ['{', '.', '[', ' ', '/', '"', "'", '|', '!', '<'] },
-  hoverProvider: true,
-  documentFormattingProvider: true,
-  documentRangeFormattingProvider: true,
-  definitionProvider: true,
-  ...nameCapabilities,
-  ...tokenCapabilities,
-  documentSymbolProvider: true,
-  documentLinkProvider: {},
-  inlayHintProvider: true,
-  ...actionCapabilities,
-  workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
-};
+export function featureCapabilities(client: Client): ServerCapabilities {
+  const commands = [...listLensCommands(client), ...listActionCommands(client)];
+  return {
+    completionProvider: { triggerCharacters: ['{', '.', '[', ' ', '/', '"', "'", '|', '!', '<'] },
+    hoverProvider: true,
+    documentFormattingProvider: true,
+    documentRangeFormattingProvider: true,
+    definitionProvider: true,
+    ...nameCapabilities(client),
+    ...tokenCapabilities,
+    documentSymbolProvider: true,
+    documentLinkProvider: {},
+    inlayHintProvider: true,
+    ...actionCapabilities(client),
+    codeLensProvider: { resolveProvider: true },
+    ...(commands.length > 0 && { executeCommandProvider: { commands } }),
+    workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
+  };
+}
 
 export function serveFeatures(
   connection: Connection,
@@ -66,6 +74,7 @@ export function serveFeatures(
   serveTokens(connection, requestContext);
   serveLenses(connection, requestContext);
   serveActions(connection, requestContext);
+  serveCommands(connection, context.client);
 }
 
 function serveCursorRequests(
@@ -107,13 +116,13 @@ function serveCursorRequests(
 }
 
 function serveHover(connection: Connection, requestContext: RequestContext): void {
-  const { locateAll, session, paths } = requestContext;
+  const { locateAll, session, paths, client } = requestContext;
   connection.onHover(async (params) => {
     const { textDocument, position } = params;
     const located = locateAll(textDocument.uri);
     if (located.length === 0) {
       const hover = await askProject(requestContext, params, hoverInProject);
-      return hover && toHover(hover.text, hover.span);
+      return hover && toHover(hover.text, hover.span, client);
     }
     const hovers = located.flatMap((locatedFile) => {
       const hover = hoverAt(
@@ -128,15 +137,18 @@ function serveHover(connection: Connection, requestContext: RequestContext): voi
     const [first] = hovers;
     const texts = new Set(hovers.map((hover) => hover.text));
     const value =
-      texts.size < 2
+      texts.size < 2 && hovers.length === located.length
         ? first?.text
         : hovers.map((hover) => `*${hover.inventory}*\n\n${hover.text}`).join('\n\n---\n\n');
-    return first && value !== undefined ? toHover(value, first.span) : undefined;
+    return first && value !== undefined ? toHover(value, first.span, client) : undefined;
   });
 }
 
-function toHover(value: string, span: Span): Hover {
-  return { contents: { kind: MarkupKind.Markdown, value }, range: rangeOf(span) };
+function toHover(value: string, span: Span, { capabilities }: Client): Hover {
+  return {
+    contents: toMarkup(value, capabilities.textDocument?.hover?.contentFormat),
+    range: rangeOf(span),
+  };
 }
 
 function serveFiles(
@@ -146,7 +158,8 @@ function serveFiles(
 ): void {
   connection.onDocumentSymbol(({ textDocument }) => {
     const located = first(textDocument.uri);
-    return located === undefined ? [] : outlineOf(located).map(toSymbol);
+    const support = client.capabilities.textDocument?.documentSymbol;
+    return located === undefined ? [] : toDocumentSymbols(outlineOf(located), paths, support);
   });
   connection.onDocumentLinks(({ textDocument }) => {
     const located = first(textDocument.uri);

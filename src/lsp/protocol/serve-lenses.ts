@@ -1,23 +1,15 @@
 /**
- * Serves code lenses and their commands. LSP cannot show a list of locations, so an editor may
- * implement the commands itself. For other editors, the server asks the user to pick a location and
+ * Serves code lenses. LSP cannot show a list of locations, so an editor may
+ * implement their commands itself. For other editors, the server asks the user to pick a location and
  * opens it.
  */
-import {
-  ErrorCodes,
-  Location,
-  MessageType,
-  ResponseError,
-  ShowMessageNotification,
-  type CodeLens,
-  type Connection,
-  type ServerCapabilities,
-} from 'vscode-languageserver/node';
+import type { CodeLens, Connection } from 'vscode-languageserver/node';
 import type { RequestContext } from './request-context.js';
 import type { Client } from './client.js';
 import { toLocation } from './convert.js';
 import { hostsLens, lensesIn, referencesLens, type Lens } from '../navigate/lenses.js';
 import { rangeOf, unitOffset } from './positions.js';
+import { showLocationsCommand } from './serve-commands.js';
 
 /**
  * These commands take the lens's URI and position, and the locations. The command for hosts also
@@ -27,17 +19,14 @@ const clientCommands = {
   hosts: 'inventoryScript.showHosts',
   references: 'inventoryScript.showReferences',
 };
-/** This command takes the lens's title, the locations and a label for each location. */
-const serverCommand = 'inventory-script.showLocations';
 const maxLocations = 1000;
 const maxChoices = 30;
 
-export function lensCapabilities(client: Client): ServerCapabilities {
-  const isServerNeeded = Object.values(clientCommands).some((name) => !client.hasCommand(name));
-  return {
-    codeLensProvider: { resolveProvider: true },
-    ...(isServerNeeded ? { executeCommandProvider: { commands: [serverCommand] } } : {}),
-  };
+/** The commands of the server that the lenses need in this editor. */
+export function listLensCommands(client: Client): readonly string[] {
+  return Object.values(clientCommands).every((name) => client.hasCommand(name))
+    ? []
+    : [showLocationsCommand];
 }
 
 export function serveLenses(connection: Connection, requestContext: RequestContext): void {
@@ -51,19 +40,6 @@ export function serveLenses(connection: Connection, requestContext: RequestConte
     }));
   });
   connection.onCodeLensResolve((lens) => resolveLens(lens, requestContext));
-  connection.onExecuteCommand(({ command, arguments: args = [] }) => {
-    const [title, locations, labels] = args as unknown[];
-    if (command !== serverCommand || !Array.isArray(locations) || !Array.isArray(labels))
-      return new ResponseError(
-        ErrorCodes.InvalidParams,
-        `unknown command or arguments: ${command}`,
-      );
-    const choices = locations
-      .filter((location) => Location.is(location))
-      .map((location, index) => ({ title: String(labels[index]), location }));
-    client.inBackground(openChoice(connection, client, String(title), choices));
-    return null;
-  });
 }
 
 function resolveLens(
@@ -91,7 +67,7 @@ function resolveLens(
     const prompt = targets.length > maxChoices ? `${title} (the first ${maxChoices})` : title;
     return {
       ...lens,
-      command: { title, command: serverCommand, arguments: [prompt, locations, labels] },
+      command: { title, command: showLocationsCommand, arguments: [prompt, locations, labels] },
     };
   }
   const locations = [...new Set(visibleTargets.map(({ span }) => span))].map((span) =>
@@ -99,33 +75,4 @@ function resolveLens(
   );
   const args = [uri, start, locations, ...(kind === 'hosts' ? [labels] : [])];
   return { ...lens, command: { title, command, arguments: args } };
-}
-
-/**
- * Lets the user choose a location and opens it. An editor that cannot be asked to open files shows
- * the labels instead.
- */
-async function openChoice(
-  connection: Connection,
-  client: Client,
-  prompt: string,
-  choices: readonly { readonly title: string; readonly location: Location }[],
-): Promise<void> {
-  const { window } = connection;
-  const titles = choices.map(({ title }) => title);
-  if (choices.length === 0 || client.capabilities.window?.showDocument?.support !== true) {
-    const message = choices.length === 0 ? prompt : `${prompt}: ${titles.join(', ')}`;
-    await connection.sendNotification(ShowMessageNotification.type, {
-      type: MessageType.Info,
-      message,
-    });
-    return;
-  }
-  const answer =
-    choices.length === 1
-      ? choices[0]
-      : await window.showInformationMessage(prompt, ...titles.map((title) => ({ title })));
-  const location = choices.find(({ title }) => title === answer?.title)?.location;
-  if (location !== undefined)
-    await window.showDocument({ uri: location.uri, selection: location.range, takeFocus: true });
 }

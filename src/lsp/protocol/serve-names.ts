@@ -18,7 +18,9 @@ import { listInProjects } from '../project/typed-names.js';
 import { askProject } from './ask-project.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import type { RequestContext } from './request-context.js';
-import { toLocations, toWorkspaceEdit, toWorkspaceSymbol } from './convert.js';
+import { toLocations, toWorkspaceEdit } from './convert.js';
+import type { Client } from './client.js';
+import { toWorkspaceSymbol } from './symbols.js';
 import { isKeyMention } from '../navigate/mentions.js';
 import { mentionAt, mentionsOf } from '../navigate/navigate.js';
 import { rename, renameableAt } from '../actions/rename.js';
@@ -28,12 +30,15 @@ import type { LocatedDocument } from '../session/session.js';
 import { propertyOf } from '../session/settings.js';
 import { workspaceSymbols } from '../navigate/workspace-symbols.js';
 
-export const nameCapabilities: ServerCapabilities = {
-  referencesProvider: { workDoneProgress: true },
-  renameProvider: { prepareProvider: true, workDoneProgress: true },
-  documentHighlightProvider: true,
-  workspaceSymbolProvider: { workDoneProgress: true },
-};
+export function nameCapabilities({ capabilities }: Client): ServerCapabilities {
+  const canPrepare = capabilities.textDocument?.rename?.prepareSupport === true;
+  return {
+    referencesProvider: { workDoneProgress: true },
+    renameProvider: canPrepare ? { prepareProvider: true, workDoneProgress: true } : true,
+    documentHighlightProvider: true,
+    workspaceSymbolProvider: { workDoneProgress: true },
+  };
+}
 
 export function serveNames(connection: Connection, requestContext: RequestContext): void {
   const { paths, projects, client, session } = requestContext;
@@ -103,11 +108,11 @@ function listPlaces(places: readonly string[]): string {
 }
 
 function serveWorkspace(connection: Connection, requestContext: RequestContext): void {
-  const { paths, locateAll, session, projects } = requestContext;
+  const { paths, locateAll, session, projects, client } = requestContext;
   connection.onRequest(WorkspaceSymbolRequest.type, (params) =>
     search(requestContext, params, async (inventories) =>
       workspaceSymbols(params.query, inventories, listDefinitions(await projects.open())).map(
-        (name) => toWorkspaceSymbol(name, paths),
+        (name) => toWorkspaceSymbol(name, paths, client.capabilities.workspace?.symbol),
       ),
     ),
   );
