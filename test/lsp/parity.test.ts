@@ -21,13 +21,12 @@ describe('the editor reports the same as validate', () => {
   for (const name of readdirSync(fixtureFolder('diagnostics'))) {
     const folder = fixtureFolder('diagnostics', name);
     const path = join(folder, 'inventory.yaml');
-    if (!existsSync(path)) continue;
-    // The editor leaves Ansible's own format alone unless the user names the file.
-    const inventory = name === 'ansible-yaml' ? path : undefined;
+    // The editor never reads Ansible's own format as ours.
+    if (!existsSync(path) || name === 'ansible-yaml') continue;
     it(name, () => {
       const system = systemIn(folder);
       const expected = validatePath(system, path).diagnostics;
-      const session = createSession(system, { inventory, folders: [folder] });
+      const session = createSession(system, { folders: [folder] });
       session.put(path, opened(path));
       session.update();
       const [root] = session.analyses().filter((each) => each.path === path);
@@ -37,7 +36,7 @@ describe('the editor reports the same as validate', () => {
     it(`${name}, after it is typed in`, () => {
       const system = systemIn(folder);
       const text = opened(path);
-      const session = createSession(system, { inventory, folders: [folder] });
+      const session = createSession(system, { folders: [folder] });
       session.put(path, text.slice(0, -3));
       session.update();
       session.put(path, text);

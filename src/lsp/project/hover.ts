@@ -53,7 +53,7 @@ export async function hoverInProject(
   const parts = seen.map((part) =>
     isRun && part.reach === 'none' ? { ...part, sightings: [] } : part,
   );
-  const blocks = describeParts(parts, variable);
+  const blocks = describeParts(parts, variable, views.some(mayBeMistaken));
   const sightings = parts.flatMap((part) => part.sightings);
   const unread = limited(listUnread(sightings).map(code), 2).join(', ');
   const isUnset = ({ origin, obstacle }: Sighting): boolean =>
@@ -77,8 +77,22 @@ export async function hoverInProject(
   return { span: variable.span, text: text.join('\n\n') };
 }
 
+/**
+ * Whether the user may have another inventory in mind. Beside `inventory/sample` or `staging`, there
+ * may be one that Git ignores. A name such as `hosts.ini` would tell nothing.
+ */
+function mayBeMistaken({ opened, hasOthers = false }: ProjectView): boolean {
+  return (
+    hasOthers || !/^(?:hosts|inventory)(?:\.(?:ini|ya?ml))?$/.test(opened?.environment.name ?? '')
+  );
+}
+
 /** Environments with the same text share it. */
-function describeParts(parts: readonly Part[], variable: VariableAt): readonly string[] {
+function describeParts(
+  parts: readonly Part[],
+  variable: VariableAt,
+  isTitled: boolean,
+): readonly string[] {
   const reached = parts.filter(({ sightings }) => sightings.length > 0);
   const wording = { keys: variable.keys, room: [5, 3][reached.length - 1] ?? 2 };
   const alike = [...groupedBy(reached, (part) => describePart(part, variable, wording))].filter(
@@ -93,7 +107,7 @@ function describeParts(parts: readonly Part[], variable: VariableAt): readonly s
   return [
     ...alike
       .slice(0, maxEnvironments)
-      .map(([text, own]) => (parts.length > 1 ? `*In ${titleOf(own)}*\n\n${text}` : text)),
+      .map(([text, own]) => (isTitled ? `*In ${titleOf(own)}*\n\n${text}` : text)),
     ...(others.length === 0
       ? []
       : [`Also in ${titleOf(others)}. The setting \`environment\` chooses one.`]),

@@ -28,20 +28,26 @@ export interface LintAnswer {
 
 export function openLinter(system: System): (request: LintRequest) => Promise<LintAnswer> {
   let workspace: Workspace | undefined;
-  let linted: Snapshot['analysis'] | undefined;
+  let linted: Snapshot | undefined;
   return async ({ settings, changes }) => {
     try {
       if (settings !== undefined) workspace = openWorkspace(system, settings);
       for (const change of changes) workspace?.change(change);
       workspace?.poll();
       const snapshot = await workspace?.snapshot();
-      if (snapshot === undefined || snapshot.analysis === linted) return {};
-      linted = snapshot.analysis;
+      if (snapshot === undefined || isSame(snapshot, linted)) return {};
+      linted = snapshot;
       return { findings: await lintWorkspace(snapshot) };
     } catch (error) {
       return { crash: crashText(error, system.env) };
     }
   };
+}
+
+/** Opening a file changes no text, but may add an environment. */
+function isSame(snapshot: Snapshot, other: Snapshot | undefined): boolean {
+  const namesOf = ({ chosen }: Snapshot): string => chosen.map(({ name }) => name).join('\n');
+  return snapshot.analysis === other?.analysis && namesOf(snapshot) === namesOf(other);
 }
 
 export function serveLint(): void {

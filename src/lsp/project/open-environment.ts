@@ -13,7 +13,8 @@ import { isWithin } from '../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { validatePath, type Resolution } from '../../pipeline.js';
-import type { NamedEnvironment, Snapshot } from './workspace.js';
+import type { NamedEnvironment } from './list-environments.js';
+import type { Snapshot } from './workspace.js';
 
 export interface OpenEnvironment {
   readonly environment: NamedEnvironment;
@@ -59,6 +60,8 @@ export function openEnvironment(
 export interface ProjectView {
   readonly project: Project;
   readonly opened: OpenEnvironment | undefined;
+  /** True if the workspace has further environments, even if they are not shown. */
+  readonly hasOthers?: boolean;
 }
 
 /** The views of the project that has a file, or without a path those of all projects. */
@@ -75,7 +78,7 @@ export async function openViews(
   for (const environment of candidates ?? []) {
     const opened = await openEnvironment(analysis, environment);
     if (path === undefined || opened.project().files.admits(path))
-      views.push({ project: opened.project(), opened });
+      views.push({ project: opened.project(), opened, hasOthers: all.length > 1 });
   }
   if (views.length > 0) return views;
   return settings.folders

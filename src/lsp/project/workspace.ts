@@ -2,27 +2,25 @@
  * The Ansible projects in the editor's folders, with its unsaved texts: one analysis, which changes with
  * each edit, and their environments. The server has one for its answers, and `lint` has another.
  */
-import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { basename, delimiter, dirname, resolve } from 'node:path';
 import { openAnalysis, type Analysis } from '../../ansible/analysis/analysis.js';
-import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
-import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
-import { findKind } from '../../ansible/files/file-kind.js';
 import { searchPathOf } from '../../base/platform/find-program.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { observeDisk } from '../session/observe-disk.js';
+import {
+  searchEnvironments,
+  type EnvironmentSettings,
+  type ListEnvironments,
+  type NamedEnvironment,
+} from './list-environments.js';
 
-export interface WorkspaceSettings {
-  readonly folders: readonly string[];
+export interface WorkspaceSettings extends EnvironmentSettings {
   /** False if no program may be started. */
   readonly isTrusted: boolean;
   /** The folder of Ansible's programs; empty to use the `PATH`. */
   readonly ansiblePath: string;
-  /** The name of the one environment that counts; empty for all. */
-  readonly environment: string;
-  /** The path of an inventory that no search finds. */
-  readonly inventory: string | undefined;
 }
 
 /** With a text, an unsaved edit. Without one, the disk may have changed, or the document was closed. */
@@ -30,10 +28,6 @@ export interface FileChange {
   readonly path: string;
   readonly text?: string;
   readonly isClosed?: boolean;
-}
-
-export interface NamedEnvironment extends Environment {
-  readonly name: string;
 }
 
 /** The workspace at one moment. */
@@ -66,7 +60,7 @@ export function openWorkspace(machine: System, settings: WorkspaceSettings): Wor
     new Set<string>(),
   ];
   let analysis = openAnalysis(disk.system);
-  let environments: Promise<readonly NamedEnvironment[]> | undefined;
+  let environments: Promise<ListEnvironments> | undefined;
   let unpolled: string[] = [];
   const lookAt = (paths: readonly string[]): void => {
     for (const path of disk.changedAmong(paths)) saved.add(path);
@@ -101,7 +95,9 @@ export function openWorkspace(machine: System, settings: WorkspaceSettings): Wor
     async snapshot() {
       catchUp();
       const own = analysis;
-      const all = await (environments ??= listEnvironments(own, settings));
+      const open = [...buffers.keys()];
+      const list = await (environments ??= searchEnvironments(own, settings));
+      const all = list(own.files, open);
       const named = all.filter((environment) => isNamed(environment, settings.environment));
       return { analysis: own, settings, all, chosen: named.length > 0 ? named : all };
     },
@@ -135,36 +131,4 @@ function confine(machine: System, { folders, isTrusted, ansiblePath }: Workspace
   );
   const paths = [...(ansiblePath === '' ? [] : [own]), searchPathOf(machine.env)];
   return overlay(machine, { cwd, env: { ...machine.env, PATH: paths.join(delimiter) } });
-}
-
-async function listEnvironments(
-  analysis: Analysis,
-  { folders, inventory }: WorkspaceSettings,
-): Promise<readonly NamedEnvironment[]> {
-  const { files } = analysis;
-  const { cwd } = files.system;
-  const lists = await Promise.all(
-    (folders.length > 0 ? folders : [cwd]).map((folder) => listAround(analysis, folder)),
-  );
-  const all = lists.flat();
-  const source = inventory === undefined ? undefined : files.read(inventory);
-  if (inventory !== undefined && !all.some(({ sources }) => sources.includes(inventory))) {
-    const isTyped = source?.ok === true && findKind(source.value) !== 'static';
-    all.unshift({
-      sources: [inventory],
-      typed: isTyped ? [inventory] : [],
-      origin: 'named',
-      config: undefined,
-    });
-  }
-  const byName = new Map(all.map((own) => [describeEnvironment(cwd, own), own]));
-  return [...byName].map(([name, environment]) => ({ ...environment, name }));
-}
-
-/** An editor may have opened only a part of a project, such as one role. */
-async function listAround(analysis: Analysis, folder: string): Promise<readonly Environment[]> {
-  const own = await analysis.listEnvironments(folder);
-  const config =
-    own.length > 0 ? undefined : findNearestConfig(analysis.files.system, join(folder, 'any'));
-  return config === undefined ? own : await analysis.listEnvironments(dirname(config));
 }

@@ -1,6 +1,9 @@
 /** Keeps the session and the projects in sync with the editor's folders and settings, and with files on disk. */
-import { resolve } from 'node:path';
+import { isAbsolute } from 'node:path';
 import { DidChangeWatchedFilesNotification, type Connection } from 'vscode-languageserver/node';
+import { listTypedSources } from '../../ansible/environments/configured-sources.js';
+import { resolveSources } from '../../ansible/environments/source-format.js';
+import { overlay } from '../../base/platform/system.js';
 import type { Client } from './client.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { ObservedDisk } from '../session/observe-disk.js';
@@ -44,10 +47,18 @@ function applySettings({
   inventory,
 }: WorkspaceContext): void {
   const { settings } = client;
-  const path = settings.inventory === '' ? inventory : resolve(paths.home(), settings.inventory);
-  if (path !== undefined && disk.system.kindOf(path) === undefined)
-    client.log('error', `inventoryScript.inventory: ${path} does not exist`);
-  session.configure({ inventory: path, lint: settings.lint });
+  const system = overlay(disk.system, { cwd: paths.home() });
+  const [path] =
+    settings.inventory === '' ? [inventory] : resolveSources(system, [settings.inventory]);
+  const sources = path !== undefined && isAbsolute(path) ? [path] : [];
+  if (sources.some((source) => system.kindOf(source) === undefined))
+    client.log('error', `inventoryScript.inventory: ${sources.join()} does not exist`);
+  // A folder, or the file of our plugin, stands for its typed inventory.
+  const [entry = sources.find((source) => system.kindOf(source) !== 'folder')] = listTypedSources(
+    system,
+    sources,
+  );
+  session.configure({ inventory: entry, lint: settings.lint });
   const { environment, ansiblePath } = settings;
   const { isTrusted } = client;
   projects.configure(

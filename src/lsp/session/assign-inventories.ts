@@ -3,6 +3,8 @@
  * not on the order in which they were opened.
  */
 import { basename, dirname } from 'node:path';
+import { formatOf } from '../../ansible/environments/source-format.js';
+import { findKindOfSource } from '../../ansible/files/file-kind.js';
 import { isInventoryName, isList, listsHosts, recognize } from '../../inventory/load/recognize.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import type { InventoryIndex } from './analysis.js';
@@ -184,7 +186,13 @@ function isNeeded(sessionState: SessionState, key: string): boolean {
   return !isPart;
 }
 
-/** Whether the name or the text of a file marks it as an inventory, even if others include it. */
+/**
+ * Whether the name or the text of a file marks it as a typed inventory, even if others include it. The
+ * setting `inventory` does too, unless the file is in one of Ansible's own formats.
+ */
 function isExplicitEntry({ inventory }: SessionState, path: string, text: string): boolean {
-  return path === inventory || recognize(path, text) === 'marked';
+  return (
+    recognize(path, text) === 'marked' ||
+    (path === inventory && formatOf(findKindOfSource({ path, text })) !== 'unconverted')
+  );
 }

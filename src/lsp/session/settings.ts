@@ -1,7 +1,7 @@
 /** The user's editor settings. */
 
 export interface Settings {
-  /** The inventory, relative to the first workspace folder; empty to search for it. */
+  /** An inventory of any kind, relative to the first workspace folder; empty to search for it. */
   readonly inventory: string;
   /** The name of the one environment whose values and findings are shown; empty for all. */
   readonly environment: string;

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect } from 'chai';
+import { usualCapabilities } from '../../support/client-capabilities.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { createDisk, ProjectEditor, useProjectEditors } from '../../support/project-editor.js';
 import { defaults, shop, tasks, template } from './shop.js';
@@ -167,7 +168,11 @@ describe('a hover in a project', () => {
       }),
     );
     const workspaceFolders = ['shop', 'role'].map((name) => ({ name, uri: editor.uri(name) }));
-    await editor.request('initialize', { processId: null, capabilities: {}, workspaceFolders });
+    await editor.request('initialize', {
+      processId: null,
+      capabilities: usualCapabilities,
+      workspaceFolders,
+    });
     await editor.notify('initialized', {});
     const hover = await editor.hover('role/tasks/main.yml', 'h|>our');
     await editor.shutDown();
@@ -226,10 +231,13 @@ describe('a hover in a project', () => {
     const editor = new ProjectEditor(
       createDisk({ ...shop, 'ansible.cfg': '[defaults]\ninventory = inventory.yaml\n' }),
     );
-    await editor.request('initialize', { capabilities: {}, rootUri: editor.uri('roles/nginx') });
+    await editor.request('initialize', {
+      capabilities: usualCapabilities,
+      rootUri: editor.uri('roles/nginx'),
+    });
     await editor.notify('initialized', {});
     const hover = await editor.hover(template, '{{ |>http').finally(() => editor.shutDown());
-    expect(headsOf(hover)).to.deep.equal(headsOf(httpPort));
+    expect(headsOf(hover)).to.deep.equal(['*In `/fleet/inventory.yaml`*', ...headsOf(httpPort)]);
   });
 
   it('fits on a screen for 10,000 hosts with a value each', async () => {
@@ -282,6 +290,7 @@ describe('a hover in a project', () => {
     it('shows only the one that the setting names, or all if there is none of that name', async () => {
       const editor = await start(files, { environment: staging });
       expect(headsOf(await editor.hover(template, '{{ |>http'))).to.deep.equal([
+        `*In \`${staging}\`*`,
         '`1` on 1 host: `test1`',
       ]);
       const choose = (environment: string) =>
@@ -291,7 +300,7 @@ describe('a hover in a project', () => {
       await choose('gone');
       expect(titlesOf(await editor.hover(template, '{{ |>http'))).to.have.length(2);
       await choose(dirname(staging));
-      expect(headsOf(await editor.hover(template, '{{ |>http'))).to.have.length(1);
+      expect(titlesOf(await editor.hover(template, '{{ |>http'))).to.have.length(1);
     });
   });
 });
