@@ -10,7 +10,7 @@ import { failure } from '../terminal/report-failure.js';
 
 export const affectedCommand = defineCommand({
   name: 'affected',
-  summary: 'list the inventories that a change can affect through includes, services and upstreams',
+  summary: 'list the inventories that a change can affect, with one path on each line',
   operands: {
     REVISIONS: {
       description:

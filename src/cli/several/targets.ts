@@ -16,7 +16,7 @@ export const targetFlags = {
     kind: 'switch',
     short: 'r',
     description:
-      'use every inventory below the given folders or the working directory, except those that Git ignores',
+      'use every inventory below the given folders or the working directory, except those that Git ignores; beside a named one, skip those that are encrypted or dynamic',
   },
   affected: {
     kind: 'text',
