@@ -4,10 +4,13 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { openScanner } from '../src/base/platform/scan-files.js';
 import { maxFileBytes, nodeSystem } from '../src/base/platform/system.js';
+import { findWrittenSecrets } from '../src/base/secrecy/written-secrets.js';
+import { shellWords } from '../src/base/text/shell-words.js';
 import { scanIni } from '../src/formats/inventory-text/scan-ini.js';
 import type { ErrorContext } from '../src/formats/yaml/errors/error-context.js';
 import { explainIni } from '../src/formats/yaml/errors/explain-lines.js';
 import { parseAnsibleYaml } from '../src/formats/yaml/read/ansible-yaml.js';
+import { scanJinja } from '../src/inventory/expr/scan-jinja.js';
 import { runCommandLine } from './support/command-line.js';
 import { importServers } from './support/import.js';
 import { createProject } from './support/lint-findings.js';
@@ -72,6 +75,17 @@ describe('a huge file within the limit', () => {
     const source = sourceOf(`${many('#\n')}[web]\nweb1\n`);
     const context = { text: source.text } as ErrorContext;
     expect(explainIni(context, source)?.start).to.equal(source.text.indexOf('['));
+  });
+
+  it('is searched for secrets with blank lines after a password', () => {
+    const secrets = findWrittenSecrets(`db_password: hunter22${many('\n')}port: 1\n`);
+    expect(secrets.map(({ start, end }) => [start, end])).to.deep.equal([[13, 21]]);
+  });
+
+  it('is split into words with a long string in a template or on a line of INI', () => {
+    const quoted = `"${many('aa')}"`;
+    expect(scanJinja(`${quoted} | upper`, 'expression').length).to.equal(3);
+    expect(shellWords(`a ${quoted}`)?.length).to.equal(2);
   });
 
   it('is scanned with a long value in INI', () => {

@@ -209,7 +209,7 @@ function findValue(text: string, keyStart: number, start: number, sign: string):
   const end = ending.exec(text)?.index ?? text.length;
   if (sign === '=' || !startsLine) return { start, end, isQuoted: false };
   // A scalar of YAML continues on the lines that are indented further than its key.
-  const continuation = new RegExp(String.raw`(?:[ \t\r]*\n)+ {${prefix.length + 1},}[^\r\n]*`, 'y');
+  const continuation = new RegExp(String.raw`[ \t\r\n]*\n {${prefix.length + 1},}[^\r\n]*`, 'y');
   let last = end;
   for (continuation.lastIndex = end; continuation.test(text);) last = continuation.lastIndex;
   const value = text.slice(start, last);

@@ -3,7 +3,7 @@
 /** Returns the words, or undefined if a quote is not closed. */
 export function shellWords(text: string): readonly string[] | undefined {
   const words: string[] = [];
-  const piece = /(\s+)|'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|([^\s'"\\]+)/gsy;
+  const piece = /(\s+)|'([^']*)'|"([^"\\]*(?:\\.[^"\\]*)*)"|\\(.)|([^\s'"\\]+)/gsy;
   let word: string | undefined;
   for (let offset = 0; offset < text.length; offset = piece.lastIndex) {
     piece.lastIndex = offset;

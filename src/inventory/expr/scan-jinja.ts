@@ -41,7 +41,7 @@ export interface CodeRange extends TextRange {
 }
 
 const keywords = new Set('and or not in is if else true false none True False None'.split(' '));
-const string = String.raw`'(?:[^'\\]|\\[^])*'?|"(?:[^"\\]|\\[^])*"?`;
+const string = String.raw`'[^'\\]*(?:\\[^][^'\\]*)*'?|"[^"\\]*(?:\\[^][^"\\]*)*"?`;
 const tokenPattern = new RegExp(String.raw`${string}|[\p{L}\p{N}_]+|[=!<>]=|\S`, 'gu');
 const closingPattern = new RegExp(String.raw`${string}|%\}|[{}]`, 'g');
 const blockStatements = new Set(['for', 'with', 'macro']);
