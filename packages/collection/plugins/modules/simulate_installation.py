@@ -8,6 +8,7 @@ author: The inventory-script authors (!UNKNOWN)
 options:
   manager: {description: The package manager., type: str, required: true, choices: [apt, dnf, dnf5, yum]}
   specs: {description: Packages as the manager writes them., type: list, elements: str, required: true}
+  kept: {description: Names whose providers must stay., type: list, elements: str, default: []}
 """
 
 EXAMPLES = """
@@ -19,6 +20,7 @@ EXAMPLES = """
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.providers import find_lost_providers
 from ..module_utils.transactions import read_dnf_removals, run_manager, simulate_apt
 
 
@@ -37,6 +39,7 @@ def main():
     options = {
         "manager": {"type": "str", "required": True, "choices": ["apt", "dnf", "dnf5", "yum"]},
         "specs": {"type": "list", "elements": "str", "required": True},
+        "kept": {"type": "list", "elements": "str", "default": []},
     }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
     manager, specs = module.params["manager"], module.params["specs"]
@@ -44,7 +47,9 @@ def main():
         packages = simulate_apt(module, "install", specs)
     else:
         packages = simulate_dnf(module, manager, specs)
-    module.exit_json(changed=False, packages=packages)
+    kind = "deb" if manager == "apt" else "rpm"
+    providers = find_lost_providers(module, kind, packages, module.params["kept"])
+    module.exit_json(changed=False, packages=packages, providers=providers)
 
 
 if __name__ == "__main__":

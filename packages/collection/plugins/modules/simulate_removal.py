@@ -8,6 +8,7 @@ author: The inventory-script authors (!UNKNOWN)
 options:
   type: {description: The kind of the packages., type: str, required: true, choices: [deb, rpm]}
   names: {description: Names of installed packages., type: list, elements: str, required: true}
+  kept: {description: Names whose providers must stay., type: list, elements: str, default: []}
 """
 
 EXAMPLES = """
@@ -21,6 +22,7 @@ import re
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.providers import find_lost_providers
 from ..module_utils.transactions import run_manager, simulate_apt
 
 
@@ -38,6 +40,7 @@ def main():
     options = {
         "type": {"type": "str", "required": True, "choices": ["deb", "rpm"]},
         "names": {"type": "list", "elements": "str", "required": True},
+        "kept": {"type": "list", "elements": "str", "default": []},
     }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
     names = module.params["names"]
@@ -45,7 +48,8 @@ def main():
         packages = simulate_apt(module, "remove", names)
     else:
         packages = simulate_rpm(module, names)
-    module.exit_json(changed=False, packages=packages)
+    providers = find_lost_providers(module, module.params["type"], packages, module.params["kept"])
+    module.exit_json(changed=False, packages=packages, providers=providers)
 
 
 if __name__ == "__main__":

@@ -49,9 +49,12 @@ def install_packages(run: Run, service: Service) -> None:
     missing = find_missing(run, service)
     specs = [each.spec for each in packages if each.version or each in missing]
     wanted = ", ".join(package.spec for package in missing)
-    result = simulate_installation(run, str(manager), specs)
+    kind = packages[0].type
+    # The transaction itself provides what it is asked for.
+    kept = [name for name in list_kept(run, kind) if name not in {each.name for each in missing}]
+    result = simulate_installation(run, str(manager), specs, kept)
     displaced = sorted(result.get("packages", []))
-    needed = describe_needed(run, packages[0].type, displaced)
+    needed = describe_needed(run, kind, result)
     if needed:
         raise ServiceError(
             f"{service.name}: cannot install {wanted}: that would remove {needed}; "
@@ -76,25 +79,40 @@ def install_packages(run: Run, service: Service) -> None:
         run.report_change(f"uninstall {name}, to install {wanted}")
 
 
-def simulate_installation(run: Run, manager: str, specs: list[str]) -> Result:
+def simulate_installation(run: Run, manager: str, specs: list[str], kept: list[str]) -> Result:
     """Updates the package lists first, so that the installation sees the same ones."""
     if not run.modules.is_check:
         result = run.modules.attempt(f"ansible.legacy.{manager}", {"update_cache": True})
         if result.get("failed"):
             return result
     return run.modules.attempt(
-        "inventory_script.core.simulate_installation", {"manager": manager, "specs": specs}
+        "inventory_script.core.simulate_installation",
+        {"manager": manager, "specs": specs, "kept": kept},
     )
 
 
-def describe_needed(run: Run, kind: str, removed: list[str]) -> str:
-    """Names the packages among these that must stay, and why. Is empty if all may go."""
+def list_kept(run: Run, kind: str) -> list[str]:
+    """The names of the packages of this kind that present services declare."""
+    keys = find_kept_packages(run.modules.variables)
+    return [key.removeprefix(f"{kind}:") for key in keys if key.startswith(f"{kind}:")]
+
+
+def describe_needed(run: Run, kind: str, simulation: Result) -> str:
+    """Names the packages that would go but must stay, and why. Is empty if all may go."""
     kept = find_kept_packages(run.modules.variables)
+    provided = {
+        make_key(kind, package): name
+        for name, packages in simulation.get("providers", {}).items()
+        for package in packages
+    }
     reasons = []
-    for package in removed:
+    for package in sorted(simulation.get("packages", [])):
         key = make_key(kind, package)
         if key in kept:
             reasons.append(f"{package}, which the service {kept[key]} declares")
+        elif key in provided:
+            service = kept[make_key(kind, provided[key])]
+            reasons.append(f"{package}, which provides {provided[key]} to the service {service}")
         elif key.partition(":")[2] in SSH_PACKAGES and run.modules.uses_ssh:
             reasons.append(f"{package}, through which this play is connected")
     return ", and ".join(reasons)
@@ -125,12 +143,13 @@ def find_dependents(run: Run, service: Service) -> list[str]:
         return []
     kind, names = packages[0].type, [package.name for package in packages]
     result = run.modules.attempt(
-        "inventory_script.core.simulate_removal", {"type": kind, "names": names}
+        "inventory_script.core.simulate_removal",
+        {"type": kind, "names": names, "kept": list_kept(run, kind)},
     )
     subject = f"{service.name}: cannot uninstall {', '.join(names)}"
     if result.get("failed"):
         raise ServiceError(f"{subject}: {describe_failure(result)}")
-    needed = describe_needed(run, kind, result["packages"])
+    needed = describe_needed(run, kind, result)
     if needed:
         raise ServiceError(
             f"{subject}: that would remove {needed}; take the package out of "
