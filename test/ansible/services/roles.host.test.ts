@@ -18,6 +18,7 @@ const first = [
   'post without defaults',
 ];
 const second = ['role two', 'restart of two', 'listener of two'];
+const computedHosts = '  - {name: e, tags: [front]}\n  - {name: f, tags: [store]}\n';
 
 for (const ansible of await exampleVersions()) {
   describe(`the roles and task files of services, with ${ansible.label}`, function () {
@@ -46,6 +47,16 @@ for (const ansible of await exampleVersions()) {
         change('inventory.yaml', b + a, a + b);
       });
       expect(listEvents(output, 'a').slice(0, first.length)).to.deep.equal(first);
+    });
+
+    it('run the handler of a role that only the run names, whoever loaded it last', async () => {
+      const args = ['-l', 'e,f'];
+      change('inventory.yaml', '\nhosts:\n', `\nhosts:\n${computedHosts}`);
+      const { output } = await deploy(0, args, { ANSIBLE_ROLES_PATH: 'roles' }).finally(() => {
+        change('inventory.yaml', computedHosts, '');
+      });
+      expect(listEvents(output, 'e')).to.deep.equal(['pages', 'reload of httpd']);
+      expect(listEvents(output, 'f')).to.deep.equal([]);
     });
 
     it('are applied in batches, which a failed host ends but an unreachable one does not', async () => {

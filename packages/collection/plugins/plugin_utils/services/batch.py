@@ -23,7 +23,7 @@ def order_batch(run: Run) -> Result:
     """Returns the steps of the `batch`, and the names of those that are `present` on the host.
 
     `own` has what the host runs in its steps, and `reached` the roles whose handlers it may run
-    although a step of other hosts loaded them.
+    although a step of other hosts loaded them. `topics` has what its services notify.
     """
     variables = run.modules.variables
     # `--start-at-task` skips the check.
@@ -46,6 +46,7 @@ def order_batch(run: Run) -> Result:
         "batch": [{"name": step["name"], "has_tasks": step["has_tasks"]} for step in steps],
         "own": own,
         "present": present,
+        "topics": [topic for step in steps if step["name"] in present for topic in step["topics"]],
         "reached": find_reached(by_key.values(), present, is_in_order=is_linear(run.modules)),
     }
 

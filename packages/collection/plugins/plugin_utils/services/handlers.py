@@ -12,7 +12,9 @@ from dataclasses import dataclass
 
 from .failure import ServiceError
 from .modules import Modules
-from .role_contents import Contents, Handler
+from .names import may_stand_for
+from .role_contents import Contents, Handler, RoleUse
+from .tasks import is_template
 
 
 @dataclass(frozen=True)
@@ -75,35 +77,51 @@ def find_lost_notifications(
     host: str, services: list[LoadedService], *, has_batches: bool
 ) -> Iterator[str]:
     loaded: list[Candidate] = []
-    reached = set()
+    reached: set[RoleUse] = set()
     for service in services:
         is_own = host in service.hosts
         if is_own:
-            reached.update(service.contents.roles)
+            reached.update(service.contents.roles, service.contents.forecast_roles)
         loaded += [
             Candidate(each, is_own, each.use in reached) for each in service.contents.handlers
         ]
-        for name in follow_notifications(service.contents, loaded) if is_own else []:
+        notified = follow_notifications(service.contents, loaded) if is_own else []
+        for written, name in notified:
             for rivals in list_rivals(name, loaded):
                 winners = list_winners(rivals, has_batches=has_batches)
                 lacked = next((each.handler for each in winners if not each.may_run), None)
                 others = [each for each in rivals if lacked and each.handler.use != lacked.use]
                 if lacked and others:
+                    verb = "would" if written == name else "may"
                     yield (
                         f"{service.name}: {describe_duplicate(others[0].handler, lacked)}, and on "
-                        f"{host}, `notify: {name}` would reach the one that this host lacks; "
+                        f"{host}, `notify: {written}` {verb} reach the one that this host lacks; "
                         "rename one of the handlers, or add the role to this service"
                     )
 
 
-def follow_notifications(contents: Contents, loaded: list[Candidate]) -> list[str]:
-    """Adds what the notified handlers notify in turn."""
-    names = sorted(contents.notifications)
-    for name in names:
-        for each in loaded:
-            if each.may_run and name in each.handler.names + each.handler.topics:
-                names.extend(added for added in each.handler.notifies if added not in names)
-    return names
+def follow_notifications(contents: Contents, loaded: list[Candidate]) -> list[tuple[str, str]]:
+    """Returns each notification with each name that it may be, also those of notified handlers."""
+    pairs = []
+    notifications = sorted(contents.notifications)
+    for written in notifications:
+        for name in list_meanings(written, loaded):
+            pairs.append((written, name))
+            for each in loaded:
+                if each.may_run and name in each.handler.names + each.handler.topics:
+                    notifications.extend(
+                        added for added in each.handler.notifies if added not in notifications
+                    )
+    return pairs
+
+
+def list_meanings(written: str, loaded: list[Candidate]) -> list[str]:
+    """A template is left only if it could not be evaluated."""
+    if not is_template(written):
+        return [written]
+    handlers = [each.handler for each in loaded if each.may_run]
+    names = (name for handler in handlers for name in handler.names + handler.topics)
+    return [name for name in dict.fromkeys(names) if may_stand_for(written, name)]
 
 
 def list_rivals(name: str, loaded: list[Candidate]) -> Iterator[list[Candidate]]:

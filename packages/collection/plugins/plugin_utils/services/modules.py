@@ -30,10 +30,7 @@ class Modules:
 
     @property
     def play(self) -> Any:
-        parent = self.action._task._parent
-        while not hasattr(parent, "_play"):
-            parent = parent._parent
-        return parent._play
+        return find_play(self.action._task)
 
     def run(self, module: str, arguments: dict[str, object]) -> Result:
         return require_success(self.attempt(module, arguments))
@@ -85,6 +82,13 @@ class Modules:
         if result.get("warnings"):
             self.passed_on.setdefault("warnings", []).extend(result["warnings"])
         return result
+
+
+def find_play(task: Any) -> Any:
+    parent = task._parent
+    while not hasattr(parent, "_play"):
+        parent = parent._parent
+    return parent._play
 
 
 def require_success(result: Result) -> Result:

@@ -1,10 +1,15 @@
-"""Reads the roles and task files of a service, and what they include by a literal name."""
+"""Reads the roles and task files of a service, and what they include.
+
+A notification whose name cannot be evaluated stays a template, and may stand for any handler. A
+role or file of such a name is left out; `loaded_handlers` sees it once the run has loaded it.
+"""
 
 from __future__ import annotations
 
 import os
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -14,6 +19,7 @@ from ansible.playbook.role import Role
 
 from .components import Tasks
 from .failure import ServiceError
+from .names import Evaluator, Scope, as_map, load_parameters, load_tasks
 from .parameters import digest_parameters
 from .run import Run
 from .tasks import find_role, include_role, is_template, locate
@@ -45,9 +51,16 @@ class Handler:
 @dataclass
 class Contents:
     roles: list[RoleUse] = field(default_factory=list)
+    forecast_roles: list[RoleUse] = field(default_factory=list)
+    """Those behind a templated name. They serve the checks, but let no handler run."""
     handlers: list[Handler] = field(default_factory=list)
     """In the order in which Ansible loads them."""
     notifications: set[str] = field(default_factory=set)
+
+    def list_possible_topics(self) -> list[str]:
+        """All that its tasks and handlers are known to notify."""
+        names = self.notifications.union(*(each.notifies for each in self.handlers))
+        return sorted(name for name in names if not is_template(name))
 
 
 @dataclass(frozen=True)
@@ -59,23 +72,30 @@ class Place:
     collections: tuple[str, ...]
     is_certain: bool
     """False if a run may not get here, or may survive a failure."""
+    scope: Scope
+
+    def behind_template(self) -> Place:
+        return replace(self, is_certain=False, scope=replace(self.scope, is_forecast=True))
 
 
-def read_contents(run: Run, service: str, tasks: Tasks) -> Contents:
+def read_contents(run: Run, service: str, tasks: Tasks, hosts: list[str]) -> Contents:
     """Loads the roles as Ansible will, which also finds syntax errors and missing dependencies."""
     located = locate(run.modules, service, tasks)
-    reader = Reader(run, service)
+    reader = Reader(run, service, hosts)
     try:
         roles = [reader.load_role(name) for name in located["roles"]]
-        for role, parameters in zip(roles, tasks.parameters):
-            reader.add_handlers(role, digest_parameters(parameters))
-        for role in roles:
-            reader.read_role(role, is_certain=True)
+        scopes = [load_parameters(run.modules, each) for each in tasks.parameters]
+        for role, scope, parameters in zip(roles, scopes, tasks.parameters):
+            reader.add_handlers(role, scope, digest_parameters(parameters))
+        for role, scope in zip(roles, scopes):
+            # With other `vars`, the same tasks may have other names.
+            reader.seen.clear()
+            reader.read_role(role, scope, is_certain=True)
         for path in (located[key] for key in ("pre_tasks", "post_tasks") if key in located):
-            if not isinstance(reader.load_file(Path(path)), (list, type(None))):
+            if not isinstance(load_tasks(run.modules, Path(path)), (list, type(None))):
                 raise ServiceError(f"{service}: {path} is not a list of tasks")
             collections = tuple(run.modules.action._task.collections or ())
-            reader.read_file(Place(Path(path), None, collections, is_certain=True))
+            reader.read_file(Place(Path(path), None, collections, is_certain=True, scope=Scope()))
     except AnsibleError as error:
         hint = f"\n{ROLES_PATH_HELP}" if "was not found in" in str(error) else ""
         raise ServiceError(f"{service}: {error}{hint}") from None
@@ -83,41 +103,61 @@ def read_contents(run: Run, service: str, tasks: Tasks) -> Contents:
 
 
 class Reader:
-    def __init__(self, run: Run, service: str) -> None:
+    def __init__(self, run: Run, service: str, hosts: list[str]) -> None:
         self.run = run
         self.service = service
+        self.evaluator = Evaluator(run.modules, hosts)
         self.contents = Contents()
         self.seen: set[tuple[Path, bool]] = set()
-
-    def load_file(self, path: Path) -> object:
-        return self.run.modules.action._loader.load_from_file(str(path))
 
     def load_role(self, name: str, collections: tuple[str, ...] = (), **from_files: str) -> Any:
         modules = self.run.modules
         include = include_role(modules, name, collections)
         return Role.load(include, modules.play, from_files=from_files)
 
-    def add_handlers(self, role: Any, parameters: str = "") -> None:
+    def add_handlers(self, role: Any, scope: Scope, parameters: str = "") -> None:
+        uses = self.contents.forecast_roles if scope.is_forecast else self.contents.roles
         for each in [*role.get_all_dependencies(), role]:
             use = RoleUse(str(Path(each._role_path).resolve()), parameters if each is role else "")
-            self.contents.roles.append(use)
+            uses.append(use)
             self.contents.handlers += [
-                describe_handler(task, each, use)
+                self.describe_handler(task, each, use, scope)
                 for block in each._handler_blocks
                 for task in block.get_tasks()
             ]
 
-    def read_role(self, role: Any, *, is_certain: bool) -> None:
+    def describe_handler(self, task: Any, role: Any, use: RoleUse, outer: Scope) -> Handler:
+        scope = outer.enter_role(role)
+        name = self.evaluator.name_handler(task.name or "", scope)
+        prefixed = (f"{role.get_name(include_role_fqcn=each)} : {name}" for each in (True, False))
+        return Handler(
+            name,
+            str(role.get_name()),
+            use,
+            names=(name, *prefixed) if name else (),
+            topics=list_texts(task.listen),
+            notifies=self.list_notifications(task.notify, scope),
+        )
+
+    def list_notifications(self, value: object, scope: Scope) -> tuple[str, ...]:
+        notifications: list[str] = []
+        for written in list_items(value):
+            names = self.evaluator.list_names(written, scope)
+            notifications += [str(written)] if names is None else names
+        return tuple(notifications)
+
+    def read_role(self, role: Any, outer: Scope, *, is_certain: bool) -> None:
+        scope = outer.enter_role(role)
         is_certain = is_certain and not role.when
         for dependency in role.get_direct_dependencies():
-            self.read_role(dependency, is_certain=is_certain)
+            self.read_role(dependency, scope, is_certain=is_certain)
         collections = tuple(role.collections or ())
         for part, runs in (("tasks", is_certain), ("handlers", False)):
             name = role._from_files.get(part) or "main"
             folder = str(Path(role._role_path, part))
             loader = self.run.modules.action._loader
             for path in loader.find_vars_files(folder, name, [".yml", ".yaml", ".json", ""], False):
-                self.read_file(Place(Path(os.fsdecode(path)), role, collections, runs))
+                self.read_file(Place(Path(os.fsdecode(path)), role, collections, runs, scope))
 
     def read_file(self, place: Place) -> None:
         key = (place.path.resolve(), place.is_certain)
@@ -125,7 +165,7 @@ class Reader:
             return
         self.seen.add(key)
         try:
-            tasks = self.load_file(place.path)
+            tasks = load_tasks(self.run.modules, place.path)
         except AnsibleError:
             return
         self.read_tasks(tasks, place)
@@ -138,64 +178,69 @@ class Reader:
                 outer,
                 collections=(*list_texts(task.get("collections")), *outer.collections),
                 is_certain=outer.is_certain and is_unconditional(task),
+                scope=outer.scope.enter_task(task),
             )
-            self.contents.notifications.update(list_texts(task.get("notify")))
+            applied = as_map(find_arguments(task, ("include_tasks", "include_role")).get("apply"))
+            for notified in (task.get("notify"), applied.get("notify")):
+                self.contents.notifications.update(self.list_notifications(notified, place.scope))
             for section in ("block", "rescue", "always"):
                 self.read_tasks(task.get(section), place)
             if arguments := find_arguments(task, ("include_tasks", "import_tasks", "include")):
                 self.follow_file(arguments.get("file") or arguments.get("_raw_params"), place)
             if arguments := find_arguments(task, ("include_role", "import_role")):
-                self.follow_role(arguments, place)
+                self.follow_roles(arguments, place)
 
-    def follow_file(self, name: object, place: Place) -> None:
-        """A name with a template may stand for any task file of the role."""
+    def follow_file(self, written: object, place: Place) -> None:
+        """A name with a template may also stand for any task file of the role."""
         folders = [Path(place.role._role_path, "tasks")] if place.role else []
-        if is_template(name):
+        if is_template(written):
+            place = place.behind_template()
             for path in sorted(each for folder in folders for each in folder.glob("**/*.y*ml")):
-                self.read_file(replace(place, path=path, is_certain=False))
-            return
-        paths = [folder / str(name) for folder in (place.path.parent, *folders)]
-        for path in [path for path in paths if path.is_file()][:1]:
-            self.read_file(replace(place, path=path))
+                self.read_file(replace(place, path=path))
+        for name in self.evaluator.list_names(written, place.scope) or []:
+            paths = [folder / name for folder in (place.path.parent, *folders)]
+            for path in [path for path in paths if os.path.isfile(path)][:1]:
+                self.read_file(replace(place, path=path))
 
-    def follow_role(self, arguments: Mapping[str, Any], place: Place) -> None:
-        name = arguments.get("name") or arguments.get("role")
-        if not isinstance(name, str) or is_template(name):
+    def follow_roles(self, arguments: Mapping[str, Any], place: Place) -> None:
+        written = arguments.get("name") or arguments.get("role")
+        if not isinstance(written, str):
             return
         collections = (*place.collections, *(self.run.modules.play.collections or ()))
-        if find_role(self.run.modules, name, collections) is None:
-            message = (
-                f"{self.service}: {place.path} includes the role `{name}`, which Ansible cannot "
-                f"find; {ROLES_PATH_HELP}"
-            )
-            if place.is_certain:
-                raise ServiceError(message)
-            self.run.warn(message)
-            return
+        inner = replace(place, collections=collections)
+        if is_template(written):
+            inner = inner.behind_template()
+        for name in self.evaluator.list_names(written, place.scope) or []:
+            if find_role(self.run.modules, name, collections) is not None:
+                self.follow_role(name, arguments, inner)
+            elif not is_template(written):
+                self.report_missing_role(name, place)
+
+    def report_missing_role(self, name: str, place: Place) -> None:
+        message = (
+            f"{self.service}: {place.path} includes the role `{name}`, which Ansible cannot "
+            f"find; {ROLES_PATH_HELP}"
+        )
+        if place.is_certain:
+            raise ServiceError(message)
+        self.run.warn(message)
+
+    def follow_role(self, name: str, arguments: Mapping[str, Any], place: Place) -> None:
         files = {part: arguments.get(f"{part}_from") for part in ("tasks", "handlers")}
-        literal = {key: str(file) for key, file in files.items() if file and not is_template(file)}
-        is_certain = place.is_certain and not is_template(files["tasks"])
-        try:
-            role = self.load_role(name, collections, **literal)
-        except AnsibleError:
-            if is_certain:
-                raise
-            return
-        self.add_handlers(role)
-        self.read_role(role, is_certain=is_certain)
-
-
-def describe_handler(task: Any, role: Any, use: RoleUse) -> Handler:
-    name = str(task.name or "")
-    prefixed = (f"{role.get_name(include_role_fqcn=each)} : {name}" for each in (True, False))
-    return Handler(
-        name,
-        str(role.get_name()),
-        use,
-        names=(name, *prefixed) if name else (),
-        topics=list_texts(task.listen),
-        notifies=list_texts(task.notify),
-    )
+        is_certain = place.is_certain and not any(map(is_template, files.values()))
+        choices = [
+            self.evaluator.list_names(file or "", place.scope) or [""] for file in files.values()
+        ]
+        for chosen in product(*choices):
+            from_files = {part: file for part, file in zip(files, chosen) if file}
+            try:
+                role = self.load_role(name, place.collections, **from_files)
+            except AnsibleError:
+                if is_certain:
+                    raise
+                continue
+            self.add_handlers(role, place.scope)
+            self.read_role(role, place.scope, is_certain=is_certain)
 
 
 def is_unconditional(task: Mapping[str, Any]) -> bool:
@@ -216,5 +261,8 @@ def find_arguments(task: Mapping[str, Any], modules: tuple[str, ...]) -> Mapping
 
 
 def list_texts(value: object) -> tuple[str, ...]:
-    items = value if isinstance(value, list) else [value]
-    return tuple(str(item) for item in items if item is not None)
+    return tuple(map(str, list_items(value)))
+
+
+def list_items(value: object) -> list[object]:
+    return [item for item in (value if isinstance(value, list) else [value]) if item is not None]

@@ -88,7 +88,7 @@ def check_steps(run: Run, steps: list[Step], *, has_batches: bool) -> None:
     loaded = []
     for step in steps:
         if step.has_tasks:
-            step.contents = read_contents(run, step.service, step.tasks)
+            step.contents = read_contents(run, step.service, step.tasks, step.present)
             loaded.append(LoadedService(step.service, step.present, step.contents))
     has_serial = any(str(size) != "0" for size in run.modules.play.serial or [])
     check_handlers(run.modules, loaded, has_batches=has_batches or has_serial)
@@ -107,6 +107,7 @@ def describe_steps(steps: Mapping[str, Step]) -> list[Result]:
                 "hosts": step.hosts,
                 "has_tasks": step.has_tasks,
                 "roles": [[use.path, use.parameters] for use in dict.fromkeys(step.contents.roles)],
+                "topics": step.contents.list_possible_topics(),
             }
         )
     return described

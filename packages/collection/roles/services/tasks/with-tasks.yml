@@ -1,16 +1,24 @@
 ---
-# Every host of the batch runs this file. Handlers inherit the condition of the block that loads
-# them, so a host runs them if it has this service, or got their role from an earlier one.
+# Every host of the batch runs this file.
+- name: Note the handlers of the host, before a service that it lacks loads any
+  ansible.builtin.set_fact:
+    services_handlers: "{{ query('inventory_script.core.host_handlers', 'list') }}"
+  when: services_current not in services_steps.present
+  tags: &any_tags
+    - "{{ ['untagged'] if 'tagged' in ansible_skip_tags else ansible_run_tags | difference(ansible_skip_tags) }}"
+
+# Handlers inherit the condition of the block that loads them, so a host runs them if it has this
+# service, or got their role from an earlier one. The lookup also knows the roles that were not foreseen.
 - name: Prepare the service
   when: &has_role >-
     services_current in services_steps.present
     or role_path | realpath in services_steps.reached[services_current] | default([])
+    or lookup('inventory_script.core.host_handlers', 'may_run')
   block:
     - name: Run pre_tasks
       ansible.builtin.include_tasks: "{{ services_steps.own[services_current].pre_tasks }}"
       when: services_steps.own[services_current].pre_tasks is defined
-      tags: &any_tags
-        - "{{ ['untagged'] if 'tagged' in ansible_skip_tags else ansible_run_tags | difference(ansible_skip_tags) }}"
+      tags: *any_tags
 
     # One loop loads the handlers of all roles before the first role runs.
     - name: Run roles
