@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { temporaryFolder, tool, type RunResult } from './ansible.js';
+import { projectRoot, temporaryFolder, tool, type RunResult } from './ansible.js';
 
 let collections: string | undefined;
 
@@ -14,6 +14,16 @@ export function installCollection(): string {
     execFileSync(process.execPath, [tool, 'collection', 'install', collections], { stdio: 'pipe' });
   }
   return collections;
+}
+
+/** A collections path with the output of `git archive 42e0bf04:packages/collection`, which a shallow clone could not make. */
+export function unpackReleasedCollection(): string {
+  const path = temporaryFolder('collections');
+  const folder = join(path, 'ansible_collections/inventory_script/core');
+  mkdirSync(folder, { recursive: true });
+  const archive = join(projectRoot, 'test/fixtures/services/collection-42e0bf04.tar.gz');
+  execFileSync('tar', ['-xzf', archive, '-C', folder]);
+  return path;
 }
 
 /** The steps that the role reported, in order. */

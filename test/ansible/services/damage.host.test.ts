@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { exampleVersions } from '../../support/ansible.js';
 import { useDamageProject } from '../../support/damage-project.js';
 import { only } from '../../support/host-project.js';
+import { unpackReleasedCollection } from '../../support/services.js';
 
 for (const ansible of await exampleVersions()) {
   describe(`a host that services could damage, with ${ansible.label}`, function () {
@@ -19,6 +20,44 @@ for (const ansible of await exampleVersions()) {
       ]);
       expect(output, output).to.include('[WARNING]: sshd, config.main: /etc/ssh/sshd_config stays');
       await shell('test -s /etc/ssh/sshd_config; test -s /etc/default/ssh');
+    });
+
+    it('gets its own files back from a service, which deletes only what it created', async () => {
+      const files = '/etc/pam.d/common-auth /etc/default/useradd';
+      const snapshot = () => shell(`stat -c '%U %G %a %y' ${files}; cat ${files}`);
+      await shell('chown nobody:sudo /etc/default/useradd');
+      const before = await snapshot();
+      await apply(0, 'policy');
+      expect(await shell("stat -c '%U %a' /var/lib/inventory-script/files/*.original")).to.equal(
+        'root 600\nroot 600\n',
+      );
+      change('policy: {}', 'policy: {state: absent}');
+      expect((await apply(0, 'policy')).steps).to.have.members([
+        'restore the original /etc/pam.d/common-auth',
+        'restore the original /etc/default/useradd',
+        'remove /etc/policy.conf',
+      ]);
+      expect(await snapshot()).to.equal(before);
+    });
+
+    it('loses a file of the release 42e0bf04 only if it has the content of the service', async () => {
+      await deploy(0, ['-l', 'first', ...only('legacy'), '-e', 'word=old'], {
+        ANSIBLE_COLLECTIONS_PATH: unpackReleasedCollection(),
+      });
+      change('legacy: {}', 'legacy: {state: absent}');
+      const { steps, output } = await apply(0, 'legacy');
+      expect(steps).to.have.members([
+        'legacy.service: stop',
+        'keep /etc/legacy.env, which is not known to come from the service',
+        'keep /etc/systemd/system/legacy.service, which is not known to come from the service',
+        'remove /etc/systemd/system/legacy.service.d/limits.conf',
+        'remove /etc/legacy.conf',
+        'reload systemd',
+      ]);
+      expect(output.replace(/\s+/g, ' '))
+        .to.include('write `state: absent` on the config')
+        .and.to.include('replace `unit_file` with a config that has this path and `state: absent`');
+      expect(await shell('cat /etc/legacy.*')).to.equal('old\n');
     });
 
     it('gets a deleted file back if its shared unit fails without it', async () => {
@@ -55,6 +94,15 @@ for (const ansible of await exampleVersions()) {
         'install new-clock',
         'uninstall old-clock, to install new-clock',
       ]);
+    });
+
+    it('keeps the package that provides a name which a present service declares', async () => {
+      change('any-clock: {state: absent}', 'any-clock: {}');
+      change('      new-clock: {}\n', '      old-clock: {}\n');
+      const reason = 'remove new-clock, which provides any-new-clock to the service any-clock';
+      expect((await apply(2, 'old-clock')).output).to.include(reason);
+      change('      old-clock: {}\n', '      new-clock: {state: absent}\n');
+      expect((await apply(2, 'new-clock')).output).to.include(reason);
     });
 
     it('ends a rollout if a daemon dies soon after its start, and restarts it in the next', async () => {

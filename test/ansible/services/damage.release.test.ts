@@ -23,6 +23,11 @@ for (const ansible of await ansibleVersions()) {
         'that would remove old-agent, which the service old-agent declares',
       );
       change('      old-agent: {}\n', '');
+      change('any-agent: {state: absent}', 'any-agent: {}');
+      expect((await apply(2, 'new-agent')).output).to.include(
+        'that would remove old-agent, which provides any-old-agent to the service any-agent',
+      );
+      change('any-agent: {}', 'any-agent: {state: absent}');
       const plan = (await apply(0, 'new-agent', '--check')).steps;
       expect(plan).to.deep.equal([
         'install new-agent',

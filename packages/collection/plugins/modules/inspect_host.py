@@ -9,6 +9,7 @@ options:
   root: {description: The folder that stands for the root of the files., type: str, default: ""}
   files: {description: Paths of files., type: list, elements: str, default: []}
   owned: {description: Paths whose packages are wanted., type: list, elements: str, default: []}
+  claims: {description: Paths without the root whose claims are wanted., type: list, elements: str, default: []}
   users: {description: Names of users., type: list, elements: str, default: []}
   groups: {description: Names of groups., type: list, elements: str, default: []}
   deb: {description: Names of deb packages., type: list, elements: str, default: []}
@@ -35,6 +36,7 @@ import stat
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.records import CLAIM_FOLDER, name_claim
 from ..module_utils.reload_settings import read_reload_settings
 
 UNIT_PROPERTIES = (
@@ -238,12 +240,18 @@ def read_record(path):
     return record if isinstance(record, dict) else None
 
 
+def read_claim(root, path):
+    # type: (str, str) -> object
+    return read_record(os.path.join(root + CLAIM_FOLDER, name_claim(root, path)))
+
+
 def inspect_host(module):
     # type: (AnsibleModule) -> dict[str, object]
     asked = module.params
     return {
         "files": [inspect_file(module, path) for path in asked["files"]],
         "owned": [find_owners(module, path) for path in asked["owned"]],
+        "claims": [read_claim(asked["root"], path) for path in asked["claims"]],
         "users": [find_id(name, is_group=False) for name in asked["users"]],
         "groups": [find_id(name, is_group=True) for name in asked["groups"]],
         "deb": [inspect_deb(module, name) for name in asked["deb"]],
@@ -262,6 +270,7 @@ def main():
         "root": {"type": "str", "default": ""},
         "files": names,
         "owned": names,
+        "claims": names,
         "users": names,
         "groups": names,
         "deb": names,

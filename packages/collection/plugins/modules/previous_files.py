@@ -30,32 +30,10 @@ import shutil
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.copies import clone, flush
+
 # The copies count only while this file exists.
 INDEX = "files.json"
-
-
-def flush(path):
-    # type: (str) -> None
-    descriptor = os.open(path, os.O_RDONLY)
-    os.fsync(descriptor)
-    os.close(descriptor)
-
-
-def clone(module, source, target):
-    # type: (AnsibleModule, str, str) -> None
-    """Replaces the target in one step with a file or link that has the source's attributes."""
-    folder = os.path.dirname(target)
-    temporary = os.path.join(folder, ".inventory-script-copy")
-    command = ["cp", "--archive", "--remove-destination", "--", source, temporary]
-    code, _, errors = module.run_command(command, expand_user_and_vars=False)
-    if code != 0:
-        if os.path.lexists(temporary):
-            os.remove(temporary)
-        raise OSError(errors.strip())
-    if os.path.isfile(temporary) and not os.path.islink(temporary):
-        flush(temporary)
-    os.rename(temporary, target)
-    flush(folder)
 
 
 def list_missing_folders(path):

@@ -20,31 +20,9 @@ EXAMPLES = """
       nginx.service: {}
 """
 
-import json
-import os
-import tempfile
-
 from ansible.module_utils.basic import AnsibleModule
 
-
-def write_records(folder, records):
-    # type: (str, dict[str, dict[str, str | None]]) -> None
-    if not os.path.isdir(folder):
-        os.makedirs(folder, 0o700)
-    for name, record in records.items():
-        path = os.path.join(folder, name)
-        if record:
-            descriptor, temporary = tempfile.mkstemp(dir=folder, prefix=".")
-            with os.fdopen(descriptor, "w") as file:
-                json.dump(record, file)
-                file.flush()
-                os.fsync(descriptor)
-            os.rename(temporary, path)
-        elif os.path.exists(path):
-            os.remove(path)
-    descriptor = os.open(folder, os.O_RDONLY)
-    os.fsync(descriptor)
-    os.close(descriptor)
+from ..module_utils.records import write_records
 
 
 def main():

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from dataclasses import dataclass
 from typing import Union
 
@@ -56,6 +57,20 @@ class File:
     @property
     def goes_with_service(self) -> bool:
         return self.is_absent and not self.is_declared_absent
+
+    @property
+    def has_source(self) -> bool:
+        """False if its content comes from an upstream that does not know it yet."""
+        return (self.copy_file, self.template_file, self.template_text) != (None, None, None)
+
+    @property
+    def is_unit_file(self) -> bool:
+        return self.component.startswith("process.") and self.component.endswith(".unit_file")
+
+    @property
+    def drop_in_folder(self) -> str | None:
+        folder = posixpath.dirname(self.path)
+        return folder if self.is_for_systemd and folder.endswith(".d") else None
 
     @property
     def is_validated_alone(self) -> bool:

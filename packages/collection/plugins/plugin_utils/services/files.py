@@ -1,4 +1,4 @@
-"""Writes and removes files with the modules `copy` and `file`."""
+"""Writes files with the modules `copy` and `file`."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import posixpath
 import re
 import stat
 
+from .claims import is_current
 from .components import File, Service
 from .diffs import describe_new_lines
 from .failure import ServiceError
@@ -17,38 +18,7 @@ CONTEXT_PARTS = ("seuser", "serole", "setype", "selevel")
 
 
 def find_outdated(run: Run, service: Service) -> list[File]:
-    return [
-        file
-        for file in service.present_files
-        if not (run.host.has_content(file, run.render(file).data) and run.host.has_attributes(file))
-    ]
-
-
-def find_obsolete(run: Run, service: Service) -> list[File]:
-    """A mask is the operator's, so it stays."""
-    return [
-        file
-        for file in service.files
-        if file.is_absent and run.host.files[file.path].exists and not is_mask(run, file)
-    ]
-
-
-def spare_packaged(run: Run, service: Service, files: list[File], leaving: set[str]) -> list[File]:
-    """Returns the files that may go. `leaving` has the keys of the packages that do not stay."""
-    removable = []
-    for file in files:
-        staying = [key for key in run.host.owners.get(file.path, []) if key not in leaving]
-        if not staying:
-            removable.append(file)
-            continue
-        names = " and ".join(key.partition(":")[2] for key in staying)
-        run.report.append(f"keep {file.path}, which belongs to {names}")
-        run.warn(
-            f"{service.name}, {file.component}: {file.path} stays as it is, because it belongs to "
-            f"the package {names}; take the config out of the service, or give it `state: absent` "
-            "to delete the file"
-        )
-    return removable
+    return [file for file in service.present_files if not is_current(run, file)]
 
 
 def is_mask(run: Run, file: File) -> bool:
@@ -112,20 +82,3 @@ def write_file(run: Run, service: Service, file: File) -> None:
     verb = "write" if is_new_content else "set the attributes of"
     run.changed_keys.add(file.key)
     run.report_change(f"{verb} {path}" + (f" ({', '.join(details)})" if details else ""))
-
-
-def remove_files(run: Run, files: list[File]) -> None:
-    for file in reversed(files):
-        path = run.settings.root + file.path
-        if not run.modules.is_check:
-            run.modules.run("ansible.legacy.file", {"path": path, "state": "absent"})
-        run.changed_keys.add(file.key)
-        link = run.host.files[file.path].link
-        run.report_change(f"remove {path}" + (f" (a link to {link})" if link else ""))
-    folders = {posixpath.dirname(file.path) for file in files if file.is_for_systemd}
-    for folder in sorted(folders):
-        if folder.endswith(".d") and not run.modules.is_check:
-            # This fails, as it should, if the folder holds the drop-ins of others.
-            run.modules.attempt(
-                "ansible.legacy.command", {"argv": ["rmdir", run.settings.root + folder]}
-            )

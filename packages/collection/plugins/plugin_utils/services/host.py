@@ -15,6 +15,27 @@ SUCCESS_FOLDER = "/var/lib/inventory-script/succeeded"
 PREVIOUS_FOLDER = "/var/lib/inventory-script/previous"
 
 Record = dict[str, Any]
+Original = dict[str, Any]
+"""The `checksum`, `link`, `uid`, `gid` and `mode` of a file that a service replaced."""
+
+
+@dataclass(frozen=True)
+class Claim:
+    """What the host remembers about a file or a folder of drop-ins that a service made."""
+
+    service: str
+    path: str
+    checksums: list[str] = field(default_factory=list)
+    """Of the contents that a service may have left there."""
+    original: Original | None = None
+    is_confirmed: bool = False
+    """False until the file is known to have been written."""
+    is_returned: bool = False
+    """Whether the original is back. It is then not the service's, whatever its content."""
+
+    @property
+    def is_damaged(self) -> bool:
+        return not self.service
 
 
 @dataclass(frozen=True)
@@ -87,6 +108,7 @@ class HostState:
     files: dict[str, FileState] = field(default_factory=dict)
     owners: dict[str, list[str]] = field(default_factory=dict)
     """The keys of the packages to which a file belongs, if it goes with its service."""
+    claims: dict[str, Claim | None] = field(default_factory=dict)
     users: dict[str, int | None] = field(default_factory=dict)
     groups: dict[str, int | None] = field(default_factory=dict)
     versions: dict[str, list[str]] = field(default_factory=dict)
@@ -105,8 +127,7 @@ class HostState:
         return package.version in versions if package.version else any(versions)
 
     def has_content(self, file: File, data: bytes) -> bool:
-        checksum = hashlib.sha1(data, usedforsecurity=False)
-        return self.files[file.path].checksum == checksum.hexdigest()
+        return self.files[file.path].checksum == make_checksum(data)
 
     def has_attributes(self, file: File) -> bool:
         state = self.files[file.path]
@@ -128,6 +149,19 @@ class HostState:
         return " ".join(map(str, parts))
 
 
+def make_checksum(data: bytes) -> str:
+    return hashlib.sha1(data, usedforsecurity=False).hexdigest()
+
+
+def read_claim(path: str, record: Record | None) -> Claim | None:
+    if record == {}:
+        return None
+    try:
+        return Claim(**{**(record or {}), "path": path})
+    except TypeError:
+        return Claim("", path)
+
+
 def name_systemd_record(service: Service) -> str:
     """The record of the files that systemd itself must read again. Others are named by unit."""
     return f"{service.name}.daemon-reload"
@@ -145,6 +179,7 @@ def inspect_host(modules: Modules, settings: Settings, services: list[Service]) 
     names = {
         "files": [file.path for file in files],
         "owned": [file.path for file in files if file.goes_with_service],
+        "claims": [path for file in files for path in (file.path, file.drop_in_folder) if path],
         "users": sorted({file.owner for file in files if file.owner}),
         "groups": sorted({file.group for file in files if file.group}),
         "deb": [package.name for package in packages if package.type == "deb"],
@@ -170,6 +205,7 @@ def inspect_host(modules: Modules, settings: Settings, services: list[Service]) 
     return HostState(
         files={path: FileState(**state) for path, state in found["files"].items()},
         owners=found["owned"],
+        claims={path: read_claim(path, record) for path, record in found["claims"].items()},
         users=found["users"],
         groups=found["groups"],
         versions={package.key: found[package.type][package.name] for package in packages},

@@ -32,6 +32,7 @@ class Run:
         """The packages and files that this task changed, or would change in check mode."""
         self.unsettled: dict[str, Start] = {}
         """By their units, the daemons that have yet to keep running for `services_settle`."""
+        self.restored_paths: set[str] = set()
         self.contents: dict[str, Content] = {}
         self.host = HostState()
 
@@ -44,10 +45,13 @@ class Run:
         return self.contents[file.path]
 
     def has_secrets(self, service: Service) -> bool:
-        """Whether the output of a program that reads the service's files may hold a secret."""
-        return any(file.sensitive for file in service.files) or any(
-            self.render(file).is_secret for file in service.present_files
-        )
+        """Whether the output of a program that reads the service's files may hold a secret.
+
+        Nothing is known about an original that is back in place, so it counts as sensitive.
+        """
+        return any(
+            file.sensitive or file.path in self.restored_paths for file in service.files
+        ) or any(self.render(file).is_secret for file in service.present_files)
 
     def warn(self, message: str) -> None:
         self.modules.passed_on.setdefault("warnings", []).append(message)

@@ -5,15 +5,9 @@ from __future__ import annotations
 from contextlib import nullcontext
 
 from .checks import check_services, render_all
+from .claims import claim_files, confirm_claims
 from .components import Service
-from .files import (
-    find_obsolete,
-    find_outdated,
-    remove_files,
-    spare_packaged,
-    warn_of_readable_secrets,
-    write_files,
-)
+from .files import find_outdated, warn_of_readable_secrets, write_files
 from .forecast import inspect_as_due
 from .packages import (
     find_dependents,
@@ -26,6 +20,7 @@ from .packages import (
 )
 from .pending import delete_record, record_triggers
 from .recovery import find_endangered, recovering
+from .removal import finish_removal, plan_removal, remove_files, render_unclaimed
 from .run import Run
 from .settle import settle
 from .tasks import report_skipped_tasks
@@ -40,6 +35,7 @@ def plan_services(run: Run, services: list[Service]) -> None:
     run.inspect(services)
     restore_unchecked(run, services)
     render_all(run, services)
+    render_unclaimed(run, services)
     run.report += [f"to be checked {line}" for line in check_services(run, services)]
     if run.modules.is_check:
         run.report += [f"not known with --check: {line}" for line in list_unknowns(run, services)]
@@ -70,21 +66,27 @@ def install_service(run: Run, service: Service, earlier: list[Service]) -> None:
             run.inspect([service])
     if not run.modules.is_check:
         check_services(run, [service], is_due=True)
-    outdated, obsolete = find_outdated(run, service), find_obsolete(run, service)
-    endangered = find_endangered(run, service, obsolete)
-    if outdated or obsolete:
+    outdated, removal = find_outdated(run, service), plan_removal(run, service, leaving=set())
+    endangered = find_endangered(run, service, removal.files)
+    claim_files(run, service)
+    if outdated or removal.files:
         record_triggers(run, [service])
-        with validating(run, service, outdated + obsolete, keeps_copies=bool(endangered)):
+        with validating(run, service, outdated + removal.files, keeps_copies=bool(endangered)):
             write_files(run, service, outdated)
-            remove_files(run, obsolete)
-    if not run.settings.manages_units:
+            remove_files(run, removal)
+        # A shared unit that fails also puts back the files that were written.
+        if not endangered:
+            confirm_claims(run, outdated)
+    if run.settings.manages_units:
+        with recovering(run, service, endangered):
+            reload_systemd(run, service)
+            for process in service.processes:
+                apply_process(run, service, process)
+            settle(run, service)
+    else:
         report_skipped_units(run, service)
-        return
-    with recovering(run, service, endangered):
-        reload_systemd(run, service)
-        for process in service.processes:
-            apply_process(run, service, process)
-        settle(run, service)
+    confirm_claims(run, outdated)
+    finish_removal(run, service, removal)
 
 
 def handle_upgrades(run: Run, service: Service) -> None:
@@ -112,8 +114,8 @@ def remove_service(run: Run, service: Service, services: list[Service]) -> None:
     # A timer or a socket would start its service again.
     for process in sorted(own, key=lambda process: process.unit.endswith(".service")):
         apply_process(run, service, process)
-    leaving = find_leaving(run, services, dependents)
-    obsolete = spare_packaged(run, service, find_obsolete(run, service), leaving)
+    removal = plan_removal(run, service, find_leaving(run, services, dependents))
+    obsolete = removal.files
     if obsolete or (shared and find_installed(run, service)):
         record_triggers(run, [service])
     # Only a unit that stays has to accept what is left.
@@ -121,7 +123,7 @@ def remove_service(run: Run, service: Service, services: list[Service]) -> None:
     endangered = find_endangered(run, service, obsolete)
     validation = validating(run, service, obsolete, keeps_copies=bool(endangered))
     with validation if obsolete and is_read else nullcontext():
-        remove_files(run, obsolete)
+        remove_files(run, removal)
     with recovering(run, service, endangered):
         if run.settings.manages_units:
             reload_systemd(run, service)
@@ -133,3 +135,4 @@ def remove_service(run: Run, service: Service, services: list[Service]) -> None:
         for process in shared:
             apply_process(run, service, process)
         settle(run, service)
+    finish_removal(run, service, removal)

@@ -4,6 +4,7 @@ argument_specs:
     short_description: Apply the services of each host
     description:
       - Installs or removes the packages, files and systemd units of the host's services, in ascending order.
+      - An absent service deletes only the files that it created, and brings back those that it replaced.
       - Runs the roles and task files of present services.
       - Renders all templates and checks the host before it changes anything.
     author: The inventory-script authors
