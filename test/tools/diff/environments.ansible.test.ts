@@ -182,7 +182,9 @@ describe('diff --recursive', () => {
     const print = async (flags: string) =>
       (await diff(files, { 'old/group_vars/web.yml': 'port: 2\n' }, `HEAD~1 ${flags}`, false))
         .stdout;
-    expect(await print('--markdown')).to.include('No differences. Not compared: `old/hosts`.');
+    expect(await print('--markdown'))
+      .to.include('the compared values are the same. Not compared: `old/hosts`.')
+      .and.include('old/group_vars/web.yml  no play is known to load it');
     expect(JSON.parse(await print('--json'))).to.have.nested.property(
       'left_out[0].file',
       'old/hosts',
