@@ -1,6 +1,8 @@
 #!/bin/sh
 # Boots the throw-away host. throw-away-host.mjs runs this as the first process of new namespaces.
 set -eu
+# The folders on the PATH of the tests are out of reach once the root has changed.
+PATH=/usr/sbin:/usr/bin:/sbin:/bin
 image=$1
 work=$2
 root=$work/root
