@@ -77,7 +77,7 @@ const rule = {
       required: ['text'],
       properties: { text: { type: 'string' }, markdown: { type: 'string' } },
     },
-    helpUri: { type: 'string', pattern: '^https://' },
+    helpUri: { type: 'string', pattern: '^(https://|data:text/plain)' },
     defaultConfiguration: { type: 'object', additionalProperties: false, properties: { level } },
   },
 };

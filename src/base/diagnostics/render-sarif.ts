@@ -8,7 +8,7 @@ import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { positionAt } from '../source/position.js';
 import { isNowhere, type Source, type Span } from '../source/source.js';
-import { describeCode, findPublishedUrl, markdownOfCode, summarizeCode } from './catalogue.js';
+import { describeCode, markdownOfCode, summarizeCode, urlOfCode } from './catalogue.js';
 import { codes, type Code, type Severity } from './codes.js';
 import type { Diagnostic, Related } from './diagnostic.js';
 import { jsonForTerminals } from './render-json.js';
@@ -60,7 +60,7 @@ function describeRule(code: Code): object {
     shortDescription: { text: escapeText(summarizeCode(code)) },
     fullDescription: { text: escapeText(cause) },
     help: { text: escapeText(fix), markdown: escapeBraces(markdownOfCode(code)) },
-    helpUri: findPublishedUrl(code),
+    helpUri: urlOfCode(code),
     defaultConfiguration: { level: levelOf(codes[code].severity) },
   };
 }
