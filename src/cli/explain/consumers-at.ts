@@ -21,12 +21,12 @@ export interface ExportConsumers {
 }
 
 /** Undefined if there is no export at the position. */
-export async function consumersAt(
+export function consumersAt(
   system: System,
   { workspace }: LoadedInventory,
   path: string,
   position: { readonly line: number; readonly column: number | undefined },
-): Promise<ExportConsumers | undefined> {
+): ExportConsumers | undefined {
   const real = system.realPath(path);
   const document = workspace.documents.find(({ source }) => system.realPath(source.path) === real);
   if (document?.root === undefined) return undefined;
@@ -34,11 +34,7 @@ export async function consumersAt(
   const [section, exported] = offset === undefined ? [] : pathAt(document.root, offset);
   if (section?.key !== 'exports' || exported?.entry === undefined) return undefined;
   const { key: name } = exported.entry;
-  const uses = await findUses(
-    openFiles(system),
-    { folders: ['.'], tree: undefined },
-    workspace.path,
-  );
+  const uses = findUses(openFiles(system), { folders: ['.'], tree: undefined }, workspace.path);
   return {
     name,
     declaration: exported.entry,

@@ -66,7 +66,7 @@ export async function runExplainAt(
     const faults = inReadingOrder(loaded, [...diagnostics, ...conflicts]).filter(
       (fault) => fault.severity === 'error',
     );
-    const consumers = await consumersAt(system, loaded, path, position);
+    const consumers = consumersAt(system, loaded, path, position);
     if (consumers !== undefined) {
       const stdout = request.json ? consumersJson(consumers) : consumersText(consumers);
       return {

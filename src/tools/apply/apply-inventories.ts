@@ -36,14 +36,14 @@ export async function applyInventories(
   named: string,
   run: ApplyRun,
 ): Promise<Result<readonly AppliedStep[]>> {
-  const namedUses = await findConsumers(system, run.consumers, named);
+  const namedUses = findConsumers(system, run.consumers, named);
   if (!namedUses.ok) return namedUses;
   const drafts = run.isDryRun ? new Map<string, string>() : undefined;
   const store = createFileStore(system);
   const keyring = openKeyring(system, run.vault);
   const apply = async (path: string): Promise<AppliedStep> => {
     const isNamed = path === named;
-    const uses = isNamed ? namedUses : await findConsumers(system, run.consumers, path);
+    const uses = isNamed ? namedUses : findConsumers(system, run.consumers, path);
     return await applyInventory(system, path, {
       store,
       supplied: isNamed ? run.supplied : [],
@@ -62,12 +62,12 @@ export async function applyInventories(
 }
 
 /** The references to the exports of an inventory; undefined if there are no folders to search. */
-async function findConsumers(
+function findConsumers(
   system: System,
   folders: readonly string[],
   path: string,
-): Promise<Result<readonly ExportUse[] | undefined>> {
+): Result<readonly ExportUse[] | undefined> {
   if (folders.length === 0) return ok(undefined);
-  const uses = await findUses(openFiles(system), { folders, tree: undefined }, path);
+  const uses = findUses(openFiles(system), { folders, tree: undefined }, path);
   return uses.ok ? uses : fail(uses.error.problem);
 }

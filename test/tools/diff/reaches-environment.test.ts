@@ -44,7 +44,7 @@ const rows: readonly (readonly [environment: string, changed: string, isReached:
 
 describe('a changed file', () => {
   for (const [name, changed, isReached] of rows)
-    it(`${isReached ? 'reaches' : 'does not reach'} ${name}: ${changed}`, async () => {
+    it(`${isReached ? 'reaches' : 'does not reach'} ${name}: ${changed}`, () => {
       const systems = mapBoth({ old: earlier, new: later }, (own) => {
         const entries = Object.entries({ ...project, ...own });
         return memorySystem(
@@ -64,7 +64,7 @@ describe('a changed file', () => {
         },
       }));
       const paths = changed.split(' ').map((path) => `/p/${path}`);
-      expect(await reachesEnvironment(systems.new, origins, paths)).to.equal(isReached);
+      expect(reachesEnvironment(systems.new, origins, paths)).to.equal(isReached);
     });
 });
 
@@ -79,7 +79,7 @@ describe('a changed role of a project outside the working directory', () => {
       { ANSIBLE_CONFIG: '/p/settings/prod.cfg' },
     ],
   ] as const)
-    it(`reaches an environment with ${settings}`, async () => {
+    it(`reaches an environment with ${settings}`, () => {
       const changed = `/p/${folder}/app/files/a`;
       const system = memorySystem(
         {
@@ -96,8 +96,6 @@ describe('a changed role of a project outside the working directory', () => {
         target: '/p/prod',
         environment: { sources: ['/p/prod'], typed: [], origin: 'found' as const, config },
       };
-      expect(await reachesEnvironment(system, { old: origin, new: origin }, [changed])).to.equal(
-        true,
-      );
+      expect(reachesEnvironment(system, { old: origin, new: origin }, [changed])).to.equal(true);
     });
 });

@@ -40,7 +40,7 @@ const otherFiles = {
 
 describe('the same inventories are found by', () => {
   const system = memorySystem({ ...inventories, ...otherFiles }, { cwd: '/w' });
-  const searches: Record<string, () => readonly string[] | Promise<readonly string[]>> = {
+  const searches: Record<string, () => readonly string[]> = {
     '--recursive': async () => {
       const choice = { operands: ['.'], isRecursive: true, changedPaths: undefined };
       return (
@@ -54,8 +54,8 @@ describe('the same inventories are found by', () => {
       lintOptionsFor(system, resolvePath(system, '/net/inventory.yaml'), [
         '/w',
       ]).neighbours.resolutions.map(({ loaded }) => loaded.workspace.path),
-    'diff --consumers': async () => {
-      const uses = await findUses(
+    'diff --consumers': () => {
+      const uses = findUses(
         openFiles(system),
         { folders: ['/w'], tree: undefined },
         '/net/inventory.yaml',
@@ -67,8 +67,8 @@ describe('the same inventories are found by', () => {
       listEnvironmentsBelow(system, '/w').flatMap(({ typed }) => typed),
   };
   for (const [name, search] of Object.entries(searches))
-    it(name, async () => {
-      expect(await search()).to.have.members(Object.keys(inventories));
+    it(name, () => {
+      expect(search()).to.have.members(Object.keys(inventories));
     });
 });
 
