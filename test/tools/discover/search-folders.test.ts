@@ -40,7 +40,7 @@ const otherFiles = {
 
 describe('the same inventories are found by', () => {
   const system = memorySystem({ ...inventories, ...otherFiles }, { cwd: '/w' });
-  const searches: Record<string, () => readonly string[]> = {
+  const searches: Record<string, () => readonly string[] | Promise<readonly string[]>> = {
     '--recursive': async () => {
       const choice = { operands: ['.'], isRecursive: true, changedPaths: undefined };
       return (
@@ -67,8 +67,8 @@ describe('the same inventories are found by', () => {
       listEnvironmentsBelow(system, '/w').flatMap(({ typed }) => typed),
   };
   for (const [name, search] of Object.entries(searches))
-    it(name, () => {
-      expect(search()).to.have.members(Object.keys(inventories));
+    it(name, async () => {
+      expect(await search()).to.have.members(Object.keys(inventories));
     });
 });
 
