@@ -6,6 +6,9 @@
  * seen. If a name still occurs twice, the last pair wins. A key counts as seen only if it is the
  * same string object. That happens when an anchor is merged twice or, in CPython, when the key is a
  * single character.
+ *
+ * PyYAML 6.0.5 goes through the maps from last to first, and skips the pairs that it has already seen.
+ * In `[*base, *other, *derived]`, those of `base` then come with `derived`, and lose to `other`.
  */
 import { diagnostic, type Diagnostic, type Related } from '../../base/diagnostics/diagnostic.js';
 import type { Document, Entry, MergedMap } from '../../formats/yaml/node.js';
@@ -14,18 +17,21 @@ import { identical } from './unify.js';
 
 /** A key whose value depends on the version. */
 interface Overlap {
-  /** The entry that wins here, and the one that wins in PyYAML 6.0.4. */
+  /** The entry that wins here, and the one that wins in that version of PyYAML. */
   readonly winner: Entry;
   readonly pyyamlWinner: Entry;
+  readonly version: MergeReading['version'];
 }
 
 const maxNames = 3;
 
 /** Reports each difference once, at the merge key that causes it. */
 export function findMergeOverlaps({ merges = [] }: Document): Diagnostic[] {
-  const readings = [identityInCPython, identityOfAnchor].map((identityOf): MergeReading => {
-    return { identityOf, entriesByMap: new Map() };
-  });
+  const readings: readonly MergeReading[] = [
+    { version: '6.0.4', identityOf: identityInCPython, entriesByMap: new Map() },
+    { version: '6.0.4', identityOf: identityOfAnchor, entriesByMap: new Map() },
+    { version: '6.0.5', identityOf: identityOfAnchor, entriesByMap: new Map() },
+  ];
   const byEntries = new Map<readonly Entry[], MergedMap>();
   return merges.flatMap((merged) => {
     byEntries.set(merged.entries, merged);
@@ -33,7 +39,7 @@ export function findMergeOverlaps({ merges = [] }: Document): Diagnostic[] {
     if (otherSources.length === 0 && !byEntries.has(source)) return [];
     const overlaps = overlapsIn(
       merged,
-      readings.map((reading) => pairsOf(reading, byEntries, merged.entries)),
+      readings.map((reading) => [reading, pairsOf(reading, byEntries, merged.entries)]),
     );
     if (overlaps.length === 0) return [];
     // Continue with the entries that win in this tool, so that the warning is not repeated for maps
@@ -44,10 +50,11 @@ export function findMergeOverlaps({ merges = [] }: Document): Diagnostic[] {
 }
 
 /**
- * The pairs that PyYAML 6.0.4 computes for each map with merge keys. A map is identified by its
+ * The pairs that PyYAML computes for each map with merge keys. A map is identified by its
  * entries as this tool parsed them.
  */
 interface MergeReading {
+  readonly version: '6.0.4' | '6.0.5';
   /** Returns equal results for keys that PyYAML treats as the same. */
   readonly identityOf: (entry: Entry) => Entry | string;
   readonly entriesByMap: Map<readonly Entry[], readonly Entry[]>;
@@ -73,7 +80,8 @@ function pairsOf(
   if (cached !== undefined) return cached;
   const identities = new Set<Entry | string>();
   const pairs: Entry[] = [];
-  for (const source of merged.sources) {
+  const sources = reading.version === '6.0.5' ? merged.sources.toReversed() : merged.sources;
+  for (const source of sources) {
     for (const pair of pairsOf(reading, byEntries, source)) {
       const identity = reading.identityOf(pair);
       if (identities.has(identity)) continue;
@@ -99,14 +107,19 @@ function settle(
 
 function overlapsIn(
   { entries }: MergedMap,
-  readings: readonly (readonly Entry[])[],
+  readings: readonly (readonly [MergeReading, readonly Entry[]])[],
 ): readonly Overlap[] {
-  const winners = readings.map((pairs) => new Map(pairs.map((pair) => [pair.key, pair])));
+  const winners = readings.map(([{ version }, pairs]) => ({
+    version,
+    byKey: new Map(pairs.map((pair) => [pair.key, pair])),
+  }));
   return entries.flatMap((winner) => {
-    const pyyamlWinner = winners
-      .flatMap((byKey) => byKey.get(winner.key) ?? [])
-      .find((pair) => !identical(pair.value, winner.value));
-    return pyyamlWinner === undefined ? [] : [{ winner, pyyamlWinner }];
+    for (const { version, byKey } of winners) {
+      const pyyamlWinner = byKey.get(winner.key);
+      if (pyyamlWinner !== undefined && !identical(pyyamlWinner.value, winner.value))
+        return [{ winner, pyyamlWinner, version }];
+    }
+    return [];
   });
 }
 
@@ -124,16 +137,20 @@ function warning(merged: MergedMap, overlaps: readonly Overlap[]): Diagnostic {
   });
 }
 
-function relatedOf({ winner, pyyamlWinner }: Overlap, isList: boolean): readonly Related[] {
+function relatedOf(
+  { winner, pyyamlWinner, version }: Overlap,
+  isList: boolean,
+): readonly Related[] {
   const key = `\`${winner.key}\``;
-  const [winnerNote, pyyamlNote] = isList
-    ? [
-        `the first map with ${key} wins here, as in PyYAML up to 6.0.3`,
-        winner.key.length < 2
-          ? `${key} is also set here, in the last map`
-          : `the last map with ${key} wins in PyYAML 6.0.4`,
-      ]
-    : [`${key} has this value here`, `${key} has this value in PyYAML 6.0.4`];
+  const [winnerNote, pyyamlNote] =
+    isList && version === '6.0.4'
+      ? [
+          `the first map with ${key} wins here, as in PyYAML up to 6.0.3`,
+          winner.key.length < 2
+            ? `${key} is also set here, in the last map`
+            : `the last map with ${key} wins in PyYAML 6.0.4`,
+        ]
+      : [`${key} has this value here`, `${key} has this value in PyYAML ${version}`];
   return [
     { span: winner, message: winnerNote },
     { span: pyyamlWinner, message: pyyamlNote },

@@ -95,6 +95,16 @@ describe('merge keys that depend on the PyYAML version', () => {
     ]);
   });
 
+  it('are reported if PyYAML 6.0.5 takes the first map for a part of the last', () => {
+    const warnings = warningsOf(
+      'last: &last {<<: *base, port: 80}\nx: {<<: [*base, *other, *last]}',
+    );
+    expect(warnings.flatMap(({ related }) => related.map(({ message }) => message))).to.deep.equal([
+      '`port` has this value here',
+      '`port` has this value in PyYAML 6.0.5',
+    ]);
+  });
+
   it('are not reported for three hundred merges of a map with a thousand keys', () => {
     const keys = Array.from({ length: 1000 }, (_, index) => `k${index}: ${index}`).join(', ');
     const merges = Array.from(
