@@ -89,10 +89,14 @@ function concatDistinct(run: Run, a: Value, b: Value): readonly Value[] {
 }
 
 function zip(run: Run, value: Value, args: BoundArguments, fill?: Value): Value {
-  const lists = [value, ...args.rest].map((iterable) => items(run, iterable));
+  const lists = [value, ...args.rest].map((iterable) => items(run, iterable, true));
   const lengths = lists.map((list) => list.length);
   const length = lengths.reduce((a, b) => (fill === undefined ? Math.min(a, b) : Math.max(a, b)));
   spendVisits(run.budget, length * lists.length);
+  // Python stops at the first list that has ended, so only those before it give one more item.
+  const ended = lengths.indexOf(length);
+  for (const [index, list] of lists.entries())
+    for (const item of list.slice(0, index < ended ? length + 1 : length)) requireDefined(item);
   return list(
     Array.from({ length }, (_, index) =>
       tuple(lists.map((list) => (index < list.length ? (list[index] ?? null) : (fill ?? null)))),
