@@ -87,7 +87,10 @@ function allowsDuplicates({ files }: Project, { role }: RoleUse): boolean {
   return listPart(files, role, 'meta').some((path) => files.readIf(path, allows));
 }
 
-/** Whether a role certainly runs at its first entry, and so not at the next. Includes have rules of their own. */
+/**
+ * Whether a role certainly runs at its first entry, and so not at the next. Includes have rules of
+ * their own, and a role that it imports runs again.
+ */
 function runsOnce(project: Project, first: Step, next: Step): boolean {
   const { files } = project;
   const isPlain = ({ kind, node }: Step): boolean =>
@@ -97,7 +100,7 @@ function runsOnce(project: Project, first: Step, next: Step): boolean {
   return (
     [first, next].flatMap(listLeading).every(isPlain) &&
     paths.every((path) =>
-      files.readIf(path, (text) => !/allow_duplicates|when|tags|include/.test(text)),
+      files.readIf(path, (text) => !/allow_duplicates|when|tags|include|import_role/.test(text)),
     )
   );
 }
