@@ -8,6 +8,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as core from '../../scripts/tools/ansible-core.mjs';
 import { findPythons, pythonsOf } from '../../scripts/tools/pythons.mjs';
+import { runPreloaded } from './preloaded.js';
 import { temporaryFolder } from './temporary-folder.js';
 
 export { temporaryFolder };
@@ -122,6 +123,7 @@ function isolated({ cores, missing }: Awaited<ReturnType<typeof core.findAnsible
       environment: core.isolatedEnv(ansible, home, {
         PATH: sandbox.path,
         ANSIBLE_CONFIG: join(home, noConfig),
+        PYTHONPATH: pythonPath(ansible),
       }),
       run: (program, args, options = {}) =>
         runIsolated(ansible, [program, ...args], options, sandbox),
@@ -149,13 +151,18 @@ function writePrograms(ansible: core.Ansible): string {
   return folder;
 }
 
-/** Settings that make tasks cheaper: modules are piped to Python, which loads `python/sitecustomize.py`. */
-function fasterTasks(ansible: core.Ansible): Record<string, string> {
+/** Python loads `python/sitecustomize.py` from it, which makes each start cheaper. */
+function pythonPath(ansible: core.Ansible): string {
   const modules = core.commandOf(ansible, 'ansible').env.PYTHONPATH ?? [];
+  return [join(projectRoot, 'test', 'support', 'python'), modules].flat().join(delimiter);
+}
+
+/** Settings that make tasks cheaper: modules are piped to Python. */
+function fasterTasks(ansible: core.Ansible): Record<string, string> {
   return {
     ANSIBLE_PIPELINING: 'true',
     ANSIBLE_PYTHON_INTERPRETER: modulePython?.path ?? ansible.interpreter,
-    PYTHONPATH: [join(projectRoot, 'test', 'support', 'python'), modules].flat().join(delimiter),
+    PYTHONPATH: pythonPath(ansible),
   };
 }
 
@@ -173,9 +180,8 @@ async function runIsolated(
     ANSIBLE_CONFIG: existsSync(config) ? config : join(sandbox.home, noConfig),
     ...options.env,
   });
-  const line =
-    program === 'python'
-      ? { command: ansible.interpreter, args: [] }
-      : core.commandOf(ansible, program);
-  return await core.run(line.command, [...line.args, ...args], { cwd, env, input: options.input });
+  const request = { cwd, env, input: options.input };
+  if (program === 'python') return await core.run(ansible.interpreter, args, request);
+  const line = core.commandOf(ansible, program);
+  return await runPreloaded(line.command, [...line.args, ...args], request);
 }
