@@ -11,8 +11,9 @@
  *
  * Each mode includes those above it. A file with `.slow` before its suffix waits for `--all`. On other versions of
  * Node.js, `--all` repeats the tests of start-up and of the golden files, and `--release` the first two kinds.
+ * Except with `--quick`, the linter runs beside the tests, and so do the tests on the throw-away host.
  */
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -54,30 +55,47 @@ const testFiles = [
 
 // Slow files start first, so that none of them runs alone at the end.
 if (options.includes('--quick')) {
-  runMocha(process.execPath, listFiles('quick'));
+  await runMocha(process.execPath, listFiles('quick'));
 } else if (options.includes('--all') || options.includes('--release')) {
-  for (const [name, count] of Object.entries(
-    lawCases[options.includes('--release') ? 'release' : 'all'],
-  ))
+  await runAll(options.includes('--release'));
+} else {
+  const lint = runLinter();
+  await findAnsibles();
+  await runMocha(process.execPath, listFiles('ansible', 'program', 'quick'));
+  console.log('`npm test -- --all` also runs slow tests, and those that need other tools.');
+  process.stdout.write(await lint);
+}
+
+async function runAll(isRelease) {
+  for (const [name, count] of Object.entries(lawCases[isRelease ? 'release' : 'all']))
     process.env[name] ??= String(count);
-  if (options.includes('--release')) process.env.SEED ??= String(deriveReleaseSeed());
+  if (isRelease) {
+    process.env.SEED ??= String(deriveReleaseSeed());
+    process.env.ALL_RECORDS = '1';
+  }
   if (process.env.SEED !== undefined) console.log(`SEED=${process.env.SEED}`);
+  const lint = runLinter();
   await import('./tools/test-tools.mjs');
-  runMocha(process.execPath, listFiles('system', 'slow', 'ansible', 'program', 'quick'));
-  await runHostTests();
-  const repeated = options.includes('--release')
+  const onHost = runHostTests();
+  await runMocha(process.execPath, listFiles('system', 'slow', 'ansible', 'program', 'quick'));
+  process.stdout.write(await onHost);
+  const repeated = isRelease
     ? listFiles('program', 'quick')
     : ['test/tools/cache/process.program.test.ts', 'test/golden.test.ts'];
   for (const { version, path } of await findOtherNodes()) {
     console.log(`Node.js ${version}: repeating tests that need no other tools`);
-    runMocha(path, ['--reporter=dot', ...repeated]);
+    await runMocha(path, ['--reporter=dot', ...repeated]);
   }
-  if (options.includes('--release'))
-    runMocha(process.execPath, ['--no-parallel', ...listFiles('release')]);
-} else {
-  await findAnsibles();
-  runMocha(process.execPath, listFiles('ansible', 'program', 'quick'));
-  console.log('`npm test -- --all` also runs slow tests, and those that need other tools.');
+  if (isRelease) await runMocha(process.execPath, ['--no-parallel', ...listFiles('release')]);
+  process.stdout.write(await lint);
+}
+
+/** Returns what the linter has printed, if it has failed. */
+async function runLinter() {
+  const { hasPassed, output } = await run('npm', ['run', 'lint', '--silent'], { isQuiet: true });
+  if (hasPassed) return '';
+  console.error('The linter has failed. Its messages follow the tests.');
+  return `\n\`npm run lint\` has failed:\n${output}`;
 }
 
 /** Each version tries new cases, and the workflow on its tag repeats those that passed before it was tagged. */
@@ -93,44 +111,51 @@ function listFiles(...wanted) {
   return wanted.flatMap((tier) => testFiles.filter((path) => findTier(path) === tier));
 }
 
-/** One file at a time, because these tests wait for real units. */
+/** One file at a time, because these tests wait for real units. Returns their output. */
 async function runHostTests() {
   const obstacle = await findHostObstacle();
   const args = ['--no-parallel', ...listFiles('host')];
-  if (obstacle === undefined || options.includes('--release')) {
-    runMocha(process.execPath, args);
-    return;
-  }
-  console.log(`Skipping the tests on a throw-away host, which needs ${obstacle}`);
-  runMocha(
+  if (obstacle === undefined || options.includes('--release'))
+    return await runMocha(process.execPath, args, { isQuiet: true });
+  const skipped = await runMocha(
     process.execPath,
     ['--require=./test/support/skip-all.mjs', ...args],
-    ['--forbid-pending'],
+    { isQuiet: true, omitted: ['--forbid-pending'] },
   );
+  return `Skipping the tests on a throw-away host, which needs ${obstacle}\n${skipped}`;
 }
 
-function runMocha(node, args, omitted = []) {
-  const { status } = spawnSync(
-    node,
-    [
-      fileURLToPath(import.meta.resolve('mocha/bin/mocha.js')),
-      '--parallel',
-      // One job more than there are cores, because many tests wait for timers or other programs.
-      `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
-      ...options.filter((option) => ![...modes, ...omitted].includes(option)),
-      ...args,
-    ],
-    {
-      cwd: root,
-      stdio: 'inherit',
-      env: {
-        ...process.env,
-        PATH: [dirname(node), process.env.PATH].join(delimiter),
-        // Extra certificates triple the start-up time of Node.js. Tests that download restore them.
-        NODE_EXTRA_CA_CERTS: undefined,
-        DOWNLOAD_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
-      },
-    },
-  );
-  if (status !== 0) process.exitCode = 1;
+async function runMocha(node, args, { isQuiet = false, omitted = [] } = {}) {
+  const words = [
+    fileURLToPath(import.meta.resolve('mocha/bin/mocha.js')),
+    '--parallel',
+    // One job more than there are cores, because many tests wait for timers or other programs.
+    `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
+    ...options.filter((option) => ![...modes, ...omitted].includes(option)),
+    ...args,
+  ];
+  const env = {
+    ...process.env,
+    PATH: [dirname(node), process.env.PATH].join(delimiter),
+    // Extra certificates triple the start-up time of Node.js. Tests that download restore them.
+    NODE_EXTRA_CA_CERTS: undefined,
+    DOWNLOAD_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
+  };
+  return (await run(node, words, { isQuiet, env })).output;
+}
+
+/** A failure sets the exit code. With `isQuiet`, the output is returned and not printed. */
+function run(program, args, { isQuiet, env }) {
+  const stdio = isQuiet ? ['ignore', 'pipe', 'pipe'] : 'inherit';
+  const child = spawn(program, args, { cwd: root, env, stdio });
+  const chunks = [];
+  for (const stream of [child.stdout, child.stderr])
+    stream?.on('data', (chunk) => chunks.push(chunk));
+  child.on('error', (error) => chunks.push(Buffer.from(`${error.message}\n`)));
+  return new Promise((resolve) => {
+    child.on('close', (code) => {
+      if (code !== 0) process.exitCode = 1;
+      resolve({ hasPassed: code === 0, output: Buffer.concat(chunks).toString() });
+    });
+  });
 }
