@@ -3,14 +3,18 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse, parseAllDocuments } from 'yaml';
+import { memo } from '../../src/base/data/memo.js';
 import type * as Library from '../../src/index.js';
 import { run } from '../../scripts/tools/ansible-core.mjs';
+
+/** By checkout. The help is the same in every project. */
+const helpNames = new Map<string, Promise<string[]>>();
 
 /** `project` is a release's folder, with its inventories, states and `commands.txt`. */
 export async function listPublicNames(checkout: string, project: string): Promise<string[]> {
   const names = [
     ...(await listLibraryNames(checkout, project)),
-    ...(await listHelpNames(checkout, project)),
+    ...(await memo(helpNames, checkout, () => listHelpNames(checkout, project))),
     ...(await listOutputNames(checkout, project)),
     ...listIntegrationNames(checkout),
   ];
