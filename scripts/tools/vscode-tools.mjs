@@ -93,5 +93,6 @@ function npm(folder, ...words) {
     '--prefer-offline',
     '--loglevel=error',
   ];
-  return execute('npm', [...words, '--prefix', '.', ...flags], { cwd: folder });
+  const env = { NODE_EXTRA_CA_CERTS: process.env.DOWNLOAD_CA_CERTS, ...process.env };
+  return execute('npm', [...words, '--prefix', '.', ...flags], { cwd: folder, env });
 }

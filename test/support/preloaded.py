@@ -25,7 +25,7 @@ report = os.fdopen(os.dup(1), "w")
 
 def redirect(text=""):
     """Gives the process new standard streams, and returns them."""
-    files = [tempfile.TemporaryFile() for _ in range(3)]
+    files = [tempfile.TemporaryFile() for _ in range(3)]  # noqa: SIM115
     files[0].write(text.encode())
     files[0].seek(0)
     for number, file in enumerate(files):
