@@ -84,11 +84,7 @@ const fixes: readonly (readonly [string, string, string])[] = [
     'Move `colours` below `vars`',
     'x\n    vars:\n      colours:\n        - red # dark\n      a: 1\n',
   ],
-  [
-    'hosts: [{name: "x:22"}]',
-    'Write `name: x, vars: {ansible_port: 22}`',
-    '[{name: x, vars',
-  ],
+  ['hosts: [{name: "x:22"}]', 'Write `name: x, vars: {ansible_port: 22}`', '[{name: x, vars'],
   [
     'hosts: [{name: x, transport: {type: ssh, host: "ssh://ops@web:2"}}]',
     'Write `user: ops, host: web, port: 2`',
