@@ -1,5 +1,6 @@
 /** The PATH of the tests: the user's, without Ansible and without an installed release of this program. */
-import { readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { foldersOnPath, programOnPath } from '../../../scripts/tools/on-path.mjs';
 import { temporaryFolder } from '../temporary-folder.js';
@@ -24,10 +25,20 @@ export function createSearchPath(): string {
 function withoutHiddenPrograms(folder: string): string {
   const names = listPrograms(folder);
   if (!names.some(isHiddenProgram)) return folder;
-  const links = temporaryFolder('bin');
+  const links = publicFolder();
   for (const name of names)
     if (!isHiddenProgram(name)) symlinkSync(join(folder, name), join(links, name));
   return links;
+}
+
+/** apt runs its helpers as another user, who must find them too. */
+function publicFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'inventory-script-bin-'));
+  chmodSync(folder, 0o755);
+  process.on('exit', () => {
+    rmSync(folder, { recursive: true, force: true });
+  });
+  return folder;
 }
 
 function listPrograms(folder: string): readonly string[] {
