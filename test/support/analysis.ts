@@ -6,7 +6,7 @@ import type { Analysis } from '../../src/ansible/analysis/analysis.js';
 import { findDefinitions } from '../../src/ansible/analysis/definitions.js';
 import { findUses, isUsed } from '../../src/ansible/analysis/uses.js';
 import type { OpenInventory } from '../../src/ansible/layers/open-inventory.js';
-import { openExplainedProject, viewAsNamed } from '../../src/ansible/plays/named-plays.js';
+import { openExplainedProject, viewAsNamed } from '../../src/ansible/analysis/plays/named-plays.js';
 import type { Outcome } from '../../src/base/diagnostics/diagnostic.js';
 import { formatLocation } from '../../src/base/source/position.js';
 import { explainInPlays } from '../../src/cli/explain/explain-in-plays.js';

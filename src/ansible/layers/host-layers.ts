@@ -138,6 +138,7 @@ const otherLayers = {
   role_vars: 'vars of role',
   role_entry_vars: 'vars given to role',
   role_params: 'parameter of role',
+  extra_vars: 'given with -e',
   'task vars': 'vars of a task or block',
   loop_var: 'item of a loop',
   vars_prompt: 'vars_prompt',

@@ -5,14 +5,7 @@ import { scanJinja, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
 import { listProjectFiles } from './all-files.js';
 import { itemsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import {
-  joinLocated,
-  listSpellings,
-  locate,
-  locateForTask,
-  type Located,
-  type Place,
-} from './locate-files.js';
+import { joinLocated, listSpellings, locate, type Located, type Place } from './locate-files.js';
 import type { Project, RoleUse, TaskScope, Play } from './model.js';
 import { listDistinctScopes, listTasks, type PlacedTask, keyOfFiles } from './scope-files.js';
 import { contentsOf } from './scopes.js';
@@ -92,23 +85,10 @@ function referenceMaker(
   });
 }
 
-export function listIncludeTasks(project: Project, scope: TaskScope): readonly PlacedTask[] {
+function listIncludeTasks(project: Project, scope: TaskScope): readonly PlacedTask[] {
   return listTasks(project, scope, (text) => text.includes('include_vars')).filter(
     ({ action }) => action === 'include_vars',
   );
-}
-
-/** The files that an `include_vars` task can load, also those outside the project. */
-export function locateIncluded(task: PlacedTask): Located {
-  const located = locateEachWay(task, (place) =>
-    locateForTask(place, 'vars', nameOfFile(task), task),
-  );
-  const hasFolders = nodeAt(task.args, 'dir') !== undefined;
-  const { project } = task.place;
-  const paths = hasFolders
-    ? enterFolders(project, located.paths)
-    : located.paths.filter((path) => project.files.system.kindOf(path) === 'file');
-  return { ...located, paths };
 }
 
 /** Scopes with the same files share the answer, so it covers each way in which a play reaches the role. */

@@ -7,40 +7,54 @@ import { itemsOf, mapsOf, stringsIn } from './fields.js';
 import { locate } from './locate-files.js';
 import type { Play, PlaybookFolder, Project } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
-import { createResolver, textAt, undecided } from './resolve-name.js';
+import { textAt, undecidedAt } from './nodes.js';
+import type { ProjectFiles } from './project-files.js';
+import { resolveOne } from './resolve-name.js';
+import { knownValue, notSet, unknownValue, type Value } from './value.js';
+import { createTemplateRunner } from './variables.js';
 
-/** `listVars` gives the highest first, and undefined for a place that may set any. Returns the name as it is written unless all of it is known. */
+/** Highest first. A place that may set any variable is undefined. */
+type VarsMaps = readonly (MapNode | undefined)[];
+
+/** Returns the name as it is written unless all of it is known. The values of `-e` beat those of `listVars`. */
 export function resolveOnLoading(
   name: string,
   span: Span,
-  folder: PlaybookFolder,
-  listVars: () => readonly (MapNode | undefined)[],
+  { files, folder }: { readonly files: ProjectFiles; readonly folder: PlaybookFolder },
+  listVars: () => VarsMaps,
 ): string {
   if (!isTemplated(name)) return name;
   const inFolder = replaceTemplates(name, (code) => (code === 'playbook_dir' ? folder.path : '{{'));
   if (!isTemplated(inFolder)) return inFolder;
-  const maps = once(listVars);
-  const { text, reach } = createResolver().resolve(
-    {
-      get(variable) {
-        for (const vars of maps()) {
-          const value = vars ? findEntry(vars, variable)?.value : undecided;
-          if (value !== undefined) return value;
-        }
-        return undefined;
-      },
-      getMagic: (variable) => (variable === 'playbook_dir' ? textAt(span, folder.path) : undefined),
-    },
-    name,
-    span,
-  );
+  const maps = once(() => [...listExtraVars(files), ...listVars()]);
+  const read = (variable: string): Value => {
+    for (const vars of maps()) {
+      if (vars === undefined) return unknownValue('input', span);
+      const value = findEntry(vars, variable)?.value;
+      if (value !== undefined) return knownValue(value);
+    }
+    return notSet;
+  };
+  const variables = createTemplateRunner().open({
+    read,
+    readMagic: (variable) =>
+      variable === 'playbook_dir' ? knownValue(textAt(span, folder.path)) : undefined,
+  });
+  const { text, reach } = resolveOne(variables, name, span);
   return reach === 'known' ? text : name;
+}
+
+/** A file that cannot be read is among the gaps of every play. */
+function listExtraVars(files: ProjectFiles): VarsMaps {
+  return files.extraVars
+    .flatMap((from) => (typeof from === 'string' ? mapsOf(files.parseIf(from).root) : from))
+    .reverse();
 }
 
 /** For an entry of `roles`, or an import among the tasks of a play. The roles before it may set any variable too. */
 export function resolveInPlay(project: Project, play: Play, name: string, span: Span): string {
   const { node, folder, importVars } = play;
-  return resolveOnLoading(name, span, folder, () => {
+  return resolveOnLoading(name, span, { files: project.files, folder }, () => {
     const place = { project, folder, file: node.source.path };
     const inFiles = itemsOf(nodeAt(node, 'vars_files')).flatMap((entry) =>
       stringsIn([entry]).flatMap((text) => {
@@ -62,5 +76,8 @@ export function resolveInPlay(project: Project, play: Play, name: string, span: 
 }
 
 function asUndecided(vars: MapNode): MapNode {
-  return { ...vars, entries: vars.entries.map((entry) => ({ ...entry, value: undecided })) };
+  return {
+    ...vars,
+    entries: vars.entries.map((entry) => ({ ...entry, value: undecidedAt(entry) })),
+  };
 }

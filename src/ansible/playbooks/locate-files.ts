@@ -46,6 +46,8 @@ export function locate(place: Place, subfolder: string, name: string): Located {
   const bases = parents.flatMap((parent) =>
     path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent],
   );
+  // In a role, `tasks/a.yml` first means `tasks/tasks/a.yml`.
+  if (role !== undefined && subfolder === 'tasks') bases.unshift(join(role.path, subfolder));
   if (role !== undefined && subfolder === 'handlers') bases.push(join(role.path, 'tasks'));
   if (!path.includes(wildcard)) {
     const existing = bases
@@ -108,10 +110,18 @@ export function locateResolved(
   const located = task
     ? locateForTask(place, subfolder, text, task)
     : locate(place, subfolder, text);
-  const all =
-    reach === 'fitting' ? [...located.paths, ...listBeside(place, subfolder, text)] : located.paths;
+  const twins = reach === 'known' ? listNestedTwins(place, subfolder, text) : [];
+  const beside = reach === 'fitting' ? listBeside(place, subfolder, text) : [];
+  const all = [...located.paths, ...twins, ...beside];
   const paths = [...new Set(all)].filter((path) => place.project.files.admits(path));
-  return { paths, isKnown: reach === 'known', isOutside: paths.length < new Set(all).size };
+  const isKnown = reach === 'known' && paths.length < 2;
+  return { paths, isKnown, isOutside: paths.length < new Set(all).size };
+}
+
+/** Up to ansible-core 2.18, the name `vars/a.yml` first means `vars/vars/a.yml`. */
+function listNestedTwins(place: Place, subfolder: string, name: string): readonly string[] {
+  if (subfolder !== 'vars' || !name.startsWith('vars/')) return [];
+  return locate(place, subfolder, `vars/${name}`).paths;
 }
 
 /** `locate` skips the files beside playbooks and tasks for a name such as `{{ ansible_system }}.yml`. */

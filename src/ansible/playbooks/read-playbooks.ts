@@ -81,7 +81,7 @@ function importReader(
         return imported.plays;
       });
       open.delete(system.realPath(path));
-      return { plays: keepFirstAndLast(plays), conditional, last };
+      return { plays: limitRepeats(files, plays), conditional, last };
     });
   };
   const follow = (
@@ -106,13 +106,13 @@ function hasCondition(node: Node): boolean {
   return nodeAt(node, 'when') !== undefined || isOptional(node);
 }
 
-/** A play that runs several times keeps its first and its last position. */
-function keepFirstAndLast(plays: readonly Play[]): readonly Play[] {
-  const first = new Map<Play, number>();
-  const last = new Map(plays.map((play, index) => [play, index]));
-  return plays.filter(
-    (play, index) => memo(first, play, () => index) === index || last.get(play) === index,
-  );
+/** Imports can double the runs of a play with each level. Beyond the limit, each play runs once. */
+function limitRepeats(files: ProjectFiles, plays: readonly Play[]): readonly Play[] {
+  const distinct = [...new Set(plays)];
+  const [first] = distinct;
+  if (first === undefined || plays.length - distinct.length <= maxImports) return plays;
+  files.note('limit', 'imports', first.node, 'there are too many imports to follow each run');
+  return distinct;
 }
 
 export function locatePlaybook(
@@ -126,7 +126,7 @@ export function locatePlaybook(
     textOf(target)
       ?.trim()
       .replace(/(\.ya?ml) .*$/s, '$1') ?? '';
-  const name = resolveOnLoading(written, target, folder, () => vars);
+  const name = resolveOnLoading(written, target, { files, folder }, () => vars);
   const plain = resolve(folder.path, name);
   const path =
     findCollectionPlaybook(files.system, folder, name) ??

@@ -1,206 +1,130 @@
 /**
- * The one resolver for what plays and tasks write as templates: the names of hosts, groups, roles and
- * files, and loops and conditions. It gives a result only if the project decides it. Of any other name,
- * it evaluates the parts that it can, and says how far the rest may lead.
+ * The one resolver for the names of hosts, groups, roles and files that are written as templates. Of a
+ * name that is not known, it evaluates the parts that it can, and says how far the rest may lead.
  */
-import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { nowhere, spanOf, type Span } from '../../base/source/source.js';
-import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
-import { conditionAt } from '../../inventory/expr/expressions.js';
+import type { Span } from '../../base/source/source.js';
 import { scanJinja } from '../../inventory/expr/scan-jinja.js';
-import { containsTemplate } from '../templates/convert-value.js';
-import type { Controller } from '../templates/controller.js';
-import { unknownAt } from '../templates/evaluate-value.js';
-import { createEvaluator, type Evaluator } from '../templates/evaluator.js';
-import type { ParsedTemplates } from '../templates/parse-template.js';
-import type { TemplateScope } from '../templates/scopes.js';
-import type { Evaluation, TemplateInventory } from '../templates/template-inventory.js';
+import { globalNames } from '../templates/scopes.js';
 import { textOf } from './fields.js';
-import { isTemplated, replaceTemplates } from './name-pattern.js';
-
-/** What a name can read. A value that is not certain is `undecided`. */
-export interface NameScope {
-  readonly get: (name: string) => Node | undefined;
-  /** Ansible's own variables, as far as they are known. */
-  readonly getMagic: (name: string) => Node | undefined;
-  /** If `group_names` is not known, but is one of a few lists. */
-  readonly listGroupNames?: () => readonly Node[];
-  /** The hosts of a group. Without it, `groups` is not known. */
-  readonly getGroup?: (name: string) => Node | undefined;
-}
-
-/** The value of a variable that only a run decides. */
-export const undecided: Node = undecidedAt(nowhere);
-
-export function undecidedAt(span: Span): Node {
-  return unknownAt({ ...spanOf(span), kind: 'null' }, 'only a run decides it');
-}
+import { hasFixedText, isTemplated, replaceTemplates, toPattern } from './name-pattern.js';
+import { templateAt } from './nodes.js';
+import { nodeOf, notSet, optionsOf, type Cause, type Value } from './value.js';
+import { pathFact, type Variables } from './variables.js';
 
 export interface ResolvedName {
   /** Has templates only where they could not be evaluated. */
   readonly text: string;
   /**
-   * `known`: there are none. `fitting`: they only read facts or choose between words, so the files that fit the text are all that
-   * it can name. `open`: it may also name any other.
+   * `known`: there are none. `fitting`: each counts as one word, so the files that fit the text are all
+   * that it can name. `open`: it may also name any other.
    */
   readonly reach: 'known' | 'fitting' | 'open';
 }
 
-export interface Resolver {
-  /** The value with the results of its templates; undefined unless it is certain and no secret. */
-  evaluate(scope: NameScope, node: Node): Node | undefined;
-  /** Whether a condition of `when` holds; undefined unless that is certain. */
-  decide(scope: NameScope, condition: Node): boolean | undefined;
-  resolve(scope: NameScope, name: string, span: Span): ResolvedName;
+/** The names that a text can be. There are several only if a variable has several options. */
+export function resolveName(
+  variables: Variables,
+  written: string,
+  span: Span,
+): readonly [ResolvedName, ...ResolvedName[]] {
+  if (!isTemplated(written)) return [{ text: written, reach: 'known' }];
+  const [first, ...others] = listTexts(variables.evaluate(templateAt(span, written))).map(
+    (text): ResolvedName => ({ text, reach: 'known' }),
+  );
+  return first === undefined ? [resolveParts(variables, written, span)] : [first, ...others];
 }
 
-/** A value can need a name that needs another value. Longer chains than this are not followed. */
-const maxNesting = 40;
-
-export function createResolver(readController?: () => Controller): Resolver {
-  const parsed: ParsedTemplates = { trees: new Map(), paths: new Map() };
-  const inventory: TemplateInventory = {
-    get controller() {
-      return readController?.();
-    },
-    files: [],
-    variablesOf: () => ({ get: () => undecided }),
-    read: () => ({ groups: new Map(), hosts: new Set(), membersOf: () => [] }),
-  };
-  // An evaluator cannot be entered twice, and reading a variable may evaluate an earlier task.
-  const levels = new Map<number, (scope: NameScope) => readonly [Evaluator, TemplateScope]>();
-  const openLevel = (): ((scope: NameScope) => readonly [Evaluator, TemplateScope]) => {
-    const evaluator = createEvaluator(inventory, { parsed, isForNames: true });
-    return oncePerObject((scope: NameScope) => [evaluator, openScope(evaluator, scope)] as const);
-  };
-  let depth = 0;
-  const run = (
-    scope: NameScope,
-    evaluate: (evaluator: Evaluator, scope: TemplateScope) => Evaluation,
-  ): Evaluation | undefined => {
-    if (depth >= maxNesting) return undefined;
-    const [evaluator, own] = memo(levels, depth++, openLevel)(scope);
-    const result = evaluate(evaluator, own);
-    depth--;
-    return result.isSecret || result.hasPassword ? undefined : result;
-  };
-  const evaluate: Resolver['evaluate'] = (scope, node) => {
-    if (!containsTemplate(node)) return node.kind === 'unknown' ? undefined : node;
-    const result = run(scope, (evaluator, own) => evaluator.evaluate(own, node, ['']));
-    // A variable that nothing sets gets its `default()`. Only `-e` could change that, as it can any value.
-    const isCertain = result?.notes.every(({ kind }) => kind === 'assumption') === true;
-    return isCertain && result.kind === 'value' ? result.value : undefined;
-  };
-  const decide: Resolver['decide'] = (scope, span) => {
-    if (span.kind === 'bool') return span.value;
-    if (span.kind !== 'string' || isTemplated(span.value) || isSensitive(span)) return undefined;
-    const condition = conditionAt({ value: span.value, span });
-    if (!condition.ok) return undefined;
-    const result = run(scope, (own, at) => own.evaluateExpression(at, condition.value, span));
-    // A condition on a variable that nothing sets is there for `-e`.
-    const isCertain = result?.kind === 'value' && result.notes.length === 0;
-    return isCertain && result.value.kind === 'bool' ? result.value.value : undefined;
-  };
-  return {
-    evaluate,
-    decide(scope, condition) {
-      const lists = textOf(condition)?.includes('group_names')
-        ? scope.listGroupNames?.()
-        : undefined;
-      const scopes = lists?.length
-        ? lists.map((groups) => withMagic(scope, mapAt(groups, [['group_names', groups]])))
-        : [scope];
-      const [first, ...others] = scopes.map((own) => decide(own, condition));
-      return others.every((other) => other === first) ? first : undefined;
-    },
-    resolve: (scope, name, span) =>
-      resolveParts(name, scope, (text) => textOf(evaluate(scope, templateAt(span, text)))),
-  };
+/** Like `resolveName`, for a caller that has no use for several names. */
+export function resolveOne(variables: Variables, written: string, span: Span): ResolvedName {
+  const [first, other] = resolveName(variables, written, span);
+  return other === undefined ? first : resolveParts(variables, written, span);
 }
 
-/** The scope with variables that beat all others, such as the item of a loop. */
-export function withMagic(scope: NameScope, vars: MapNode | undefined): NameScope {
-  return vars
-    ? { ...scope, getMagic: (name) => findEntry(vars, name)?.value ?? scope.getMagic(name) }
-    : scope;
-}
-
-/** The evaluator has no inventory here, so it must not answer for Ansible's variables itself. */
-function openScope(
-  evaluator: Evaluator,
-  { get, getMagic, getGroup = () => undecided }: NameScope,
-): TemplateScope {
-  const isOfInventory = /^(?:hostvars|group_names|inventory_(?:hostname(?:_short)?|dir|file))$/;
-  return evaluator.openScope('', {
-    get: (name) => get(name) ?? (name === 'ansible_host' ? undecided : undefined),
-    getGroup,
-    getMagic: (name) => getMagic(name) ?? (isOfInventory.test(name) ? undecided : undefined),
-  });
-}
-
-const templatesAt = oncePerObject((_span: Span) => new Map<string, Node>());
-
-/** The evaluator reuses the result of a node for the next host. */
-export function templateAt(span: Span, value: string): Node {
-  return memo(templatesAt(span), value, () => textAt(span, value));
-}
-
-export function textAt(span: Span, value: string): Node {
-  return { ...spanOf(span), kind: 'string', value };
-}
-
-export function mapAt(span: Span, entries: Iterable<readonly [string, Node]>): MapNode {
-  const own = spanOf(span);
-  return {
-    ...own,
-    kind: 'map',
-    entries: Array.from(entries, ([key, value]) => ({ ...own, key, value })),
-  };
-}
-
-export function listAt(span: Span, texts: readonly string[]): Node {
-  return { ...spanOf(span), kind: 'list', items: texts.map((text) => textAt(span, text)) };
-}
-
-/** Equal for equal values. It has the plain text of secrets, so it must not be shown. */
-export function keyOfValue(node: Node): string {
-  if (node.kind === 'list') return `[${node.items.map(keyOfValue).join()}]`;
-  if (node.kind === 'map')
-    return `{${node.entries.map(({ key, value }) => JSON.stringify(key) + keyOfValue(value)).join()}}`;
-  return 'value' in node ? node.kind + JSON.stringify(String(node.value)) : node.kind;
+/** Empty unless every option is a plain text. */
+function listTexts(value: Value): readonly string[] {
+  const texts = optionsOf(value).map(textOf);
+  return texts.every((text): text is string => text !== undefined && !isTemplated(text))
+    ? texts
+    : [];
 }
 
 /** The templates of variables that one name is followed through. */
 const maxFollowed = 8;
 
-function resolveParts(
-  name: string,
-  scope: NameScope,
-  evaluate: (text: string) => string | undefined,
-): ResolvedName {
-  let reach: ResolvedName['reach'] = 'known';
+/** What a part that is not known can be: the name of a system, some other word, or any path. */
+type Part = 'fact' | 'word' | 'path';
+
+function resolveParts(variables: Variables, written: string, span: Span): ResolvedName {
+  const parts = new Set<Part>();
   let followed = 0;
   const resolvePart = (code: string, text: string): string => {
-    const value = /^\w+$/.test(code) ? (scope.getMagic(code) ?? scope.get(code)) : undefined;
+    const value = /^\w+$/.test(code) ? nodeOf(read(variables, code)) : undefined;
     const isFollowed = value?.kind === 'string' && isTemplated(value.value) && !isSensitive(value);
     if (isFollowed && ++followed <= maxFollowed) return resolve(value.value);
-    const result = code === '' ? undefined : evaluateText(`{{ ${code} }}`);
-    if (result !== undefined) return result;
-    reach =
-      reach !== 'open' && (code === '' ? choosesWords(text) : readsOnlyFacts(code))
-        ? 'fitting'
-        : 'open';
+    const result = code === '' ? notSet : variables.evaluate(templateAt(span, `{{ ${code} }}`));
+    const [only, other] = listTexts(result);
+    if (only !== undefined && other === undefined) return only;
+    if (code === '') parts.add(choosesWords(text) ? 'fact' : 'path');
+    else parts.add(classify(variables, code, result));
     return `{{ ${code} }}`;
   };
-  const evaluateText = (text: string): string | undefined => {
-    const result = evaluate(text);
-    return result === undefined || isTemplated(result) ? undefined : result;
+  const resolve = (text: string): string => {
+    const [only, other] =
+      text === written ? [] : listTexts(variables.evaluate(templateAt(span, text)));
+    return only !== undefined && other === undefined
+      ? only
+      : replaceTemplates(text, (code) => resolvePart(code, text));
   };
-  const resolve = (text: string): string =>
-    evaluateText(text) ?? replaceTemplates(text, (code) => resolvePart(code, text));
-  const text = isTemplated(name) ? resolve(name) : name;
-  return { text, reach };
+  const text = resolve(written);
+  if (parts.size === 0) return { text, reach: 'known' };
+  const isOpen = parts.has('path') || (parts.has('word') && !isAnchored(variables, text));
+  return { text, reach: isOpen ? 'open' : 'fitting' };
+}
+
+function read(variables: Variables, name: string): Value {
+  return variables.readMagic(name) ?? variables.read(name);
+}
+
+const causesOfPaths: ReadonlySet<Cause> = new Set(['path', 'input', 'limit'] as const);
+
+function classify(variables: Variables, code: string, result: Value): Part {
+  if (readsOnlyFacts(code)) return 'fact';
+  // The evaluation has stopped at the first value that is not known, and others may follow.
+  const mayBePath = (name: string): boolean => {
+    const value = read(variables, name);
+    if (value.kind === 'unknown') return causesOfPaths.has(value.cause);
+    const isGiven =
+      /^(?:ansible_|inventory_|hostvars$|groups$)/.test(name) || globalNames.has(name);
+    return pathFact.test(name) || (value === notSet && !isGiven);
+  };
+  const texts = listTexts(result);
+  const hasPath =
+    result.kind === 'unknown'
+      ? causesOfPaths.has(result.cause)
+      : texts.length === 0 || texts.some((text) => text.includes('/'));
+  const names = scanJinja(code, 'expression').filter(({ kind }) => kind === 'variable');
+  return hasPath ||
+    /\/|\b(?:lookup|query|q) *\(/.test(code) ||
+    names.some(({ text }) => mayBePath(text))
+    ? 'path'
+    : 'word';
+}
+
+/**
+ * Whether the fixed text of a name says where its files are. An extension alone does that only in a role,
+ * and a part that is followed by a slash at the very start may be any folder.
+ *
+ *     os/{{ release.id }}.yml    anchored
+ *     {{ release.id }}.yml       anchored in a role
+ *     {{ unpacked.dest }}/a.yml  not anchored
+ */
+function isAnchored(variables: Variables, text: string): boolean {
+  const pattern = toPattern(text);
+  if (pattern[0] === '' && text.includes('/')) return false;
+  const stem = toPattern(text.replace(/\.\w+$/, ''));
+  const isInRole = variables.readMagic('role_path') !== undefined;
+  return hasFixedText(isInRole ? pattern : stem) || text.includes('/');
 }
 
 /** Whether the statements of a text can only give the words between them. */
@@ -215,9 +139,7 @@ export function readsOnlyFacts(code: string): boolean {
   const names = tokens.filter(({ kind }) => kind === 'variable' || kind === 'function');
   return (
     names.length > 0 &&
-    names.every(({ text }) =>
-      /^ansible_(?!env|local|search_path|\w*_(?:dir|file|paths?)$)/.test(text),
-    ) &&
+    names.every(({ text }) => text.startsWith('ansible_') && !pathFact.test(text)) &&
     !/~|\+|\bif\b|\bjoin\b|\bformat\b/.test(code)
   );
 }

@@ -1,6 +1,6 @@
 /**
  * The order in which Ansible applies the defaults, variables and parameters of roles. Where its
- * versions differ, or a task decides, a source has a condition. Opens no variables file.
+ * versions differ, a source has a condition. Opens no variables file.
  * They differ about `{role: app, vars: …}`, `private_role_vars`, a dependency that a role names twice, the
  * `import_role` tasks of a role that a play uses twice, and what an imported or included role gets from roles
  * more than two levels above it. The parameters of a role beat the `vars` of an `include_role` in its tasks.
@@ -11,13 +11,14 @@ import { flagOf, mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate } from './locate-files.js';
 import { privateRoleVars } from './locations.js';
-import { lineOf, type Play, type Project, type RoleUse, type TaskScope } from './model.js';
+import type { Play, Project, RoleUse, TaskScope } from './model.js';
 import { isTemplated } from './name-pattern.js';
+import { mapAt, undecidedAt } from './nodes.js';
 import type { Gap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
-import { mapAt, undecidedAt } from './resolve-name.js';
 import { findRoleFiles } from './roles.js';
-import { keepLast, linksOf, type Links, type RoleCall } from './scopes.js';
+import { keepLast, linksOf, type Links } from './scopes.js';
+import type { Value } from './value.js';
 import type { PlayVarsKind } from '../../inventory/resolve/layer.js';
 
 export interface VarsSource {
@@ -27,14 +28,10 @@ export interface VarsSource {
   readonly from: string | MapNode;
   /** Set if the source only may apply. It completes "may apply …". */
   readonly condition?: string | undefined;
+  /** Set if its values are not known. `from` then has what is written. */
+  readonly result?: Value | undefined;
   /** Set if it cannot be read. `from` is then only where it is named. */
   readonly gap?: Gap | undefined;
-  /** The call before which it does not apply. */
-  readonly after?: RoleUse | undefined;
-  /** True if that task is all of its condition. */
-  readonly isCertainAfter?: boolean | undefined;
-  /** Shared by the files that one task loads together. They replace each other even where Ansible merges maps. */
-  readonly batch?: object;
 }
 
 /** Each list has its lowest source first. */
@@ -45,56 +42,50 @@ export interface RoleSources {
 
 const byVersion = 'depending on the version of Ansible';
 
-/** What the roles of a play expose to all its tasks. Only a step can tell the order of the sources with `after`. */
+/** What the roles that are loaded with a play expose to all its tasks. */
 export function listExposed(project: Project, play: Play): RoleSources {
-  const isPrivate = play.folder.config.get(privateRoleVars)?.value;
-  const { entries } = linksOf(project, play, undefined);
-  const calls = listNestedCalls(project, play);
-  const expose = ({ use, isStatic, isRepeated = false }: NestedCall): RoleSources => {
-    const isPublic = flagOf(nodeAt(use.args, 'public'));
-    const { defaults, vars } = sourcesOf(project, play, use);
-    const isIncluded = use.how === 'include_role';
-    if (isIncluded && !(isPublic ?? isPrivate === false)) return { defaults: [], vars: [] };
-    const isHidden = isPublic === false || isPrivate === true;
-    const inSomeVersions = isHidden || isRepeated ? byVersion : undefined;
-    const condition = isStatic ? inSomeVersions : `after the task at ${lineOf(use.node)}`;
-    const mark = (sources: readonly VarsSource[]): readonly VarsSource[] =>
-      isStatic
-        ? onCondition(sources, condition)
-        : sources.map((own) => ({
-            ...own,
-            condition: own.condition ?? condition,
-            after: use,
-            // Older versions do not take `private_role_vars: false` for `public: true`.
-            isCertainAfter: own.condition === undefined && !isHidden && (isPublic ?? !isIncluded),
-          }));
-    return {
-      defaults: mark(defaults),
-      vars: isPrivate === true && isPublic !== true ? [] : mark(vars),
-    };
-  };
-  const loaded = [
-    ...entries.map((use) => ({ use, isStatic: true })),
-    ...calls.filter(({ isStatic }) => isStatic),
-  ].map(expose);
-  const added = calls.filter(({ isStatic }) => !isStatic).map(expose);
-  const list = (part: keyof RoleSources): readonly VarsSource[] => [
-    ...dropRepeats(loaded.flatMap((sources) => sources[part])),
-    ...added.flatMap((sources) => sources[part]),
+  const links = linksOf(project, play, undefined);
+  const all = [
+    ...links.entries.map((use) => exposeRole(project, play, use)),
+    ...listImports(project, play, links).map(({ use, isRepeated }) =>
+      exposeRole(project, play, use, isRepeated),
+    ),
   ];
-  return { defaults: list('defaults'), vars: list('vars') };
+  return {
+    defaults: dropRepeats(all.flatMap(({ defaults }) => defaults)),
+    vars: dropRepeats(all.flatMap(({ vars }) => vars)),
+  };
+}
+
+/** What one use of a role exposes to its play. For `include_role`, that is nothing unless it is public. */
+export function exposeRole(
+  project: Project,
+  play: Play,
+  use: RoleUse,
+  isRepeated = false,
+): RoleSources {
+  const isPrivate = play.folder.config.get(privateRoleVars)?.value;
+  const isPublic = flagOf(nodeAt(use.args, 'public'));
+  const isIncluded = use.how === 'include_role';
+  if (isIncluded && !(isPublic ?? isPrivate === false)) return none;
+  const { defaults, vars } = sourcesOf(project, play, use);
+  // Older versions do not take `private_role_vars: false` for `public: true`.
+  const isDisputed = isPublic === false || isPrivate === true || (isIncluded && !isPublic);
+  const condition = isDisputed || isRepeated ? byVersion : undefined;
+  return {
+    defaults: onCondition(defaults, condition),
+    vars: isPrivate === true && isPublic !== true ? [] : onCondition(vars, condition),
+  };
 }
 
 export interface InsideSources extends RoleSources {
   /** The parameters of the role, and of those above it. */
   readonly params: readonly VarsSource[];
-  /** What the tasks that call these roles give them, above all that. */
-  readonly given: readonly VarsSource[];
 }
 
 /** What the tasks of a role see on top of what is exposed. */
 export function listInside(project: Project, { play, use, parents }: TaskScope): InsideSources {
-  if (use === undefined) return { defaults: [], vars: [], params: [], given: [] };
+  if (use === undefined) return { defaults: [], vars: [], params: [] };
   const own = (part: 'defaults' | 'vars', user: RoleUse): readonly VarsSource[] =>
     ownSources(project, play, user, part);
   const chain = [...parents, use];
@@ -120,7 +111,6 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
       ...chain.filter(isCall).flatMap(entryVars),
     ],
     params: [...handDown(parameters), ...parameters(use)],
-    given: chain.flatMap((user, index) => callParameters(user, chain[index - 1])),
   };
 }
 
@@ -132,58 +122,48 @@ export function parameters(use: RoleUse): readonly VarsSource[] {
   return entrySources(use, 'role_params', use.params ? [use.params] : []);
 }
 
-/** The `vars` of `include_role`, without those of its blocks, and then the parameters of the caller. */
-function callParameters(use: RoleUse, caller: RoleUse | undefined): readonly VarsSource[] {
-  if (!isCall(use)) return [];
-  const vars = use.how === 'include_role' ? mapsOf(nodeAt(use.node, 'vars')) : [];
-  return [...entrySources(use, 'role_params', vars), ...(caller ? parameters(caller) : [])];
-}
-
-interface NestedCall extends RoleCall {
+export interface RoleImport {
+  readonly use: RoleUse;
   /** True if the role that has this import was loaded before. Older versions then skip the import. */
-  readonly isRepeated?: boolean;
+  readonly isRepeated: boolean;
 }
 
-const asRepeated = /* @__PURE__ */ oncePerObject((use: RoleUse): NestedCall => ({
+const asRepeated = /* @__PURE__ */ oncePerObject((use: RoleUse): RoleImport => ({
   use,
-  isStatic: true,
   isRepeated: true,
 }));
 
-/** Of an import, keeps the first occurrence and the last repeat. Of an include, keeps the last. */
-function markRepeats(calls: readonly NestedCall[]): readonly NestedCall[] {
+/** Of an import, keeps the first occurrence and the last repeat. */
+function markRepeats(imports: readonly RoleImport[]): readonly RoleImport[] {
   const firsts = new Map<RoleUse, number>();
   return keepLast(
-    calls.map((call, index) =>
-      call.isStatic && memo(firsts, call.use, () => index) < index ? asRepeated(call.use) : call,
+    imports.map((one, index) =>
+      memo(firsts, one.use, () => index) < index ? asRepeated(one.use) : one,
     ),
   );
 }
 
-/** A role that a role imports is added to the play before that role, and one that it includes after it. */
-function listNestedCalls(project: Project, play: Play): readonly NestedCall[] {
-  const results = new Map<Links, readonly NestedCall[]>();
-  const asDynamic = oncePerObject((use: RoleUse): RoleCall => ({ use, isStatic: false }));
-  const collect = (use: RoleUse | undefined, depth: number): readonly NestedCall[] => {
-    const links = linksOf(project, play, use);
-    if (depth > maxDepth) return [];
-    return memo(results, links, () => {
-      results.set(links, []);
-      return markRepeats([
-        ...links.entries.flatMap((entry) => collect(entry, depth + 1)),
-        ...links.calls.flatMap((call) => {
-          const inner = collect(call.use, depth + 1);
-          const imported = inner.filter(({ isStatic }) => isStatic);
-          return [
-            ...(call.isStatic ? imported : imported.map((own) => asDynamic(own.use))),
-            call,
-            ...inner.filter(({ isStatic }) => !isStatic),
-          ];
-        }),
-      ]);
-    });
-  };
-  return collect(undefined, 0);
+const importsByLinks = new WeakMap<Links, readonly RoleImport[]>();
+
+/** The roles that Ansible imports when it loads a play, a role or a file. Each comes after those that it imports. */
+export function listImports(
+  project: Project,
+  play: Play,
+  links: Links,
+  depth = 0,
+): readonly RoleImport[] {
+  if (depth > maxDepth) return [];
+  const listBelow = (use: RoleUse): readonly RoleImport[] =>
+    listImports(project, play, linksOf(project, play, use), depth + 1);
+  return memo(importsByLinks, links, () => {
+    importsByLinks.set(links, []);
+    return markRepeats([
+      ...links.entries.flatMap(listBelow),
+      ...links.calls.flatMap(({ use, isStatic }) =>
+        isStatic ? [...listBelow(use), { use, isRepeated: false }] : [],
+      ),
+    ]);
+  });
 }
 
 const none: RoleSources = { defaults: [], vars: [] };
@@ -276,7 +256,7 @@ function entrySources(
   return maps.map((from) => ({ kind, role: role.name, from }));
 }
 
-function onCondition(
+export function onCondition(
   sources: readonly VarsSource[],
   condition: string | undefined,
 ): readonly VarsSource[] {

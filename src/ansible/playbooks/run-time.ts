@@ -1,14 +1,10 @@
-/** What only a run decides: the groups and hosts that tasks create, and the variables that they set. */
+/** The groups and hosts that the tasks of plays can create, as they are written. */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { constructedGroup } from '../../inventory/model/safe-name.js';
 import { renamesGroups } from '../vars-files/play-settings.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
-import type { Span } from '../../base/source/source.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
-import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import { computesDefinitions } from './file-definitions.js';
-import { listIncludeTasks, locateIncluded } from './loaded-files.js';
+import { itemsOf, stringsIn } from './fields.js';
 import type { Play, Project, TaskScope } from './model.js';
 import {
   fitsPattern,
@@ -18,19 +14,9 @@ import {
   toPattern,
   type NamePattern,
 } from './name-pattern.js';
-import type { Gap, TextTest } from './project-files.js';
-import {
-  keyOfFiles,
-  listDistinctScopes,
-  listTaskFiles,
-  listTasks,
-  type PlacedTask,
-} from './scope-files.js';
 import { readsOnlyFacts } from './resolve-name.js';
-import { isTaskFile } from './scopes.js';
-import { listTaskTexts, mayName } from './task-words.js';
-import { inputsOf, listAssigned, nameOfFile, type Task } from './tasks.js';
-import { hasWord, mentions } from './word-search.js';
+import { keyOfFiles, listDistinctScopes, listTasks } from './scope-files.js';
+import { inputsOf, type Task } from './tasks.js';
 
 /** A group or host that `group_by` or `add_host` creates. */
 export interface Created {
@@ -65,22 +51,17 @@ export function listCreated(project: Project, plays?: readonly Play[]): readonly
   );
 }
 
-/** Returns a function that computes something once for all scopes with the same files. */
-function oncePerFiles<T>(
-  compute: (project: Project, scope: TaskScope) => T,
-): (project: Project, scope: TaskScope) => T {
-  const results = oncePerObject((_project: Project) => new Map<unknown, T>());
-  return (project, scope) =>
-    memo(results(project), keyOfFiles(scope), () => compute(project, scope));
+const creatingByFiles = oncePerObject((_project: Project) => new Map<unknown, readonly Task[]>());
+
+function creatingTasks(project: Project, scope: TaskScope): readonly Task[] {
+  return memo(creatingByFiles(project), keyOfFiles(scope), () =>
+    listTasks(project, scope, mayCreate).filter(({ action }) => mayCreate(action)),
+  );
 }
 
-const creatingTasks = oncePerFiles((project, scope) =>
-  listTasks(
-    project,
-    scope,
-    (text) => text.includes('group_by') || text.includes('add_host'),
-  ).filter(({ action }) => action === 'group_by' || action === 'add_host'),
-);
+export function mayCreate(text: string): boolean {
+  return text.includes('group_by') || text.includes('add_host');
+}
 
 /** `text` is one name in the arguments of the task. */
 export function describeCreated(
@@ -118,7 +99,7 @@ export function splitNames(text: string): readonly string[] {
     .map((name) => name.replaceAll('\0', ',').trim());
 }
 
-function readCreated(play: Play, task: Task): readonly Created[] {
+export function readCreated(play: Play, task: Task): readonly Created[] {
   const read = (kind: Created['kind'], keys: readonly string[]): readonly Created[] =>
     keys
       .flatMap((key) => stringsIn(itemsOf(nodeAt(task.args, key))))
@@ -130,182 +111,6 @@ function readCreated(play: Play, task: Task): readonly Created[] {
         ...read('host', ['name', 'host', 'hostname']),
         ...read('group', ['groups', 'group', 'groupname']),
       ];
-}
-
-/** A task or prompt that may set a variable. */
-export interface Setter {
-  readonly how: 'set_fact' | 'register' | 'include_vars' | 'vars_prompt' | 'add_host';
-  readonly span: Span;
-  /** Undefined for a prompt, and for a task file that cannot be read. */
-  readonly task?: Span;
-  /** Undefined if it is not written down. */
-  readonly value?: Node | undefined;
-  /** Set for a task file, or a file of `include_vars`, that cannot be read. */
-  readonly gap?: Gap | undefined;
-}
-
-/** What the play and its roles may set while they run. All but `vars_prompt` last into later plays. */
-export function findSetters(project: Project, play: Play, name: string): readonly Setter[] {
-  const byName = memo(settersByPlay, play, () => new Map<string, readonly Setter[]>());
-  const setters = memo(byName, name, () => collectSetters(project, play, name));
-  // A file that was encrypted may have been opened since.
-  if (setters.some(({ gap }) => gap?.kind === 'encrypted')) byName.delete(name);
-  return setters;
-}
-
-const settersByPlay = new WeakMap<Play, Map<string, readonly Setter[]>>();
-
-function collectSetters(project: Project, play: Play, name: string): readonly Setter[] {
-  const prompts = mapsOf(nodeAt(play.node, 'vars_prompt'))
-    .filter((prompt) => textOf(nodeAt(prompt, 'name')) === name)
-    .map((span): Setter => ({ how: 'vars_prompt', span }));
-  const written = mayName(project, play, name) ? name : undefined;
-  const scopes =
-    written === undefined ? listOpenScopes(project, play) : listDistinctScopes(project, [play]);
-  const inScopes = scopes.flatMap((scope) => {
-    const { tasks, unparsed } = findCandidates(
-      project,
-      scope,
-      written !== undefined && maySetIn(project, scope, written) ? written : undefined,
-    );
-    return [
-      ...tasks.flatMap((task) => readSetters(task, name)),
-      ...unparsed,
-      ...includedFiles(project, scope).flatMap((included) => findIncluded(project, included, name)),
-    ];
-  });
-  return [...prompts, ...inScopes];
-}
-
-/** Most files that have a name only read it, and set nothing. An encrypted file may set any. */
-function maySetIn(project: Project, scope: TaskScope, name: string): boolean {
-  return settingTexts(project, scope).some((text) => isVaultText(text) || hasWord(text, name));
-}
-
-const settingTexts = oncePerFiles((project, scope) =>
-  [
-    ...(scope.use === undefined ? [scope.play.node.source.text] : []),
-    ...listTaskTexts(project, scope),
-  ].filter((text) => setsVariables.test(text) || isVaultText(text)),
-);
-
-const setsVariables = /set_fact|register|add_host/;
-
-const openScopes = new WeakMap<Play, readonly TaskScope[]>();
-
-/** The scopes that may set a variable without having its name. */
-function listOpenScopes(project: Project, play: Play): readonly TaskScope[] {
-  return memo(openScopes, play, () =>
-    listDistinctScopes(project, [play]).filter((scope) => {
-      const { tasks, unparsed } = findCandidates(project, scope, undefined);
-      return tasks.length + unparsed.length + includedFiles(project, scope).length > 0;
-    }),
-  );
-}
-
-interface Candidates {
-  readonly tasks: readonly Task[];
-  readonly unparsed: readonly Setter[];
-}
-
-/** Without a name, these are the candidates for any name that the tasks do not have. */
-function findCandidates(project: Project, scope: TaskScope, name: string | undefined): Candidates {
-  const matters = (task: Task): boolean =>
-    name === undefined
-      ? task.action === 'set_fact' && listAssigned(task).some(({ key }) => isTemplated(key))
-      : readSetters(task, name).length > 0;
-  return memo(candidatesByName(project, scope), name, () => ({
-    tasks: listTasks(project, scope, maySet(name)).filter(matters),
-    unparsed: listUnparsed(project, scope, maySet(name)),
-  }));
-}
-
-/** The task files whose text may set the variable, but which have an error or are outside the project. */
-function listUnparsed(project: Project, scope: TaskScope, setsName: TextTest): readonly Setter[] {
-  const test = (text: string): boolean => setsName(text) || text.includes('include_vars');
-  return listTaskFiles(project, scope)
-    .filter(isTaskFile)
-    .flatMap((path): Setter | [] => {
-      const { gap } = project.files.parseIf(path, test);
-      return gap === undefined ? [] : { how: 'set_fact', span: gap.span, gap };
-    });
-}
-
-/** The `vars` of the blocks and tasks in a scope, which apply only to those tasks and to what they include. */
-export function findTaskVars(project: Project, scope: TaskScope, name: string): readonly Span[] {
-  if (!mayName(project, scope.play, name)) return [];
-  const test = (text: string): boolean =>
-    text.includes(name) && ['', '"', "'", ' '].some((end) => text.includes(`${name}${end}:`));
-  const maps = listTasks(project, scope, test).flatMap(({ vars }) => vars);
-  return [...new Set(maps)].flatMap((vars) => findEntry(vars, name)?.value ?? []);
-}
-
-const candidatesByName = oncePerFiles(() => new Map<string | undefined, Candidates>());
-
-function maySet(name: string | undefined): TextTest {
-  return (text) =>
-    name !== undefined && hasWord(text, name)
-      ? setsVariables.test(text)
-      : computesDefinitions(text);
-}
-
-function readSetters(task: Task, name: string): readonly Setter[] {
-  const { node, action } = task;
-  const registered = nodeAt(node, 'register');
-  if (registered !== undefined && textOf(registered) === name)
-    return [{ how: 'register', span: registered, task: node }];
-  if (action !== 'set_fact' && action !== 'add_host') return [];
-  return listAssigned(task)
-    .filter(({ key }) => fitsPattern(toPattern(key), name))
-    .map(({ key, value }) => ({
-      how: action,
-      span: value,
-      task: node,
-      value: key === name ? value : undefined,
-    }));
-}
-
-interface Included {
-  readonly task: PlacedTask;
-  readonly paths: readonly string[];
-  readonly gap: Gap | undefined;
-}
-
-const includedFiles = oncePerFiles((project, scope) =>
-  listIncludeTasks(project, scope).map((task): Included => {
-    const { files } = project;
-    const located = locateIncluded(task);
-    const paths = located.paths.filter((path) => files.admits(path));
-    const name = nameOfFile(task);
-    const note = (kind: Gap['kind'], reason: string): Included => ({
-      task,
-      paths,
-      gap: files.note(kind, name, task.node, `\`${name}\` ${reason}`),
-    });
-    if (paths.length > 0) return { task, paths, gap: undefined };
-    if (located.isTemplated) return note('templated', 'is a name that only a run decides');
-    return located.paths.length > 0
-      ? note('outside', 'is outside the project')
-      : note('missing-file', 'does not exist');
-  }),
-);
-
-function findIncluded(
-  { files }: Project,
-  { task, paths, gap }: Included,
-  name: string,
-): readonly Setter[] {
-  const [how, span] = ['include_vars' as const, task.node];
-  const holder = textOf(nodeAt(task.args, 'name'));
-  if (holder !== undefined)
-    return fitsPattern(toPattern(holder), name) ? [{ how, span, task: span }] : [];
-  if (gap !== undefined) return [{ how, span, task: span, gap }];
-  return paths.flatMap((path): Setter | [] => {
-    const parsed = files.parseIf(path, mentions([name]));
-    if (parsed.gap !== undefined) return { how, span, task: span, gap: parsed.gap };
-    const value = nodeAt(parsed.root, name);
-    return value === undefined ? [] : { how, span: value, task: span, value };
-  });
 }
 
 /** For each play, its position in each run that has it. Named playbooks run one after the other. */

@@ -104,7 +104,11 @@ function describeGiven(chain: readonly RoleUse[]): string {
 }
 
 /** A role may include itself, since a condition can end that, but it cannot depend on itself. */
-function checkChain({ files }: Project, chain: readonly RoleUse[], next: RoleUse): Gap | undefined {
+export function checkChain(
+  { files }: Project,
+  chain: readonly RoleUse[],
+  next: RoleUse,
+): Gap | undefined {
   const { name, path } = next.role;
   if (chain.length >= maxDepth)
     return files.note(
@@ -140,6 +144,13 @@ export function linksOf(project: Project, play: Play, use: RoleUse | undefined):
     walk.followTasks(tasksOfPlay(play), place.file);
     return { entries, ...walk.finish() };
   });
+}
+
+/** The links of a file of tasks that is included while a play runs. */
+export function linksOfFile(place: Place, search: RoleSearch, path: string): Links {
+  const walk = startWalk(place, search);
+  walk.followFile(path, true);
+  return { entries: [], ...walk.finish() };
 }
 
 function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }: RoleUse): Links {
@@ -268,7 +279,7 @@ function startWalk(place: Place, search: RoleSearch): Walk {
 }
 
 /** `open` has the files that lead to `path`, each with whether it is imported. */
-function checkNesting(
+export function checkNesting(
   { files }: Project,
   open: ReadonlyMap<string, boolean>,
   path: string,

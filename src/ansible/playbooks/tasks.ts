@@ -20,8 +20,8 @@ export interface Task {
   readonly vars: readonly MapNode[];
   /** The blocks around it, outermost first. */
   readonly blocks: readonly MapNode[];
-  /** True in `rescue`, and in a block that has one: the host may go on without this task. */
-  readonly maySkip: boolean;
+  /** For each of these blocks, its list that has the task: that of `block`, `rescue` or `always`. */
+  readonly parts: readonly Node[];
 }
 
 const actions: ReadonlySet<string> = new Set([
@@ -44,10 +44,7 @@ const actions: ReadonlySet<string> = new Set([
 export const readTasks = oncePerObject((list: Node): readonly Task[] => {
   const tasks: Task[] = [];
   const entered = new Set<Node>();
-  const enter = (
-    items: Node | undefined,
-    outer: Pick<Task, 'vars' | 'blocks' | 'maySkip'>,
-  ): void => {
+  const enter = (items: Node | undefined, outer: Pick<Task, 'vars' | 'blocks' | 'parts'>): void => {
     if (items?.kind !== 'list' || entered.has(items)) return;
     entered.add(items);
     for (const node of mapsOf(items)) {
@@ -56,14 +53,14 @@ export const readTasks = oncePerObject((list: Node): readonly Task[] => {
         tasks.push({ ...outer, node, vars, ...readAction(node) });
         continue;
       }
-      const [blocks, hasRescue] = [[...outer.blocks, node], nodeAt(node, 'rescue') !== undefined];
+      const blocks = [...outer.blocks, node];
       for (const key of ['block', 'rescue', 'always']) {
-        const maySkip = outer.maySkip || (hasRescue && key !== 'always');
-        enter(nodeAt(node, key), { vars, blocks, maySkip });
+        const part = nodeAt(node, key);
+        if (part !== undefined) enter(part, { vars, blocks, parts: [...outer.parts, part] });
       }
     }
   };
-  enter(list, { vars: [], blocks: [], maySkip: false });
+  enter(list, { vars: [], blocks: [], parts: [] });
   return tasks;
 });
 
@@ -80,6 +77,24 @@ export function tasksOfPlay({ node }: Play): readonly Task[] {
 
 export function includesTasks({ action }: Task): boolean {
   return /^(?:include|\w+_tasks)$/.test(action);
+}
+
+/** Whether a task leads to a role or to other tasks. */
+export function isInclude(task: Task): boolean {
+  return includesTasks(task) || task.action.endsWith('_role');
+}
+
+export function findLoop({ node }: Task): Entry | undefined {
+  return node.entries.find(({ key }) => key === 'loop' || key.startsWith('with_'));
+}
+
+/** The names of the item and of its index. */
+export function listLoopVariables(task: Task): readonly string[] {
+  if (findLoop(task) === undefined) return [];
+  const [item = 'item', index] = ['loop_var', 'index_var'].map((key) =>
+    textOf(nodeAt(task.node, 'loop_control', key)),
+  );
+  return index === undefined ? [item] : [item, index];
 }
 
 /** The file that a task includes, loads or renders, as it is written. */

@@ -1,10 +1,10 @@
 /** The layers that a host gets only if it joins groups that it may join. */
+import { reachableFrom } from '../../base/data/reachable.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { PlaybookFolder } from '../playbooks/model.js';
-import { addLinks } from '../vars-files/precedence.js';
-import type { FolderViews, Joined } from './folder-views.js';
-import type { Join } from './joined-groups.js';
+import type { FolderViews } from './host-views.js';
+import { toJoined, type Join, type Joined, type Membership } from './joins.js';
 
 export interface JoinableView {
   /** The layers of the host if it joins every group that it may. */
@@ -13,22 +13,17 @@ export interface JoinableView {
   readonly joins: ReadonlyMap<Layer, Join>;
 }
 
-export function toJoined(joins: readonly Join[], more: readonly string[]): Joined {
-  const links = joins.flatMap(({ group, parents }) =>
-    group === undefined ? [] : parents.map((name) => ({ name, hosts: [], children: [group] })),
-  );
-  const groups = joins.flatMap(({ group, parents }) => group ?? parents);
-  return { groups: [...new Set([...groups, ...more])], links: addLinks([], links) };
-}
-
 /** A host at one place of a run. */
-export interface JoiningHost {
+export interface JoiningHost extends Membership {
   readonly name: string;
   /** Its groups in the inventory. */
   readonly groups: readonly string[];
-  readonly joined: Joined;
-  /** The joins that are not certain. */
-  readonly possible: readonly Join[];
+}
+
+export interface GroupTree {
+  /** Whether a task that adds a host to a group can mean this one. */
+  readonly fits: (join: Join, group: string) => boolean;
+  readonly listChildren: (group: string) => readonly string[];
 }
 
 /** Undefined if no group that the host may join can change a value. */
@@ -36,7 +31,7 @@ export function viewJoinable(
   folders: FolderViews,
   folder: PlaybookFolder,
   { name: host, groups, joined, possible }: JoiningHost,
-  fits: (join: Join, group: string) => boolean,
+  { fits, listChildren }: GroupTree,
 ): JoinableView | undefined {
   const own = new Set(['all', ...groups, ...joined.groups]);
   const named = new Map(
@@ -50,7 +45,13 @@ export function viewJoinable(
   const others = [...folders.listEffective(folder)].filter(
     (group) => !own.has(group) && findJoin(group),
   );
-  const first = others[0] === undefined ? undefined : findJoin(others[0]);
+  // A new parent makes a group deeper, so that it may overtake others.
+  const deepened = new Map(
+    possible.flatMap((join) =>
+      join.parents.length > 0 && own.has(join.group ?? '') ? [[join.group, join] as const] : [],
+    ),
+  );
+  const first = others[0] === undefined ? [...deepened.values()][0] : findJoin(others[0]);
   if (first === undefined) return undefined;
   const names = new Set(
     folders
@@ -70,7 +71,10 @@ export function viewJoinable(
   const layers = folders
     .see(folder, host, { groups: [...joined.groups, ...others], links })
     .listLayers();
-  const added = layers.filter(({ kind, name }) => kind.startsWith('group') && !names.has(name));
+  const moved = reachableFrom(deepened.keys(), (group) => listChildren(group ?? ''));
+  const added = layers.filter(
+    ({ kind, name }) => kind.startsWith('group') && (!names.has(name) || moved.has(name)),
+  );
   return {
     layers,
     joins: new Map(added.map((layer) => [layer, findJoin(layer.name ?? '') ?? first])),
@@ -91,7 +95,7 @@ export function listJoinable(
 const maxOpenGroups = 4;
 
 /** Each way in which some possible joins can turn out. Empty if there are none or too many, or a name is not known. */
-export function listJoinings(joined: Joined, possible: readonly Join[]): readonly Joined[] {
+export function listJoinings({ joined, possible }: Membership): readonly Joined[] {
   const open = new Map(possible.map((join) => [join.group, join]));
   for (const group of joined.groups) open.delete(group);
   if (open.size === 0 || open.size > maxOpenGroups || open.has(undefined)) return [];

@@ -51,7 +51,7 @@ import {
   sortDiagnostics,
   type OpenInventory,
 } from '../../ansible/layers/open-inventory.js';
-import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
+import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { explainInPlays, type PlayAddition } from '../explain/explain-in-plays.js';
 

@@ -20,7 +20,7 @@ import {
   narrowToHost,
   unconvertedFlags,
 } from '../inventory/unconverted-flags.js';
-import { type PlaybookOptions, openNamedPlays } from '../../ansible/plays/named-plays.js';
+import { type PlaybookOptions, openNamedPlays } from '../../ansible/analysis/plays/named-plays.js';
 import type { Result } from '../../base/data/result.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';

@@ -40,7 +40,7 @@ import { listUnmerged, withOpenInventory } from '../inventory/with-inventory.js'
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { type PlaybookOptions, viewAsNamed } from '../../ansible/plays/named-plays.js';
+import { type PlaybookOptions, viewAsNamed } from '../../ansible/analysis/plays/named-plays.js';
 import { findUsed } from '../../tools/query/hosts/used-variables.js';
 import { once } from '../../base/data/memo.js';
 import { escapeControls } from '../../base/text/terminal.js';

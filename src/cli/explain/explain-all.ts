@@ -28,7 +28,7 @@ import {
   type OpenResolution,
 } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { type PlaybookOptions, viewAsNamed } from '../../ansible/plays/named-plays.js';
+import { type PlaybookOptions, viewAsNamed } from '../../ansible/analysis/plays/named-plays.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { explainInProject } from './explain-in-project.js';
 

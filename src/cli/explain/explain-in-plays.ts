@@ -12,12 +12,11 @@ import {
   openNamedPlays,
   viewAsNamed,
   type PlaybookOptions,
-} from '../../ansible/plays/named-plays.js';
-import type { Plays } from '../../ansible/plays/open-plays.js';
-import { asAgreeing } from '../../ansible/plays/agreeing-plays.js';
-import type { Step } from '../../ansible/plays/run.js';
-import { startOfPlay } from '../../ansible/plays/steps.js';
-import { askPlays, type VariableInScope } from '../../ansible/plays/variable-in-plays.js';
+} from '../../ansible/analysis/plays/named-plays.js';
+import type { Plays } from '../../ansible/analysis/plays/open-plays.js';
+import { asAgreeing } from '../../ansible/analysis/plays/agreeing-plays.js';
+import type { Step } from '../../ansible/analysis/plays/steps.js';
+import { askPlays, type VariableInScope } from '../../ansible/analysis/plays/variable-in-plays.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { evaluateReads, type Subject } from '../inventory/evaluate-templates.js';
 import { findSetFor } from '../../ansible/analysis/definitions.js';
@@ -174,9 +173,8 @@ function listAnswers(
   keys: readonly string[],
 ): readonly PlayAnswer[] {
   const { see } = askPlays(plays, host, keys, asAgreeing);
-  return plays.project.plays
-    .filter((play) => plays.appliesTo(play, host.host.name) !== 'no')
-    .map((play) => startOfPlay(plays.project, play))
+  return plays
+    .listStarts(host.host.name)
     .map((scope) => ({ ...see(scope), scope }))
     .filter(({ leaves }) => leaves.some(({ outcome }) => outcome !== 'nothing'));
 }

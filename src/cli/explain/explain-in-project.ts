@@ -3,7 +3,10 @@
  * Loads late: only this form of `explain` needs it.
  */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { openExplainedProject, type PlaybookOptions } from '../../ansible/plays/named-plays.js';
+import {
+  openExplainedProject,
+  type PlaybookOptions,
+} from '../../ansible/analysis/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { projectData, projectText } from '../../tools/query/explain/explain-project-text.js';
 import { explainProject } from '../../tools/query/explain/explain-project.js';

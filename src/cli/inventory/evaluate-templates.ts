@@ -4,12 +4,12 @@
  */
 import type { Leaf } from '../../ansible/layers/fold.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
-import { listDistinct } from '../../ansible/plays/agree.js';
+import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
+import { listDistinct } from '../../ansible/analysis/plays/agree.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { evaluateValue, type EvaluatedValue } from '../../ansible/templates/evaluate-value.js';
 import { distinctNotes, isOldCoreNote, type ResultNote } from '../../ansible/templates/notes.js';
-import { withTasks, type Task } from '../../ansible/plays/with-tasks.js';
+import { withTasks, type Task } from '../../ansible/analysis/plays/with-tasks.js';
 import { fail, type Result } from '../../base/data/result.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Node } from '../../formats/yaml/node.js';

@@ -7,7 +7,7 @@ import { openKeyring, type Keyring } from '../../formats/vault/keyring.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { vaultFlags } from '../flags.js';
-import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
+import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 
 export const playbookFlag = {
   'playbook-dir': {

@@ -11,6 +11,7 @@ export type PlayVarsKind =
   | 'role_vars'
   | 'role_entry_vars'
   | 'role_params'
+  | 'extra_vars'
   | TaskVarsKind;
 
 /** What a task or a prompt sets. `task vars` are those of tasks, blocks and includes. */

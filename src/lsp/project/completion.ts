@@ -149,7 +149,9 @@ function listInLayers(opened: OpenEnvironment, source: Source, offset: number): 
   for (const [step, hosts] of places.slice(0, maxSteps)) {
     const view = step ? plays.view(step, hosts).value : { ...shown, hosts };
     for (const host of view.hosts) {
-      const { below = [], above = [] } = step ? plays.listLayers(step, host).possible : {};
+      const { below = [], above = [] } = step
+        ? plays.listLayers(step, host.host.name).possible
+        : {};
       for (const layer of [...layersOf(host, view.inventory), ...below, ...above])
         memo(offers, layer.vars, () =>
           layer.vars.entries.map(({ key }) =>

@@ -6,7 +6,7 @@ import type { Files } from '../../ansible/files/files.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../ansible/playbooks/model.js';
 import { openProject } from '../../ansible/playbooks/project.js';
-import { openProjectOf } from '../../ansible/plays/open-plays.js';
+import { openProjectOf } from '../../ansible/analysis/plays/open-plays.js';
 import { once } from '../../base/data/memo.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isWithin } from '../../base/source/relative-path.js';

@@ -7,12 +7,16 @@ import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import type { Play, Project } from '../../ansible/playbooks/model.js';
 import { listCreated } from '../../ansible/playbooks/run-time.js';
 import { contentsOf } from '../../ansible/playbooks/scopes.js';
-import { findReaders } from '../../ansible/plays/find-readers.js';
-import { openPlays, type Plays } from '../../ansible/plays/open-plays.js';
-import type { Run, Step } from '../../ansible/plays/run.js';
-import { endOfPlay, startOfPlay } from '../../ansible/plays/steps.js';
-import { walkSteps, type StepFilter } from '../../ansible/plays/walk-steps.js';
-import { memo } from '../../base/data/memo.js';
+import { findReaders } from '../../ansible/analysis/plays/find-readers.js';
+import { appliesTo, openPlays, type Plays } from '../../ansible/analysis/plays/open-plays.js';
+import {
+  endOf,
+  getsTo,
+  startOf,
+  type PlayRun,
+  type Step,
+} from '../../ansible/analysis/plays/steps.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -29,7 +33,7 @@ export interface Places {
   readonly reach: 'whole' | 'cut short' | 'none';
 }
 
-type StepLister = (run: Run, play: Play) => readonly Step[];
+type StepLister = (run: PlayRun, host: string) => readonly Step[];
 
 /** Each step costs a view of its hosts. */
 const maxSteps = 200;
@@ -103,9 +107,9 @@ function addSteps(
   hosts = places.shown.hosts,
 ): void {
   const { plays, hostsByStep } = places;
-  for (const play of among)
-    for (const host of hosts.filter((own) => plays.appliesTo(play, own.host.name) !== 'no'))
-      for (const step of listSteps(plays.runOf(host.host.name), play))
+  for (const planned of among.flatMap((play) => plays.listPlanned(play)))
+    for (const host of hosts.filter((own) => appliesTo(planned, own.host.name) !== 'no'))
+      for (const step of listSteps(planned.run(), host.host.name))
         if (hostsByStep.size < maxSteps || hostsByStep.has(step))
           memo(hostsByStep, step, () => []).push(host);
         else places.reach = 'cut short';
@@ -147,9 +151,9 @@ function addUsers(
   // What a task sets or loads is there only after it.
   const isLate = isLasting || (kind !== undefined && /[/\\]vars[/\\](?!main\b)/.test(source.path));
   if (isEmpty())
-    addSteps(places, own, (run, play) => [
-      ...listStarts(run, play),
-      ...(isLate ? [endOfPlay(project, play)] : []),
+    addSteps(places, own, (run, host) => [
+      ...listStarts(run, host),
+      ...(isLate ? [endOf(run)] : []),
     ]);
   if (
     !isEmpty() ||
@@ -223,19 +227,16 @@ function listOwners(
 function readerLister(source: Source, { keys: [name], start, definition }: VariableAt): StepLister {
   const isHere = (span: Span): boolean =>
     definition !== undefined || (span.start <= start && start < span.end);
-  return (run, play) =>
-    findReaders(run, play, name, definition ? undefined : source)
+  return (run, host) =>
+    findReaders(run, host, name, definition ? undefined : source)
       .filter(({ spans }) => spans.some(isHere))
       .map(({ step }) => step);
 }
 
 function startLister(use: FileUse | undefined): StepLister {
-  if (use?.role === undefined) return (run, play) => [startOfPlay(run.project, play)];
-  const isInRole = (step: Pick<Step, 'use'>): boolean => step.use?.role.path === use.role;
-  const filter: StepFilter = {
-    test: () => false,
-    isWhole: isInRole,
-    accepts: (step) => step.kind === 'role' && isInRole(step),
-  };
-  return (run, play) => walkSteps(run, play, filter).steps;
+  if (use?.role === undefined) return (run, host) => [startOf(run, host)];
+  const listAll = oncePerObject(({ steps }: PlayRun) =>
+    steps.filter((step) => step.kind === 'role' && step.use?.role.path === use.role),
+  );
+  return (run, host) => listAll(run).filter((step) => getsTo(step, host) !== 'no');
 }

@@ -9,12 +9,17 @@ import { layersOf } from '../../ansible/layers/host-layers.js';
 import { isOwnName } from '../../ansible/layers/own-names.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import type { Gap } from '../../ansible/playbooks/project-files.js';
-import { templateAt } from '../../ansible/playbooks/resolve-name.js';
-import { withOwnLayer } from '../../ansible/plays/hidden-values.js';
-import { narrowTo } from '../../ansible/plays/open-plays.js';
-import { findUncertainty, type PossibleValue } from '../../ansible/plays/possible-values.js';
-import type { Step } from '../../ansible/plays/run.js';
-import { withTasks, type Task } from '../../ansible/plays/with-tasks.js';
+import { templateAt } from '../../ansible/playbooks/nodes.js';
+import { withOwnLayer } from '../../ansible/analysis/plays/hidden-values.js';
+import { narrowTo } from '../../ansible/analysis/plays/open-plays.js';
+import {
+  findUncertainty,
+  layersAt,
+  type PossibleValue,
+} from '../../ansible/analysis/plays/possible-values.js';
+import type { Step } from '../../ansible/analysis/plays/steps.js';
+import { viewHost } from '../../ansible/analysis/plays/values.js';
+import { withTasks, type Task } from '../../ansible/analysis/plays/with-tasks.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { evaluateValue } from '../../ansible/templates/evaluate-value.js';
 import { findRunTimeObstacle } from '../../ansible/templates/run-time-names.js';
@@ -99,15 +104,14 @@ export function listSightings(
         new Map<unknown, number>(),
       ];
       return view.hosts.map((host: ResolvedHost): Sighting => {
-        const all = layersOf(host, view.inventory);
+        const all = step ? layersAt(plays, step, host) : layersOf(host, view.inventory);
         const layers = all.filter(
           ({ vars, isUnread }) => isUnread === true || findEntry(vars, key),
         );
-        const run = step && plays.runOf(host.host.name);
         const parts = [
           ...layers.map(({ vars }) => vars),
-          step && run?.listLayers(step, name),
-          step && run?.viewJoinable(step),
+          step && plays.listLayers(step, host.host.name),
+          step && viewHost(step, host.host.name).viewJoinable(),
         ];
         const origin = memo(
           origins,
@@ -119,7 +123,7 @@ export function listSightings(
           },
         );
         const openTask = (): Task | undefined => (step ? openStep(step, host) : listTasks(host)[0]);
-        const isCertain = step === undefined || run?.appliesTo(step.play) === 'yes';
+        const isCertain = step === undefined || step.run.appliesTo(host.host.name) === 'yes';
         return {
           host: host.host.name,
           step,

@@ -3,7 +3,7 @@
  * only if the change can matter to them: a file beside the inventory's own, a group, or a lost variable.
  */
 import { listServices } from '../../ansible/playbooks/service-plays.js';
-import type { PlaybookOptions } from '../../ansible/plays/named-plays.js';
+import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import {

@@ -3,12 +3,14 @@
  * together. If many hosts have the same changes with different values, one of them is shown as an
  * example.
  */
-import type { Cause, Change } from './model.js';
+import { listPossibleHosts, type Cause, type Change } from './model.js';
 import { causeKey } from './variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 
 export interface HostGroup {
   readonly hosts: readonly string[];
+  /** Those of them that only may get the changes. */
+  readonly possibleHosts: readonly string[];
   readonly cause: Cause | undefined;
   readonly changes: readonly Change[];
   /**
@@ -25,10 +27,12 @@ export function groupByHosts(changes: readonly Change[]): readonly HostGroup[] {
   const setOf = hostSets();
   const groups = groupedBy(
     changes,
-    ({ hosts = [], cause }) => `${setOf(hosts)} ${causeKey(cause)}`,
+    (change) =>
+      `${setOf(change.hosts ?? [])} ${listPossibleHosts(change).join()} ${causeKey(change.cause)}`,
   );
   const hostGroups = [...groups.values()].map((groupedChanges): HostGroup => ({
     hosts: groupedChanges[0].hosts ?? [],
+    possibleHosts: listPossibleHosts(groupedChanges[0]),
     cause: groupedChanges[0].cause,
     changes: groupedChanges,
     differ: 'nothing',
@@ -76,6 +80,7 @@ function fold(
           {
             ...similar[0],
             hosts: similar.flatMap(({ hosts }) => hosts),
+            possibleHosts: similar.flatMap(({ possibleHosts }) => possibleHosts),
             changes: similar[0].changes.map((change, index) => ({
               ...change,
               derived: similar.flatMap(({ changes }) => changes[index]?.derived ?? []),

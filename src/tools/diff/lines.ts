@@ -296,7 +296,10 @@ function consumerLines({ consumers }: Change): Block {
   );
 }
 
-function variableBlock({ hosts, cause, changes, differ }: HostGroup, hostCount: number): Block {
+function variableBlock(group: HostGroup, hostCount: number): Block {
+  const { hosts, possibleHosts, cause, changes, differ } = group;
+  const possible = new Set(possibleHosts);
+  const certain = hosts.filter((host) => !possible.has(host));
   const reason = cause === undefined ? '' : `, because of ${causeText(cause)}${reachText(cause)}`;
   const example =
     differ === 'nothing'
@@ -304,7 +307,8 @@ function variableBlock({ hosts, cause, changes, differ }: HostGroup, hostCount: 
       : `; ${differ} differ by host, shown for ${changes[0]?.hosts?.[0] ?? ''}`;
   return [
     line('@', [`${hosts.length} of ${counted(hostCount, 'host')}${reason}${example}`]),
-    ...(hosts.length === 0 ? [] : [line(' ', [`  ${namesText(hosts)}`])]),
+    ...(certain.length === 0 ? [] : [line(' ', [`  ${namesText(certain)}`])]),
+    ...(possible.size === 0 ? [] : [line(' ', [`  possibly ${namesText(possibleHosts)}`])]),
     ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
       ...variableLines(change),
       ...derivedLines([change]),

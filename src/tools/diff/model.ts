@@ -155,6 +155,8 @@ export interface Change {
   readonly new: Aspect | undefined;
   /** The affected hosts, in the order of the newer side; undefined if the change does not affect hosts directly. */
   readonly hosts: readonly string[] | undefined;
+  /** Those that only may run a task which sees the change. It can have more than `hosts`. */
+  readonly possibleHosts?: readonly string[];
   readonly cause: Cause | undefined;
   /** Set if the keys of a map have `moved`: of the one at the path, or of one inside it. The values are lists of keys. */
   readonly reorders?: 'keys' | 'inside' | undefined;
@@ -274,4 +276,10 @@ export interface Diff {
   readonly hiddenSides: readonly SideKey[];
   /** The number of affected hosts on the newer side, and the number of hosts on each side. */
   readonly hosts: { readonly touched: number; readonly old: number; readonly new: number };
+}
+
+/** The hosts of a change that only may get it. */
+export function listPossibleHosts({ hosts = [], possibleHosts }: Change): readonly string[] {
+  const possible = new Set(possibleHosts);
+  return possible.size === 0 ? [] : hosts.filter((host) => possible.has(host));
 }

@@ -9,7 +9,15 @@ import { originData } from '../query/explain/explain-text.js';
 import { createAllowance } from './derived/allowance.js';
 import { derivedJson } from './derived/derived-json.js';
 import { hostSets } from './host-groups.js';
-import type { Aspect, Cause, Change, Diff, OtherFile, UncomparedFile } from './model.js';
+import {
+  listPossibleHosts,
+  type Aspect,
+  type Cause,
+  type Change,
+  type Diff,
+  type OtherFile,
+  type UncomparedFile,
+} from './model.js';
 import type { SideName, SideNames } from './render-text.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
@@ -112,25 +120,13 @@ function sideJson({ kind, name, commit, path, exists }: SideName): string {
 
 /** One change on one line. `numberOf` returns the index of a set of hosts; changes of exports have none. */
 export function changeJson(
-  {
-    subject,
-    action,
-    name,
-    keys,
-    old,
-    new: current,
-    hosts,
-    cause,
-    tags,
-    effects,
-    origins,
-    consumers,
-    derived,
-    isUncertain,
-  }: Change,
+  change: Change,
   numberOf: (names: readonly string[]) => number = () => 0,
   allowance = createAllowance(),
 ): string {
+  const { subject, action, name, keys, old, new: current, hosts, cause } = change;
+  const { tags, effects, origins, consumers, derived, isUncertain } = change;
+  const possible = listPossibleHosts(change);
   return object([
     ['subject', string(subject)],
     ['action', string(action)],
@@ -159,6 +155,7 @@ export function changeJson(
     ),
     ...optional('host_count', hosts, (names) => String(names.length)),
     ...optional('host_set', hosts, (names) => String(numberOf(names))),
+    ...(possible.length === 0 ? [] : [['possible_host_set', String(numberOf(possible))] as const]),
     ...optional('derived', derived, (values) => derivedJson(values, numberOf, allowance)),
   ]);
 }

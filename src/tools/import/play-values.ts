@@ -6,8 +6,7 @@
 import { isUsed } from '../../ansible/analysis/uses.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay, type PlayRequest } from '../../ansible/layers/play-view.js';
-import type { PlayMatches } from '../../ansible/plays/match-plays.js';
-import { openPlays } from '../../ansible/plays/open-plays.js';
+import { openPlays, type Plays } from '../../ansible/analysis/plays/open-plays.js';
 import type { Project } from '../../ansible/playbooks/model.js';
 import { canCreate, listCreated } from '../../ansible/playbooks/run-time.js';
 import { openPlayFolders, rankGroups } from '../../ansible/vars-files/precedence.js';
@@ -134,7 +133,7 @@ function isSame(a: Node | undefined, b: Node | undefined): boolean {
 /** A play also reaches hosts outside its pattern, through `hostvars` and `delegate_to`. */
 function mayBeSeen(
   { project, plays }: PlayFolder,
-  matches: () => PlayMatches,
+  matches: () => Plays,
   imported: Values,
 ): (change: ValueChange) => boolean {
   const readsOtherHosts = once(() => isUsed(project, 'hostvars'));

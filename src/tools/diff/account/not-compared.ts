@@ -3,7 +3,8 @@ import { basename, dirname } from 'node:path';
 import { isPlay, type FileUse, type FileUser } from '../../../ansible/analysis/file-users.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import type { Plays } from '../../../ansible/plays/open-plays.js';
+import type { Plays } from '../../../ansible/analysis/plays/open-plays.js';
+import { narrowToRenderers } from '../../../ansible/analysis/plays/named-files.js';
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { displayName } from '../../../base/source/display-name.js';
@@ -64,7 +65,9 @@ export function listNotCompared(
         reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
       );
       const hosts = new Set(
-        open.flatMap(({ reach, user }) => listReachedHosts(sides[reach.key], reach.plays, user)),
+        open.flatMap(({ reach, user }) =>
+          listUsingHosts(sides[reach.key], reach, user, file[reach.key]),
+        ),
       );
       const isPartlyCovered = open.length < reaches.flatMap(({ users }) => users).length;
       if (hosts.size === 0 && isPartlyCovered) return [];
@@ -78,6 +81,16 @@ export function listNotCompared(
       };
     })
     .sort((left, right) => byCodePoint(left.file, right.file));
+}
+
+function listUsingHosts(
+  side: PlaySide,
+  { kind, plays }: Reach,
+  user: FileUser,
+  path: string,
+): readonly string[] {
+  const hosts = listReachedHosts(side, plays, user);
+  return kind === 'content' && isPlay(user) ? narrowToRenderers(plays, user, hosts, path) : hosts;
 }
 
 /** What the named playbooks do not reach may be a file of another one. A playbook can lose hosts. */

@@ -4,17 +4,17 @@ import { splitPattern } from '../../../ansible/output/split-pattern.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { describePlay, type Play } from '../../../ansible/playbooks/model.js';
 import { listCreated } from '../../../ansible/playbooks/run-time.js';
-import type { Reach } from '../../../ansible/plays/run.js';
+import type { Verdict } from '../../../ansible/playbooks/value.js';
 import { nowhere, spanOf } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { mapBoth, type Both } from '../both.js';
 import { matchHosts } from '../match-hosts.js';
 import type { Change } from '../model.js';
-import { pairPlays } from '../plays/pair-scopes.js';
+import { pairPlays } from '../plays/pair-plays.js';
 import { readInventory, targetsLocalhost, type PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from './changed-files.js';
 
-const ranks: Readonly<Record<Reach, number>> = { no: 0, may: 1, yes: 2 };
+const ranks: Readonly<Record<Verdict, number>> = { no: 0, may: 1, yes: 2 };
 
 export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   const { pairs, added, removed } = matchHosts(sides.old.side.resolved, sides.new.side.resolved);
@@ -28,7 +28,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
     const states = hosts.map((host) => ({
       name: host.new ?? host.old ?? '',
       isOnBothSides: host.old !== undefined && host.new !== undefined,
-      ...mapBoth(plays, (play, key): Reach => {
+      ...mapBoth(plays, (play, key): Verdict => {
         const name = host[key];
         return play && name !== undefined ? sides[key].plays().appliesTo(play, name) : 'no';
       }),
@@ -37,7 +37,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
       states.push({
         name: 'localhost',
         isOnBothSides: true,
-        ...mapBoth(plays, (play): Reach => (play && targetsLocalhost(play) ? 'yes' : 'no')),
+        ...mapBoth(plays, (play): Verdict => (play && targetsLocalhost(play) ? 'yes' : 'no')),
       });
     return (['joined', 'left'] as const).flatMap((action) =>
       [false, true].flatMap((isUncertain) => {

@@ -6,7 +6,7 @@ import {
   type FileUser,
 } from '../../../ansible/analysis/file-users.js';
 import { findDirectUse } from '../../../ansible/analysis/loaded-places.js';
-import type { Plays } from '../../../ansible/plays/open-plays.js';
+import type { Plays } from '../../../ansible/analysis/plays/open-plays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { readInventory, targetsLocalhost, type PlaySide } from '../plays/play-side.js';
 import type { Play } from '../../../ansible/playbooks/model.js';

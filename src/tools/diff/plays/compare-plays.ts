@@ -15,31 +15,30 @@ import {
   compareFolders,
   compareViews,
   describeScopes,
-  listChangedNames,
-  listInFolders,
   type Comparison,
   type SeenChange,
   type ViewChanges,
 } from './compare-views.js';
-import { pairScopes } from './pair-scopes.js';
+import { pairRuns, type RunPair } from './pair-runs.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { mayReadThroughHostvars } from '../../../ansible/playbooks/reads.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import type { ScopeLayers } from '../../../ansible/plays/play-layers.js';
-import { listOwnGaps } from '../../../ansible/plays/possible-values.js';
+import { listRoleLayers } from '../../../ansible/analysis/plays/sources.js';
+import { openingOf } from '../../../ansible/analysis/plays/steps.js';
+import { listOwnGaps, type ScopeLayers } from '../../../ansible/analysis/plays/values.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { findReach, findLoaded, listUncompared, listInVarsFolders } from './find-reach.js';
 import type { PlayLayers } from '../../../ansible/layers/play-view.js';
 import type { Coverage } from '../account/not-compared.js';
 import type { ChangedFile } from '../account/changed-files.js';
-import { listEntries, type Entry } from './play-cases.js';
+import { createEntry, type Entry } from './play-cases.js';
 import { listPossiblyChanged } from './possible-changes.js';
 import { listStepEntries } from './step-entries.js';
-import { findTaskNames } from './task-names.js';
+import { findNames, listSourcePairs } from './find-names.js';
 import { amendDiff } from './amend-diff.js';
 import { createAllowance } from '../derived/allowance.js';
 import { joinDerived } from '../derived/collect.js';
@@ -74,16 +73,14 @@ export function comparePlays(
   const changedFolders = new Set(owners.map(({ side, parent }) => relativePath(side.root, parent)));
   const isBesideChange = ({ folder }: Play): boolean =>
     [sides.old, sides.new].some(({ root }) => changedFolders.has(relativePath(root, folder.path)));
-  const scopes = pairScopes(sides, (play) => isWhole || play.service !== undefined);
-  const whole = compareLayers(
-    comparison,
-    listEntries(sides, scopes, pairs, true),
-    isWhole ? files : undefined,
-  );
-  const beside = isWhole ? [] : pairScopes(sides, (play) => !play.service && isBesideChange(play));
+  const runs = pairRuns(sides, pairs, (play) => isWhole || play.service !== undefined);
+  const whole = compareLayers(comparison, runs, isWhole ? files : []);
+  const beside = isWhole
+    ? []
+    : pairRuns(sides, pairs, (play) => !play.service && isBesideChange(play));
   const inFolders = compareFolders(
     comparison,
-    listEntries(sides, beside.filter(isOutsideRoles), pairs, false),
+    beside.flatMap((pair) => listOpenings(sides, pair)),
   );
   const addedHosts = new Set(added.map(({ host }) => host.name));
   const reached = [
@@ -108,7 +105,7 @@ export function comparePlays(
     isReadPastPlays: (name: string): boolean =>
       mayReadThroughHostvars(sides.new.plays().project, name),
   };
-  const gaps = listWarnedGaps(sides.new, isWhole, whole.hosts);
+  const gaps = listWarnedGaps(sides.new, isWhole, runs);
   return {
     amend: (diff) => amendDiff(diff, changes, withVars, differences),
     warnings: [
@@ -119,60 +116,63 @@ export function comparePlays(
   };
 }
 
-function isOutsideRoles(pair: Both<TaskScope | undefined>): boolean {
-  return (pair.old?.use ?? pair.new?.use) === undefined;
+function listOpenings(sides: Both<PlaySide>, { runs, folders, hosts }: RunPair): readonly Entry[] {
+  const steps = mapBoth(runs, (planned) => planned && openingOf(planned));
+  return hosts.map((own) => createEntry(sides, { steps, folders, hosts: own }));
 }
 
 interface LayerChanges extends ViewChanges {
   /** The hosts that a play applies to. */
   readonly hosts: ReadonlySet<string>;
+  readonly runs: readonly RunPair[];
   readonly entries: readonly Entry[];
 }
 
-/** With the changed `files`, the variables that tasks set are compared task by task. */
+/** What the changed `files` set in their tasks is compared too. */
 function compareLayers(
   comparison: Comparison,
-  ofScopes: readonly Entry[],
-  files: readonly ChangedFile[] | undefined,
+  runs: readonly RunPair[],
+  files: readonly ChangedFile[],
 ): LayerChanges {
-  const changed = new Set([...listInFolders(comparison, ofScopes), ...listChangedNames(ofScopes)]);
-  const ofTasks = files ? findTaskNames(comparison, ofScopes, changed, files) : new Set<string>();
-  const ofSteps = ofTasks.size === 0 ? [] : listStepEntries(comparison.sides, ofScopes, ofTasks);
-  const inScopes = compareViews(
-    comparison,
-    ofScopes,
-    new Set([...changed].filter((name) => !ofTasks.has(name))),
-  );
-  const inSteps = compareViews(comparison, ofSteps, ofTasks);
+  const { sides } = comparison;
+  const names = findNames(comparison, runs, files);
+  const entries =
+    names.length === 0
+      ? runs.flatMap((pair) => listOpenings(sides, pair))
+      : listStepEntries(sides, runs, names);
   return {
-    changes: [...inScopes.changes, ...inSteps.changes],
-    differences: [...inScopes.differences, ...inSteps.differences],
-    layers: mapBoth(inScopes.layers, (own, key) => [...own, ...inSteps.layers[key]]),
-    hosts: new Set(ofScopes.map(({ hosts }) => hosts.new.host.name)),
-    entries: [...ofScopes, ...ofSteps],
+    ...compareViews(comparison, entries, new Set(names)),
+    hosts: new Set(runs.flatMap(({ hosts }) => hosts.map((pair) => pair.new.host.name))),
+    runs,
+    entries,
   };
 }
 
 function describeCoverage(
   sides: Both<PlaySide>,
-  { entries, changes }: LayerChanges,
+  { runs, entries, changes }: LayerChanges,
   reached: readonly ReachedFiles[],
 ): Coverage {
-  const layersByPlay = new Map<Play, Set<PlayLayers>>();
-  const [plays, files] = [new Map<Play, ReadonlySet<string>>(), new Set<string>()];
+  const [plays, files] = [new Map<Play, Set<string>>(), new Set<string>()];
   for (const key of ['old', 'new'] as const) {
-    const { system } = sides[key].inventory.files;
-    for (const { paths } of reached)
-      for (const path of paths[key]) files.add(system.realPath(path));
-    for (const { contexts } of entries) {
-      const { play, layers } = contexts[key];
-      if (play && layers) memo(layersByPlay, play, () => new Set()).add(layers);
+    const { realPath } = sides[key].inventory.files.system;
+    for (const { paths } of reached) for (const path of paths[key]) files.add(realPath(path));
+    for (const pair of runs) {
+      const play = pair.runs[key]?.play;
+      if (play === undefined) continue;
+      const all = listSourcePairs(pair).flatMap((sources) => sources[key] ?? []);
+      const lists = new Set(
+        all.flatMap(({ opening, roles }) => [opening, ...roles.map(listRoleLayers)]),
+      );
+      const loaded = all.flatMap((own) =>
+        own.loaded.filter(({ condition }) => condition === undefined),
+      );
+      const paths = memo(plays, play, () => new Set());
+      for (const { vars } of new Set(
+        [...lists].flatMap(({ below, above }) => [...below, ...above]).concat(loaded),
+      ))
+        paths.add(realPath(vars.source.path));
     }
-    for (const [play, lists] of layersByPlay) {
-      const layers = new Set([...lists].flatMap(({ below, above }) => [...below, ...above]));
-      plays.set(play, new Set([...layers].map(({ vars }) => system.realPath(vars.source.path))));
-    }
-    layersByPlay.clear();
   }
   const possible = listPossiblyChanged(
     sides.new,
@@ -188,22 +188,15 @@ function describeCoverage(
 function listWarnedGaps(
   side: PlaySide,
   isWhole: boolean,
-  hosts: ReadonlySet<string>,
+  pairs: readonly RunPair[],
 ): readonly Gap[] {
-  const plays = side.plays();
-  const { project } = plays;
-  if (!isWhole) return project.gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit');
-  const listInPlay = (play: Play): readonly Gap[] => {
-    const isOwn = (host: string): boolean => plays.appliesTo(play, host) !== 'no';
-    const gaps = [...hosts].some(isOwn) ? contentsOf(project, play).gaps : [];
-    if (!gaps.some(({ kind }) => kind === 'templated')) return gaps;
-    const own = [...hosts].filter(isOwn);
-    const open = new Set(
-      own.flatMap((host) => listOwnGaps(plays, play, host)).map(({ span }) => span),
-    );
-    return gaps.filter(({ kind, span }) => kind !== 'templated' || open.has(span));
-  };
-  return [...project.gaps, ...project.plays.flatMap(listInPlay)];
+  const { gaps } = side.plays().project;
+  if (!isWhole) return gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit');
+  const inPlays = pairs.flatMap(({ runs, hosts }) => {
+    const run = runs.new?.run();
+    return run ? [...new Set(hosts.flatMap((pair) => listOwnGaps(run, pair.new.host.name)))] : [];
+  });
+  return [...gaps, ...inPlays];
 }
 
 /** What only the old side lacks makes the values in it look added. */
@@ -258,16 +251,25 @@ function keyOf({ name, old, new: current, cause }: Change): string {
   return [name, ...aspects, cause?.kind, cause?.reason].join('\n');
 }
 
+interface Merged {
+  change: Change;
+  /** For each host, whether it certainly gets to a task that sees the change. */
+  readonly hosts: Map<string, boolean>;
+  readonly scopes: Set<TaskScope>;
+}
+
 /** Joins what several plays see alike. */
 function mergeSeen(seen: readonly SeenChange[], { hosts }: ResolvedInventory): readonly Change[] {
-  const merged = new Map<string, { change: Change; hosts: Set<string>; scopes: Set<TaskScope> }>();
-  for (const { change, seenBy } of seen) {
-    const entry = memo(merged, keyOf(change), () => ({
+  const merged = new Map<string, Merged>();
+  for (const { change, seenBy, possibleHosts } of seen) {
+    const entry = memo(merged, keyOf(change), (): Merged => ({
       change,
-      hosts: new Set<string>(),
-      scopes: new Set<TaskScope>(),
+      hosts: new Map(),
+      scopes: new Set(),
     }));
-    for (const host of change.hosts ?? []) entry.hosts.add(host);
+    const possible = new Set(possibleHosts);
+    for (const host of change.hosts ?? [])
+      entry.hosts.set(host, entry.hosts.get(host) === true || !possible.has(host));
     if (change.derived !== undefined && change !== entry.change)
       entry.change = {
         ...entry.change,
@@ -276,9 +278,14 @@ function mergeSeen(seen: readonly SeenChange[], { hosts }: ResolvedInventory): r
     for (const scope of seenBy) entry.scopes.add(scope);
   }
   const order = new Map(hosts.map(({ host }, index) => [host.name, index]));
-  return [...merged.values()].map(({ change, hosts: names, scopes }) => ({
-    ...change,
-    hosts: [...names].sort((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)),
-    cause: change.cause && { ...change.cause, plays: describeScopes(scopes) },
-  }));
+  return [...merged.values()].map(({ change, hosts: certain, scopes }) => {
+    const names = [...certain.keys()].sort((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0));
+    const possibleHosts = names.filter((host) => certain.get(host) !== true);
+    return {
+      ...change,
+      hosts: names,
+      ...(possibleHosts.length > 0 && { possibleHosts }),
+      cause: change.cause && { ...change.cause, plays: describeScopes(scopes) },
+    };
+  });
 }

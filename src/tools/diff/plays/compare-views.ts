@@ -16,7 +16,6 @@ import type { Change, SideKey } from '../model.js';
 import type { Difference } from '../node-differences.js';
 import { compareUnreadFiles } from '../unread-files.js';
 import { compareVariables } from '../variables.js';
-import { findChangedNames } from './changed-names.js';
 import { createTemplateFollower, type TemplateFollower } from './follow-templates.js';
 import { collectCases, viewCase, type Case, type Entry } from './play-cases.js';
 import { mapBoth, type Both } from '../both.js';
@@ -34,6 +33,8 @@ export interface Comparison {
 export interface SeenChange {
   readonly change: Change;
   readonly seenBy: readonly TaskScope[];
+  /** Those of its hosts that only may get there. */
+  readonly possibleHosts: readonly string[];
 }
 
 export interface ViewChanges {
@@ -116,18 +117,6 @@ export function compareViews(
     changesOf,
   );
   return { changes: [...seen, ...derived], differences: listDifferences(results), layers };
-}
-
-export function listChangedNames(entries: readonly Entry[]): readonly string[] {
-  const changedNames = oncePerObject((old: PlayLayers) =>
-    oncePerObject((current: PlayLayers) => findChangedNames(old, current)),
-  );
-  const lists = new Set(
-    entries.map(({ contexts }) =>
-      changedNames(contexts.old.layers ?? noLayers)(contexts.new.layers ?? noLayers),
-    ),
-  );
-  return [...lists].flat();
 }
 
 /** Returns a function that gives the changes of a case that is a part of a compared one. */
@@ -241,7 +230,13 @@ function withScopes({ hosts }: Case, changes: readonly Change[]): readonly SeenC
   const seenBy = oncePerObject((names: readonly string[]) => [
     ...new Set(names.flatMap((name) => byHost.get(name) ?? []).map(({ scope }) => scope)),
   ]);
-  return changes.map((change) => ({ change, seenBy: seenBy(change.hosts ?? []) }));
+  const listPossible = oncePerObject((names: readonly string[]) =>
+    names.filter((name) => byHost.get(name)?.every(({ isPossible }) => isPossible)),
+  );
+  return changes.map((change) => {
+    const names = change.hosts ?? [];
+    return { change, seenBy: seenBy(names), possibleHosts: listPossible(names) };
+  });
 }
 
 function listDifferences(results: readonly CaseResult[]): readonly Difference[] {

@@ -10,13 +10,16 @@ import type { Cause } from '../model.js';
 import { haveSameText, type OwnerFiles } from './changed-folders.js';
 import { mapBoth, type Both } from '../both.js';
 import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
-import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
-import { endOfPlay } from '../../../ansible/plays/steps.js';
-import { listEffects } from './task-effects.js';
+import { appliesTo } from '../../../ansible/analysis/plays/open-plays.js';
+import {
+  listRoleLayers,
+  listSources,
+  type Sources,
+} from '../../../ansible/analysis/plays/sources.js';
 import type { ReachedFiles } from './compare-files.js';
 
 /** Undefined if the layers of the hosts on both sides show all that the files can do. */
@@ -85,14 +88,11 @@ function listCertain(side: PlaySide, readers: readonly Play[]): readonly string[
   const plays = side.plays();
   if (listCreated(plays.project).length === 0) return [];
   return [...readInventory(side).hosts].filter((host) =>
-    readers.every((play) => {
-      const run = plays.runOf(host);
-      if (run.appliesTo(play) === 'no') return true;
-      const creates = listCreated(plays.project, [play]).length > 0;
-      return run
-        .listJoins(creates ? endOfPlay(plays.project, play) : play)
-        .every(({ isCertain }) => isCertain);
-    }),
+    readers
+      .flatMap((play) => plays.listPlanned(play))
+      .every(
+        (one) => appliesTo(one, host) === 'no' || one.joinedAfter()(host).possible.length === 0,
+      ),
   );
 }
 
@@ -148,17 +148,21 @@ interface Loaded {
   readonly path: string;
   readonly plays: readonly Play[];
   readonly cause: Pick<Cause, 'kind' | 'name' | 'where'>;
+  /** True if it only fits a name with a template. */
+  readonly isTemplated?: boolean;
 }
 
 function listNamedFiles({ plays }: PlaySide): readonly Loaded[] {
-  return listLoadedFiles(plays().project).flatMap(({ how, span, paths, plays: users }) => {
-    const cause = {
-      kind: how,
-      name: undefined,
-      ...(how !== 'vars_files' && { where: `at ${lineOf(span)}` }),
-    };
-    return paths.map((path) => ({ path, plays: users, cause }));
-  });
+  return listLoadedFiles(plays().project).flatMap(
+    ({ how, span, paths, plays: users, isTemplated }) => {
+      const cause = {
+        kind: how,
+        name: undefined,
+        ...(how !== 'vars_files' && { where: `at ${lineOf(span)}` }),
+      };
+      return paths.map((path) => ({ path, plays: users, cause, isTemplated }));
+    },
+  );
 }
 
 export function listInVarsFolders(side: PlaySide): readonly Loaded[] {
@@ -167,21 +171,28 @@ export function listInVarsFolders(side: PlaySide): readonly Loaded[] {
   );
 }
 
+/** What a play gives a host, in each playbook in which it may apply. */
+function listGiven({ plays }: PlaySide, play: Play, host: string): readonly Sources[] {
+  return plays()
+    .listPlanned(play)
+    .flatMap((planned) => (appliesTo(planned, host) === 'no' ? [] : listSources(planned, host)));
+}
+
 /** The files of the plays that are not among their certain and readable layers. */
 export function listUncompared(side: PlaySide): readonly Loaded[] {
   const plays = side.plays();
   const pathOf = ({ vars }: Layer): string =>
     side.inventory.files.system.realPath(vars.source.path);
   const layers = plays.project.plays.flatMap((play) => {
-    const hosts = side.side.resolved.hosts.filter(
-      ({ host }) => plays.appliesTo(play, host.name) !== 'no',
+    const all = new Set(
+      side.side.resolved.hosts.flatMap(({ host }) => listGiven(side, play, host.name)),
     );
-    const lists = contentsOf(plays.project, play).scopes.flatMap((scope) =>
-      hosts
-        .slice(0, scope.use ? 1 : undefined)
-        .map((host) => plays.listLayers(scope, host).possible),
+    const lists = new Set(
+      [...all].flatMap(({ opening, roles }) => [opening, ...roles.map(listRoleLayers)]),
     );
-    const own = new Set([...new Set(lists)].flatMap(({ below, above }) => [...below, ...above]));
+    const own = new Set(
+      [...lists].flatMap(({ possible }) => [...possible.below, ...possible.above]),
+    );
     return [...own].map((layer) => ({ layer, play }));
   });
   const uncertain = new Set(
@@ -240,10 +251,23 @@ export function findLoaded(
     if (applying.length === 0 && users.length > 0) return [];
     const isFollowed =
       added !== undefined && uses.every((use) => use.cause.kind === 'include_vars');
+    const { realPath } = sides[key].inventory.files.system;
+    const listLayers = (play: Play, host: string): Sources['loaded'] =>
+      listGiven(sides[key], play, host)
+        .flatMap((sources) => sources.loaded)
+        .filter(
+          ({ vars, gap }) => gap?.kind === 'templated' || realPath(vars.source.path) === path,
+        );
+    // If no host loads a file that fits a name, `-e` may choose it.
+    const isLeftOver =
+      isFollowed &&
+      uses.some(({ isTemplated }) => isTemplated) &&
+      applying.every((play) => hostsOf(play).every((host) => listLayers(play, host).length === 0));
     const isOpen = (play: Play, host: string): boolean =>
       !isFollowed ||
+      isLeftOver ||
       added.has(host) ||
-      listEffects(sides[key].plays().runOf(host), play).doubtful?.has(path) !== false;
+      listLayers(play, host).some(({ condition, gap }) => (condition ?? gap) !== undefined);
     const hosts = new Set(
       applying.flatMap((play) => hostsOf(play).filter((host) => isOpen(play, host))),
     );

@@ -1,13 +1,12 @@
 /** Groups the hosts and scopes that get the same layers on both sides, so that they are compared once. */
-import { resolve } from 'node:path';
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
+import { findMembership } from '../../../ansible/analysis/plays/values.js';
 import { viewAsPlay, type PlayLayers } from '../../../ansible/layers/play-view.js';
 import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
-import { playOf, type Step } from '../../../ansible/plays/run.js';
 import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
 import { listParentFolders } from '../../../ansible/vars-files/play-settings.js';
 import { openVarsFolders } from '../../../ansible/vars-files/vars-folder.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { relativePath } from '../../../base/source/relative-path.js';
 import type { HostPair } from '../match-hosts.js';
 import type { Side, SideKey } from '../model.js';
 import { mapBoth, type Both } from '../both.js';
@@ -32,6 +31,8 @@ export interface Entry {
   readonly contexts: Both<Context>;
   readonly hosts: HostPair;
   readonly scope: TaskScope;
+  /** True if the host only may get to these tasks. */
+  readonly isPossible?: boolean;
   /** Set if the contexts have the layers of some variables only. */
   readonly listAllLayers?: (key: SideKey) => PlayLayers;
 }
@@ -42,91 +43,50 @@ export interface Case {
   readonly hosts: Map<HostPair, Entry[]>;
 }
 
-/** Without `withLayers`, only the variables folders beside the playbooks count. */
-export function listEntries(
-  sides: Both<PlaySide>,
-  scopes: readonly Both<TaskScope | undefined>[],
-  pairs: readonly HostPair[],
-  withLayers: boolean,
-): readonly Entry[] {
-  return scopes.flatMap((pair) => {
-    const own = pair.new ?? pair.old;
-    if (own === undefined) return [];
-    const scope = pair.old?.use && !own.use ? { ...own, use: pair.old.use } : own;
-    return pairs.flatMap((hosts) => {
-      const contexts = findContexts(sides, pair, hosts, withLayers);
-      return contexts ? { contexts, hosts, scope } : [];
-    });
-  });
+interface Place {
+  /** A side without a step has only the variables folders. */
+  readonly steps: Both<Step | undefined>;
+  readonly folders: Both<string>;
+  readonly hosts: HostPair;
 }
 
-/** For two steps of a play that applies to the host on both sides. */
+const notJoined = { joined: [], effective: [], links: [] } as const;
+
+/** Without `listLayers`, only the variables folders beside the playbooks count. */
 export function createEntry(
   sides: Both<PlaySide>,
-  steps: Both<Step>,
-  hosts: HostPair,
-  listLayers: (key: SideKey) => PlayLayers | undefined,
+  { steps, folders, hosts }: Place,
+  listLayers?: (step: Step, host: string) => PlayLayers | undefined,
 ): Entry {
-  const contexts = mapBoth(steps, (step, key): Context => ({
-    play: step.play,
-    playbookDir: step.play.folder.path,
-    ...listJoined(sides[key], step, hosts[key]),
-    layers: listLayers(key),
-  }));
-  const scope = steps.old.use && !steps.new.use ? { ...steps.new, use: steps.old.use } : steps.new;
-  return { contexts, hosts, scope };
-}
-
-/** A side on which the play does not apply to the host has only the variables folders. */
-function findContexts(
-  sides: Both<PlaySide>,
-  scopes: Both<TaskScope | undefined>,
-  hosts: HostPair,
-  withLayers: boolean,
-): Both<Context> | undefined {
-  const applied = mapBoth(scopes, (scope, key) =>
-    scope && sides[key].plays().appliesTo(scope.play, hosts[key].host.name) !== 'no'
-      ? scope
-      : undefined,
-  );
-  if (applied.old === undefined && applied.new === undefined) return undefined;
-  return mapBoth(applied, (scope, key): Context => {
-    const [side, other] = [sides[key], key === 'old' ? 'new' : 'old'] as const;
-    const isUsed = withLayers && scope !== undefined;
-    return {
-      play: scope?.play,
-      playbookDir:
-        scopes[key]?.play.folder.path ??
-        resolve(side.root, relativePath(sides[other].root, scopes[other]?.play.folder.path ?? '')),
-      ...(isUsed
-        ? listJoined(side, scope.play, hosts[key])
-        : { joined: [], effective: [], links: [] }),
-      layers: isUsed ? side.plays().listLayers(scope, hosts[key]) : undefined,
-    };
+  const contexts = mapBoth(steps, (step, key): Context => {
+    const { name } = hosts[key].host;
+    const { joined, effective, links } =
+      step && listLayers ? listJoined(sides[key], step, name) : notJoined;
+    const layers = step && listLayers?.(step, name);
+    return { play: step?.play, playbookDir: folders[key], joined, effective, links, layers };
   });
+  const own = (steps.new ?? steps.old) as Step;
+  return {
+    contexts,
+    hosts,
+    scope: steps.old?.use && !own.use ? { ...own, use: steps.old.use } : own,
+  };
 }
 
 /** A group that the inventory lacks matters only if it has a variables file or a parent, or ends `ungrouped`. */
 function listJoined(
   side: PlaySide,
-  scope: Play | Step,
-  { host: { name } }: HostPair['new'],
+  step: Step,
+  host: string,
 ): Pick<Context, 'joined' | 'effective' | 'links'> {
-  const plays = side.plays();
-  const run = plays.runOf(name);
-  const list = (): ReturnType<typeof listJoined> => {
-    const { groups: joined, links } = run.findJoined(scope);
-    const { folder } = playOf(scope);
-    const effective = joined.filter(
-      (group) =>
-        listInventoryGroups(side).has(group) ||
-        plays.listGroups(name).includes('ungrouped') ||
-        links.some(({ children }) => children.includes(group)) ||
-        foldersOf(side)(folder).some((own) => own.findEntry(group) !== undefined),
-    );
-    return { joined, effective, links };
-  };
-  return run.keep(listJoined, scope, list, { joined: [], effective: [], links: [] });
+  const { groups: joined, links } = findMembership(step, host).joined;
+  if (joined.length === 0) return notJoined;
+  const isUngrouped = side.plays().listGroups(host).includes('ungrouped');
+  const isEffective = (group: string): boolean =>
+    listInventoryGroups(side).has(group) ||
+    links.some(({ children }) => children.includes(group)) ||
+    foldersOf(side)(step.play.folder).some((own) => own.findEntry(group) !== undefined);
+  return { joined, effective: isUngrouped ? joined : joined.filter(isEffective), links };
 }
 
 const listInventoryGroups = oncePerObject(

@@ -2,7 +2,11 @@
 import { dirname, resolve, join, basename } from 'node:path';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { findRoot } from '../../../ansible/playbooks/find-playbooks.js';
-import { openPlays, openProjectOf, type Plays } from '../../../ansible/plays/open-plays.js';
+import {
+  openPlays,
+  openProjectOf,
+  type Plays,
+} from '../../../ansible/analysis/plays/open-plays.js';
 import { readBack } from '../../../ansible/output/read-back.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import type { Play } from '../../../ansible/playbooks/model.js';

@@ -2,7 +2,7 @@
 import type { PlayLayers } from '../../../ansible/layers/play-view.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import { listCreated } from '../../../ansible/playbooks/run-time.js';
-import type { ScopeLayers } from '../../../ansible/plays/play-layers.js';
+import type { ScopeLayers } from '../../../ansible/analysis/plays/values.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';

@@ -1,57 +1,90 @@
 /** The hosts in the tasks of plays, with the layers of some variables as each task has them. */
-import type { PlayLayers } from '../../../ansible/layers/play-view.js';
-import { definitionsIn } from '../../../ansible/playbooks/file-definitions.js';
-import type { Play, Project } from '../../../ansible/playbooks/model.js';
-import type { HostRun } from '../../../ansible/plays/host-run.js';
-import type { Step } from '../../../ansible/plays/run.js';
-import { walkSteps, type StepFilter } from '../../../ansible/plays/walk-steps.js';
+import { listSources } from '../../../ansible/analysis/plays/sources.js';
+import {
+  getsTo,
+  listSteps,
+  openingOf,
+  openWays,
+  startOf,
+  type PlannedPlay,
+  type PlayRun,
+  type Step,
+} from '../../../ansible/analysis/plays/steps.js';
+import {
+  findValue,
+  listLayers,
+  listWrittenLayers,
+  type PlayLayer,
+  type ScopeLayers,
+} from '../../../ansible/analysis/plays/values.js';
+import { mentions } from '../../../ansible/playbooks/word-search.js';
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { asSensitive } from '../../../base/secrecy/secrecy.js';
-import type { Entry as MapEntry, Node } from '../../../formats/yaml/node.js';
-import type { Layer } from '../../../inventory/resolve/layer.js';
+import type { Source } from '../../../base/source/source.js';
+import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';
+import type { RunPair } from './pair-runs.js';
 import { pairSteps } from './pair-steps.js';
 import { createEntry, type Entry } from './play-cases.js';
 import type { PlaySide } from './play-side.js';
-import { findPlays } from './task-names.js';
 
-const everyStep: StepFilter = {
-  test: () => true,
-  accepts: ({ kind }) => kind !== 'file',
-  isWhole: () => true,
-};
-
-/** Of the `entries` of scopes, those stay whose play applies to the host on one side only, or cannot be followed to its end. */
 export function listStepEntries(
   sides: Both<PlaySide>,
-  entries: readonly Entry[],
-  names: ReadonlySet<string>,
+  pairs: readonly RunPair[],
+  names: readonly string[],
 ): readonly Entry[] {
-  const listers = mapBoth(sides, (side) => layerJoiner(side.plays().project, names));
-  const paired = oncePerObject(
-    (_old: readonly Step[]) => new Map<readonly Step[], readonly Both<Step>[]>(),
+  const hasName = oncePerObject(({ text }: Source) => mentions(names)?.(text) ?? true);
+  const waysOf = oncePerObject((run: PlayRun) =>
+    openWays(listSteps(run.steps, (source, { use }) => use === undefined || hasName(source))),
   );
-  const done = oncePerObject((_play: Play) => new Set<Entry['hosts']>());
-  return entries.flatMap((entry) => {
-    const { hosts } = entry;
-    const plays = findPlays(entry);
-    if (plays === undefined) return entry;
-    const runs = mapBoth(sides, (side, key) => side.plays().runOf(hosts[key].host.name));
-    const whole = mapBoth(runs, (run, key) => walkSteps(run, plays[key], everyStep));
-    const rest = whole.old.isComplete && whole.new.isComplete ? [] : [entry];
-    if (done(plays.new).size === done(plays.new).add(hosts).size) return rest;
-    const walks = mapBoth(whole, ({ steps }) => steps);
-    const mayRead = (step: Step, words: readonly string[]): boolean =>
-      words.some((word) => names.has(word)) ||
-      (step.task?.action === 'set_fact' &&
-        words.some((word) => isTemplate(runs.new.findValue(step, word))));
-    const pairs = memo(paired(walks.old), walks.new, () => pairSteps(sides, walks, names, mayRead));
-    const own = pairs.map((steps): Entry => ({
-      ...createEntry(sides, steps, hosts, (key) => listers[key](runs[key], steps[key])),
-      listAllLayers: (key) => runs[key].listLayers(steps[key]),
-    }));
-    return [...own, ...rest];
+  return pairs.flatMap((pair) => {
+    const { old, new: current } = pair.runs;
+    if (old === undefined || current === undefined) return listOneSided(sides, pair, names);
+    const runs = { old: old.run(), new: current.run() };
+    const paired = oncePerObject((_old: object) => new Map<object, ReturnType<typeof pairSteps>>());
+    return pair.hosts.flatMap((hosts) => {
+      const own = mapBoth(hosts, ({ host }) => host.name);
+      const ways = mapBoth(runs, (run, key) => waysOf(run)(own[key]));
+      const mayRead = (step: Step, words: readonly string[]): boolean =>
+        words.some((word) => names.includes(word)) ||
+        (step.task?.action === 'set_fact' &&
+          words.some((word) => isTemplate(findValue(step, own.new, word))));
+      const starts = (): Both<Step> => mapBoth(runs, (run, key) => startOf(run, own[key]));
+      const chosen = memo(paired(ways.old), ways.new, () =>
+        pairSteps(sides, ways, { names, mayRead, starts }),
+      );
+      return chosen.map((steps): Entry => ({
+        ...createEntry(sides, { ...pair, steps, hosts }, (step, host) =>
+          asWritten(listLayers(step, host, names)),
+        ),
+        isPossible: !ways.old.isCertain(steps.old) && !ways.new.isCertain(steps.new),
+        listAllLayers: (key) => listLayers(steps[key], own[key], undefined),
+      }));
+    });
+  });
+}
+
+/** For the hosts that a play gains or loses, all that is written around its tasks is new or gone. */
+function listOneSided(
+  sides: Both<PlaySide>,
+  pair: RunPair,
+  names: readonly string[],
+): readonly Entry[] {
+  const key = pair.runs.new ? 'new' : 'old';
+  const planned = pair.runs[key] as PlannedPlay;
+  return pair.hosts.flatMap((hosts) => {
+    const { name } = hosts[key].host;
+    return [openingOf(planned), ...listSources(planned, name).roles].map((step): Entry => {
+      const steps = { old: undefined, new: undefined, [key]: step };
+      return {
+        ...createEntry(sides, { ...pair, steps, hosts }, () =>
+          asWritten(listWrittenLayers(step, name, names)),
+        ),
+        isPossible: step.run.appliesTo(name) === 'may' || getsTo(step, name) === 'may',
+        listAllLayers: () => listWrittenLayers(step, name),
+      };
+    });
   });
 }
 
@@ -59,37 +92,17 @@ function isTemplate(value: Node | undefined): boolean {
   return value !== undefined && containsTemplate(value);
 }
 
-/** Returns a function that lists the layers of the names, each layer with one of them. Equal lists are one object. */
-function layerJoiner(
-  project: Project,
-  names: ReadonlySet<string>,
-): (run: HostRun, step: Step) => PlayLayers {
-  const parts = oncePerObject((_layer: Layer) => new Map<string, Layer>());
-  const partOf = (layer: Layer, name: string): Layer =>
-    memo(parts(layer), name, () => {
-      const entries = layer.vars.entries
-        .filter(({ key }) => key === name)
-        .map((entry) => ({ ...entry, value: findWritten(project, layer, entry) }));
-      return { ...layer, vars: { ...layer.vars, entries } };
-    });
-  const numbers = new Map<PlayLayers, number>();
-  const joined = new Map<string, PlayLayers>();
-  return (run, step) => {
-    const lists = [...names].map((name) => ({ name, layers: run.listLayers(step, name) }));
-    const key = lists.map(({ layers }) => memo(numbers, layers, () => numbers.size)).join();
-    const join = (part: keyof PlayLayers): readonly Layer[] =>
-      lists.flatMap(({ name, layers }) => layers[part].map((layer) => partOf(layer, name)));
-    return memo(joined, key, () => ({ below: join('below'), above: join('above') }));
-  };
-}
-
 /** The results of `set_fact` and the items of a loop can hold any other variable, so they are not shown. */
-function findWritten({ files }: Project, { kind }: Layer, entry: MapEntry): Node {
-  if (kind === 'loop_var') return asSensitive(entry.value);
-  if (kind !== 'set_fact') return entry.value;
-  const { root } = files.parseIf(entry.source.path);
-  const written = (root && definitionsIn(root)(entry.key))?.find(
-    (definition) => definition.kind === 'set_fact' && definition.span.start >= entry.start,
-  );
-  return written?.value ?? asSensitive(entry.value);
-}
+const asWritten = oncePerObject((layers: ScopeLayers): ScopeLayers => {
+  const [below, above] = [layers.possible.below, layers.possible.above.map(toWritten)];
+  return above.every((layer, index) => layer === layers.possible.above[index])
+    ? layers
+    : { ...layers, above: layers.above.map(toWritten), possible: { below, above } };
+});
+
+const toWritten = oncePerObject((layer: PlayLayer): PlayLayer => {
+  const { kind, vars, written = vars } = layer;
+  if (kind !== 'loop_var') return written === vars ? layer : { ...layer, vars: written };
+  const entries = vars.entries.map((entry) => ({ ...entry, value: asSensitive(entry.value) }));
+  return { ...layer, vars: { ...vars, entries } };
+});

@@ -1,9 +1,10 @@
 /**
  * What a variable may hold in a task, from the places that set it. A place counts if it is the nearest
- * or belongs to the inventory. No play is followed, so this works for a role without playbooks too.
+ * or belongs to the inventory. Among several, the analysis of plays says which one the task gets.
  */
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
-
+import { openPlays } from '../../../ansible/analysis/plays/open-plays.js';
+import { listCandidates } from '../../../ansible/analysis/plays/task-values.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
@@ -42,6 +43,7 @@ export function openVariableTypes(
   hosts: LintedHosts | undefined,
 ): (conditions: Conditions) => LookUp {
   const inline = once(() => groupedBy(listInline(hosts), ({ name }) => name));
+  const plays = once(() => hosts && openPlays(use.project, hosts.inventory, hosts.resolved));
   const byName = new Map<string, ReturnType<typeof index>>();
   const define = (name: string): readonly Definition[] => {
     const { definitions } = findDefinitions(use.project, name, sources);
@@ -73,12 +75,18 @@ export function openVariableTypes(
           if (items !== undefined) return alike(keys.reduce(lookInto, items));
           const definitions = memo(byName, name, index)(conditions.value.source.path);
           if (definitions === undefined) return unknown;
-          const [nearest, others] = choose(definitions, conditions, name);
           const read = (definition: Definition): readonly Possible[] =>
             ++reads > maxReads
               ? unknown
               : keys.reduce(lookInto, ofDefinition(name, definition, inner));
-          return weighValues(nearest, others, read);
+          return weighValues(choose(definitions, conditions, name), read, () =>
+            listCandidates(
+              use.project,
+              plays(),
+              conditions.owners.at(-1) ?? conditions.value,
+              name,
+            ),
+          );
         });
     return lookUpAt(0);
   };

@@ -1,54 +1,88 @@
 /** Decides which of the values of a variable can break a condition, if there are several. */
 import type { Definition } from '../../../ansible/analysis/definitions.js';
-import { maxOf } from '../../../base/data/arrays.js';
+import type { Candidates } from '../../../ansible/analysis/plays/task-values.js';
 import { isBroken, limited, type Possible } from './possible-types.js';
 
-/** The kinds of values that apply wherever the task runs, and that are meant to replace others. */
-const ranks: ReadonlyMap<Definition['kind'], number> = new Map([
-  ['group_vars', 2],
-  ['inventory', 2],
-  ['host_vars', 3],
-  ['role_vars', 4],
-  ['include_vars', 4],
-  ['role_params', 4],
-  ['role_entry_vars', 4],
-] as const);
-
-const rankOfAll = 1;
-
-function rankOf({ kind, owner }: Definition): number {
-  if (kind === 'role_defaults') return 0;
-  if (kind === 'set_fact' || kind === 'register') return 6;
-  return kind === 'group_vars' && owner === 'all' ? rankOfAll : (ranks.get(kind) ?? 5);
+interface Weighed {
+  readonly definition: Definition;
+  readonly possibles: readonly Possible[];
 }
 
 /**
- * The strongest values come first. If some may be booleans, another counts only if it is meant to
- * replace them, and none of them outranks it. The values in `replaced` only keep an edit from being offered.
+ * A value counts if a host gets it at the task, unless one that may be a boolean may replace it there. The
+ * others, and those in `replaced`, only keep an edit from being offered.
  */
 export function weighValues(
-  definitions: readonly Definition[],
-  replaced: readonly Definition[],
+  [definitions, replaced]: readonly [readonly Definition[], readonly Definition[]],
   read: (definition: Definition) => readonly Possible[],
+  listCandidates: () => readonly Candidates[],
 ): readonly Possible[] {
   if (definitions.length === 0) return [{ type: 'undefined' }];
-  const values = definitions
-    .map((one) => ({ kind: one.kind, rank: rankOf(one), possibles: read(one) }))
-    .sort((a, b) => b.rank - a.rank);
-  const sound = values.filter(
-    ({ possibles }) => !possibles.some((one) => isBroken(one) || one.type === 'undefined'),
-  );
-  const hasForAll = values.some(({ rank }) => rank === rankOfAll);
-  const minRank = maxOf([hasForAll ? rankOfAll : 0, ...sound.map(({ rank }) => rank)]);
+  const values = definitions.map((definition) => ({ definition, possibles: read(definition) }));
+  const isOpen = values.length > 1 && values.some(({ possibles }) => possibles.some(isBroken));
+  const seen = isOpen ? listCandidates().flatMap((list) => findValues(list, values)) : [];
+  // Without a run that has the task, no value is known to lose.
+  const lists = seen.some((list) => list.length > 0) ? seen : [values.filter(isLoaded)];
+  const counted = new Set(lists.flatMap(listCounted));
   const lose = (one: Possible): Possible => ({ ...one, mayLose: true });
-  const weighed = values.flatMap(({ kind, rank, possibles }) => {
-    const replaces = sound.length === 0 || ranks.has(kind) || possibles.some((one) => one.isFlag);
-    if (kind === 'file' || rank < minRank || !replaces) return possibles.map(lose);
-    // A stronger value may fill an empty one wherever it matters.
-    const isStrongest = rank === values[0]?.rank;
-    return possibles.map((one) =>
-      isStrongest || one.isTrue ? one : { ...one, isTrue: undefined },
-    );
-  });
+  const weighed = values
+    .toSorted((a, b) => Number(isDefault(a)) - Number(isDefault(b)))
+    .flatMap((value) => {
+      if (!counted.has(value)) return value.possibles.map(lose);
+      // A stronger value may fill an empty one wherever it matters.
+      const isStrongest = lists.every(([first = value]) => first === value);
+      return value.possibles.map((one) =>
+        isStrongest || one.isTrue ? one : { ...one, isTrue: undefined },
+      );
+    });
   return limited([...weighed, ...replaced.flatMap(read).filter(isBroken).map(lose)]);
+}
+
+/** Where the inventory is not known, each of its values gives a list, and only that of `all` hides the defaults. */
+function findValues(list: Candidates, values: readonly Weighed[]): readonly (readonly Weighed[])[] {
+  const find = (part: Candidates): readonly Weighed[] =>
+    part.flatMap((place) =>
+      values.filter(
+        ({ definition: { span, value = span } }) =>
+          place !== 'inventory' &&
+          value.start === place.start &&
+          value.source.text === place.source.text,
+      ),
+    );
+  const at = list.indexOf('inventory');
+  if (at < 0) return [find(list)];
+  const own = values.filter(({ definition }) =>
+    /^(?:(?:group|host)_vars|inventory)$/.test(definition.kind),
+  );
+  const isForAll = own.some(({ definition }) => definition.owner === 'all');
+  return [
+    ...own.map((value) => [...find(list.slice(0, at)), value]),
+    ...(isForAll ? [] : [find(list)]),
+  ];
+}
+
+/** A task that only may set another type than a boolean mostly uses the name for something else. */
+function listCounted(list: readonly Weighed[]): readonly Weighed[] {
+  const firstSound = list.findIndex(isSound);
+  if (firstSound < 0) return list;
+  return list
+    .slice(0, firstSound + 1)
+    .filter(
+      (value) =>
+        isSound(value) ||
+        !/^(?:set_fact|register|vars_prompt)$/.test(value.definition.kind) ||
+        value.possibles.some(({ isFlag }) => isFlag),
+    );
+}
+
+function isSound({ possibles }: Weighed): boolean {
+  return !possibles.some((one) => isBroken(one) || one.type === 'undefined');
+}
+
+function isLoaded({ definition }: Weighed): boolean {
+  return definition.kind !== 'file';
+}
+
+function isDefault({ definition }: Weighed): boolean {
+  return definition.kind === 'role_defaults';
 }

@@ -20,7 +20,7 @@ import { findEntry, type Entry, type MapNode } from '../../../formats/yaml/node.
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, isOfInventory, type Variable } from './inventory-variables.js';
-import { listPossibleVars } from './possible-vars.js';
+import { listPossibleVars } from '../../../ansible/analysis/plays/sources.js';
 import { isThirdParty } from './third-party.js';
 import { missingCodeTester, missingRoleTester, unreadTester } from './unread-tests.js';
 
@@ -89,8 +89,8 @@ function listOfPlays(project: Project, others: readonly Variable[]): readonly Va
       ({ vars: { source } }) =>
         !taken.has(files.system.realPath(source.path)) && !files.isInstalled(source.path),
     )
-    .flatMap(({ kind, role, vars }) => {
-      const layer = { kind, name: role, order: undefined, vars };
+    .flatMap(({ kind, name, vars }) => {
+      const layer = { kind, name, order: undefined, vars };
       return vars.entries.map((entry): Variable => ({ name: entry.key, layer, entry }));
     });
   return [...groupedBy(variables, ({ entry }) => identifyEntry(entry)).values()].map(

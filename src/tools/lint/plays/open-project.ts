@@ -20,7 +20,7 @@ import { listServices } from '../../../ansible/playbooks/service-plays.js';
 import { memo } from '../../../base/data/memo.js';
 import { workTreeOf } from '../../../base/git/work-tree.js';
 import { findNearestConfig } from '../../../ansible/environments/configured-sources.js';
-import type { PlaybookOptions } from '../../../ansible/plays/named-plays.js';
+import type { PlaybookOptions } from '../../../ansible/analysis/plays/named-plays.js';
 import type { Files } from '../../../ansible/files/files.js';
 
 export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'>;

@@ -2,7 +2,7 @@
 import { listWinners } from '../../../ansible/layers/fold.js';
 import { findSpellings } from '../../../ansible/layers/spellings.js';
 import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
-import type { PlayVars } from '../../../ansible/plays/play-vars.js';
+import type { PlayLayer } from '../../../ansible/analysis/plays/values.js';
 import { findFirstRead } from '../../../ansible/playbooks/reads.js';
 import { keyOfFiles } from '../../../ansible/playbooks/scope-files.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -113,7 +113,7 @@ function valueGrouper(
     memo(groupsOf(hosts), name, () => groupedBy(hosts, (host) => findValue(host, name)));
 }
 
-const winningKinds: Readonly<Partial<Record<PlayVars['kind'], string>>> = {
+const winningKinds: Readonly<Partial<Record<PlayLayer['kind'], string>>> = {
   play_vars: 'play `vars` win',
   vars_files: '`vars_files` win',
   role_vars: "a role's `vars/` win",
@@ -122,7 +122,7 @@ const winningKinds: Readonly<Partial<Record<PlayVars['kind'], string>>> = {
 
 /** Undefined if the scope sees the value, or an equal one, or may do so. */
 function findRival(
-  above: readonly PlayVars[],
+  above: readonly PlayLayer[],
   { name, layer, entry }: Variable,
   combines: NonNullable<Layer['combines']>,
 ): Pick<Loss, 'winner' | 'rule'> | undefined {
@@ -130,7 +130,7 @@ function findRival(
   const own: Layer = { ...layer, vars, combines };
   const setters = above.flatMap((source) => {
     const written = findEntry(source.vars, name);
-    return written ? { ...source, name: source.role, order: undefined, combines, written } : [];
+    return written ? { ...source, combines, written } : [];
   });
   const certain = setters.filter(({ condition }) => condition === undefined);
   const winners = listWinners([own, ...certain], name).map((winner) => winner.layer);

@@ -5,7 +5,7 @@ import { listRoles } from '../../../ansible/playbooks/all-files.js';
 import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import { openPlays } from '../../../ansible/plays/open-plays.js';
+import { openPlays } from '../../../ansible/analysis/plays/open-plays.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { holdsAnchor } from '../removal-edits.js';

@@ -2,7 +2,7 @@
 import { isPlay, openFileUses } from '../../../ansible/analysis/file-users.js';
 import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
 import { findSpellings } from '../../../ansible/layers/spellings.js';
-import { openPlays } from '../../../ansible/plays/open-plays.js';
+import { openPlays } from '../../../ansible/analysis/plays/open-plays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Source, Span } from '../../../base/source/source.js';

@@ -7,7 +7,7 @@ import { findDefinitions, type Definition } from '../../../ansible/analysis/defi
 import { findDecidingLayer } from '../../../ansible/layers/fold.js';
 import type { Project, TaskScope } from '../../../ansible/playbooks/model.js';
 import { listDistinctScopes, listTasks } from '../../../ansible/playbooks/scope-files.js';
-import type { PlayVars } from '../../../ansible/plays/play-vars.js';
+import type { PlayLayer } from '../../../ansible/analysis/plays/values.js';
 import { listNeeded } from '../../../ansible/templates/needed-variables.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -17,7 +17,7 @@ import { nameChain } from '../../../base/text/name-chain.js';
 import { findEntry, type Entry, type MapNode } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
-import { listPossibleVars } from '../plays/possible-vars.js';
+import { listPossibleVars } from '../../../ansible/analysis/plays/sources.js';
 import { scopeViewer } from '../plays/scope-views.js';
 import { asHint } from '../seriousness.js';
 import { listTemplated } from './templated-values.js';
@@ -110,7 +110,7 @@ function listWinningInPlays(project: Project, linted: LintedHosts): readonly Ent
     if (view.certain.length === 0) continue;
     const sources = [...view.below, ...view.above];
     // Some versions apply the `vars` of a role entry a second time.
-    const findTop = (name: string, own?: PlayVars): PlayVars | undefined =>
+    const findTop = (name: string, own?: PlayLayer): PlayLayer | undefined =>
       sources.findLast(
         (other) =>
           (other.vars !== own?.vars || other.condition === undefined) &&

@@ -8,7 +8,7 @@ import {
   type Play,
   type TaskScope,
 } from '../../../ansible/playbooks/model.js';
-import type { PossibleValue } from '../../../ansible/plays/possible-values.js';
+import type { PossibleValue } from '../../../ansible/analysis/plays/possible-values.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Span } from '../../../base/source/source.js';
@@ -232,6 +232,7 @@ function readRows(own: PlayResult): readonly string[] {
     row(
       'read in',
       lineOf(read.span),
+      ...(read.step.isLoading ? ['where Ansible has no host, and does not see the inventory'] : []),
       ...(read.through ? [`through ${read.through}`] : []),
       ...(isNew(read) ? [`evaluated there: ${shorten(read.result?.text ?? '', 120)}`] : []),
     ),

@@ -3,19 +3,22 @@
  * Plays and roles with the same result are listed together.
  */
 import type { Leaf } from '../../../ansible/layers/fold.js';
+import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
-import { findReaders, type Reader } from '../../../ansible/plays/find-readers.js';
-import type { Plays } from '../../../ansible/plays/open-plays.js';
-import type { PossibleValue } from '../../../ansible/plays/possible-values.js';
-import type { Step } from '../../../ansible/plays/run.js';
-import { hasWorkOutside, listInRole, listOutside } from '../../../ansible/plays/earlier-steps.js';
-import { startOfPlay } from '../../../ansible/plays/steps.js';
-import type { HostRun } from '../../../ansible/plays/host-run.js';
+import { findReaders, type Reader } from '../../../ansible/analysis/plays/find-readers.js';
+import type { Plays } from '../../../ansible/analysis/plays/open-plays.js';
+import type { PossibleValue } from '../../../ansible/analysis/plays/possible-values.js';
+import {
+  listInRole,
+  listOutside,
+  listWorkOutside,
+  type Step,
+} from '../../../ansible/analysis/plays/steps.js';
 import {
   askPlays,
   type VariableInPlays,
   type VariableInScope,
-} from '../../../ansible/plays/variable-in-plays.js';
+} from '../../../ansible/analysis/plays/variable-in-plays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
@@ -81,16 +84,13 @@ export function explainPlays(
   const run: Run = { variable, results: new Map(), gaps: new Set(project.gaps) };
   const others = new Map<string, PlayResult>();
   const isListed = project.isNamed || isReadByAnsible(name);
-  for (const play of project.plays) {
-    if (plays.appliesTo(play, host.host.name) === 'no') continue;
-    const start = startOfPlay(project, play);
-    const list = (read: string): readonly Reader[] =>
-      findReaders(plays.runOf(host.host.name), play, read);
+  for (const start of plays.listStarts(host.host.name)) {
+    const list = (read: string): readonly Reader[] => findReaders(start.run, host.host.name, read);
     let [readers, through]: [readonly Reader[], string | undefined] = [list(name), undefined];
     for (const alias of readers.length > 0 || isListed ? [] : see(start).listAliases())
       if (readers.length === 0) [readers, through] = [list(alias), alias];
     if (readers.length > 0 || isListed)
-      addPlay(run, start, { readers, through, isListed, hostRun: plays.runOf(host.host.name) });
+      addPlay(run, start, { readers, through, isListed, host: host.host.name });
     else addScope({ ...run, results: others }, start);
   }
   return { results: [...run.results.values()], others: [...others.values()], gaps: [...run.gaps] };
@@ -109,25 +109,21 @@ interface PlayReaders {
   readonly through: string | undefined;
   /** True if what the play sees outside its roles counts even without a reader. */
   readonly isListed: boolean;
-  readonly hostRun: HostRun;
+  readonly host: string;
 }
 
-function addPlay(
-  run: Run,
-  start: Step,
-  { readers, through, isListed, hostRun }: PlayReaders,
-): void {
+function addPlay(run: Run, start: Step, { readers, through, isListed, host }: PlayReaders): void {
   const { see, findUncertainty } = run.variable;
   // The start of a play or role stands for many tasks. If they may differ, each shows what it sees.
   const expand = (step: Step): readonly Step[] => {
-    const values = step.task ? [] : findUncertainty(step).values;
+    const values = step.task || step.isLoading ? [] : findUncertainty(step).values;
     const home = step.use?.role.path;
     if (home === undefined)
-      return values.length > 0 && hasWorkOutside(hostRun, step.play)
-        ? listOutside(hostRun, step.play)
+      return values.length > 0 && listWorkOutside(step.run, host).length > 0
+        ? listOutside(step.run, host)
         : [step];
     const steps = values.some(({ span }) => isWithin(home, span.source.path))
-      ? listInRole(hostRun, step)
+      ? listInRole(step, host)
       : [];
     return steps.length > 0 ? steps : [step];
   };
@@ -146,7 +142,7 @@ function addPlay(
     );
   if (keys.has(keyOf(see(start)))) addScope(run, start, () => false);
   // What `get` answers and warns of is shown where it holds, although no task visibly reads it there.
-  const isReadOutside = all.some(({ step }) => step.use === undefined);
+  const isReadOutside = all.some(({ step }) => step.use === undefined && !step.isLoading);
   for (const step of isListed && (!isReadOutside || findUncertainty(start).values.length > 0)
     ? expand(start)
     : [])
@@ -181,7 +177,10 @@ function addScope(
   for (const layer of playLayers) result.layers.add(layer);
   const uncertainty = variable.findUncertainty(scope);
   for (const value of uncertainty.values.filter(isKept))
-    result.possible.set(placeOf(value.span), value);
+    result.possible.set(
+      `${placeOf(value.span)} ${value.value ? keyOfValue(value.value) : ''}`,
+      value,
+    );
   for (const gap of uncertainty.gaps) gaps.add(gap);
   return result;
 }

@@ -1,7 +1,7 @@
 /**
  * Explains the result of the templates in a value: what they read, and where that comes from, to any depth.
  */
-import type { Task } from '../../../ansible/plays/with-tasks.js';
+import type { Task } from '../../../ansible/analysis/plays/with-tasks.js';
 import {
   explainLeaves,
   spelledKeys,
@@ -17,7 +17,7 @@ import { memo } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import { safeName } from '../../../inventory/model/safe-name.js';
-import { listDistinct, listReaders } from '../../../ansible/plays/agree.js';
+import { listDistinct, listReaders } from '../../../ansible/analysis/plays/agree.js';
 
 export interface ExplainedResult extends EvaluatedValue {
   /** Undefined if they were not asked for, or are explained elsewhere in the same tree. */

@@ -1,5 +1,5 @@
 /** Evaluates a value with templates for each task that reads it, since a role or task may replace what they read. */
-import type { ListTasks, OpenStep, Task } from '../../../ansible/plays/with-tasks.js';
+import type { ListTasks, OpenStep, Task } from '../../../ansible/analysis/plays/with-tasks.js';
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { evaluateValue } from '../../../ansible/templates/evaluate-value.js';
 import { oncePerObject } from '../../../base/data/memo.js';

@@ -1,6 +1,7 @@
 /** For `explain HOST`: names the variables that plays replace, and counts those that their folders add. */
-import type { Plays } from '../../../ansible/plays/open-plays.js';
-import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { appliesTo, type Plays } from '../../../ansible/analysis/plays/open-plays.js';
+import { openingOf } from '../../../ansible/analysis/plays/steps.js';
+import { findMembership, listWrittenLayers } from '../../../ansible/analysis/plays/values.js';
 import { memo } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { counted } from '../../../base/text/counted.js';
@@ -16,30 +17,26 @@ export function summarizePlays(
   plays: Plays,
   shown: ResolvedInventory,
 ): { text: string; data: object } {
-  const { project } = plays;
   const [host] = shown.hosts;
-  const own = project.plays.filter(
-    (play) => host && plays.appliesTo(play, host.host.name) !== 'no',
-  );
+  const own = plays
+    .listPlanned()
+    .filter((planned) => host && appliesTo(planned, host.host.name) !== 'no');
   if (host === undefined || own.length === 0) return { text: '', data: {} };
   const valuesOf = ({ hosts, inventory }: ResolvedInventory): ReadonlyMap<string, Node> =>
     valuesByAnsibleName(hosts[0] ?? host, inventory.ansible);
   const values = valuesOf(shown);
   const [replaced, added] = [new Set<string>(), new Set<string>()];
   const inFolders = new Map<string, ReadonlyMap<string, Node>>();
-  for (const play of own) {
-    const [scope] = contentsOf(project, play).scopes;
-    if (scope === undefined) continue;
-    const key = [play.folder.path, ...plays.listJoined(play, host.host.name)].join('\n');
+  for (const scope of own.map(openingOf)) {
+    const { groups } = findMembership(scope, host.host.name).joined;
+    const key = [scope.play.folder.path, ...groups].join('\n');
     const inFolder = memo(inFolders, key, () =>
       valuesOf(plays.view(scope, [host], { playLayers: () => undefined }).value),
     );
     const inPlay = new Map(
-      plays
-        .listLayers(scope, host)
-        .above.flatMap(({ vars }) =>
-          vars.entries.map((entry) => [entry.key, entry.value] as const),
-        ),
+      listWrittenLayers(scope, host.host.name).above.flatMap(({ vars }) =>
+        vars.entries.map((entry) => [entry.key, entry.value] as const),
+      ),
     );
     for (const name of inFolder.keys()) if (!values.has(name)) added.add(name);
     for (const [name, value] of values)

@@ -8,7 +8,7 @@ import {
   withoutUnsafeMarks,
 } from '../../../ansible/templates/evaluate-value.js';
 import type { Evaluation, Obstacle } from '../../../ansible/templates/template-inventory.js';
-import type { ListTasks, Task } from '../../../ansible/plays/with-tasks.js';
+import type { ListTasks, Task } from '../../../ansible/analysis/plays/with-tasks.js';
 import { memo } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -23,7 +23,7 @@ import { hostsWhere } from '../../../inventory/resolve/where.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { pathText, parsePath } from '../../../base/text/path-text.js';
 import { withValue } from '../../../inventory/resolve/overlay.js';
-import { listDistinct, listReaders } from '../../../ansible/plays/agree.js';
+import { listDistinct, listReaders } from '../../../ansible/analysis/plays/agree.js';
 import type { HostListFormat } from './host-lists.js';
 import type { ResultNote } from '../../../ansible/templates/notes.js';
 

@@ -1,6 +1,6 @@
 /** The variables on which a list of hosts depends. */
 import { isOwnName } from '../../../ansible/layers/own-names.js';
-import type { UsedVariables } from '../../../ansible/plays/play-warnings.js';
+import type { UsedVariables } from '../../../ansible/analysis/plays/play-warnings.js';
 import { scanJinja } from '../../../inventory/expr/scan-jinja.js';
 
 interface Question {

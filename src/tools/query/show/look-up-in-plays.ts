@@ -1,12 +1,12 @@
 /** `get --playbook`: the value on which the plays of a host agree, with warnings unless it is certain. */
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
 import { describePlay, lineOf } from '../../../ansible/playbooks/model.js';
-import { warnOfHiddenValues } from '../../../ansible/plays/hidden-values.js';
-import { viewEachPlay, type PlayView } from '../../../ansible/plays/named-plays.js';
-import { asAgreeing } from '../../../ansible/plays/agreeing-plays.js';
-import { narrowTo, type Plays } from '../../../ansible/plays/open-plays.js';
-import { warnOfPossiblePlays } from '../../../ansible/plays/play-warnings.js';
-import { findUncertainty } from '../../../ansible/plays/possible-values.js';
+import { warnOfHiddenValues } from '../../../ansible/analysis/plays/hidden-values.js';
+import { viewEachPlay, type PlayView } from '../../../ansible/analysis/plays/named-plays.js';
+import { asAgreeing } from '../../../ansible/analysis/plays/agreeing-plays.js';
+import { narrowTo, type Plays } from '../../../ansible/analysis/plays/open-plays.js';
+import { warnOfPossiblePlays } from '../../../ansible/analysis/plays/play-warnings.js';
+import { findUncertainty } from '../../../ansible/analysis/plays/possible-values.js';
 import { fail, type Result } from '../../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../../base/source/source.js';
@@ -47,7 +47,7 @@ export function lookUpInPlays(whole: Plays, listed: ResolvedHost, path: string):
     warnings: [
       ...new Map(unread.map((warning) => [warning.message, warning])).values(),
       ...warnOfHiddenValues(all, (own) => own === name),
-      ...warnOfPossiblePlays(plays, all, (own) => own === name),
+      ...warnOfPossiblePlays(all, (own) => own === name),
       ...warnOfGaps([...plays.project.gaps, ...uncertainties.flatMap(({ gaps }) => gaps)]),
       ...(origins.size === 0
         ? []

@@ -1,0 +1,154 @@
+/**
+ * The steps of a play that read a variable for a host. A template belongs to the task that renders it. What
+ * no task is known to read, such as the `vars/` of a role, belongs to the start of its role or play.
+ */
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { Source, Span } from '../../../base/source/source.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { itemsOf, textOf } from '../../playbooks/fields.js';
+import { readsIn, type OpenRead } from '../../playbooks/file-reads.js';
+import { hasFixedText } from '../../playbooks/name-pattern.js';
+import { templateAt } from '../../playbooks/nodes.js';
+import {
+  hasComputedName,
+  listReadsInFiles,
+  mayReadByName,
+  readsByName,
+  readsInFile,
+} from '../../playbooks/reads.js';
+import { keyOfFiles } from '../../playbooks/scope-files.js';
+import { nodeOf } from '../../playbooks/value.js';
+import {
+  getsTo,
+  listNamedFiles,
+  listRounds,
+  listSteps,
+  startOf,
+  type PlayRun,
+  type Step,
+} from './steps.js';
+
+export interface Reader {
+  readonly step: Step;
+  /** In the order of the text. */
+  readonly spans: readonly Span[];
+}
+
+/** A step that reads the variable for all its hosts in `spans`, and may read it elsewhere for some. */
+interface Candidate extends Reader {
+  readonly inFiles: readonly Span[];
+}
+
+/** In the order of the run. With `only`, just the reads in that file. */
+export function findReaders(
+  run: PlayRun,
+  host: string,
+  name: string,
+  only?: Source,
+): readonly Reader[] {
+  const { project, keep } = run.interpreter;
+  const { realPath } = project.files.system;
+  const isWanted = ({ source }: Span): boolean =>
+    only === undefined || realPath(source.path) === realPath(only.path);
+  const candidates = keep(run, `readers ${name} ${only?.path ?? ''}`, () =>
+    listCandidates(run, name, only),
+  ).filter(({ step }) => getsTo(step, host) !== 'no');
+  const inTemplates = candidates.map(({ step, inFiles }) =>
+    step.task?.action === 'template' && inFiles.length > 0
+      ? listNamedFiles(step, host).paths.flatMap((path) => readsInFile(project, path, name))
+      : [],
+  );
+  const rendered = new Set(inTemplates.flat().map(({ source }) => source));
+  return candidates.flatMap(({ step, spans: own, inFiles }, index) => {
+    const others = step.task
+      ? (inTemplates[index] ?? [])
+      : inFiles.filter(({ source }) => !rendered.has(source));
+    const spans = [...own, ...listComputedReads(step, host, name), ...others].filter(isWanted);
+    if (spans.length === 0) return [];
+    return { step: step === run.steps[0] ? startOf(run, host) : step, spans };
+  });
+}
+
+function listCandidates(
+  run: PlayRun,
+  name: string,
+  only: Source | undefined,
+): readonly Candidate[] {
+  const { project, keep } = run.interpreter;
+  const byFiles = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
+  const listInFiles = (step: Step): readonly Span[] =>
+    keep(byFiles, keyOfFiles(step), () => listReadsInFiles(project, step, name, only));
+  const test = only ? (text: string) => text === only.text : mayReadByName(name);
+  const mayRead = (source: Source): boolean => keep(byFiles, source, () => test(source.text));
+  const steps = listSteps(
+    run.steps,
+    (source, step) =>
+      mayRead(source) || (listInFiles(step).length > 0 && source.text.includes('template')),
+  );
+  return steps.flatMap((step): readonly Candidate[] => {
+    const { kind, task, node } = step;
+    if (kind === 'file' || kind === 'end') return [];
+    const inFiles = task === undefined || task.action === 'template' ? listInFiles(step) : [];
+    const isRead = kind === 'play' || (task !== undefined && mayRead(node.source));
+    const all = isRead ? listOwn(step, name) : [];
+    if (all.length + inFiles.length === 0 && !(isRead && task && listOpen(node).length > 0))
+      return [];
+    const early = all.length === 0 ? [] : listLoaded(step);
+    const isEarly = ({ source, start }: Span): boolean =>
+      early.some((one) => one.source === source && one.start <= start && start < one.end);
+    const own = { step, spans: all.filter((span) => !isEarly(span)), inFiles };
+    if (!all.some(isEarly)) return [own];
+    return [{ step: { ...step, isLoading: true }, spans: all.filter(isEarly), inFiles: [] }, own];
+  });
+}
+
+/** What Ansible evaluates while it loads a play, without a host. */
+function listLoaded({ node, task }: Step): readonly Node[] {
+  const listNames = (owner: Node): readonly Node[] =>
+    owner.kind === 'map'
+      ? ['role', 'name', 'file', 'tasks_from'].flatMap((key) => nodeAt(owner, key) ?? [])
+      : [owner];
+  if (task === undefined)
+    return [
+      ...['hosts', 'serial'].flatMap((key) => nodeAt(node, key) ?? []),
+      ...itemsOf(nodeAt(node, 'roles')).flatMap(listNames),
+    ];
+  return task.node.entries.flatMap(({ key, value }) =>
+    /\bimport_(?:tasks|role)$/.test(key) ? listNames(value) : [],
+  );
+}
+
+const lists = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers)$/;
+
+/** The reads in a task and its blocks, or in what a play has beside its tasks. */
+function listOwn({ node, task, play }: Step, name: string): readonly Span[] {
+  const nodes = task
+    ? [...task.blocks.map(withoutTasks), node]
+    : [withoutTasks(node), ...play.importVars];
+  return nodes
+    .filter(({ source }) => source.text.includes(name) || hasComputedName(source))
+    .flatMap((own) => readsByName(readsIn(own), name));
+}
+
+const withoutTasks = oncePerObject((node: Node): Node =>
+  node.kind === 'map'
+    ? { ...node, entries: node.entries.filter(({ key }) => !lists.test(key)) }
+    : node,
+);
+
+/** Reads such as `lookup('vars', item)`. A name with fixed text counts for every variable that fits it, and needs no host. */
+function listOpen(node: Node): readonly OpenRead[] {
+  return hasComputedName(node.source)
+    ? readsIn(node).open.filter(({ code, pattern }) => code !== undefined && !hasFixedText(pattern))
+    : [];
+}
+
+/** A name that only a run decides is no read, or the task would read every variable. */
+function listComputedReads(step: Step, host: string, name: string): readonly Span[] {
+  const open = step.task === undefined || step.isLoading ? [] : listOpen(step.node);
+  const rounds = open.length === 0 ? [] : listRounds(step, host);
+  const hasName = ({ span, code = '' }: OpenRead): boolean =>
+    rounds.some(({ evaluate }) => textOf(nodeOf(evaluate(templateAt(span, code)))) === name);
+  return open.filter(hasName).map(({ span }) => span);
+}

@@ -1,0 +1,172 @@
+/**
+ * Gives a command the scopes in which to evaluate the templates of its hosts: that of the inventory,
+ * or with `--playbook` one for each play. The other hosts, their files, the playbooks and the vault
+ * passwords are read only if a template needs them.
+ */
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
+import { createInterpreter } from '../../../inventory/expr/expressions.js';
+import { listAllFiles } from '../../../inventory/resolve/host-files.js';
+import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
+import { everything } from '../../../inventory/resolve/select.js';
+import { listUnconvertedFiles, type OpenInventory } from '../../layers/open-inventory.js';
+import { viewAsPlay, viewAsPlayDecrypted } from '../../layers/play-view.js';
+import { asAgreeing } from './agreeing-plays.js';
+import type { Step } from './steps.js';
+import { openNamedPlays, viewEachPlay, type PlaybookOptions } from './named-plays.js';
+import { readController } from '../../templates/controller.js';
+import {
+  createEvaluator,
+  type Evaluator,
+  type EvaluatorOptions,
+} from '../../templates/evaluator.js';
+import { withVault } from '../../templates/open-vault.js';
+import { createPlayNotes } from './play-notes.js';
+import {
+  toTemplateInventory,
+  variablesOfHost,
+  type WholeInventory,
+} from '../../templates/resolved-variables.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { nodeOf } from '../../playbooks/value.js';
+import { findMembership, findValue, readValue, viewHost } from './values.js';
+import { listCreated } from '../../playbooks/run-time.js';
+import type { HostVariables } from '../../templates/template-inventory.js';
+import { undecidedAt } from '../../playbooks/nodes.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+
+/** A task outside any role, on one host. */
+export interface Task {
+  /** Undefined if the task has only the values of the inventory. */
+  readonly play: Step | undefined;
+  readonly host: ResolvedHost;
+  readonly evaluator: Evaluator;
+  readonly scope: TemplateScope;
+}
+
+/** Gives at least one task. A host to which no play applies has the values of the inventory. */
+export type ListTasks = (host: ResolvedHost) => readonly Task[];
+
+/** The task of one step. Only the files that set what its templates read are parsed. */
+export type OpenStep = (step: Step, host: ResolvedHost) => Task;
+
+/**
+ * `shown` has the hosts in question, with their variables files. `attempt` is called again whenever
+ * something that it needs has been decrypted.
+ */
+export async function withTasks<T>(
+  inventory: OpenInventory,
+  shown: ResolvedInventory,
+  options: PlaybookOptions &
+    Pick<EvaluatorOptions, 'reveals'> & {
+      /** True if `attempt` needs only steps, and the values of the inventory. */
+      readonly skipsPlays?: boolean;
+    },
+  attempt: (listTasks: ListTasks, openStep: OpenStep) => T,
+): Promise<T> {
+  const { playbooks, openKeyring, reveals } = options;
+  const isNamed = playbooks.length > 0 && options.skipsPlays !== true;
+  const plays = once(() => asAgreeing(openNamedPlays(inventory, shown, options)));
+  const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
+  const views = isNamed
+    ? await plays().withDecrypted(openKeyring, () => viewEachPlay(plays(), withoutFiles))
+    : [];
+  const inPlays = new Map<string, { play: Step; view: ResolvedInventory; host: ResolvedHost }[]>();
+  for (const { scope: play, value: view } of views)
+    for (const host of view.hosts)
+      memo(inPlays, host.host.name, () => []).push({ play, view, host });
+  const notes = createPlayNotes(plays, shown);
+  const others = createOtherHosts(inventory, options);
+  const run = (): Promise<T> =>
+    withVault(openKeyring, (decrypt) => {
+      const interpreter = createInterpreter();
+      const evaluators = new Map<string | undefined, Evaluator>();
+      const open = (play: Step | undefined, host: ResolvedHost, variables: HostVariables): Task => {
+        const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
+          const whole = toTemplateInventory(others.describe(folder), notes.inHostvars);
+          return createEvaluator(whole, { decrypt, interpreter, reveals });
+        });
+        const own = play ? withGroups(variables, play, host) : variables;
+        return { play, host, evaluator, scope: evaluator.openScope(host.host.name, own) };
+      };
+      return attempt(
+        (own) =>
+          inPlays
+            .get(own.host.name)
+            ?.map(({ play, view, host }) =>
+              open(play, host, variablesOfHost(view, host, notes.inPlay(play, host))),
+            ) ?? [open(undefined, own, variablesOfHost(shown, own, notes.inAnyPlay))],
+        (step, host) => open(step, host, variablesAt(step, host)),
+      );
+    });
+  const result = await run();
+  return (await others.complete()) ? await run() : result;
+}
+
+/** Once tasks have certainly changed the groups of a host, `group_names` has them. */
+function withGroups(variables: HostVariables, step: Step, { host }: ResolvedHost): HostVariables {
+  const getMagic = (name: string): Node | undefined =>
+    name === 'group_names' && findMembership(step, host.name).joined.groups.length > 0
+      ? (nodeOf(viewHost(step, host.name).readGroupNames()) ?? undecidedAt(step.node))
+      : undefined;
+  return { ...variables, getMagic };
+}
+
+function variablesAt(step: Step, { host }: ResolvedHost): HostVariables {
+  const values = new Map<string, Node | undefined>();
+  const isOpen = (name: string): boolean =>
+    name === 'groups' || name === 'group_names'
+      ? listCreated(step.run.interpreter.project).length > 0
+      : readValue(step, host.name, name).kind !== 'known';
+  return {
+    get: (name) => memo(values, name, () => findValue(step, host.name, name)),
+    listNotes: (name) =>
+      isOpen(name) ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : [],
+  };
+}
+
+interface OtherHosts {
+  /** `folder` is that of a named playbook. */
+  readonly describe: (folder: string | undefined) => WholeInventory;
+  /** Gets the values in the variables files that were met but not read. False if there are none to try. */
+  readonly complete: () => Promise<boolean>;
+}
+
+function createOtherHosts(start: OpenInventory, options: PlaybookOptions): OtherHosts {
+  const { openKeyring } = options;
+  const { format, path } = start;
+  const others = listUnconvertedFiles(start).map((source) => source.path);
+  const files = format === 'typed' ? [path, ...others] : others;
+  let inventory = start;
+  const selectAll = oncePerObject((own: OpenInventory) => own.select(everything).value);
+  const listAll = (): ResolvedInventory => selectAll(inventory);
+  const controller = readController(start.files.system, start.readSettings(undefined));
+  const views = new Map<string | undefined, ResolvedInventory>();
+  return {
+    describe: (folder) => ({
+      files,
+      playbookDir: folder,
+      controller,
+      listAll,
+      viewAll: () =>
+        memo(
+          views,
+          folder ?? options.playbookDir,
+          (playbookDir) => viewAsPlay(inventory, listAll(), { playbookDir }).value,
+        ),
+    }),
+    async complete() {
+      const unread = [...views.values()]
+        .flatMap(({ hosts }) => listAllFiles(hosts))
+        .filter((file) => file.unread !== undefined);
+      if (unread.some(({ isEncrypted }) => !isEncrypted))
+        inventory = (await start.loadWhole?.()) ?? start;
+      const decrypts = unread.some(({ isEncrypted }) => isEncrypted) && openKeyring().isConfigured;
+      if (!decrypts && inventory === start) return false;
+      for (const playbookDir of views.keys()) {
+        const view = await viewAsPlayDecrypted(inventory, listAll(), { playbookDir, openKeyring });
+        views.set(playbookDir, view.value);
+      }
+      return true;
+    },
+  };
+}

@@ -1,0 +1,45 @@
+/** Builds the values that a run computes. Each has the place of the text that it comes from. */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { unknownAt } from '../templates/evaluate-value.js';
+
+export function textAt(span: Span, value: string): Node {
+  return { ...spanOf(span), kind: 'string', value };
+}
+
+const templatesAt = oncePerObject((_span: Span) => new Map<string, Node>());
+
+/** Equal calls give the same node, so that the evaluator can reuse its result. */
+export function templateAt(span: Span, value: string): Node {
+  return memo(templatesAt(span), value, () => textAt(span, value));
+}
+
+export function mapAt(span: Span, entries: Iterable<readonly [string, Node]>): MapNode {
+  const place = spanOf(span);
+  return {
+    ...place,
+    kind: 'map',
+    entries: Array.from(entries, ([key, value]) => ({ ...place, key, value })),
+  };
+}
+
+export function listAt(span: Span, texts: readonly string[]): Node {
+  return { ...spanOf(span), kind: 'list', items: texts.map((text) => textAt(span, text)) };
+}
+
+/** Stands for a value that only a run decides. */
+export function undecidedAt(span: Span): Node {
+  return unknownAt({ ...spanOf(span), kind: 'null' }, 'only a run decides it');
+}
+
+/** Equal for equal values of equal secrecy. It has the plain text of secrets, so it must not be shown. */
+export function keyOfValue(node: Node): string {
+  const secrecy = isSensitive(node) ? '!' : '';
+  if (node.kind === 'list') return `${secrecy}[${node.items.map(keyOfValue).join()}]`;
+  if (node.kind === 'map')
+    return `${secrecy}{${node.entries.map(({ key, value }) => JSON.stringify(key) + keyOfValue(value)).join()}}`;
+  const text = 'value' in node ? JSON.stringify(String(node.value)) : '';
+  return secrecy + node.kind + text;
+}

@@ -1,0 +1,63 @@
+/**
+ * The roles that an include adds to its play: a public role, and those that the included file or role
+ * imports. Whichever host adds one exposes its defaults and `vars/` to all hosts.
+ */
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { textOf } from '../../playbooks/fields.js';
+import type { RoleUse } from '../../playbooks/model.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
+import { exposeRole, listImports } from '../../playbooks/role-order.js';
+import { linksOf, linksOfFile } from '../../playbooks/scopes.js';
+import { findEntryDoubts, ownDoubt } from '../conditions.js';
+import { placeOf } from '../find-files.js';
+import type { Exposure, Scope, TaskStep } from '../trace.js';
+import { countWrite, listArriving } from '../writes.js';
+import type { Target } from './find-targets.js';
+
+/** `time` is that of the first step in the target, which sees the roles already. */
+export function exposeTarget(task: TaskStep, time: number, scope: Scope, target: Target): void {
+  const { run } = task;
+  const { keep, sharing } = run.interpreter;
+  const exposures = keep(
+    target.use ?? task.node,
+    `exposes ${target.key} ${sharing.numberOf(run.play.folder)}`,
+    () => listExposures(task, scope, target),
+  );
+  if (exposures.length === 0) return;
+  const step = { ...task, scope, time: time - 0.5 };
+  const isAddedByAny = sharing.once(() => listArriving(step).length > 0);
+  const effects = sharing.share((host) => {
+    const doubts = findEntryDoubts(step, host) ?? (isAddedByAny() ? [ownDoubt] : undefined);
+    return doubts ? exposures.map((change) => ({ change, doubts })) : [];
+  });
+  run.exposures.push(countWrite({ step, effects, guesses: () => exposures, isShared: true }));
+}
+
+/** Ansible loads an import with the file or role that has it, so it comes first. */
+function listExposures(
+  step: TaskStep,
+  { search }: Scope,
+  { use, path }: Target,
+): readonly Exposure[] {
+  const { play, task, run } = step;
+  const { project } = run.interpreter;
+  if (!task.action.startsWith('include') && !hasLateName(step)) return [];
+  const mayImport =
+    path !== undefined && project.files.readIf(path, (text) => text.includes('import_'));
+  const ofFile = mayImport ? linksOfFile(placeOf(step), search, path) : undefined;
+  const links = use ? linksOf(project, play, use) : ofFile;
+  const imported = links ? listImports(project, play, links).map((one) => one.use) : [];
+  const expose = (one: RoleUse): Exposure => ({ use: one, ...exposeRole(project, play, one) });
+  return [...imported, ...(use ? [use] : [])]
+    .map(expose)
+    .filter(({ defaults, vars }) => defaults.length + vars.length > 0);
+}
+
+/** Whether an import has a name that was not known when the play was loaded. */
+function hasLateName({ task, scope, node }: TaskStep): boolean {
+  const name =
+    task.operand ??
+    ['name', 'role', 'file'].map((key) => textOf(nodeAt(task.args, key))).find(Boolean) ??
+    '';
+  return isTemplated(scope.search.resolve?.(name, node) ?? name);
+}

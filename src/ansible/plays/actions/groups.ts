@@ -1,0 +1,225 @@
+/** `group_by` and `add_host`, which put hosts into groups. `add_host` runs once, and also sets variables. */
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { itemsOf, stringsIn } from '../../playbooks/fields.js';
+import { fitsPattern, isTemplated, mayBe, toPattern } from '../../playbooks/name-pattern.js';
+import { resolveName, type ResolvedName } from '../../playbooks/resolve-name.js';
+import {
+  describeCreated,
+  readCreated,
+  splitNames,
+  type Created,
+} from '../../playbooks/run-time.js';
+import { listAssigned } from '../../playbooks/tasks.js';
+import { nodeOf } from '../../playbooks/value.js';
+import type { Variables } from '../../playbooks/variables.js';
+import type { ByHost } from '../by-host.js';
+import { hasFlag, ownDoubt, withDoubt } from '../conditions.js';
+import type { Join } from '../joins.js';
+import { findDoubtsIn, listIterations, withItem } from '../loops.js';
+import { variablesAt } from '../read.js';
+import type { Effect, JoinWrite, TaskStep } from '../trace.js';
+import { countWrite, listArriving, runOnce, shareEffects, type Effects } from '../writes.js';
+import type { PlayLayer } from '../written-layers.js';
+import { assign, guessLayer, toLayer } from './set-fact.js';
+
+export function groupBy(step: TaskStep): void {
+  const { sharing, hosts } = step.run.interpreter;
+  const isForFirstHost = hasFlag(step, 'run_once');
+  const own = forEachIteration(step, (variables) => {
+    const parents = resolveArguments(step, variables, ['parents']);
+    const named = parents.filter(({ isCertain }) => isCertain);
+    const others = parents.filter(({ isCertain }) => !isCertain);
+    const isCertain = others.length === 0 && !isForFirstHost;
+    return [
+      ...resolveArguments(step, variables, ['key']).map((key) =>
+        toJoin(step, { ...key, isCertain: key.isCertain && isCertain }, named),
+      ),
+      ...others.map((name) => toJoin(step, name)),
+    ];
+  });
+  const all = sharing.once(() => [
+    ...new Set([...new Set(listArriving(step).map(own))].flat().map(({ change }) => change)),
+  ]);
+  // A group that gets a parent brings the hosts along that it has in the inventory.
+  const withMembers: Effects<Join> = (host) => [
+    ...own(host),
+    ...all()
+      .filter(({ group = '', parents }) => parents.length > 0 && hosts.read().groups.has(group))
+      .filter(({ group = '' }) => sharing.ask((one) => hosts.listGroups(one).includes(group), host))
+      .map((change) => ({ change, doubts: [ownDoubt] })),
+  ];
+  const written = readCreated(step.play, step.task);
+  const guesses = written.map(asGuess);
+  appendJoins({
+    step,
+    effects: nodeAt(step.task.args, 'parents') ? sharing.share(withMembers) : own,
+    guesses: () => guesses,
+    isShared: false,
+    written,
+    listCreated: () =>
+      written.some(({ isOpen }) => isOpen)
+        ? all().flatMap((join) => [join, ...join.parents.map((name) => describe(step, name))])
+        : written,
+  });
+}
+
+/** What one iteration of `add_host` does for one name. */
+interface Addition {
+  readonly name: Argument;
+  readonly joins: readonly Join[];
+  readonly layers: readonly PlayLayer[];
+}
+
+export function addHost(step: TaskStep): void {
+  const { keep, sharing } = step.run.interpreter;
+  const entries = listAssigned(step.task);
+  const additions = runOnce(
+    step,
+    forEachIteration(step, (variables) => {
+      const joins = resolveArguments(step, variables, ['groups', 'group', 'groupname'])
+        .flatMap(splitGroups)
+        .map((name) => toJoin(step, name));
+      const layers = entries.map((entry) => toLayer(step, 'add_host', assign(variables, entry)));
+      const key = [...joins, ...layers].map(sharing.numberOf).join();
+      return resolveArguments(step, variables, ['name', 'host', 'hostname']).map((name) =>
+        keep(step, `${name.isCertain} ${name.text} ${key}`, () => ({ name, joins, layers })),
+      );
+    }),
+  );
+  const select = <Change>(list: (addition: Addition) => readonly Change[]): Effects<Change> =>
+    sharing.share((host) => {
+      const find = finderIn(additions(host));
+      return sharing.ask(find, host).flatMap(({ change, doubts }) =>
+        list(change).map((one) => ({
+          change: one,
+          doubts: change.name.isCertain ? doubts : withDoubt(doubts),
+        })),
+      );
+    });
+  const written = readCreated(step.play, step.task);
+  const mayName = (host: string): boolean =>
+    written.some(
+      ({ kind, isOpen, patterns }) =>
+        kind === 'host' && (isOpen || patterns.some((pattern) => fitsPattern(pattern, host))),
+    );
+  const ifNamed =
+    <Change>(changes: readonly Change[]): ByHost<readonly Change[]> =>
+    (host) =>
+      sharing.ask(mayName, host) ? changes : [];
+  const groups = written.filter(({ kind }) => kind === 'group').map(asGuess);
+  const common = { step, isShared: true };
+  const listCreated = (): readonly Created[] => written;
+  appendJoins({
+    ...common,
+    effects: select(({ joins }) => joins),
+    guesses: ifNamed(groups),
+    written,
+    listCreated,
+  });
+  const guesses = ifNamed(entries.map((entry) => guessLayer(step, 'add_host', entry)));
+  step.run.state.added.append(
+    countWrite({ ...common, effects: select(({ layers }) => layers), guesses }),
+    entries.map(({ key }) => key),
+  );
+}
+
+const nothing: readonly Effect<Addition>[] = [];
+
+/** Returns a function that gives the additions which may name a host. */
+const finderIn = oncePerObject((all: readonly Effect<Addition>[]): Effects<Addition> => {
+  const open = all.filter(({ change }) => isTemplated(change.name.text));
+  const named = groupedBy(all, ({ change }) => change.name.text);
+  const patterns = open.map(({ change }) => toPattern(change.name.text));
+  return (host) => {
+    if (!patterns.some((pattern) => fitsPattern(pattern, host))) return named.get(host) ?? nothing;
+    const fitting = all.filter(({ change }) => mayBe(change.name.text, host));
+    return fitting.length === all.length ? all : fitting;
+  };
+});
+
+function appendJoins(write: JoinWrite): void {
+  const { run } = write.step;
+  run.joins.push(countWrite(write));
+  run.state.joins.push(write);
+}
+
+function forEachIteration<Change extends object>(
+  step: TaskStep,
+  list: (variables: Variables) => readonly Change[],
+): Effects<Change> {
+  return shareEffects(step, (host) => {
+    const variables = variablesAt({ step, host });
+    return listIterations(step, variables).flatMap((iteration) => {
+      const doubts = findDoubtsIn(step, host, iteration);
+      return doubts
+        ? list(withItem(variables, iteration)).map((change) => ({ change, doubts }))
+        : [];
+    });
+  });
+}
+
+/** A name in an argument. It is not certain if it has a template, or is one of several. */
+interface Argument extends Pick<ResolvedName, 'text'> {
+  readonly isCertain: boolean;
+  readonly isOneOfSeveral?: boolean;
+}
+
+/** Each argument may be a list. */
+function resolveArguments(
+  step: TaskStep,
+  variables: Variables,
+  keys: readonly string[],
+): readonly Argument[] {
+  const resolve = (node: Node): readonly Argument[] => {
+    const value = nodeOf(variables.evaluate(node));
+    if (value?.kind === 'list' || value?.kind === 'string')
+      return stringsIn([value]).map((text) => ({ text, isCertain: true }));
+    return stringsIn([node]).flatMap((written) =>
+      resolveName(variables, written, node).map(({ text, reach }, _index, { length }) => ({
+        text,
+        isCertain: reach === 'known' && length === 1,
+        isOneOfSeveral: length > 1,
+      })),
+    );
+  };
+  return keys.flatMap((key) => itemsOf(nodeAt(step.task.args, key)).flatMap(resolve));
+}
+
+function splitGroups({ text, isOneOfSeveral }: Argument): readonly Argument[] {
+  return splitNames(text).map((one) => ({
+    text: one,
+    isCertain: isOneOfSeveral !== true && !isTemplated(one),
+  }));
+}
+
+function describe({ play, task }: TaskStep, text: string): Created {
+  return describeCreated(play, task, 'group', text);
+}
+
+/** Equal joins are one object. */
+function toJoin(
+  step: TaskStep,
+  { text, isCertain }: Argument,
+  parents: readonly Argument[] = [],
+): Join {
+  const key = [text, isCertain, ...parents.map((parent) => parent.text)].join('\n');
+  return step.run.interpreter.keep(step, key, () => {
+    const spell = (name: string): string => describe(step, name).patterns[0]?.join('') ?? name;
+    return {
+      ...describe(step, text),
+      ...(!isTemplated(text) && { group: spell(text) }),
+      parents: parents.map((parent) => spell(parent.text)).filter((parent) => parent !== 'all'),
+      // The newest versions keep the spaces in a name.
+      isCertain: isCertain && !text.includes(' '),
+    };
+  });
+}
+
+function asGuess(created: Created): Join {
+  const [[group, ...rest] = []] = created.patterns;
+  const isNamed = group !== undefined && rest.length === 0 && !created.isOpen;
+  return { ...created, ...(isNamed && { group }), parents: [], isCertain: false };
+}

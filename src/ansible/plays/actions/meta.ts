@@ -1,0 +1,25 @@
+/** `meta`, which runs the handlers, or ends a play or role. */
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { textOf } from '../../playbooks/fields.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
+import { lowest, negate, type Verdict } from '../../playbooks/value.js';
+import { findDoubts, toVerdict } from '../conditions.js';
+import type { TaskStep, Walker } from '../trace.js';
+import { listArriving } from '../writes.js';
+
+export function meta(step: TaskStep, walker: Walker): void {
+  const { run, task, hasEnded: before } = step;
+  const word = task.operand ?? textOf(nodeAt(task.args, 'free_form')) ?? '';
+  if (word === 'flush_handlers') walker.flushHandlers();
+  if (word === 'end_role') run.mayHaveLeftRole = true;
+  if (!/^end_(?:host|play|batch)$/.test(word) && !isTemplated(word)) return;
+  const { share, once } = run.interpreter.sharing;
+  // One host can end the play for all.
+  const endsAll = once((): Verdict =>
+    listArriving(step).some((host) => findDoubts(step, host) !== undefined) ? 'may' : 'no',
+  );
+  run.hasEnded = share((host) => {
+    const ends = word === 'end_host' ? toVerdict(findDoubts(step, host)) : endsAll();
+    return negate(lowest(negate(before?.(host) ?? 'no'), negate(ends)));
+  });
+}

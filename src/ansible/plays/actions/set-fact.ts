@@ -1,0 +1,150 @@
+/** `set_fact` and `register`. Their templates are evaluated at the task, so what they leave is a result. */
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Entry, Node } from '../../../formats/yaml/node.js';
+import { textOf } from '../../playbooks/fields.js';
+import { isTemplated, mayBe } from '../../playbooks/name-pattern.js';
+import { mapAt, undecidedAt } from '../../playbooks/nodes.js';
+import { resolveOne } from '../../playbooks/resolve-name.js';
+import { listAssigned } from '../../playbooks/tasks.js';
+import {
+  keyOf,
+  knownValue,
+  nodeOf,
+  oneOf,
+  unknownValue,
+  type Value,
+} from '../../playbooks/value.js';
+import type { Variables } from '../../playbooks/variables.js';
+import { containsTemplate } from '../../templates/convert-value.js';
+import { findEntryDoubts, ownDoubt, withDoubt } from '../conditions.js';
+import { findDoubtsIn, listIterations, overlayOf } from '../loops.js';
+import { variablesAt } from '../read.js';
+import type { Condition, Effect, TaskStep } from '../trace.js';
+import { toWrite } from '../writes.js';
+import type { PlayLayer } from '../written-layers.js';
+
+export function setFact(step: TaskStep): void {
+  setFacts(step, listAssigned(step.task));
+}
+
+/** Sets each key to the result of its value. The keys and the values may be templates. */
+export function setFacts(step: TaskStep, entries: readonly Entry[]): void {
+  const guesses = entries.map((entry) => guessLayer(step, 'set_fact', entry));
+  const write = toWrite(step, (host) => assignAll(step, host, entries), guesses);
+  step.run.state.facts.append(
+    write,
+    entries.map(({ key }) => key),
+  );
+}
+
+/** Even a task that is skipped has a result. */
+export function register(step: TaskStep): void {
+  const span = nodeAt(step.task.node, 'register');
+  const key = textOf(span);
+  if (span === undefined || key === undefined) return;
+  const entry = { ...span, key, value: undecidedAt(span) };
+  const change = toLayer(step, 'register', {
+    entry,
+    name: key,
+    value: unknownValue('result', span),
+  });
+  const list = (host: string): Effect<PlayLayer>[] => [
+    { change, doubts: findEntryDoubts(step, host) ?? [] },
+  ];
+  step.run.state.facts.append(toWrite(step, list, [change], false), [key]);
+}
+
+export interface Assignment {
+  readonly entry: Entry;
+  /** A template, if it is not known. */
+  readonly name: string;
+  readonly value: Value;
+}
+
+type Fact = Assignment & { readonly doubts: readonly Condition[] };
+
+/** The iterations run in order, and each sees what the earlier ones have set. */
+function assignAll(
+  step: TaskStep,
+  host: string,
+  entries: readonly Entry[],
+): readonly Effect<PlayLayer>[] {
+  const outer = variablesAt({ step, host });
+  const facts = new Map<string, Fact>();
+  const readEarlier = (name: string): Value | undefined => {
+    const fact = facts.get(name);
+    if (fact?.doubts.includes(ownDoubt) !== true) return fact?.value;
+    return oneOf([fact.value, outer.read(name)], fact.entry);
+  };
+  for (const iteration of listIterations(step, outer)) {
+    const readItem = overlayOf(iteration);
+    const overlay = (name: string): Value | undefined => {
+      const mayBeSet = (key: string): boolean => mayBe(key, name);
+      const isOpen = iteration.anyItem
+        ? entries.some(({ key }) => mayBeSet(key))
+        : [...facts.keys()].some((key) => isTemplated(key) && mayBeSet(key));
+      return readItem?.(name) ?? (isOpen ? unknownValue('order', step.node) : readEarlier(name));
+    };
+    const doubts = findDoubtsIn(step, host, iteration, overlay);
+    if (doubts === undefined) continue;
+    const variables = outer.overlay(overlay);
+    for (const assignment of entries.map((entry) => assign(variables, entry)))
+      facts.set(assignment.name, replace(facts.get(assignment.name), assignment, doubts));
+  }
+  return Array.from(facts.values(), (fact) => ({
+    change: toLayer(step, 'set_fact', fact),
+    doubts: fact.doubts,
+  }));
+}
+
+function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly Condition[]): Fact {
+  const fact = { ...next, doubts: isTemplated(next.name) ? withDoubt(doubts) : doubts };
+  const isImplied = (doubt: Condition): boolean =>
+    doubt !== ownDoubt && earlier?.doubts.includes(doubt) === true;
+  return earlier === undefined || fact.doubts.every(isImplied)
+    ? fact
+    : { ...earlier, value: oneOf([next.value, earlier.value], next.entry) };
+}
+
+export function assign(variables: Variables, entry: Entry): Assignment {
+  const { text: name, reach } = resolveOne(variables, entry.key, entry);
+  if (reach !== 'known') return { entry, name, value: unknownValue('input', entry) };
+  const value = variables.evaluate(entry.value);
+  const node = nodeOf(value);
+  const word = /^(?:(true|yes)|false|no)$/i.exec(textOf(node) ?? '');
+  if (node === undefined || word === null) return { entry, name, value };
+  // Older versions of Ansible turn these words into booleans.
+  const flag = { ...node, kind: 'bool', value: word[1] !== undefined } as Node;
+  return { entry, name, value: oneOf([value, knownValue(flag)], entry) };
+}
+
+type Kind = 'set_fact' | 'register' | 'add_host';
+
+/** What an entry sets if nothing is evaluated. */
+export function guessLayer(step: TaskStep, kind: Kind, entry: Entry): PlayLayer {
+  const isPlain = !isTemplated(entry.key) && !containsTemplate(entry.value);
+  const value = isPlain ? knownValue(entry.value) : unknownValue('order', entry);
+  return toLayer(step, kind, { entry, name: entry.key, value });
+}
+
+/** Equal assignments give the same layer. One whose value is not known shows what is written, as possible. */
+export function toLayer(
+  { run }: TaskStep,
+  kind: Kind,
+  { entry, name, value }: Assignment,
+): PlayLayer {
+  const { keep, layers } = run.interpreter;
+  const node = nodeOf(value);
+  const key = `${name}\n${node === entry.value ? '' : keyOf(value)}`;
+  return keep(kind === 'register' ? run.interpreter : entry, key, (): PlayLayer => {
+    const toMap = (shown: Node): PlayLayer['vars'] => ({
+      ...mapAt(entry, []),
+      entries: [{ ...entry, key: name, value: shown }],
+    });
+    const written = toMap(isTemplated(name) ? undecidedAt(entry.value) : entry.value);
+    const layer = { kind, name: undefined, order: undefined, combines: layers.combines, written };
+    return node === undefined
+      ? { ...layer, vars: written, condition: '', result: value, hidesLower: true }
+      : { ...layer, vars: node === entry.value ? written : toMap(node) };
+  });
+}

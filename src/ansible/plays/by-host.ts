@@ -1,0 +1,183 @@
+/**
+ * Lazy results that hosts share. A result is computed when a host first needs it, and is kept with the
+ * questions that the computation asked about that host. The next host that gives the same answers gets
+ * the same result. A computation must therefore learn about its host only through `ask`, or through
+ * other shared results.
+ */
+import { memo } from '../../base/data/memo.js';
+
+export type ByHost<T> = (host: string) => T;
+
+export interface Sharing {
+  /** With `keyOf`, equal results become one object, so that hosts which differed on the way meet again. */
+  readonly share: <T>(compute: ByHost<T>, keyOf?: (result: T) => string) => ByHost<T>;
+  /** For a result that is the same for all hosts, although it may look at any of them. */
+  readonly once: <T>(compute: () => T) => () => T;
+  /** Answers are compared by identity. */
+  readonly ask: <T>(question: ByHost<T>, host: string) => T;
+  /** The hosts for each result. If nothing depends on the host, there is one result, without hosts. */
+  readonly classify: <T>(
+    results: ByHost<T>,
+    listHosts: () => Iterable<string>,
+  ) => ReadonlyMap<T, readonly string[] | undefined>;
+  /** Returns a function that forgets what the results that are created from now on have computed. */
+  readonly mark: () => () => void;
+  /** A number for each object, for use in keys. */
+  readonly numberOf: (item: object) => number;
+}
+
+interface Asked {
+  readonly question: ByHost<unknown>;
+  readonly answer: unknown;
+}
+
+/** One computation. Those that got another answer to one of its questions branch off at that index. */
+interface Case<T> {
+  readonly asked: readonly Asked[];
+  readonly result: T;
+  forks?: Map<number, Map<unknown, Case<T>>>;
+}
+
+interface Kept<T> {
+  first: Case<T> | undefined;
+  results: Map<string, T> | undefined;
+}
+
+/** Results need each other in long chains. A deeper one is computed first, from an empty stack. */
+const maxDepth = 32;
+
+class TooDeep extends Error {
+  readonly job: () => void;
+
+  constructor(job: () => void) {
+    super('a result is needed first');
+    this.job = job;
+  }
+}
+
+/** Without `isShared`, each host computes all its results itself. */
+export function createSharing(isShared = true): Sharing {
+  const all: Kept<unknown>[] = [];
+  const numbers = new WeakMap<object, number>();
+  let [asked, count]: [Asked[] | undefined, number] = [undefined, 0];
+  const runShallow = createStack();
+  const record = <T>(into: Asked[] | undefined, compute: ByHost<T>, host: string): T => {
+    const outer = asked;
+    asked = into;
+    try {
+      return compute(host);
+    } finally {
+      asked = outer;
+    }
+  };
+  const settle = <T>(kept: Kept<T>, compute: ByHost<T>, host: string): void => {
+    const result = record(undefined, () => findOrAdd(kept, host, () => run(compute, host)), host);
+    if (kept.first?.asked.length !== 0) (kept.results ??= new Map()).set(host, result);
+  };
+  const run = <T>(compute: ByHost<T>, host: string): Case<T> => {
+    const questions = isShared ? [] : [{ question: String, answer: host }];
+    return { asked: questions, result: record(questions, compute, host) };
+  };
+  const share: Sharing['share'] = <T>(plain: ByHost<T>, keyOf?: (result: T) => string) => {
+    const kept: Kept<T> = { first: undefined, results: undefined };
+    const compute = keyOf ? withEqualResults(plain, keyOf) : plain;
+    all.push(kept);
+    const question = (host: string): T => {
+      if (kept.first?.asked.length !== 0 && kept.results?.has(host) !== true)
+        runShallow(() => void settle(kept, compute, host));
+      if (kept.first?.asked.length === 0) return kept.first.result;
+      const answer = kept.results?.get(host) as T;
+      asked?.push({ question, answer });
+      return answer;
+    };
+    return question;
+  };
+  return {
+    share,
+    once(compute) {
+      const result = share((host) => record(undefined, compute, host));
+      return () => record(undefined, result, '');
+    },
+    ask(question, host) {
+      const answer = record(undefined, question, host);
+      asked?.push({ question, answer });
+      return answer;
+    },
+    classify: (results, listHosts) =>
+      classify(listHosts, (host, into) => record(into, results, host)),
+    mark() {
+      const start = all.length;
+      return () => {
+        for (const kept of all.slice(start)) kept.first = kept.results = undefined;
+      };
+    },
+    numberOf: (item) => memo(numbers, item, () => count++),
+  };
+}
+
+function withEqualResults<T>(compute: ByHost<T>, keyOf: (result: T) => string): ByHost<T> {
+  let byKey: Map<string, T> | undefined;
+  return (host) => {
+    const result = compute(host);
+    return memo((byKey ??= new Map<string, T>()), keyOf(result), () => result);
+  };
+}
+
+function classify<T>(
+  listHosts: () => Iterable<string>,
+  resultOf: (host: string, asked: Asked[] | undefined) => T,
+): ReadonlyMap<T, readonly string[] | undefined> {
+  const classes = new Map<T, string[]>();
+  const asked: Asked[] = [];
+  for (const host of listHosts()) {
+    const result = resultOf(host, classes.size === 0 ? asked : undefined);
+    if (asked.length === 0) return new Map([[result, undefined]]);
+    memo(classes, result, () => []).push(host);
+  }
+  return classes;
+}
+
+/** The result of the case whose answers the host gives too. If there is none, `compute` adds one. */
+function findOrAdd<T>(kept: Kept<T>, host: string, compute: () => Case<T>): T {
+  const isRepeated = ({ question, answer }: Asked): boolean => question(host) === answer;
+  if (kept.first === undefined) return (kept.first = compute()).result;
+  let [current, start] = [kept.first, 0];
+  for (;;) {
+    const { asked } = current;
+    let index = start;
+    while (index < asked.length && isRepeated(asked[index] as Asked)) index++;
+    const differing = asked[index];
+    if (differing === undefined)
+      return asked.slice(0, start).every(isRepeated) ? current.result : compute().result;
+    const forks = memo((current.forks ??= new Map()), index, () => new Map<unknown, Case<T>>());
+    const answer = differing.question(host);
+    const next = forks.get(answer);
+    if (next === undefined) return memo(forks, answer, compute).result;
+    [current, start] = [next, index + 1];
+  }
+}
+
+/** Returns a function that runs a job. If jobs nest too deeply, the innermost runs first, and the others start again. */
+function createStack(): (job: () => void) => void {
+  let depth = 0;
+  const run = (job: () => void): void => {
+    depth++;
+    try {
+      job();
+    } finally {
+      depth--;
+    }
+  };
+  return (job) => {
+    if (depth >= maxDepth) throw new TooDeep(job);
+    if (depth > 0) run(job);
+    for (const jobs = depth > 0 ? [] : [job]; jobs.length > 0;)
+      try {
+        run(jobs.at(-1) ?? job);
+        jobs.pop();
+      } catch (error) {
+        if (!(error instanceof TooDeep)) throw error;
+        jobs.push(error.job);
+      }
+  };
+}

@@ -1,0 +1,50 @@
+/** The value that some ranks of layers give a variable, if some of the layers only may apply. */
+import { nowhere } from '../../base/source/source.js';
+import { findEntry } from '../../formats/yaml/node.js';
+import { foldValue } from '../layers/fold.js';
+import { knownValue, notSet, oneOf, unknownValue, type Value } from '../playbooks/value.js';
+import type { PlayLayer } from './written-layers.js';
+
+/** Gives the layers of one rank, lowest first. */
+export type Rank<Question> = (question: Question) => readonly PlayLayer[];
+
+/**
+ * `ranks` start with the lowest, and only those down to the winner are asked. A file that cannot be read
+ * makes the value unknown only if nothing else sets it. The answer names such files in any case.
+ */
+export function chooseValue<Question>(
+  ranks: readonly Rank<Question>[],
+  question: Question,
+  name: string,
+): Value {
+  const options: Value[] = [];
+  const maps: PlayLayer[] = [];
+  let unread: PlayLayer | undefined;
+  for (let index = ranks.length - 1; index >= 0; index--) {
+    const layers = ranks[index]?.(question) ?? [];
+    for (let at = layers.length - 1; at >= 0; at--) {
+      const layer = layers[at] as PlayLayer;
+      if (layer.isUnread === true) unread = layer;
+      if (layer.isUnread === true) continue;
+      const node = findEntry(layer.vars, name)?.value;
+      const value = layer.result ?? knownValue(node);
+      const isMerged = layer.combines === 'merge' && node?.kind === 'map';
+      const isCertain = layer.condition === undefined || layer.hidesLower === true;
+      if (value.kind === 'unknown') return value;
+      if (isMerged && (layer.condition !== undefined || options.length > 0))
+        return unknownValue('order', node);
+      if (isMerged) maps.push(layer);
+      else if (maps.length > 0)
+        return isCertain ? fold(maps, name) : unknownValue('order', layer.vars);
+      else if (isCertain)
+        return options.length === 0 ? value : oneOf([...options, value], layer.vars);
+      else options.push(value);
+    }
+  }
+  if (maps.length > 0) return fold(maps, name);
+  return unread ? unknownValue('input', unread.vars) : oneOf([...options, notSet], nowhere);
+}
+
+function fold(highestFirst: readonly PlayLayer[], name: string): Value {
+  return knownValue(foldValue(highestFirst.toReversed(), name));
+}

@@ -1,0 +1,78 @@
+/**
+ * What cannot wait for a reader: the names and loops that decide which files a task loads. Also the
+ * stretches of a run that are not linear, after which these decisions are checked again.
+ */
+import { keyOfValue } from '../playbooks/nodes.js';
+import { nameOfFile } from '../playbooks/tasks.js';
+import type { ByHost } from './by-host.js';
+import { findEntryDoubts } from './conditions.js';
+import { noteOpenName } from './find-files.js';
+import type { Iteration } from './loops.js';
+import type { PlayRun, Stretch, TaskStep } from './trace.js';
+
+interface Question<T> {
+  readonly decide: ByHost<readonly T[]>;
+  /** Equal for results that lead to the same files. */
+  readonly describe: (result: T) => string;
+}
+
+export interface Decided<T> {
+  /** The hosts for each result. They are undefined if all hosts of the step have the same. */
+  readonly classes: ReadonlyMap<readonly T[], readonly string[] | undefined>;
+  readonly of: ByHost<readonly T[]>;
+}
+
+/** Decides for all hosts that can get to the step, whatever their conditions are. */
+export function decideNow<T extends { readonly iteration: Iteration }>(
+  step: TaskStep,
+  { decide, describe }: Question<T>,
+): Decided<T> {
+  const { run, scope } = step;
+  const { share, classify, ask } = run.interpreter.sharing;
+  const keyOf = (result: T): string => {
+    const { vars, isGuess, anyItem } = result.iteration;
+    return `${describe(result)} ${isGuess} ${anyItem?.kind ?? ''} ${vars ? keyOfValue(vars) : ''}`;
+  };
+  const results = share(decide, (list) => list.map(keyOf).join('\n'));
+  const listHosts = (): Iterable<string> => scope.hosts ?? run.listHosts();
+  const classes = classify(results, listHosts);
+  const byHost = new Map<string, readonly T[]>();
+  for (const [list, hosts] of classes) for (const host of hosts ?? []) byHost.set(host, list);
+  const [only = []] = classes.keys();
+  const none: readonly T[] = [];
+  const lookUp = (host: string): readonly T[] => byHost.get(host) ?? none;
+  run.rechecks.push(() => {
+    const targets = new Set([...classes.keys()].flat().map(describe));
+    const again = [...classify(results, listHosts).keys()].flat();
+    const gap = again.every((result) => targets.has(describe(result)))
+      ? undefined
+      : noteOpenName(step, nameOfFile(step.task) || step.task.action);
+    if (gap) run.gaps.push({ gap, isMetBy: (host) => findEntryDoubts(step, host) !== undefined });
+  });
+  return classes.size === 1
+    ? { classes: new Map([[only, undefined]]), of: () => only }
+    : { classes, of: (host) => ask(lookUp, host) };
+}
+
+/**
+ * Runs a part of a play. If a task in it can see the writes of later ones, what was computed without them
+ * is forgotten. A name that then leads to other files than before is a gap.
+ */
+export function runStretch(
+  run: PlayRun,
+  now: () => number,
+  order: Stretch['order'],
+  body: (stretch: Stretch) => void,
+): void {
+  const { counts } = run.state;
+  const [before, firstRecheck] = [{ ...counts }, run.rechecks.length];
+  const forget = run.interpreter.sharing.mark();
+  const stretch: Stretch = { start: now() - 1, end: Infinity, order };
+  body(stretch);
+  stretch.end = now();
+  const count = stretch.order === 'repeats' ? 'all' : 'shared';
+  if (counts[count] === before[count]) stretch.order = 'linear';
+  if (stretch.order === 'linear') return;
+  forget();
+  for (const recheck of run.rechecks.slice(firstRecheck)) recheck();
+}

@@ -1,0 +1,116 @@
+/** The hosts with the `group_vars` and `host_vars` of a play, and with the groups that they have joined. */
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Keyring } from '../../formats/vault/keyring.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { layersOf } from '../layers/host-layers.js';
+import type { OpenInventory } from '../layers/open-inventory.js';
+import { viewAsPlay, viewAsPlayDecrypted, type PlayRequest } from '../layers/play-view.js';
+import type { PlaybookFolder } from '../playbooks/model.js';
+import { variablesOfHost } from '../templates/resolved-variables.js';
+import type { HostVariables } from '../templates/template-inventory.js';
+import { openPlayFolders } from '../vars-files/precedence.js';
+import type { Joined } from './joins.js';
+
+export interface FolderViews {
+  view(
+    folder: PlaybookFolder,
+    hosts: readonly ResolvedHost[],
+    request: PlayRequest,
+  ): Outcome<ResolvedInventory>;
+  /** One host without the layers of a play. Hosts that have joined the same groups are viewed together. */
+  see(folder: PlaybookFolder, host: string, joined: Joined): SeenHost;
+  /** The groups of the inventory, and those with variables files. No others can change a value. */
+  listEffective(folder: PlaybookFolder): ReadonlySet<string>;
+  /** Decrypts the `group_vars` and `host_vars` that were met so far. True if there were new ones to try. */
+  decrypt(openKeyring: () => Keyring): Promise<boolean>;
+}
+
+export interface SeenHost {
+  readonly variables: HostVariables;
+  readonly listLayers: () => readonly Layer[];
+}
+
+const unknownHost: SeenHost = { variables: { get: () => undefined }, listLayers: () => [] };
+
+/** `resolved` has the hosts that will be asked about. The files of the others are read only if a run needs them. */
+export function openFolderViews(
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+): FolderViews {
+  const withUnread: (readonly [ResolvedInventory, PlayRequest & { playbookDir: string }])[] = [];
+  const viewAll = (
+    folder: PlaybookFolder,
+    selected: ResolvedInventory,
+    request: PlayRequest,
+  ): Outcome<ResolvedInventory> => {
+    const folders = { ...request, playbookDir: request.playbookDir ?? folder.path };
+    const outcome = viewAsPlay(inventory, selected, folders);
+    if (outcome.diagnostics.length > inventory.warnings.length)
+      withUnread.push([selected, { ...folders, playLayers: () => undefined }]);
+    return outcome;
+  };
+  const listEffective = oncePerObject((folder: PlaybookFolder) =>
+    listEffectiveGroups(inventory, folder),
+  );
+  const asked = once(() => new Set(resolved.hosts.map(({ host }) => host.name)));
+  const views = new Map<string, (host: string) => SeenHost>();
+  return {
+    listEffective,
+    view(folder, hosts, request) {
+      // A host that is already seen through a play must not bring that play's layers.
+      const own = hosts.map((host) => host.files?.listed ?? host);
+      const isAll =
+        own.length === resolved.hosts.length &&
+        own.every((host, index) => host === resolved.hosts[index]);
+      return viewAll(folder, isAll ? resolved : { ...resolved, hosts: own }, request);
+    },
+    see(folder, host, { groups, links }) {
+      const linked = new Set(links.flatMap(({ children }) => children));
+      // Any group ends `ungrouped`, so one stays.
+      const effective = groups.filter(
+        (group, index) => index === 0 || linked.has(group) || listEffective(folder).has(group),
+      );
+      const isAsked = asked().has(host);
+      const key = JSON.stringify([folder.path, effective, links, isAsked]);
+      return memo(views, key, () => {
+        const selected = isAsked ? resolved : inventory.select(everything).value;
+        return indexHosts(
+          viewAll(folder, selected, { addedGroups: () => effective, addedLinks: links }).value,
+        );
+      })(host);
+    },
+    async decrypt(openKeyring) {
+      const fileCount = inventory.varsFiles.size;
+      for (const [selected, folders] of withUnread.splice(0))
+        await viewAsPlayDecrypted(inventory, selected, { ...folders, openKeyring });
+      const hasOpened = inventory.varsFiles.size > fileCount && openKeyring().isConfigured;
+      if (hasOpened) views.clear();
+      return hasOpened;
+    },
+  };
+}
+
+function listEffectiveGroups(
+  inventory: OpenInventory,
+  { path }: PlaybookFolder,
+): ReadonlySet<string> {
+  const owners = openPlayFolders(inventory.files.system, inventory.readSettings(path))
+    .all.filter(({ kind }) => kind === 'group_vars')
+    .flatMap((folder) => folder.entries.map((entry) => folder.findOwner(entry)));
+  return new Set([...owners, ...inventory.listGroups().map(({ name }) => name)]);
+}
+
+function indexHosts(view: ResolvedInventory): (host: string) => SeenHost {
+  const hosts = new Map(view.hosts.map((host) => [host.host.name, host]));
+  const describe = oncePerObject((host: ResolvedHost): SeenHost => ({
+    variables: variablesOfHost(view, host),
+    listLayers: once(() => layersOf(host, view.inventory)),
+  }));
+  return (name) => {
+    const host = hosts.get(name);
+    return host ? describe(host) : unknownHost;
+  };
+}

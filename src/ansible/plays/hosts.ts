@@ -1,0 +1,179 @@
+/** The inventory as the interpreter reads it: its hosts and groups, and their values after any joins. */
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { nowhere } from '../../base/source/source.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { OpenInventory } from '../layers/open-inventory.js';
+import { readBack, type ReadInventory } from '../output/read-back.js';
+import type { PlaybookFolder } from '../playbooks/model.js';
+import { keyOfValue, listAt, mapAt } from '../playbooks/nodes.js';
+import { knownValue, oneOf, unknownValue, type Value } from '../playbooks/value.js';
+import { containsTemplate } from '../templates/convert-value.js';
+import { addLinks, rankGroups } from '../vars-files/precedence.js';
+import type { FolderViews } from './host-views.js';
+import { listJoinable, listJoinings, viewJoinable, type JoinableView } from './joinable-layers.js';
+import type { Joined, Membership } from './joins.js';
+import { openMatcher, type Matcher } from './match-hosts.js';
+import type { PlayLayer } from './written-layers.js';
+
+/** Stands for the hosts that the inventory lacks, such as the implicit `localhost`. Its variables are unknown. */
+export const otherHost = '';
+
+/** Stands for Ansible while it loads a play, when it has neither a host nor the results of tasks. */
+export const noHost = '\0';
+
+export interface Hosts {
+  readonly read: () => ReadInventory;
+  readonly matcher: () => Matcher;
+  /** False if a source of the inventory was not read. */
+  readonly isComplete: boolean;
+  /** The groups of a host in the inventory, without `all`. */
+  readonly listGroups: (host: string) => readonly string[];
+  readonly see: (folder: PlaybookFolder, host: string, membership: Membership) => HostView;
+}
+
+/** One host with the `group_vars` and `host_vars` of a play. */
+export interface HostView {
+  /** The value in the inventory as a layer, and above it those of the groups that the host may join. Equal values give one list. */
+  readonly listLayers: (name: string) => readonly PlayLayer[];
+  /** The value without the groups that the host only may join. */
+  readonly get: (name: string) => Node | undefined;
+  readonly readGroupNames: () => Value;
+  readonly viewJoinable: () => JoinableView | undefined;
+  readonly hasInHostVars: (name: string) => boolean;
+}
+
+const unknown = unknownValue('input', nowhere);
+
+const unknownLayers: readonly PlayLayer[] = [
+  { kind: 'host', name: undefined, order: undefined, vars: mapAt(nowhere, []), result: unknown },
+];
+
+const noLayers: readonly PlayLayer[] = [];
+
+const unknownView: HostView = {
+  listLayers: () => unknownLayers,
+  get: () => undefined,
+  readGroupNames: () => unknown,
+  viewJoinable: () => undefined,
+  hasInHostVars: () => false,
+};
+
+/** For a project without an inventory. Its plays run for the other host alone, which has no variables. */
+export function openNoHosts(): Hosts {
+  const read: ReadInventory = { groups: new Map(), hosts: new Set(), membersOf: () => [] };
+  return {
+    read: () => read,
+    matcher: once(() => openMatcher(read)),
+    isComplete: false,
+    listGroups: () => [],
+    see: () => unknownView,
+  };
+}
+
+export function openHosts(inventory: OpenInventory, folders: FolderViews): Hosts {
+  const read = once(() => readBack(inventory.select(everything).value));
+  const groupsOf = once(() => rankGroups(inventory.listGroups()));
+  const toLayers = layerMaker(inventory.readSettings(undefined).mergesMaps ? 'merge' : 'replace');
+  const toValue = groupNameLister(inventory, (host) => hosts.listGroups(host));
+  const views = oncePerObject((_folder: PlaybookFolder) =>
+    oncePerObject((_membership: Membership) => new Map<string, HostView>()),
+  );
+  const openView = (folder: PlaybookFolder, host: string, membership: Membership): HostView => {
+    const seen = once(() => folders.see(folder, host, membership.joined));
+    const joinable = once(() => {
+      if (membership.possible.length === 0) return undefined;
+      const joining = { ...membership, name: host, groups: hosts.listGroups(host) };
+      return viewJoinable(folders, folder, joining, {
+        fits: hosts.matcher().fits,
+        listChildren: (group) => read().groups.get(group)?.children ?? [],
+      });
+    });
+    return {
+      viewJoinable: joinable,
+      get: (name) => seen().variables.get(name),
+      listLayers(name) {
+        const { get, hasUnreadFiles } = seen().variables;
+        const value = get(name);
+        return value === undefined && hasUnreadFiles === true
+          ? unknownLayers
+          : toLayers(name, value, joinable());
+      },
+      readGroupNames: once(() => toValue(host, membership)),
+      hasInHostVars: (name) =>
+        seen()
+          .listLayers()
+          .some(({ kind, vars }) => kind === 'host_vars' && findEntry(vars, name)),
+    };
+  };
+  const hosts: Hosts = {
+    read,
+    matcher: once(() => openMatcher(read())),
+    isComplete: inventory.unreadSources.length === 0,
+    listGroups: (host) => groupsOf()(host).map(({ name }) => name),
+    see: (folder, host, membership) =>
+      host === otherHost
+        ? unknownView
+        : memo(views(folder)(membership), host, () => openView(folder, host, membership)),
+  };
+  return hosts;
+}
+
+function layerMaker(
+  combines: 'merge' | 'replace',
+): (name: string, value: Node | undefined, joinable?: JoinableView) => readonly PlayLayer[] {
+  const [lists, numbers] = [new Map<string, Map<unknown, PlayLayer[]>>(), new Map<Node, number>()];
+  const identify = (node: Node): unknown =>
+    /^(?:string|int|bool)$/.test(node.kind) && !containsTemplate(node) && !('pythonType' in node)
+      ? keyOfValue(node)
+      : node;
+  return (name, value, joinable) => {
+    const isMerged = combines === 'merge' && value?.kind === 'map';
+    const rivals = joinable ? listJoinable(joinable, isMerged ? undefined : name) : [];
+    if (rivals.some(({ isUnread }) => isUnread)) return unknownLayers;
+    const others = rivals.flatMap(({ vars }) => findEntry(vars, name)?.value ?? []);
+    if (value === undefined && others.length === 0) return noLayers;
+    const key =
+      value !== undefined && others.length === 0
+        ? identify(value)
+        : [value, ...others].map((node) => node && memo(numbers, node, () => numbers.size)).join();
+    const toLayer = (node: Node, condition?: string): PlayLayer => {
+      const vars = mapAt(node, [[name, node]]);
+      return { kind: 'host', name: undefined, order: undefined, combines, vars, condition };
+    };
+    return memo(
+      memo(lists, name, () => new Map()),
+      key,
+      () => [...(value ? [toLayer(value)] : []), ...others.map((node) => toLayer(node, ''))],
+    );
+  };
+}
+
+/** Returns a function that gives `group_names`. Equal lists are one value. */
+function groupNameLister(
+  inventory: OpenInventory,
+  listGroups: Hosts['listGroups'],
+): (host: string, membership: Membership) => Value {
+  const links = once(() => inventory.listGroups().map((group) => ({ ...group, hosts: [] })));
+  const listAfter = (listed: readonly string[], joined: Joined): readonly string[] => {
+    if (joined.groups.length === 0) return listed;
+    const direct = [...listed.filter((name) => name !== 'ungrouped'), ...joined.groups];
+    return rankGroups(addLinks(links(), joined.links), () => direct)('').map(({ name }) => name);
+  };
+  const values = oncePerObject((_membership: Membership) => new Map<string, Value>());
+  return (host, membership) => {
+    const listed = listGroups(host);
+    return memo(values(membership), listed.join('\n'), () => {
+      const certain = listAfter(listed, membership.joined);
+      const isCertain = membership.possible.every(({ group = '', parents }) =>
+        [group, ...parents].every((name) => certain.includes(name)),
+      );
+      const lists = isCertain
+        ? [certain]
+        : listJoinings(membership).map((joined) => listAfter(listed, joined));
+      const options = lists.map((list) => knownValue(listAt(nowhere, list.toSorted(byCodePoint))));
+      return options.length === 0 ? unknownValue('fact', nowhere) : oneOf(options, nowhere);
+    });
+  };
+}

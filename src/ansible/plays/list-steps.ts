@@ -1,0 +1,35 @@
+/** Lists the steps of a trace, with those of the postponed files that a question needs. */
+import type { Source } from '../../base/source/source.js';
+import { isInclude } from '../playbooks/tasks.js';
+import type { Step } from './trace.js';
+
+/** Says from its text whether a file can matter. It gets the step of the postponed file that has or includes it. */
+export type FileTest = (source: Source, step: Step) => boolean;
+
+/** A play is followed for this many steps. */
+export const maxSteps = 50_000;
+
+export function listSteps(trace: readonly Step[], isWanted: FileTest): readonly Step[] {
+  const steps: Step[] = [];
+  const add = (step: Step): void => {
+    steps.push(step);
+    if (step.postponed === undefined || steps.length > trace.length + maxSteps) return;
+    const { files } = step.run.interpreter.project;
+    const isNeeded = step.postponed.paths.some((path) => {
+      const source = files.readIf(path, () => true);
+      return source !== undefined && isWanted(source, step);
+    });
+    if (isNeeded) step.postponed.listSteps().forEach(add);
+  };
+  trace.forEach(add);
+  return steps;
+}
+
+/** Tasks that only load or set variables, or lead to others, do not count as what a play does. */
+export function isWork({ task }: Step): boolean {
+  return (
+    task !== undefined &&
+    !isInclude(task) &&
+    !/^(?:set_fact|include_vars|group_by|add_host|meta)$/.test(task.action)
+  );
+}

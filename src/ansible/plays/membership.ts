@@ -1,0 +1,113 @@
+/** The groups of a host at a step, and the hosts of a group. */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
+import { nowhere } from '../../base/source/source.js';
+import { listAt } from '../playbooks/nodes.js';
+import { canCreate, type Created } from '../playbooks/run-time.js';
+import { knownValue, notSet, unknownValue, type Value } from '../playbooks/value.js';
+import { hasFixedOrder } from '../templates/magic-variables.js';
+import type { ByHost } from './by-host.js';
+import { keyOfJoin, noMembership, toJoined, type Join, type Membership } from './joins.js';
+import { countWrites, listOutOfOrder, visitChanges } from './state.js';
+import type { Interpreter, PlayRun, Step, Viewpoint } from './trace.js';
+
+/** Steps that see the same joins in the same way get the same function. */
+export function membershipAt({ step, isTesting }: Omit<Viewpoint, 'host'>): ByHost<Membership> {
+  const { run, scope, time, until } = step;
+  const count = countWrites(run.joins, until);
+  const last = run.joins[count - 1]?.step;
+  const isOutOfOrder = scope.conditions.some(
+    ({ stretch }) => stretch && stretch.order !== 'linear',
+  );
+  if (last === undefined && !isOutOfOrder) return run.joinedBefore;
+  // The conditions that were entered after the last join cannot be among its doubts.
+  const innermost = scope.conditions.findLast(
+    (condition, depth) =>
+      last?.scope.conditions[depth] === condition ||
+      (condition.stretch !== undefined &&
+        (condition.stretch.order !== 'linear' || condition.stretch.start <= (last?.time ?? 0))),
+  );
+  const { keep, sharing } = run.interpreter;
+  const key = `joins ${countWrites(run.joins, time)} ${count} ${isTesting === true}`;
+  return keep(innermost ?? run, key, () =>
+    sharing.share((host) =>
+      extend(run.joinedBefore(host), { step, host, isTesting: isTesting === true }),
+    ),
+  );
+}
+
+/** What a host has joined once a play has ended, for a reader in a later play. `before` is without this play. */
+export function membershipAfter(run: PlayRun, before: ByHost<Membership>): ByHost<Membership> {
+  const end = run.steps.at(-1);
+  if (end === undefined || run.joins.length === 0) return before;
+  const step: Step = { ...end, scope: { ...end.scope, conditions: [] } };
+  return run.interpreter.sharing.share((host) => extend(before(host), { step, host }));
+}
+
+const asPossible = oncePerObject((join: Join): Join => ({ ...join, isCertain: false }));
+
+function extend(before: Membership, viewpoint: Viewpoint): Membership {
+  const { run } = viewpoint.step;
+  const joins: Join[] = [];
+  visitChanges(run.joins, viewpoint, (join, isCertain) => {
+    joins.push(isCertain || !join.isCertain ? join : asPossible(join));
+    return false;
+  });
+  return joins.length === 0
+    ? before
+    : toMembership(run.interpreter, [...before.joins, ...joins.reverse()], before.joined.groups);
+}
+
+const keyOf = oncePerObject(keyOfJoin);
+
+/** Of the joins with the same effect, the first certain one stays, or else the first. */
+export function toMembership(
+  { keep, sharing }: Interpreter,
+  all: readonly Join[],
+  required: readonly string[],
+): Membership {
+  if (all.length + required.length === 0) return noMembership;
+  const byKey = new Map<string, Join>();
+  for (const join of all)
+    if (!memo(byKey, keyOf(join), () => join).isCertain && join.isCertain)
+      byKey.set(keyOf(join), join);
+  const joins = [...byKey.values()];
+  const certain = joins.filter(({ isCertain }) => isCertain);
+  const joined = toJoined(certain, required);
+  return keep(toMembership, [...joins.map(sharing.numberOf), ...joined.groups].join(), () => ({
+    joins,
+    joined,
+    possible: joins.filter(({ isCertain }) => !isCertain),
+  }));
+}
+
+/** An entry of `groups`. The hosts of a group that an earlier task may have filled are unknown. */
+export function readGroup({ run, scope, time }: Step, group: string): Value {
+  const { keep, hosts } = run.interpreter;
+  const { joins } = run.state;
+  const read = hosts.read();
+  const count = countWrites(joins, time);
+  const end = listOutOfOrder(scope.conditions)[0]?.end ?? 0;
+  const early = joins.slice(count, countWrites(joins, end));
+  const below = keep(read, `below ${group}`, () => [
+    ...reachableFrom([group], (name) => read.groups.get(name)?.children),
+  ]);
+  const changes = (created: Created): boolean => {
+    if (group === 'all') return created.kind === 'host';
+    return (
+      group === 'ungrouped' ||
+      (created.kind === 'group' &&
+        (created.isOpen || below.some((name) => canCreate(created, name))))
+    );
+  };
+  const mayHaveChanged =
+    early.some(({ written }) => written.some(changes)) ||
+    keep(run.state, `changed ${count} ${group}`, () =>
+      joins.slice(0, count).some(({ listCreated }) => listCreated().some(changes)),
+    );
+  if (mayHaveChanged) return unknownValue('order', nowhere);
+  return keep(read, `members ${group}`, () => {
+    if (!hasFixedOrder(read, group)) return unknownValue('order', nowhere);
+    return read.groups.has(group) ? knownValue(listAt(nowhere, read.membersOf(group))) : notSet;
+  });
+}

@@ -1,0 +1,39 @@
+/** Finds the files of tasks that change nothing for later tasks, from their text alone. Parsing them can wait. */
+import { dirname, sep } from 'node:path';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { maxDepth } from '../playbooks/read-playbooks.js';
+import { actions } from './actions/index.js';
+import type { Interpreter } from './trace.js';
+
+const plainInclude = /\b(?:import|include)_tasks: +["']?([\w.-]+)["']?$/gm;
+
+const activeWord = new RegExp(
+  String.raw`\b(?:register|${[...actions.keys()].join('|')})\b["']?\s*[:=]|(?:action|module)["']?\s*:`,
+);
+
+/**
+ * The file and all that it includes, or undefined if any of them may write. In the `tasks` folder of a
+ * role, a quiet file may include its neighbours by their plain names.
+ */
+export function listQuietFiles(
+  interpreter: Interpreter,
+  path: string,
+  role: string | undefined,
+  depth = 0,
+): readonly string[] | undefined {
+  const isInRole = role !== undefined && dirname(path) === `${role}${sep}tasks`;
+  const list = (): readonly string[] | undefined => {
+    const text = interpreter.project.files.readIf(path, () => true)?.text;
+    if (text === undefined || isVaultText(text)) return undefined;
+    if (activeWord.test(isInRole ? text.replaceAll(plainInclude, '') : text)) return undefined;
+    const paths = new Set([path]);
+    for (const [, name = ''] of text.matchAll(plainInclude)) {
+      const next = dirname(path) + sep + name;
+      const below = depth < maxDepth / 8 && listQuietFiles(interpreter, next, role, depth + 1);
+      if (!below) return undefined;
+      for (const other of below) paths.add(other);
+    }
+    return [...paths];
+  };
+  return interpreter.keep(listQuietFiles, `${isInRole} ${depth} ${path}`, list);
+}

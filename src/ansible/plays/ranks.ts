@@ -1,0 +1,188 @@
+/** The layers that a play puts below and above those of the inventory, in Ansible's order of precedence. */
+import { pushAll } from '../../base/data/arrays.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { lineOf } from '../playbooks/model.js';
+import { mayBe } from '../playbooks/name-pattern.js';
+import { mapAt, undecidedAt } from '../playbooks/nodes.js';
+import { onCondition, type RoleSources, type VarsSource } from '../playbooks/role-order.js';
+import { isInclude, listLoopVariables } from '../playbooks/tasks.js';
+import type { Rank } from './choose-value.js';
+import { noHost } from './hosts.js';
+import { askView } from './magic.js';
+import { listExtraVars, listPlayVars, listPrompts, listVarsFiles } from './play-vars.js';
+import { visitChanges } from './state.js';
+import type { Exposure, Log, PlayRun, Step, Viewpoint, Write } from './trace.js';
+import { keyOfNames, setsAny, type Names, type PlayLayer } from './written-layers.js';
+
+export interface Question extends Viewpoint {
+  readonly names: Names;
+  /** `value`: only what decides it. `layers`: also the values that it replaces. `written`: nothing that a task writes. */
+  readonly wants: 'value' | 'layers' | 'written';
+}
+
+/** Lowest first. */
+export const belowInventory: readonly Rank<Question>[] = [
+  (question) => listExposed(question, 'defaults'),
+  ({ step, names }) => step.scope.role().defaults(names),
+];
+
+export const aboveInventory: readonly Rank<Question>[] = [
+  listAdded,
+  ({ step, names }) => replacing(listPlayVars(step.run, names)),
+  ({ step, names }) => listPrompts(step.run, names),
+  (question) => listVarsFiles(question, question.names),
+  (question) => listExposed(question, 'vars'),
+  ({ step, names }) => step.scope.role().vars(names),
+  ({ step, names }) => replacing(step.run.interpreter.layers.load(listTaskVars(step), names)),
+  (question) => listWritten(question.step.run.state.loaded, question),
+  (question) => replacing(listWritten(question.step.run.state.facts, question)),
+  ({ step, names }) => step.scope.role().params(names),
+  (question) => replacing(listParams(question)),
+  ({ step, names }) => listExtraVars(step.run, names),
+];
+
+export function askInventory(question: Question): readonly PlayLayer[] {
+  const [name = ''] = question.names ?? [];
+  return question.host === noHost ? [] : askView(question, (view) => view.listLayers(name));
+}
+
+/** The `vars` of the blocks and includes around a step, and of its task. */
+export function listTaskVars({ scope, task }: Step): readonly VarsSource[] {
+  return task === undefined || task.vars.length === 0
+    ? scope.vars
+    : [...scope.vars, ...task.vars.map((from): VarsSource => ({ kind: 'task vars', from }))];
+}
+
+function listParams({ step, host, names, wants }: Question): readonly PlayLayer[] {
+  const { scope, run } = step;
+  const sources = scope.params.flatMap((param) => {
+    if (!('sourceOf' in param)) return param;
+    const isWanted = host !== noHost && (names?.some((name) => param.names.includes(name)) ?? true);
+    return (isWanted ? param.sourceOf(host) : undefined) ?? [];
+  });
+  const all = wants === 'value' ? sources : [...sources, ...listOwnItems(step)];
+  return run.interpreter.layers.load(all, names);
+}
+
+/** A task with a loop is one step. What it evaluates gets each item in turn, but its layers only have their name. */
+export function listOwnItems({ task }: Step): readonly VarsSource[] {
+  return task === undefined || isInclude(task) ? [] : itemSources(task);
+}
+
+const itemSources = oncePerObject((task: NonNullable<Step['task']>): readonly VarsSource[] =>
+  listLoopVariables(task).map((name) => ({
+    kind: 'loop_var',
+    from: mapAt(task.node, [[name, undecidedAt(task.node)]]),
+    condition: 'only there',
+  })),
+);
+
+/** The roles that are added while the play runs come after those that are loaded with it. */
+function listExposed(question: Question, part: keyof RoleSources): readonly PlayLayer[] {
+  const { run } = question.step;
+  const loaded = run.exposed()[part](question.names);
+  if (run.exposures.length === 0 || question.host === noHost) return loaded;
+  const added: PlayLayer[] = [];
+  visitChanges(findExposures(run, question.names), question, (exposure, isCertain) => {
+    const sources = isCertain ? exposure[part] : asUnexposed(exposure)[part];
+    const layers = run.interpreter.layers.load(sources, question.names);
+    pushAll(added, layers.toReversed());
+    return question.wants === 'value' && layers.some(isWinner);
+  });
+  return added.length === 0 ? loaded : [...loaded, ...added.reverse()];
+}
+
+const asUnexposed = oncePerObject(({ use, defaults, vars }: Exposure): RoleSources => {
+  const condition = `after the task at ${lineOf(use.node)}`;
+  return { defaults: onCondition(defaults, condition), vars: onCondition(vars, condition) };
+});
+
+/** Those whose roles set one of the names. */
+export function findExposures(run: PlayRun, names: Names): readonly Write<Exposure>[] {
+  const { keep, layers } = run.interpreter;
+  const list = keep(run.exposures, keyOfNames(names), () => ({
+    writes: [] as Write<Exposure>[],
+    taken: 0,
+  }));
+  const sets = ({ defaults, vars }: Exposure): boolean =>
+    layers.load([...defaults, ...vars], names).length > 0;
+  for (const write of run.exposures.slice(list.taken))
+    if (write.guesses(noHost).some(sets)) list.writes.push(write);
+  list.taken = run.exposures.length;
+  return list.writes;
+}
+
+function isWinner({ condition, hidesLower, combines }: PlayLayer): boolean {
+  return combines === 'replace' && (condition === undefined || hidesLower === true);
+}
+
+/** The variables of `add_host` are the host's own in the inventory, so its `host_vars` beat them. */
+function listAdded(question: Question): readonly PlayLayer[] {
+  return listWritten(question.step.run.state.added, question).filter(
+    ({ vars }) =>
+      !askView(question, (view) => vars.entries.some(({ key }) => view.hasInHostVars(key))),
+  );
+}
+
+/** An answer lists no more of the writes of one variable. */
+const maxWrites = 32;
+
+const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({
+  ...layer,
+  condition: layer.condition ?? '',
+  hidesLower: false,
+}));
+
+function listWritten(log: Log, question: Question): readonly PlayLayer[] {
+  const { names, host, wants } = question;
+  const writes = host === noHost || wants === 'written' ? [] : log.find(names);
+  if (writes.length === 0) return [];
+  const layers = new Set<PlayLayer>();
+  const settled = new Set<string>();
+  const isOne = names?.length === 1;
+  const visit = (layer: PlayLayer, isCertain: boolean): boolean => {
+    if (!maySet(layer, names)) return false;
+    const seen = isCertain ? layer : asPossible(layer);
+    layers.add(seen);
+    if (!isOne) {
+      if (isWinner(seen) || seen.kind === 'register')
+        for (const { key } of seen.vars.entries) settled.add(key);
+      return false;
+    }
+    if (wants === 'value') return isWinner(seen) || seen.result?.kind === 'unknown';
+    return layers.size >= maxWrites;
+  };
+  // An answer about many variables does without the values that they replace.
+  const isSettled = (write: Write<PlayLayer>): boolean =>
+    log.namesOf(write)?.every((name) => settled.has(name)) === true;
+  visitChanges(writes, question, visit, isOne ? undefined : isSettled);
+  return [...layers].reverse();
+}
+
+function maySet({ vars, isUnread, result }: PlayLayer, names: Names): boolean {
+  if (isUnread === true || setsAny(vars, names)) return true;
+  const key = result && vars.entries[0]?.key;
+  return key !== undefined && names?.some((name) => mayBe(key, name)) === true;
+}
+
+const reduced = oncePerObject((_layer: PlayLayer) => new Map<string, PlayLayer>());
+
+/** Within some ranks, a map replaces an earlier one even where Ansible merges maps. */
+export function replacing(layers: readonly PlayLayer[]): readonly PlayLayer[] {
+  if (layers.length < 2 || layers[0]?.combines !== 'merge') return layers;
+  const later = new Set<string>();
+  return layers
+    .toReversed()
+    .flatMap((layer) => {
+      const { vars, condition } = layer;
+      const entries = vars.entries.filter(({ key }) => !later.has(key));
+      for (const { key, value } of condition === undefined ? entries : [])
+        if (value.kind === 'map') later.add(key);
+      if (entries.length === vars.entries.length) return layer;
+      const key = entries.map((entry) => entry.key).join('\n');
+      return key === ''
+        ? []
+        : memo(reduced(layer), key, () => ({ ...layer, vars: { ...vars, entries } }));
+    })
+    .reverse();
+}

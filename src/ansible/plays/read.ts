@@ -1,0 +1,75 @@
+/** What a host sees at a step: the value of one variable for a template, or the layers for an explanation. */
+import { memo } from '../../base/data/memo.js';
+import type { PlayLayers } from '../layers/play-view.js';
+import { dropRepeatsOf } from '../playbooks/role-order.js';
+import type { Value } from '../playbooks/value.js';
+import type { Variables } from '../playbooks/variables.js';
+import { chooseValue, type Rank } from './choose-value.js';
+import { noHost } from './hosts.js';
+import { readMagic } from './magic.js';
+import { readGroup } from './membership.js';
+import { aboveInventory, askInventory, belowInventory, type Question } from './ranks.js';
+import type { Interpreter, Step, Viewpoint } from './trace.js';
+import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
+
+const allRanks = [...belowInventory, askInventory, ...aboveInventory];
+
+/** The value as it is written, so it may be a template. Those of `set_fact` are evaluated. */
+export function read({ step, host, isTesting = false }: Viewpoint, name: string): Value {
+  return chooseValue(allRanks, { step, host, isTesting, names: [name], wants: 'value' }, name);
+}
+
+/** Use it within one computation for one host, since it remembers what it has read. */
+export function variablesAt(viewpoint: Viewpoint): Variables {
+  const values = new Map<string, Value>();
+  return viewpoint.step.run.interpreter.templates.open({
+    read: (name) => memo(values, name, () => read(viewpoint, name)),
+    readMagic: (name) => readMagic(viewpoint, name),
+    readGroup: (name) => readGroup(viewpoint.step, name),
+  });
+}
+
+/** The certain layers, to be folded with those of the inventory. */
+export interface ScopeLayers extends PlayLayers {
+  /** The same, with those that only may apply in their places. */
+  readonly possible: Readonly<Record<keyof PlayLayers, readonly PlayLayer[]>>;
+}
+
+/** Steps and hosts with the same layers get the same object. */
+export function listLayers(step: Step, host: string, names: Names): ScopeLayers {
+  const { keep, sharing } = step.run.interpreter;
+  const list = (one: string): ScopeLayers => collect({ step, host: one, names, wants: 'layers' });
+  return step.isLoading
+    ? list(noHost)
+    : keep(step, keyOfNames(names), () => sharing.share(list))(host);
+}
+
+/** Like `listLayers`, but without what tasks have written. */
+export function listWrittenLayers(step: Step, host: string, names?: Names): ScopeLayers {
+  const { keep, sharing } = step.run.interpreter;
+  return keep(step, `written ${names?.join() ?? '*'}`, () =>
+    sharing.share((one) => collect({ step, host: one, names, wants: 'written' })),
+  )(host);
+}
+
+function collect(question: Question): ScopeLayers {
+  const ask = (ranks: readonly Rank<Question>[]): readonly PlayLayer[] => {
+    const layers = ranks.flatMap((rank) => rank(question));
+    return layers.length < 2 ? layers : dropRepeatsOf(layers, ({ vars }) => vars);
+  };
+  return toScopeLayers(question.step.run.interpreter, ask(belowInventory), ask(aboveInventory));
+}
+
+export function toScopeLayers(
+  { keep, sharing }: Interpreter,
+  below: readonly PlayLayer[],
+  above: readonly PlayLayer[],
+): ScopeLayers {
+  const isCertain = ({ condition }: PlayLayer): boolean => condition === undefined;
+  const key = `${below.map(sharing.numberOf).join()} ${above.map(sharing.numberOf).join()}`;
+  return keep(toScopeLayers, key, () => ({
+    below: below.filter(isCertain),
+    above: above.filter(isCertain),
+    possible: { below, above },
+  }));
+}

@@ -1,0 +1,27 @@
+/** The scope of the tasks in a role. */
+import { once } from '../../base/data/memo.js';
+import { dropRepeats, listInside } from '../playbooks/role-order.js';
+import { linksOf } from '../playbooks/scopes.js';
+import type { Scope, Step } from './trace.js';
+
+/** `outer` is the scope around the role. */
+export function roleScope(
+  role: Pick<Step, 'run' | 'play' | 'use' | 'parents' | 'taskFiles'>,
+  outer: Scope,
+): Scope {
+  const { run, play, use, parents } = role;
+  const { project, layers, keep, sharing } = run.interpreter;
+  const listStacks = (): ReturnType<Scope['role']> => {
+    const { defaults, vars, params } = listInside(project, role);
+    return {
+      defaults: layers.stack(dropRepeats(defaults)),
+      vars: layers.stack(dropRepeats(vars)),
+      params: layers.stack(dropRepeats(params)),
+    };
+  };
+  return {
+    ...outer,
+    role: once(() => keep(use ?? play, parents.map(sharing.numberOf).join(), listStacks)),
+    search: linksOf(project, play, use).search,
+  };
+}

@@ -1,0 +1,271 @@
+/**
+ * The runs of a project. Named playbooks run one after the other, and each playbook that was found runs
+ * alone. A play is run when a question first needs it or a later one.
+ */
+import { memo, once } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { listProjectFiles } from '../playbooks/all-files.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
+import { listExposed } from '../playbooks/role-order.js';
+import { listCreated, mayCreate } from '../playbooks/run-time.js';
+import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
+import { includesSomething, isTaskFile, linksOf } from '../playbooks/scopes.js';
+import type { Verdict } from '../playbooks/value.js';
+import { looksLikePlaybook } from '../files/file-kind.js';
+import type { ByHost } from './by-host.js';
+import { noDoubts } from './conditions.js';
+import { noHost, otherHost } from './hosts.js';
+import { noMembership, type Membership } from './joins.js';
+import type { Match } from './match-hosts.js';
+import { membershipAfter, toMembership } from './membership.js';
+import { variablesAt } from './read.js';
+import { createState } from './state.js';
+import type { Condition, Interpreter, PlayRun, Scope, State, Step } from './trace.js';
+import { runPlay } from './walk.js';
+import { isOutOfStep } from './writes.js';
+
+/** A play at one place of a playbook. Call these functions only outside the computations of `by-host.ts`. */
+export interface PlannedPlay {
+  readonly play: Play;
+  /** The path of the playbook that is run. */
+  readonly playbook: string;
+  /** Its start as Ansible sees it without a host. The earlier plays that can change its hosts have run. */
+  readonly open: () => Step;
+  /** It has no steps if it applies to no host. */
+  readonly run: () => PlayRun;
+  /** What the hosts have joined when it ends. */
+  readonly joinedAfter: () => ByHost<Membership>;
+}
+
+export function planProject(interpreter: Interpreter): readonly PlannedPlay[] {
+  const { playbooks, plays, isNamed } = interpreter.project;
+  const entries = playbooks.map(({ path, plays: list, conditional }) =>
+    list.map((play) => ({ play, playbook: path, isConditional: conditional.has(play) })),
+  );
+  // A playbook that only imports another runs as that one does.
+  const keyOf = (list: readonly Entry[]): string =>
+    list
+      .map(
+        ({ play, isConditional }) =>
+          `${interpreter.sharing.numberOf(play)}${isConditional ? '?' : ''}`,
+      )
+      .join();
+  const distinct = isNamed
+    ? [entries.flat()]
+    : new Map(entries.map((list) => [keyOf(list), list])).values();
+  const ofServices = plays.flatMap((play) => (play.service ? [[{ play, playbook: '' }]] : []));
+  return [...distinct, ...ofServices].flatMap((list) => planRun(interpreter, list));
+}
+
+/** For a play that no host of the inventory gets to, or that is made up for a role. It may run on any host. */
+export function planForAnyHost(interpreter: Interpreter, play: Play): PlannedPlay {
+  return planRun(interpreter, [{ play, playbook: '', isForAnyHost: true }])[0] as PlannedPlay;
+}
+
+interface Entry {
+  readonly play: Play;
+  readonly playbook: string;
+  readonly isConditional?: boolean;
+  readonly isForAnyHost?: boolean;
+}
+
+/** Leaves room for the steps of a play. */
+const timePerPlay = 2 ** 20;
+
+/** The plays of a playbook are followed for this many steps in all. */
+const maxStepsInAll = 300_000;
+
+function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly PlannedPlay[] {
+  const state = createState();
+  const runs: PlayRun[] = [];
+  // What the hosts have joined after each play that has run.
+  const memberships: ByHost<Membership>[] = [];
+  let [scanned, lastChanger, stepCount] = [0, -1, 0];
+  const changers: number[] = [];
+  const starts = new Map<number, Step>();
+  const open = (index: number): Step => {
+    for (; scanned < index; scanned++) {
+      if (mayChangeGroups(interpreter, (entries[scanned] as Entry).play)) lastChanger = scanned;
+      changers[scanned + 1] = lastChanger;
+    }
+    const last = changers[index] ?? -1;
+    runUpTo(last);
+    const before = memberships[last] ?? (() => noMembership);
+    return memo(starts, index, () =>
+      openPlay(interpreter, entries[index] as Entry, { state, before, time: index * timePerPlay }),
+    );
+  };
+  const runUpTo = (last: number): void => {
+    while (runs.length <= last) {
+      const start = open(runs.length);
+      const { run, node } = start;
+      if (stepCount >= maxStepsInAll) {
+        const gap = interpreter.project.files.note(
+          'limit',
+          'steps',
+          node,
+          'a playbook has too many tasks to follow',
+        );
+        run.gaps.push({ gap, isMetBy: () => true });
+        run.steps.push(start, { ...start, kind: 'end' });
+      } else if (hasHosts(run)) runPlay(start);
+      stepCount += run.steps.length;
+      memberships.push(membershipAfter(run, memberships.at(-1) ?? (() => noMembership)));
+      runs.push(run);
+      state.gaps.push(run.gaps);
+    }
+  };
+  return entries.map(({ play, playbook }, index) => ({
+    play,
+    playbook,
+    open: once(() => open(index)),
+    run() {
+      runUpTo(index);
+      return runs[index] as PlayRun;
+    },
+    joinedAfter() {
+      if (!mayChangeGroups(interpreter, play)) return open(index).run.joinedBefore;
+      runUpTo(index);
+      return memberships[index] ?? (() => noMembership);
+    },
+  }));
+}
+
+function hasHosts(run: PlayRun): boolean {
+  for (const host of run.interpreter.hosts.read().hosts)
+    if (run.appliesTo(host) !== 'no') return true;
+  return run.listHosts().size > 0;
+}
+
+/** It may say yes too often. A name with a template can lead to any file of tasks in the project. */
+function mayChangeGroups({ project, keep }: Interpreter, play: Play): boolean {
+  const mayLeadAnywhere = (text: string): boolean => includesSomething(text) && isTemplated(text);
+  const creates = (text: string): boolean => mayCreate(text) && !looksLikePlaybook(text);
+  const anyFileCreates = (all: Project): boolean =>
+    keep(all, mayChangeGroups, () =>
+      listProjectFiles(all).some((path) => isTaskFile(path) && all.files.readIf(path, creates)),
+    );
+  return keep(play, mayChangeGroups, () => {
+    if (listCreated(project, [play]).length > 0) return true;
+    const paths = listDistinctScopes(project, [play]).flatMap((scope) =>
+      listTaskFiles(project, scope),
+    );
+    const isOpen =
+      mayLeadAnywhere(play.node.source.text) ||
+      paths.some((path) => project.files.readIf(path, mayLeadAnywhere));
+    return isOpen && anyFileCreates(project);
+  });
+}
+
+interface Before {
+  readonly state: State;
+  readonly before: ByHost<Membership>;
+  readonly time: number;
+}
+
+function openPlay(interpreter: Interpreter, entry: Entry, { state, before, time }: Before): Step {
+  const { play, isForAnyHost = false } = entry;
+  const index = time / timePerPlay;
+  const { project, hosts, layers, sharing, keep } = interpreter;
+  const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
+  const listed = once(() => [...hosts.read().hosts].filter((host) => appliesTo(host) !== 'no'));
+  const decide = (host: string): Verdict => {
+    if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
+    if (host === otherHost) return decideOther(run, isForAnyHost ? undefined : match(), listed);
+    return isForAnyHost ? 'may' : match().appliesTo(host, () => before(host).joins);
+  };
+  const verdicts = new Map<string, Verdict>();
+  const lookUp = (host: string): Verdict => memo(verdicts, host, decide);
+  const appliesTo = (host: string): Verdict => sharing.ask(lookUp, host);
+  const withRequired = (host: string): Membership => {
+    const { joins } = before(host);
+    if (joins.length === 0 || play.service || isForAnyHost || lookUp(host) !== 'may')
+      return before(host);
+    return toMembership(
+      interpreter,
+      joins,
+      match().listRequired(host, () => joins),
+    );
+  };
+  const required = new Map<string, Membership>();
+  const lookUpJoined = (host: string): Membership => memo(required, host, withRequired);
+  const isInOrder =
+    !isOutOfStep(play) && !nodeAt(play.node, 'order') && !play.service && !isForAnyHost;
+  const run: PlayRun = {
+    interpreter,
+    play,
+    index,
+    state,
+    appliesTo,
+    listHosts: sharing.once(
+      () => new Set([...listed(), ...(lookUp(otherHost) === 'no' ? [] : [otherHost])]),
+    ),
+    listFirstHosts: once(() => (isInOrder ? match().listFirst() : [])),
+    joinedBefore: (host) => sharing.ask(lookUpJoined, host),
+    exposed: () =>
+      keep(play, listExposed, () => {
+        const { defaults, vars } = listExposed(project, play);
+        return { defaults: layers.stack(defaults), vars: layers.stack(vars) };
+      }),
+    exposures: [],
+    joins: [],
+    gaps: [],
+    rechecks: [],
+    steps: [],
+    hasEnded: undefined,
+    mayHaveLeftRole: false,
+  };
+  const start = toStart(run, time, entry.isConditional === true);
+  return start;
+}
+
+/** The other host is followed only where it can matter: in a play for `localhost`, or for hosts that are not listed. */
+function decideOther(
+  run: PlayRun,
+  match: Match | undefined,
+  listed: () => readonly string[],
+): Verdict {
+  const { hosts } = run.interpreter;
+  if (match?.namesLocalhost === true && !hosts.read().hosts.has('localhost')) return 'yes';
+  const mayExist =
+    match === undefined ||
+    !hosts.isComplete ||
+    run.state.joins.some(
+      ({ step, written }) =>
+        step.run.index < run.index && written.some(({ kind }) => kind === 'host'),
+    );
+  return mayExist && listed().length === 0 ? 'may' : 'no';
+}
+
+function toStart(run: PlayRun, time: number, isConditional: boolean): Step {
+  const { play } = run;
+  const condition: Condition = {
+    depth: 0,
+    enters(host) {
+      const verdict = run.appliesTo(host);
+      if (verdict === 'no') return undefined;
+      return verdict === 'yes' && !isConditional ? noDoubts : doubts;
+    },
+  };
+  const doubts = [condition];
+  const links = once(() => linksOf(run.interpreter.project, play, undefined));
+  const none = run.interpreter.layers.stack([]);
+  const stacks = { defaults: none, vars: none, params: none };
+  const scope: Scope = {
+    conditions: doubts,
+    hosts: undefined,
+    role: () => stacks,
+    vars: [],
+    params: [],
+    keywords: [play.node],
+    search: links().search,
+    guessed: undefined,
+  };
+  // prettier-ignore
+  return {
+    kind: 'play', node: play.node, task: undefined, path: undefined, parent: undefined, run, scope, time,
+    until: time, play, use: undefined, parents: [], taskFiles: links().taskFiles, postponed: undefined,
+    isHandler: false, hasEnded: undefined, mayHaveLeftRole: false,
+  };
+}

@@ -1,0 +1,211 @@
+/** The words of the interpreter, as types. `README.md` in this folder explains them with an example. */
+import type { Node } from '../../formats/yaml/node.js';
+import type { RoleSearch } from '../playbooks/locations.js';
+import type { Play, Project, RoleUse, TaskScope } from '../playbooks/model.js';
+import type { Gap } from '../playbooks/project-files.js';
+import type { RoleSources, VarsSource } from '../playbooks/role-order.js';
+import type { Created } from '../playbooks/run-time.js';
+import type { Task } from '../playbooks/tasks.js';
+import type { Verdict } from '../playbooks/value.js';
+import type { TemplateRunner } from '../playbooks/variables.js';
+import type { ByHost, Sharing } from './by-host.js';
+import type { Hosts } from './hosts.js';
+import type { Join, Membership } from './joins.js';
+import type { PlayLayer, Stack, WrittenLayers } from './written-layers.js';
+
+/** What all runs of one project and inventory share. */
+export interface Interpreter {
+  readonly project: Project;
+  readonly hosts: Hosts;
+  readonly layers: WrittenLayers;
+  readonly templates: TemplateRunner;
+  readonly sharing: Sharing;
+  /** Computes something that depends on no host and no step, once for each key. */
+  readonly keep: <T>(owner: object, key: unknown, compute: () => T) => T;
+}
+
+/** One run of a play. A play that is imported twice has two. */
+export interface PlayRun {
+  readonly interpreter: Interpreter;
+  readonly play: Play;
+  /** Its place among the plays of its playbook. */
+  readonly index: number;
+  /** What its playbook has written so far. */
+  readonly state: State;
+  /** Whether its pattern has the host. */
+  readonly appliesTo: ByHost<Verdict>;
+  /** The hosts that it may apply to. */
+  readonly listHosts: () => ReadonlySet<string>;
+  /** Those that are known to be the first to run each task, in that order. */
+  readonly listFirstHosts: () => readonly string[];
+  /** The groups that a host has joined when the play starts. */
+  readonly joinedBefore: ByHost<Membership>;
+  /** What the roles that are loaded with it expose. */
+  readonly exposed: () => Readonly<Record<keyof RoleSources, Stack>>;
+  /** The roles that are exposed while it runs. */
+  readonly exposures: Write<Exposure>[];
+  readonly joins: JoinWrite[];
+  readonly gaps: GapWrite[];
+  /** Each evaluates a name again, and adds a gap if it now leads elsewhere. */
+  readonly rechecks: (() => void)[];
+  /** The trace. */
+  readonly steps: Step[];
+  /** Whether a `meta` task so far has ended the play for a host. */
+  hasEnded: ByHost<Verdict> | undefined;
+  /** True between `meta: end_role` and the end of that role. */
+  mayHaveLeftRole: boolean;
+}
+
+/** A task, or the start of a play, a role or a file, or the end of a play. */
+export interface Step extends TaskScope, Pick<PlayRun, 'hasEnded' | 'mayHaveLeftRole'> {
+  readonly kind: 'play' | 'role' | 'file' | 'task' | 'end';
+  /** The task, or the entry or task that names the role or file, or the play. */
+  readonly node: Node;
+  readonly task: Task | undefined;
+  /** The path of a file. */
+  readonly path: string | undefined;
+  readonly parent: Step | undefined;
+  readonly run: PlayRun;
+  readonly scope: Scope;
+  /** It sees the writes before this time. */
+  readonly time: number;
+  /** The start of a play or role stands for all its tasks. The writes up to this time are possible for it. */
+  until: number;
+  /** Set for a file that writes nothing, and is therefore parsed only when a question needs it. */
+  readonly postponed: Postponed | undefined;
+  readonly isHandler: boolean;
+  /** True for what Ansible evaluates without a host, such as `hosts` and `serial`. */
+  readonly isLoading?: true;
+}
+
+export type TaskStep = Step & { readonly task: Task };
+
+export interface Postponed {
+  /** The file, and all that it includes. */
+  readonly paths: readonly string[];
+  readonly listSteps: () => readonly Step[];
+}
+
+/** What a step inherits from the play, and from the roles, includes and blocks around it. Lists start at the outermost. */
+export interface Scope {
+  readonly conditions: readonly Condition[];
+  /** Set if only these hosts of the play can get here, because the others name other files or roles. */
+  readonly hosts: ReadonlySet<string> | undefined;
+  /** The defaults, `vars/` and parameters that the tasks of its role see. */
+  readonly role: () => Readonly<Record<keyof RoleSources | 'params', Stack>>;
+  /** The `vars` that lose to `include_vars` and `set_fact`. */
+  readonly vars: readonly VarsSource[];
+  /** Those that beat them, and the items of the loops around it. */
+  readonly params: readonly (VarsSource | ItemsByHost)[];
+  /** The nodes whose keywords, such as `run_once`, it inherits. */
+  readonly keywords: readonly Node[];
+  readonly search: RoleSearch;
+  /** Below a name that is not known: the candidates that were entered so far. */
+  readonly guessed: Set<string> | undefined;
+}
+
+export interface ItemsByHost {
+  readonly names: readonly string[];
+  readonly sourceOf: ByHost<VarsSource | undefined>;
+}
+
+/** One of the things that must hold for a step to run. */
+export interface Condition {
+  /** Its index among the conditions of a scope. */
+  readonly depth: number;
+  /** An inherited `when`, which is checked again at each task. */
+  readonly when?: readonly Node[];
+  /** For a play or an include, which are judged once: whether a host gets inside. With neither, it only may hold. */
+  readonly enters?: ByHost<Doubts>;
+  /** The part of the run that it leads into. Conditions that share one are rivals: a host takes at most one. */
+  readonly stretch?: Stretch;
+}
+
+/** The conditions that only may hold. It is empty if all hold, and undefined if one does not. */
+export type Doubts = readonly Condition[] | undefined;
+
+/** The steps of a play, or of one iteration of an include. */
+export interface Stretch {
+  readonly start: number;
+  end: number;
+  /** `unordered`: other hosts may be further on in it. `repeats`: the host itself may have run through it before. */
+  order: 'linear' | 'unordered' | 'repeats';
+}
+
+/** What one step may change. Nothing is evaluated until something reads it. */
+export interface Write<Change> {
+  readonly step: Step;
+  readonly effects: ByHost<readonly Effect<Change>[]>;
+  /** All that it may do, as it is written. This is for a reader that comes before it in a stretch that is not linear. */
+  readonly guesses: ByHost<readonly Change[]>;
+  /** True if it reaches other hosts than those that run it. */
+  readonly isShared: boolean;
+}
+
+export interface Effect<Change> {
+  readonly change: Change;
+  readonly doubts: NonNullable<Doubts>;
+}
+
+export interface Exposure extends RoleSources {
+  readonly use: RoleUse;
+}
+
+export interface JoinWrite extends Write<Join> {
+  /** The groups and hosts that it may create, as they are written, and with the names that any host gives them. */
+  readonly written: readonly Created[];
+  readonly listCreated: () => readonly Created[];
+}
+
+/** Something that could not be read. */
+export interface GapWrite {
+  readonly gap: Gap;
+  readonly isMetBy: ByHost<boolean>;
+}
+
+/** The writes of one kind, in the order of the run. */
+export interface Log {
+  /** A name may be a template. Without names, the write may set any variable. */
+  readonly append: (write: Write<PlayLayer>, names: readonly string[] | undefined) => void;
+  /** Those that may set one of the names, or without names all. */
+  readonly find: (names: readonly string[] | undefined) => readonly Write<PlayLayer>[];
+  /** The names that a write was appended with. */
+  readonly namesOf: (write: Write<PlayLayer>) => readonly string[] | undefined;
+}
+
+/** All that lasts from one play of a run into the next. It only grows. */
+export interface State {
+  /** `set_fact` and `register`. */
+  readonly facts: Log;
+  /** `include_vars`. */
+  readonly loaded: Log;
+  /** The variables of `add_host`. */
+  readonly added: Log;
+  readonly joins: JoinWrite[];
+  /** Those of each play. */
+  readonly gaps: (readonly GapWrite[])[];
+  /** How many writes there are in all, and how many of them are shared. */
+  readonly counts: { all: number; shared: number };
+}
+
+/** Who reads, and where. */
+export interface Viewpoint {
+  readonly step: Step;
+  readonly host: string;
+  /** True while an inherited `when` is evaluated. It must not count as true then. */
+  readonly isTesting?: boolean;
+}
+
+/** What an action can do with the run. */
+export interface Walker {
+  /** The time of the next step. */
+  readonly now: () => number;
+  /** Appends a step below `parent`, which has no task. */
+  readonly addStep: (parent: Step, scope: Scope, fields: Partial<Step>) => Step;
+  readonly enterFile: (parent: Step, scope: Scope, path: string) => void;
+  readonly enterRole: (parent: Step, scope: Scope, use: RoleUse) => void;
+  readonly runTasks: (parent: Step, scope: Scope, tasks: readonly Task[]) => void;
+  readonly flushHandlers: () => void;
+}
+
+export type Action = (step: TaskStep, walker: Walker) => void;

@@ -1,0 +1,224 @@
+/** The loop of the interpreter. It goes through a play once, appends a step for each task, and calls its action. */
+import { once } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { startOf, type Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { RoleUse } from '../playbooks/model.js';
+import { maxLength, type Gap } from '../playbooks/project-files.js';
+import { maxDepth } from '../playbooks/read-playbooks.js';
+import { findRoleFiles } from '../playbooks/roles.js';
+import { checkChain, checkNesting, linksOf } from '../playbooks/scopes.js';
+import { readTasks, type Task } from '../playbooks/tasks.js';
+import { actions } from './actions/index.js';
+import { register } from './actions/set-fact.js';
+import { findEntryDoubts, withCondition, withKeywords } from './conditions.js';
+import { runStretch } from './decide-now.js';
+import { openHandlers, type Handlers } from './handlers.js';
+import { maxSteps } from './list-steps.js';
+import { listQuietFiles } from './quiet-files.js';
+import { createRepeatTest, type RepeatTest } from './repeated-roles.js';
+import { roleScope } from './role-scope.js';
+import type { Scope, Step, TaskStep, Walker } from './trace.js';
+import { isOutOfStep } from './writes.js';
+
+interface Walk extends Walker {
+  readonly isFull: () => boolean;
+  readonly handlers: () => Handlers;
+  readonly runsAgain: RepeatTest;
+}
+
+/** `loading` is the start of the play, whose scope has only the condition that a host is in the play. */
+export function runPlay(loading: Step): void {
+  const { run, play } = loading;
+  const { project } = run.interpreter;
+  const walk = createWalk(
+    run.steps,
+    () => loading.time + run.steps.length,
+    () => start,
+  );
+  const start = walk.addStep(loading, loading.scope, { kind: 'play', parent: undefined });
+  const { entries, gaps } = linksOf(project, play, undefined);
+  noteLoadingGaps(start, gaps);
+  const runSection = (key: string): boolean => {
+    const list = nodeAt(play.node, key);
+    if (list !== undefined) walk.runTasks(start, start.scope, readTasks(list));
+    return list !== undefined;
+  };
+  const isUnordered = isOutOfStep(play) && run.listHosts().size > 1;
+  runStretch(run, walk.now, isUnordered ? 'unordered' : 'linear', (stretch) => {
+    Object.assign(start.scope.conditions[0] ?? {}, { stretch });
+    if (runSection('pre_tasks')) walk.flushHandlers();
+    for (const use of entries) enterRole(walk, start, start.scope, use);
+    runSection('tasks');
+    if (nodeAt(play.node, 'post_tasks') !== undefined) walk.flushHandlers();
+    runSection('post_tasks');
+    walk.handlers().flush(true);
+  });
+  if (walk.isFull())
+    noteGap(
+      start,
+      project.files.note('limit', 'steps', play.node, 'a play has too many tasks to follow'),
+    );
+  start.until = walk.addStep(start, start.scope, { kind: 'end' }).time;
+}
+
+function createWalk(steps: Step[], now: () => number, findStart: () => Step): Walk {
+  const walk: Walk = {
+    now,
+    isFull: () => steps.length >= maxSteps,
+    handlers: once(() => openHandlers(findStart(), walk)),
+    runsAgain: createRepeatTest(),
+    addStep(parent, scope, fields) {
+      const { run, play, use, parents, taskFiles, node, isHandler } = parent;
+      const { hasEnded, mayHaveLeftRole } = run;
+      const time = now();
+      // prettier-ignore
+      const step: Step = {
+        kind: 'file', node, task: undefined, path: undefined, parent, run, scope, time, until: time,
+        play, use, parents, taskFiles, postponed: undefined, isHandler, hasEnded, mayHaveLeftRole,
+      };
+      steps.push(Object.assign(step, fields));
+      return step;
+    },
+    enterFile: (parent, scope, path) => void enterFile(walk, parent, scope, path),
+    enterRole: (parent, scope, use) => void enterRole(walk, parent, scope, use),
+    runTasks: (parent, scope, tasks) => void runTasks(walk, parent, scope, tasks),
+    flushHandlers: () => void walk.handlers().flush(false),
+  };
+  return walk;
+}
+
+function runTasks(walk: Walk, parent: Step, outer: Scope, tasks: readonly Task[]): void {
+  const scopes = new Map<Node, Scope>();
+  for (const task of tasks) {
+    if (walk.isFull()) return;
+    const scope = enterBlocks(outer, task, scopes);
+    const step = walk.addStep(parent, scope, { kind: 'task', node: task.node, task }) as TaskStep;
+    actions.get(task.action)?.(step, walk);
+    register(step);
+  }
+}
+
+/** The tasks of a block share its conditions. With a `rescue`, the host may go on without some of them. */
+function enterBlocks(outer: Scope, { blocks, parts }: Task, scopes: Map<Node, Scope>): Scope {
+  let scope = outer;
+  for (const [depth, block] of blocks.entries()) {
+    const part = parts[depth] ?? block;
+    const inBlock = scopes.get(block) ?? withKeywords(scope, block);
+    const maySkip = nodeAt(block, 'rescue') !== undefined && part !== nodeAt(block, 'always');
+    scope = scopes.get(part) ?? (maySkip ? withCondition(inBlock, {}) : inBlock);
+    scopes.set(block, inBlock).set(part, scope);
+  }
+  return scope;
+}
+
+function enterFile(walk: Walk, parent: Step, scope: Scope, path: string): void {
+  const { interpreter } = parent.run;
+  if (walk.isFull() || !mayEnter(parent, scope, path)) return;
+  const paths = listQuietFiles(interpreter, path, parent.use?.role.path);
+  const runFile = (inner: Walk): void => {
+    const { root, gap } = parseTasks(step, path);
+    if (gap !== undefined && paths === undefined) noteGap(step, gap);
+    if (root !== undefined) inner.runTasks(step, scope, readTasks(root));
+  };
+  // Nothing is written in a quiet file, so all its steps have one time.
+  const listSteps = once(() => {
+    const steps: Step[] = [];
+    runFile(
+      createWalk(
+        steps,
+        () => step.time,
+        () => step,
+      ),
+    );
+    return steps;
+  });
+  const step = walk.addStep(parent, scope, { path, postponed: paths && { paths, listSteps } });
+  if (paths === undefined) runFile(walk);
+}
+
+/** The tasks of an encrypted file are not followed even with the password, since any name in them may be a secret. */
+function parseTasks(
+  { run }: Step,
+  path: string,
+): { root?: Node | undefined; gap?: Gap | undefined } {
+  const { files } = run.interpreter.project;
+  const raw = files.all.read(path, maxLength);
+  if (!raw.ok || !isVaultText(raw.value.text) || !files.admits(path)) return files.parseIf(path);
+  const { name } = raw.value;
+  return {
+    gap: files.note(
+      'encrypted',
+      name,
+      startOf({ path, name, text: '' }),
+      `\`${name}\` is encrypted`,
+    ),
+  };
+}
+
+/** A file that includes itself is entered twice, and the second time stands for all further ones. */
+function mayEnter(parent: Step, scope: Scope, path: string): boolean {
+  const { project } = parent.run.interpreter;
+  const { realPath } = project.files.system;
+  const files: Step[] = [];
+  for (let step: Step | undefined = parent; step !== undefined; step = step.parent)
+    if (step.path !== undefined) files.push(step);
+  const [inner, outer] = files.filter((step) => realPath(step.path ?? '') === realPath(path));
+  const stretch = inner?.scope.conditions.findLast((condition) => condition.stretch)?.stretch;
+  const isImportCycle =
+    inner !== undefined &&
+    !scope.conditions.slice(inner.scope.conditions.length).some((one) => one.stretch);
+  if (outer !== undefined && stretch !== undefined) stretch.order = 'repeats';
+  if (outer !== undefined && !isImportCycle) return false;
+  if (!isImportCycle && files.length < maxDepth) return true;
+  const open = new Map(
+    (isImportCycle ? [path] : files.map((_step, at) => String(at))).map((one) => [one, true]),
+  );
+  const gap = checkNesting(project, open, path, true);
+  if (gap !== undefined) noteGap({ ...parent, scope }, gap);
+  return false;
+}
+
+function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
+  const { run, play } = parent;
+  const { project } = run.interpreter;
+  const parents = parent.use === undefined ? [] : [...parent.parents, parent.use];
+  const gap = checkChain(project, parents, use);
+  if (gap !== undefined) noteGap(parent, gap);
+  const inherited = use.args === undefined ? withKeywords(outer, use.node) : outer;
+  const isPlain =
+    inherited.conditions.length === 1 &&
+    parents.every(({ args }) => args === undefined) &&
+    !inherited.keywords.slice(1).some((node) => nodeAt(node, 'tags'));
+  const runs =
+    gap === undefined && !walk.isFull() ? walk.runsAgain(parent, use, isPlain) : undefined;
+  if (runs === undefined) return;
+  const { entries, gaps, taskFiles } = linksOf(project, play, use);
+  const fields = { kind: 'role', node: use.node, use, parents, taskFiles } as const;
+  const scope = roleScope({ run, play, ...fields }, inherited);
+  const entry: Step = { ...parent, ...fields, scope, parent, task: undefined, path: undefined };
+  noteLoadingGaps(entry, gaps);
+  // The dependencies come first, and those of a role that is skipped are judged on their own.
+  for (const dependency of entries) enterRole(walk, entry, scope, dependency);
+  if (runs === 'no') return;
+  const step = walk.addStep(parent, scope, fields);
+  walk.handlers().add(step);
+  const { mayHaveLeftRole } = run;
+  for (const path of findRoleFiles(project.files, use.role, 'tasks', use.args))
+    enterFile(walk, step, runs === 'may' ? withCondition(scope, {}) : scope, path);
+  run.mayHaveLeftRole = mayHaveLeftRole;
+  step.until = walk.now();
+}
+
+function noteGap(step: Step, gap: Gap): void {
+  step.run.gaps.push({ gap, isMetBy: (host) => findEntryDoubts(step, host) !== undefined });
+}
+
+/** What Ansible misses when it loads a play or role. An include finds its own gaps when it runs. */
+function noteLoadingGaps(step: Step, gaps: readonly Gap[]): void {
+  const isOfTask = (span: Span | Node): boolean =>
+    'entries' in span &&
+    span.entries.some(({ key }) => /(?:include|import)_(?:tasks|role)$|^include$/.test(key));
+  for (const gap of gaps) if (!isOfTask(gap.span)) noteGap(step, gap);
+}

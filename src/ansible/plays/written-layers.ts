@@ -1,0 +1,120 @@
+/**
+ * Turns the maps and files that plays name into layers for the fold. A question about some variables
+ * parses only the files that have their names. Equal sources give the same layer.
+ */
+import { memo, once } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { startOf } from '../../base/source/source.js';
+import { findEntry, type MapNode } from '../../formats/yaml/node.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { itemsOf, mapsOf } from '../playbooks/fields.js';
+import { noteWrongKind, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
+import type { VarsSource } from '../playbooks/role-order.js';
+import { mentions, wordSearcher } from '../playbooks/word-search.js';
+
+/** A layer with a `condition` only may apply. One with a `gap` has no variables, and may set any. */
+export interface PlayLayer extends Layer, Pick<VarsSource, 'condition' | 'gap' | 'result'> {
+  /** True if it certainly replaces lower values, although its `result` is not known. */
+  readonly hidesLower?: boolean;
+  /** What is written, if `vars` has the results of its templates. */
+  readonly written?: MapNode;
+}
+
+/** The variables that a question is about; undefined for all. */
+export type Names = readonly string[] | undefined;
+
+/** Gives the layers that set one of the variables or cannot be read, lowest first. */
+export type Stack = (names: Names) => readonly PlayLayer[];
+
+export interface WrittenLayers {
+  readonly combines: NonNullable<Layer['combines']>;
+  readonly load: (sources: readonly VarsSource[], names: Names) => readonly PlayLayer[];
+  /** For sources that are asked about many variables. */
+  readonly stack: (sources: readonly VarsSource[]) => Stack;
+}
+
+export function openWrittenLayers(
+  files: ProjectFiles,
+  combines: WrittenLayers['combines'],
+): WrittenLayers {
+  const loaded = new Map<unknown, Map<string, readonly PlayLayer[]>>();
+  const toLayers = (source: VarsSource): readonly PlayLayer[] => {
+    const { kind, role: name, condition, result } = source;
+    const { maps, gap } = readMaps(files, source);
+    const layer = { kind, name, order: undefined, combines, condition, gap, result };
+    return maps.map((vars) => ({ ...layer, vars, isUnread: gap !== undefined }));
+  };
+  const loadOne = (source: VarsSource, names: Names): readonly PlayLayer[] => {
+    if (!mayHave(files, source, names)) return [];
+    const { kind, role = '', condition = '\n', from, gap } = source;
+    const byKey = memo(loaded, gap ?? from, () => new Map<string, readonly PlayLayer[]>());
+    const layers = memo(byKey, `${kind} ${role} ${condition}`, () => toLayers(source));
+    return layers.filter(({ vars, isUnread }) => isUnread === true || setsAny(vars, names));
+  };
+  const load: WrittenLayers['load'] = (sources, names) =>
+    sources.length === 0 ? [] : sources.flatMap((source) => loadOne(source, names));
+  return { combines, load, stack: (sources) => openStack(files, sources, load) };
+}
+
+export function setsAny(vars: MapNode, names: Names): boolean {
+  return names?.some((name) => findEntry(vars, name)) ?? vars.entries.length > 0;
+}
+
+function mayHave(files: ProjectFiles, { from, gap }: VarsSource, names: Names): boolean {
+  if (gap !== undefined) return true;
+  if (typeof from !== 'string') return setsAny(from, names);
+  const parsed = files.parseIf(from, mentions(names));
+  return (parsed.root ?? parsed.gap) !== undefined;
+}
+
+function readMaps(
+  files: ProjectFiles,
+  { from, gap: given }: VarsSource,
+): { readonly maps: readonly MapNode[]; readonly gap?: Gap | undefined } {
+  const parsed = typeof from === 'string' && given === undefined ? files.parseIf(from) : undefined;
+  const root = typeof from === 'string' ? parsed?.root : from;
+  const isOther = root !== undefined && itemsOf(root).some(({ kind }) => kind !== 'map');
+  const gap =
+    given ??
+    parsed?.gap ??
+    (isOther ? noteWrongKind(files, root, 'a map of variables') : undefined);
+  if (gap === undefined) return { maps: mapsOf(root) };
+  const source = { path: gap.span.source.path, name: gap.name, text: '' };
+  return { maps: [{ kind: 'map', entries: [], ...startOf(source) }], gap };
+}
+
+function openStack(
+  files: ProjectFiles,
+  sources: readonly VarsSource[],
+  load: WrittenLayers['load'],
+): Stack {
+  if (sources.length === 0) return () => [];
+  const index = once(() => {
+    const texts = sources.map((source) => findSearchedText(files, source));
+    const { search } = wordSearcher(texts.map((text) => text ?? ''));
+    return { search, others: texts.flatMap((text, at) => (text === undefined ? at : [])) };
+  });
+  const find = (names: Names): readonly PlayLayer[] => {
+    if (names === undefined) return load(sources, names);
+    const { search, others } = index();
+    const places = [...new Set([...names.flatMap(search), ...others])].sort((a, b) => a - b);
+    return load(
+      places.flatMap((at) => sources[at] ?? []),
+      names,
+    );
+  };
+  const answers = new Map<Names | string, readonly PlayLayer[]>();
+  return (names) => memo(answers, keyOfNames(names), () => find(names));
+}
+
+/** A list of several names is compared by identity. */
+export function keyOfNames(names: Names): Names | string {
+  return names?.length === 1 ? names[0] : names;
+}
+
+/** Undefined if the source may set a variable without having its name. */
+function findSearchedText(files: ProjectFiles, { from, gap }: VarsSource): string | undefined {
+  if (gap !== undefined) return undefined;
+  if (typeof from !== 'string') return from.entries.map(({ key }) => key).join(' ');
+  return files.readIf(from, (text) => !isVaultText(text) && mentions([])?.(text) !== true)?.text;
+}
