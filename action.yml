@@ -12,6 +12,9 @@ inputs:
   all-playbooks:
     description: set to true to compare the variables of all playbooks in the comment, without listing them
     default: "false"
+  extra-vars:
+    description: the values of -e for lint and the comment, one on each line, as KEY=VALUE, JSON, YAML or @FILE
+    default: ""
   checks:
     description: any of validate, lint, format and doctor, separated by spaces
     default: validate
@@ -63,6 +66,7 @@ runs:
         INPUT_FILE: ${{ inputs.file }}
         INPUT_PLAYBOOK: ${{ inputs.playbook }}
         INPUT_ALL_PLAYBOOKS: ${{ inputs.all-playbooks }}
+        INPUT_EXTRA_VARS: ${{ inputs.extra-vars }}
         INPUT_CHECKS: ${{ inputs.checks }}
         INPUT_STRICT: ${{ inputs.strict }}
         INPUT_BASE: ${{ inputs.base }}

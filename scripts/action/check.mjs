@@ -15,14 +15,20 @@ const { env } = process;
 const isGithub = env.GITHUB_ACTIONS === 'true';
 
 const inventories = files.map((file) => `--inventory=${file}`);
-const playbooks = input('PLAYBOOK')
-  .split('\n')
-  .map((line) => line.trim())
-  .filter(Boolean)
-  .map((file) => `--playbook=${file}`);
+const flagsOf = (name, flag) =>
+  input(name)
+    .split('\n')
+    .map((line) => line.trim())
+    .filter(Boolean)
+    .map((value) => `${flag}=${value}`);
+const playbooks = flagsOf('PLAYBOOK', '--playbook');
+const extraVars = flagsOf('EXTRA_VARS', '--extra-vars');
 const playFlags = new Map([
-  ['lint', playbooks],
-  ['diff', input('ALL_PLAYBOOKS') === 'true' ? ['--all-playbooks'] : playbooks],
+  ['lint', [...playbooks, ...extraVars]],
+  [
+    'diff',
+    [...(input('ALL_PLAYBOOKS') === 'true' ? ['--all-playbooks'] : playbooks), ...extraVars],
+  ],
 ]);
 /** For an inventory in Ansible's own formats, `lint` reports all that `validate` does, and its unused files. */
 const validate = isOrdinary ? 'lint' : 'validate';

@@ -85,9 +85,23 @@ async function runWithNotices(
 ): Promise<CommandResult> {
   const notices = new Set<string>();
   const system = command.name === '' ? context.system : collectNotices(context.system, notices);
-  const result = await command.run({ ...context, system }, readOptions(command, parsed));
+  const options = readOptions(command, parsed);
+  const result = await command.run(
+    { ...context, system: await addExtraVars(system, options) },
+    options,
+  );
   const lines = [...notices].map((notice) => `inventory-script: ${notice}\n`);
   return { ...result, stderr: lines.join('') + result.stderr };
+}
+
+async function addExtraVars(system: System, options: object): Promise<System> {
+  const { 'extra-vars': args = [] }: { readonly 'extra-vars'?: readonly string[] } = options;
+  if (args.length === 0) return system;
+  const { findExtraVarsFault, withExtraVars } = await import('../ansible/vars-files/extra-vars.js');
+  const own = withExtraVars(system, args);
+  const fault = findExtraVarsFault(own);
+  if (fault !== undefined) throw new Misuse(fault);
+  return own;
 }
 
 /** Imports yargs dynamically, so that it is loaded only when needed. */

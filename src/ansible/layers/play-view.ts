@@ -29,6 +29,7 @@ import {
   type PlayFolders,
   rankOfAll,
 } from '../vars-files/precedence.js';
+import { listExtraVars } from '../vars-files/extra-vars.js';
 import { decryptVarsFile, type VarsPath, readVarsFile } from '../vars-files/read-vars-file.js';
 import { addValues } from './host-values.js';
 import { carrierPrefix } from '../output/carriers.js';
@@ -92,6 +93,8 @@ interface PlayPlan {
   readonly hosts: ReadonlyMap<string, HostPlan>;
   readonly files: Map<VarsPath, VarsFile>;
   readonly warnings: readonly Diagnostic[];
+  /** Those of `-e`. An encrypted file among them is read as one for all hosts is. */
+  readonly extraVars: readonly (Layer['vars'] | VarsPath)[];
 }
 
 function planPlay(
@@ -105,7 +108,11 @@ function planPlay(
   const resolved = shown.listed === undefined ? shown : { ...shown.listed, hosts: withoutFiles };
   const settings = inventory.readSettings(playbookDir);
   const folders = openPlayFolders(system, settings);
+  const extraVars = listExtraVars(inventory.files).map((one) =>
+    typeof one === 'string' ? ({ kind: 'group_vars', owner: 'all', path: one } as const) : one,
+  );
   const hasLayers =
+    extraVars.length > 0 ||
     folders.all.length > 0 ||
     isReadByAnsible(inventory) ||
     playLayers !== undefined ||
@@ -118,7 +125,7 @@ function planPlay(
       )
     : new Map<string, HostPlan>();
   const files = new Map<VarsPath, VarsFile>();
-  for (const planned of listPlannedFiles(hosts)) {
+  for (const planned of [...listPlannedFiles(hosts), ...extraVars.filter((one) => 'path' in one)]) {
     const file = varsFiles.get(planned.path) ?? readVarsFile(inventory.files, planned);
     if (file.unread === undefined) varsFiles.set(planned.path, file);
     files.set(planned, file);
@@ -127,7 +134,7 @@ function planPlay(
     ...warnAboutSettings(inventory, settings, folders.all.length > 0),
     ...reportUnlisted(system, folders),
   ];
-  return { resolved, settings, hosts, files, warnings };
+  return { resolved, settings, hosts, files, warnings, extraVars };
 }
 
 function isReadByAnsible({ format, merged }: OpenInventory): boolean {
@@ -181,17 +188,32 @@ function finish(
     const carried = new Set(inventory.findCarried(host).keys());
     return { sources, mergesMaps: settings.mergesMaps, names, carried };
   };
+  const withoutPlay = toExtraLayers(plan);
   const described = new Map<string, HostFiles | undefined>();
   const numbers = new Map<unknown, number>();
   const number = (item: unknown): number => memo(numbers, item, () => numbers.size);
   const value = addValues(inventory, resolved, (host) => {
-    const [planned, play] = [hosts.get(host), playLayers?.(host)];
+    const [planned, play] = [hosts.get(host), playLayers?.(host) ?? withoutPlay];
     const carriers = new Set(inventory.findCarried(host).values());
     const others = inventory.merged?.listHostLayers(host);
     const key = [number(planned), number(play), number(others), ...carriers].join();
     return planned && memo(described, key, () => describe(host, planned, play));
   });
   return { value, diagnostics };
+}
+
+/** The layers of a play have these already. */
+function toExtraLayers({ extraVars, files, settings }: PlayPlan): PlayLayers | undefined {
+  const above = extraVars.flatMap((one): Layer | [] => {
+    const { vars, unread } =
+      ('path' in one ? files.get(one) : { vars: one, unread: undefined }) ?? {};
+    const combines = settings.mergesMaps ? 'merge' : 'replace';
+    const isUnread = unread !== undefined;
+    return vars
+      ? { kind: 'extra_vars', name: undefined, order: undefined, combines, vars, isUnread }
+      : [];
+  });
+  return above.length === 0 ? undefined : { below: [], above };
 }
 
 /** Returns a function that replaces a plan by its layers, and keeps the stages that depend on the host. */

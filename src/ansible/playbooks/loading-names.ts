@@ -3,6 +3,7 @@ import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
+import { listExtraVars } from '../vars-files/extra-vars.js';
 import { itemsOf, mapsOf, stringsIn } from './fields.js';
 import { locate } from './locate-files.js';
 import type { Play, PlaybookFolder, Project } from './model.js';
@@ -26,7 +27,7 @@ export function resolveOnLoading(
   if (!isTemplated(name)) return name;
   const inFolder = replaceTemplates(name, (code) => (code === 'playbook_dir' ? folder.path : '{{'));
   if (!isTemplated(inFolder)) return inFolder;
-  const maps = once(() => [...listExtraVars(files), ...listVars()]);
+  const maps = once(() => [...listGiven(files), ...listVars()]);
   const read = (variable: string): Value => {
     for (const vars of maps()) {
       if (vars === undefined) return unknownValue('input', span);
@@ -45,8 +46,8 @@ export function resolveOnLoading(
 }
 
 /** A file that cannot be read is among the gaps of every play. */
-function listExtraVars(files: ProjectFiles): VarsMaps {
-  return files.extraVars
+function listGiven(files: ProjectFiles): VarsMaps {
+  return listExtraVars(files.all)
     .flatMap((from) => (typeof from === 'string' ? mapsOf(files.parseIf(from).root) : from))
     .reverse();
 }

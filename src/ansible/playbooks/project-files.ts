@@ -10,7 +10,7 @@ import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { displayName } from '../../base/source/display-name.js';
 import { positionAt } from '../../base/source/position.js';
 import { startOf, type Source, type Span } from '../../base/source/source.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { Result } from '../../base/data/result.js';
@@ -64,8 +64,6 @@ export interface ProjectFiles {
   /** All files, also those outside the project. */
   readonly all: Files;
   readonly system: System;
-  /** What `-e` sets, lowest first: a map, or the path of a file. */
-  readonly extraVars: readonly (MapNode | string)[];
   /** The file, if its text passes the test and it may be read. */
   readIf(path: string, test: TextTest): Source | undefined;
   /** Parses the file if its text passes the test. Every value of an encrypted file is sensitive. */
@@ -127,7 +125,6 @@ export function openProjectFiles(
     ...openFolders(system, places.admits),
     all,
     system,
-    extraVars: [],
     note,
     ...others,
     readIf(path, test) {

@@ -6,6 +6,7 @@ import { dirname, resolve } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import { isWithin } from '../../base/source/relative-path.js';
+import { listExtraVars } from '../vars-files/extra-vars.js';
 import { findSourceFolders } from '../vars-files/play-settings.js';
 import { findPlaybookFiles, findRoot } from './find-playbooks.js';
 import { installedContentTest } from './installed-content.js';
@@ -73,8 +74,13 @@ function readProject(all: Files, request: ProjectRequest): Project {
   /** The folders whose settings say what is installed. They are all known once the plays are read. */
   const users = new Set(inventoryFolders.map(openFolder));
   const isUsable = installedContentTest(system, roots);
-  const files = openProjectFiles(all, roots, (path) =>
-    [...users].some((folder) => isUsable(folder, path)),
+  const ofExtraVars = listExtraVars(all).flatMap((one) =>
+    typeof one === 'string' ? system.realPath(one) : [],
+  );
+  const files = openProjectFiles(
+    all,
+    roots,
+    (path) => ofExtraVars.includes(path) || [...users].some((folder) => isUsable(folder, path)),
   );
   const ownFolders = [...inventoryFolders, ...(config.file ? [dirname(config.file.path)] : [])];
   const paths =

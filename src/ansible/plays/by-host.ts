@@ -4,6 +4,7 @@
  * the same result. A computation must therefore learn about its host only through `ask`, or through
  * other shared results.
  */
+import { itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 
 export type ByHost<T> = (host: string) => T;
@@ -84,7 +85,9 @@ export function createSharing(isShared = true): Sharing {
     all.push(kept);
     const question = (host: string): T => {
       if (kept.first?.asked.length !== 0 && kept.results?.has(host) !== true)
-        runShallow(() => void settle(kept, compute, host));
+        runShallow(() => {
+          settle(kept, compute, host);
+        });
       if (kept.first?.asked.length === 0) return kept.first.result;
       const answer = kept.results?.get(host) as T;
       asked?.push({ question, answer });
@@ -145,7 +148,7 @@ function findOrAdd<T>(kept: Kept<T>, host: string, compute: () => Case<T>): T {
   for (;;) {
     const { asked } = current;
     let index = start;
-    while (index < asked.length && isRepeated(asked[index] as Asked)) index++;
+    while (index < asked.length && isRepeated(itemAt(asked, index))) index++;
     const differing = asked[index];
     if (differing === undefined)
       return asked.slice(0, start).every(isRepeated) ? current.result : compute().result;

@@ -73,12 +73,19 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
     if (verdict === 'no') return undefined;
     if (verdict === 'may') doubts.add(condition);
   }
-  const node = step.task?.node;
-  const when = itemsOf(nodeAt(node, 'when'));
-  const verdict = when.length === 0 ? 'yes' : decideAll(open(false), when);
+  const verdict = decideOwn(step, () => open(false));
   if (verdict === 'no') return undefined;
-  if (verdict === 'may' || step.mayHaveLeftRole || (node && isOptional(node))) doubts.add(ownDoubt);
+  if (verdict === 'may') doubts.add(ownDoubt);
   return doubts.size === 0 ? noDoubts : [...doubts];
+}
+
+function decideOwn({ task, mayHaveLeftRole }: Step, openVariables: () => Variables): Verdict {
+  const when = itemsOf(nodeAt(task?.node, 'when'));
+  const isSure = !mayHaveLeftRole && !(task && isOptional(task.node));
+  return lowest(
+    when.length === 0 ? 'yes' : decideAll(openVariables(), when),
+    isSure ? 'yes' : 'may',
+  );
 }
 
 function decideAll(variables: Variables, conditions: readonly Node[]): Verdict {

@@ -10,6 +10,7 @@ import { resolveName } from '../playbooks/resolve-name.js';
 import { dropRepeats, type VarsSource } from '../playbooks/role-order.js';
 import { unknownValue } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
+import { listExtraVars } from '../vars-files/extra-vars.js';
 import { chooseValue, type Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
 import { askView, readMagic } from './magic.js';
@@ -41,11 +42,11 @@ export function listPrompts({ play, interpreter }: PlayRun, names: Names): reado
     .filter(({ vars }) => setsAny(vars, names));
 }
 
-export function listExtraVars({ interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
+export function listGivenVars({ interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
   const { project, layers, keep } = interpreter;
-  const { extraVars } = project.files;
+  const extraVars = listExtraVars(project.files.all);
   if (extraVars.length === 0) return [];
-  return keep(project, listExtraVars, () =>
+  return keep(project, listGivenVars, () =>
     layers.stack(extraVars.map((from) => ({ kind: 'extra_vars', from }))),
   )(names);
 }
@@ -81,7 +82,7 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
     (name) => listPlayVars(run, [name]),
     (name) => listPrompts(run, [name]),
     (name) => layers.load(sources, [name]).filter(({ isUnread }) => isUnread !== true),
-    (name) => listExtraVars(run, [name]),
+    (name) => listGivenVars(run, [name]),
   ];
   const variables = templates.open({
     read: (name) => chooseValue(ranks, name, name),
@@ -103,7 +104,7 @@ function findFirstOf(
   const place = { project, folder: play.folder, file: play.node.source.path };
   const sources: VarsSource[] = [];
   let condition: string | undefined;
-  let [open, last]: (Gap | undefined)[] = [];
+  const gaps: { open?: Gap | undefined; last?: Gap | undefined } = {};
   for (const node of nodes) {
     const written = textOf(node) ?? '';
     const names = resolveName(variables, written, node);
@@ -111,8 +112,8 @@ function findFirstOf(
       const located = keep(play, `${name.reach} ${name.text}`, () =>
         locateResolved(place, 'vars', name),
       );
-      last = noteUnlocated(project, located, { ...name, written }, node);
-      if (name.reach === 'open') open ??= last;
+      gaps.last = noteUnlocated(project, located, { ...name, written }, node);
+      if (name.reach === 'open') gaps.open ??= gaps.last;
       return located;
     });
     if (names.length > 1 || results.some(({ isKnown }) => !isKnown))
@@ -122,6 +123,6 @@ function findFirstOf(
     if (results.every((one) => one.isKnown && (one.paths.length > 0 || one.isOutside === true)))
       break;
   }
-  const gap = open ?? last;
+  const gap = gaps.open ?? gaps.last;
   return gap === undefined ? sources : [...sources, { kind: 'vars_files', from: play.node, gap }];
 }

@@ -9,7 +9,7 @@ import { isInclude, listLoopVariables } from '../playbooks/tasks.js';
 import type { Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
 import { askView } from './magic.js';
-import { listExtraVars, listPlayVars, listPrompts, listVarsFiles } from './play-vars.js';
+import { listGivenVars, listPlayVars, listPrompts, listVarsFiles } from './play-vars.js';
 import { visitChanges } from './state.js';
 import type { Exposure, Log, PlayRun, Step, Viewpoint, Write } from './trace.js';
 import { keyOfNames, setsAny, type Names, type PlayLayer } from './written-layers.js';
@@ -38,7 +38,7 @@ export const aboveInventory: readonly Rank<Question>[] = [
   (question) => replacing(listWritten(question.step.run.state.facts, question)),
   ({ step, names }) => step.scope.role().params(names),
   (question) => replacing(listParams(question)),
-  ({ step, names }) => listExtraVars(step.run, names),
+  ({ step, names }) => listGivenVars(step.run, names),
 ];
 
 export function askInventory(question: Question): readonly PlayLayer[] {
@@ -145,7 +145,7 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
     const seen = isCertain ? layer : asPossible(layer);
     layers.add(seen);
     if (!isOne) {
-      if (isWinner(seen) || seen.kind === 'register')
+      if ((isWinner(seen) && seen.condition === undefined) || seen.kind === 'register')
         for (const { key } of seen.vars.entries) settled.add(key);
       return false;
     }
@@ -155,7 +155,12 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
   // An answer about many variables does without the values that they replace.
   const isSettled = (write: Write<PlayLayer>): boolean =>
     log.namesOf(write)?.every((name) => settled.has(name)) === true;
-  visitChanges(writes, question, visit, isOne ? undefined : isSettled);
+  visitChanges(
+    writes,
+    question,
+    visit,
+    isOne || log !== question.step.run.state.facts ? undefined : isSettled,
+  );
   return [...layers].reverse();
 }
 

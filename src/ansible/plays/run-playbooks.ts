@@ -2,6 +2,7 @@
  * The runs of a project. Named playbooks run one after the other, and each playbook that was found runs
  * alone. A play is run when a question first needs it or a later one.
  */
+import { itemAt } from '../../base/data/arrays.js';
 import { memo, once } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
@@ -60,7 +61,7 @@ export function planProject(interpreter: Interpreter): readonly PlannedPlay[] {
 
 /** For a play that no host of the inventory gets to, or that is made up for a role. It may run on any host. */
 export function planForAnyHost(interpreter: Interpreter, play: Play): PlannedPlay {
-  return planRun(interpreter, [{ play, playbook: '', isForAnyHost: true }])[0] as PlannedPlay;
+  return itemAt(planRun(interpreter, [{ play, playbook: '', isForAnyHost: true }]), 0);
 }
 
 interface Entry {
@@ -86,14 +87,14 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
   const starts = new Map<number, Step>();
   const open = (index: number): Step => {
     for (; scanned < index; scanned++) {
-      if (mayChangeGroups(interpreter, (entries[scanned] as Entry).play)) lastChanger = scanned;
+      if (mayChangeGroups(interpreter, itemAt(entries, scanned).play)) lastChanger = scanned;
       changers[scanned + 1] = lastChanger;
     }
     const last = changers[index] ?? -1;
     runUpTo(last);
     const before = memberships[last] ?? (() => noMembership);
     return memo(starts, index, () =>
-      openPlay(interpreter, entries[index] as Entry, { state, before, time: index * timePerPlay }),
+      openPlay(interpreter, itemAt(entries, index), { state, before, time: index * timePerPlay }),
     );
   };
   const runUpTo = (last: number): void => {
@@ -122,7 +123,7 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
     open: once(() => open(index)),
     run() {
       runUpTo(index);
-      return runs[index] as PlayRun;
+      return itemAt(runs, index);
     },
     joinedAfter() {
       if (!mayChangeGroups(interpreter, play)) return open(index).run.joinedBefore;

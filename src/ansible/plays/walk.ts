@@ -81,10 +81,18 @@ function createWalk(steps: Step[], now: () => number, findStart: () => Step): Wa
       steps.push(Object.assign(step, fields));
       return step;
     },
-    enterFile: (parent, scope, path) => void enterFile(walk, parent, scope, path),
-    enterRole: (parent, scope, use) => void enterRole(walk, parent, scope, use),
-    runTasks: (parent, scope, tasks) => void runTasks(walk, parent, scope, tasks),
-    flushHandlers: () => void walk.handlers().flush(false),
+    enterFile(parent, scope, path) {
+      enterFile(walk, parent, scope, path);
+    },
+    enterRole(parent, scope, use) {
+      enterRole(walk, parent, scope, use);
+    },
+    runTasks(parent, scope, tasks) {
+      runTasks(walk, parent, scope, tasks);
+    },
+    flushHandlers() {
+      walk.handlers().flush(false);
+    },
   };
   return walk;
 }
@@ -160,11 +168,13 @@ function parseTasks(
 /** A file that includes itself is entered twice, and the second time stands for all further ones. */
 function mayEnter(parent: Step, scope: Scope, path: string): boolean {
   const { project } = parent.run.interpreter;
-  const { realPath } = project.files.system;
+  const { system } = project.files;
   const files: Step[] = [];
   for (let step: Step | undefined = parent; step !== undefined; step = step.parent)
     if (step.path !== undefined) files.push(step);
-  const [inner, outer] = files.filter((step) => realPath(step.path ?? '') === realPath(path));
+  const [inner, outer] = files.filter(
+    (step) => system.realPath(step.path ?? '') === system.realPath(path),
+  );
   const stretch = inner?.scope.conditions.findLast((condition) => condition.stretch)?.stretch;
   const isImportCycle =
     inner !== undefined &&
@@ -219,6 +229,8 @@ function noteGap(step: Step, gap: Gap): void {
 function noteLoadingGaps(step: Step, gaps: readonly Gap[]): void {
   const isOfTask = (span: Span | Node): boolean =>
     'entries' in span &&
-    span.entries.some(({ key }) => /(?:include|import)_(?:tasks|role)$|^include$/.test(key));
+    span.entries.some(({ key }) =>
+      /(?:include|import)_(?:tasks|role)$|^(?:include|action|local_action)$/.test(key),
+    );
   for (const gap of gaps) if (!isOfTask(gap.span)) noteGap(step, gap);
 }

@@ -28,3 +28,10 @@ export function countBefore<T>(sorted: readonly T[], isBefore: (item: T) => bool
   }
   return low;
 }
+
+/** For an index that the list is known to have. A negative one counts from the end. */
+export function itemAt<T>(items: readonly T[], index: number): T {
+  const item = items.at(index);
+  if (item === undefined) throw new Error('a list lacks an item that it must have');
+  return item;
+}

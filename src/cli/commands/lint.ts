@@ -15,7 +15,7 @@ import {
   readOpenOptions,
   unconvertedFlags,
 } from '../inventory/unconverted-flags.js';
-import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
+import { readPlayFlags, extraVarsFlag, playbooksFlag } from '../inventory/play-flags.js';
 
 export const lintCommand = defineCommand({
   name: 'lint',
@@ -50,6 +50,7 @@ export const lintCommand = defineCommand({
       description:
         'check the values that this playbook overrides; by default, all playbooks of the project',
     },
+    ...extraVarsFlag,
     ...unconvertedFlags,
     strict: flags.strict,
     watch: flags.watch,

@@ -19,6 +19,16 @@ export const playbookFlag = {
   },
 } as const satisfies Flags;
 
+export const extraVarsFlag = {
+  'extra-vars': {
+    kind: 'texts',
+    short: 'e',
+    value: 'VARS',
+    description:
+      'variables that beat all others, as in ansible-playbook: KEY=VALUE, JSON, YAML or @FILE',
+  },
+} as const satisfies Flags;
+
 export const playbooksFlag = {
   playbook: {
     kind: 'texts',
@@ -26,6 +36,7 @@ export const playbooksFlag = {
     description: 'use the variables that the plays of this playbook see, with vars_files and roles',
     offers: 'files',
   },
+  ...extraVarsFlag,
 } as const satisfies Flags;
 
 export const evaluateFlag = {

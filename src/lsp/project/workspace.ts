@@ -4,6 +4,7 @@
  */
 import { basename, delimiter, dirname, resolve } from 'node:path';
 import { openAnalysis, type Analysis } from '../../ansible/analysis/analysis.js';
+import { withExtraVars } from '../../ansible/vars-files/extra-vars.js';
 import { searchPathOf } from '../../base/platform/find-program.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
@@ -21,6 +22,8 @@ export interface WorkspaceSettings extends EnvironmentSettings {
   readonly isTrusted: boolean;
   /** The folder of Ansible's programs; empty to use the `PATH`. */
   readonly ansiblePath: string;
+  /** The arguments of `-e`. */
+  readonly extraVars?: readonly string[];
 }
 
 /** With a text, an unsaved edit. Without one, the disk may have changed, or the document was closed. */
@@ -53,7 +56,7 @@ const maxChanges = 30;
 const pathsPerPoll = 400;
 
 export function openWorkspace(machine: System, settings: WorkspaceSettings): Workspace {
-  const disk = observeDisk(confine(machine, settings));
+  const disk = observeDisk(withExtraVars(confine(machine, settings), settings.extraVars ?? []));
   const [buffers, edited, saved] = [
     new Map<string, string>(),
     new Set<string>(),

@@ -3,6 +3,7 @@ import { isAbsolute } from 'node:path';
 import { DidChangeWatchedFilesNotification, type Connection } from 'vscode-languageserver/node';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';
+import { findExtraVarsFault, withExtraVars } from '../../ansible/vars-files/extra-vars.js';
 import { overlay } from '../../base/platform/system.js';
 import type { Client } from './client.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -61,8 +62,12 @@ function applySettings({
   session.configure({ inventory: entry, lint: settings.lint });
   const { environment, ansiblePath } = settings;
   const { isTrusted } = client;
+  // An `@FILE` can lead out of the workspace.
+  const extraVars = isTrusted ? settings.extraVars : [];
+  const fault = findExtraVarsFault(withExtraVars(system, extraVars));
+  if (fault !== undefined) client.warn(`inventoryScript.extraVars: ${fault}`);
   projects.configure(
-    { folders: session.folders(), isTrusted, ansiblePath, environment, inventory: path },
+    { folders: session.folders(), isTrusted, ansiblePath, extraVars, environment, inventory: path },
     settings.lint,
   );
 }

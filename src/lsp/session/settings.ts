@@ -7,6 +7,8 @@ export interface Settings {
   readonly environment: string;
   /** The folder of Ansible's programs; empty to use the `PATH`. */
   readonly ansiblePath: string;
+  /** The arguments of `-e`. */
+  readonly extraVars: readonly string[];
   readonly lint: boolean;
   readonly codeLens: boolean;
   readonly inlayHints: boolean;
@@ -24,6 +26,7 @@ export const defaultSettings: Settings = {
   inventory: '',
   environment: '',
   ansiblePath: '',
+  extraVars: [],
   lint: true,
   codeLens: true,
   inlayHints: true,
@@ -43,15 +46,25 @@ export function parseSettings(
   for (const [name, defaultValue] of Object.entries(defaultSettings)) {
     const value = propertyOf(section, name);
     if (value === undefined || value === null) continue;
-    const [isValid, expected] =
-      name === 'logLevel'
-        ? [logLevels.some((level) => level === value), `one of ${logLevels.join(', ')}`]
-        : [typeof value === typeof defaultValue, `a ${typeof defaultValue}`];
+    const [isValid, expected] = checkSetting(name, value, typeof defaultValue);
     if (isValid) settings = { ...settings, [name]: value };
     else
-      faults.push(`${settingsSection}.${name}: expected ${expected}, got ${JSON.stringify(value)}`);
+      faults.push(
+        `${settingsSection}.${name}: expected ${expected}, got ${name === 'extraVars' ? 'something else' : JSON.stringify(value)}`,
+      );
   }
   return { settings, faults };
+}
+
+/** Whether the value fits, and what is expected. */
+function checkSetting(name: string, value: unknown, type: string): readonly [boolean, string] {
+  if (name === 'logLevel')
+    return [logLevels.some((level) => level === value), `one of ${logLevels.join(', ')}`];
+  if (name !== 'extraVars') return [typeof value === type, `a ${type}`];
+  return [
+    Array.isArray(value) && value.every((item) => typeof item === 'string'),
+    'a list of strings',
+  ];
 }
 
 /** A property of data that the editor sent; undefined if the data is not an object. */

@@ -48,9 +48,9 @@ export function findReaders(
   only?: Source,
 ): readonly Reader[] {
   const { project, keep } = run.interpreter;
-  const { realPath } = project.files.system;
+  const { system } = project.files;
   const isWanted = ({ source }: Span): boolean =>
-    only === undefined || realPath(source.path) === realPath(only.path);
+    only === undefined || system.realPath(source.path) === system.realPath(only.path);
   const candidates = keep(run, `readers ${name} ${only?.path ?? ''}`, () =>
     listCandidates(run, name, only),
   ).filter(({ step }) => getsTo(step, host) !== 'no');

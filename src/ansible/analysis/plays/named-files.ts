@@ -19,11 +19,11 @@ export function narrowToRenderers(
   path: string,
 ): readonly string[] {
   const { project, inventory } = plays;
-  const { realPath } = project.files.system;
-  const target = realPath(path);
+  const { system } = project.files;
+  const target = system.realPath(path);
   const isWrittenIn = (file: string): boolean =>
     !/[/\\](?:defaults|vars)[/\\]/.test(file) &&
-    realPath(file) !== target &&
+    system.realPath(file) !== target &&
     project.files.readIf(file, (text) => text.includes(basename(path))) !== undefined;
   if (listFilesOfPlays(project).some(isWrittenIn)) return hosts;
   const judge = (host: string): Verdict => {
@@ -31,7 +31,8 @@ export function narrowToRenderers(
       .listPlanned(play)
       .flatMap((planned) => (appliesTo(planned, host) === 'no' ? [] : listChoosers(planned.run())))
       .flatMap((step) => (getsTo(step, host) === 'no' ? [] : listNamedFiles(step, host)));
-    if (results.some(({ paths }) => paths.some((own) => realPath(own) === target))) return 'yes';
+    if (results.some(({ paths }) => paths.some((own) => system.realPath(own) === target)))
+      return 'yes';
     return results.some(({ isOpen }) => isOpen) ? 'may' : 'no';
   };
   const listed = new Set(inventory.listHosts());

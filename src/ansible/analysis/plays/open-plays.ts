@@ -90,6 +90,17 @@ interface Runs {
   readonly all: readonly PlannedPlay[];
 }
 
+function planRuns(interpreter: Interpreter): Runs {
+  const { isNamed, plays } = interpreter.project;
+  const planned = planProject(interpreter);
+  const byPlay = groupedBy(planned, ({ play }) => play);
+  return {
+    interpreter,
+    byPlay,
+    all: isNamed ? planned : plays.flatMap((play) => byPlay.get(play) ?? []),
+  };
+}
+
 /** Without `isShared`, each host computes everything itself, with the same answers. */
 export function createPlays(
   project: Project,
@@ -98,15 +109,11 @@ export function createPlays(
   isShared?: boolean,
 ): Plays {
   const folders = openFolderViews(inventory, resolved);
-  const openRuns = (): Runs => {
+  const open = (): Runs => {
     const [hosts, settings] = [openHosts(inventory, folders), inventory.readSettings(undefined)];
-    const interpreter = openInterpreter(project, { hosts, settings, isShared });
-    const planned = planProject(interpreter);
-    const byPlay = groupedBy(planned, ({ play }) => play);
-    const all = project.isNamed ? planned : project.plays.flatMap((play) => byPlay.get(play) ?? []);
-    return { interpreter, byPlay, all };
+    return planRuns(openInterpreter(project, { hosts, settings, isShared }));
   };
-  let runs = once(openRuns);
+  let runs = once(open);
   const plays: Plays = {
     project,
     inventory,
@@ -146,7 +153,7 @@ export function createPlays(
           await project.files.decrypt(openKeyring),
         ];
         if (!attempts.includes(true)) return result;
-        runs = once(openRuns);
+        runs = once(open);
       }
     },
   };

@@ -1,4 +1,5 @@
 /** All maps of variables that plays bring, whichever task sees them. */
+import { itemAt } from '../../../base/data/arrays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Project } from '../../playbooks/model.js';
 import { listInside, type VarsSource } from '../../playbooks/role-order.js';
@@ -64,7 +65,7 @@ const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({ ...layer, c
 
 function listLoaded(run: PlayRun, host: string): readonly PlayLayer[] {
   const { layers } = run.interpreter;
-  const [start, end] = [run.steps[0] as Step, endOf(run)];
+  const [start, end] = [itemAt(run.steps, 0), endOf(run)];
   const isOfPlay = (doubt: Condition): boolean => doubt === start.scope.conditions[0];
   const list = <T>(
     writes: readonly Write<T>[],

@@ -1,4 +1,5 @@
 /** The steps of a run, for those who ask about them: which a host gets to, and those that stand for many. */
+import { itemAt } from '../../../base/data/arrays.js';
 import { memo } from '../../../base/data/memo.js';
 import type { VarsSource } from '../../playbooks/role-order.js';
 import { nameOfFile } from '../../playbooks/tasks.js';
@@ -30,7 +31,7 @@ export function openingOf(planned: PlannedPlay): Step {
 }
 
 export function endOf({ steps }: PlayRun): Step {
-  return steps.at(-1) as Step;
+  return itemAt(steps, -1);
 }
 
 /** Some steps that a host gets to. Hosts that get to them alike share the object. */
@@ -95,7 +96,7 @@ export function startOf(run: PlayRun, host: string): Step {
     getsTo(step, host) !== 'no';
   const first = outside.find(({ isHandler }) => !isHandler) ?? steps.find(isFirst) ?? endOf(run);
   return interpreter.keep(outside, first, (): Step => {
-    const start = steps[0] as Step;
+    const start = itemAt(steps, 0);
     const vars = combine(outside.map(listTaskVars));
     const params = combine(outside.map((step) => [...step.scope.params, ...listOwnItems(step)]));
     return { ...start, time: first.time, scope: { ...start.scope, vars, params } };
@@ -139,16 +140,17 @@ export function listNamedFiles(
 /** The steps whose task, or whose entry of a role, is written in a file. `path` is its real path. */
 export function listStepsIn(run: PlayRun, path: string): readonly Step[] {
   const { project, keep } = run.interpreter;
-  const { realPath } = project.files.system;
+  const { system } = project.files;
   const byPath = keep(run, listStepsIn, () => {
     const index = new Map<string, Step[]>();
     for (const step of run.steps)
       for (const own of step.postponed?.paths ??
         (step.kind === 'file' ? [] : [step.node.source.path]))
-        memo(index, realPath(own), () => []).push(step);
+        memo(index, system.realPath(own), () => []).push(step);
     return index;
   });
-  return listSteps(byPath.get(path) ?? [], (source) => realPath(source.path) === path).filter(
-    ({ kind, node }) => kind !== 'file' && realPath(node.source.path) === path,
-  );
+  return listSteps(
+    byPath.get(path) ?? [],
+    (source) => system.realPath(source.path) === path,
+  ).filter(({ kind, node }) => kind !== 'file' && system.realPath(node.source.path) === path);
 }

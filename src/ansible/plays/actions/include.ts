@@ -1,4 +1,5 @@
 /** `include_tasks`, `include_role` and their imports. The hosts split only here, where their names or loops differ. */
+import { itemAt } from '../../../base/data/arrays.js';
 import { memo } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
@@ -142,7 +143,7 @@ function withEntry(
     if (choice === undefined || doubts === undefined) return undefined;
     const others = doubts.filter((doubt) => doubt !== ownDoubt);
     const isOpen = others.length < doubts.length || !choice.isKnown || isForFirstHost;
-    return isOpen ? withDoubt(others, scope.conditions.at(-1) as Condition) : others;
+    return isOpen ? withDoubt(others, itemAt(scope.conditions, -1)) : others;
   }, keyOfDoubts);
   const scope = withCondition(step.scope, { enters, stretch });
   return { ...scope, hosts: branch.hosts ?? scope.hosts };

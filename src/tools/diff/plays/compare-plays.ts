@@ -155,8 +155,9 @@ function describeCoverage(
 ): Coverage {
   const [plays, files] = [new Map<Play, Set<string>>(), new Set<string>()];
   for (const key of ['old', 'new'] as const) {
-    const { realPath } = sides[key].inventory.files.system;
-    for (const { paths } of reached) for (const path of paths[key]) files.add(realPath(path));
+    const { system } = sides[key].inventory.files;
+    for (const { paths } of reached)
+      for (const path of paths[key]) files.add(system.realPath(path));
     for (const pair of runs) {
       const play = pair.runs[key]?.play;
       if (play === undefined) continue;
@@ -171,7 +172,7 @@ function describeCoverage(
       for (const { vars } of new Set(
         [...lists].flatMap(({ below, above }) => [...below, ...above]).concat(loaded),
       ))
-        paths.add(realPath(vars.source.path));
+        paths.add(system.realPath(vars.source.path));
     }
   }
   const possible = listPossiblyChanged(

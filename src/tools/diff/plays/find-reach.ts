@@ -251,12 +251,13 @@ export function findLoaded(
     if (applying.length === 0 && users.length > 0) return [];
     const isFollowed =
       added !== undefined && uses.every((use) => use.cause.kind === 'include_vars');
-    const { realPath } = sides[key].inventory.files.system;
+    const { system } = sides[key].inventory.files;
     const listLayers = (play: Play, host: string): Sources['loaded'] =>
       listGiven(sides[key], play, host)
         .flatMap((sources) => sources.loaded)
         .filter(
-          ({ vars, gap }) => gap?.kind === 'templated' || realPath(vars.source.path) === path,
+          ({ vars, gap }) =>
+            gap?.kind === 'templated' || system.realPath(vars.source.path) === path,
         );
     // If no host loads a file that fits a name, `-e` may choose it.
     const isLeftOver =

@@ -1,4 +1,5 @@
 /** Pairs the tasks of a play on both sides, and keeps one pair for each way in which they can see some variables. */
+import { itemAt } from '../../../base/data/arrays.js';
 import { describeView } from '../../../ansible/analysis/plays/alike-steps.js';
 import { endOf, isWork, type Step, type Way } from '../../../ansible/analysis/plays/steps.js';
 import { readsIn } from '../../../ansible/playbooks/file-reads.js';
@@ -58,7 +59,7 @@ export function pairSteps(
   const last = walks.new.findLast(({ kind }) => kind !== 'role');
   const isOpen =
     last === undefined || !does(last) || !chosen.some((pair) => pair.new.use === undefined);
-  return isOpen ? [...chosen, mapBoth(ways, ({ steps }) => endOf((steps[0] as Step).run))] : chosen;
+  return isOpen ? [...chosen, mapBoth(ways, ({ steps }) => endOf(itemAt(steps, 0).run))] : chosen;
 }
 
 function listSeeing(steps: readonly Step[]): readonly Step[] {

@@ -1,4 +1,5 @@
 /** Groups the hosts and scopes that get the same layers on both sides, so that they are compared once. */
+import { itemAt } from '../../../base/data/arrays.js';
 import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import { findMembership } from '../../../ansible/analysis/plays/values.js';
 import { viewAsPlay, type PlayLayers } from '../../../ansible/layers/play-view.js';
@@ -65,7 +66,7 @@ export function createEntry(
     const layers = step && listLayers?.(step, name);
     return { play: step?.play, playbookDir: folders[key], joined, effective, links, layers };
   });
-  const own = (steps.new ?? steps.old) as Step;
+  const own = itemAt([steps.new ?? steps.old ?? []].flat(), 0);
   return {
     contexts,
     hosts,

@@ -6,7 +6,6 @@ import {
   openingOf,
   openWays,
   startOf,
-  type PlannedPlay,
   type PlayRun,
   type Step,
 } from '../../../ansible/analysis/plays/steps.js';
@@ -72,7 +71,8 @@ function listOneSided(
   names: readonly string[],
 ): readonly Entry[] {
   const key = pair.runs.new ? 'new' : 'old';
-  const planned = pair.runs[key] as PlannedPlay;
+  const planned = pair.runs[key];
+  if (planned === undefined) return [];
   return pair.hosts.flatMap((hosts) => {
     const { name } = hosts[key].host;
     return [openingOf(planned), ...listSources(planned, name).roles].map((step): Entry => {

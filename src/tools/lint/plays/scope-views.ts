@@ -28,7 +28,6 @@ export function scopeViewer(
     const findPlanned = ({ name }: HostLayers) =>
       plays.listPlanned(play).find((planned) => appliesTo(planned, name) !== 'no');
     return [...groupedBy(all, findPlanned)].flatMap(([planned, reached]) => {
-      if (planned === undefined) return [];
       const alike = groupedBy(reached, ({ name }) => listWrittenLayers(openingOf(planned), name));
       return [...alike.values()].map((hosts) => ({
         scopes: listScopes(planned),
