@@ -1,10 +1,9 @@
 /** What the templates in a name or a condition give before a run. */
 import { expect } from 'chai';
-import {
-  createResolver,
-  undecided,
-  type NameScope,
-} from '../../../src/ansible/playbooks/resolve-name.js';
+import { undecidedAt } from '../../../src/ansible/playbooks/nodes.js';
+import { resolveOne } from '../../../src/ansible/playbooks/resolve-name.js';
+import { knownValue, nodeOf } from '../../../src/ansible/playbooks/value.js';
+import { createTemplateRunner } from '../../../src/ansible/playbooks/variables.js';
 import { readController } from '../../../src/ansible/templates/controller.js';
 import { readPlaySettings } from '../../../src/ansible/vars-files/play-settings.js';
 import { nodeAt } from '../../../src/formats/yaml/look-up.js';
@@ -18,37 +17,34 @@ raw: !unsafe "{{ a }}"
 word: !vault "$ANSIBLE_VAULT;1.1;AES256\\n6162\\n"
 condition: count == 1
 `);
-const valueOf = (name: string) => nodeAt(vars, name) ?? undecided;
-const scope: NameScope = { get: (name) => nodeAt(vars, name), getMagic: () => undefined };
+const valueOf = (name: string) => nodeAt(vars, name) ?? undecidedAt(vars);
 
-function resolverFor(coreVersion: string) {
+function variablesOf(coreVersion = '2.19.0') {
   const system = memorySystem({});
-  return createResolver(() =>
+  return createTemplateRunner(() =>
     readController(system, { ...readPlaySettings(system, []), coreVersion }),
-  );
+  ).open({ read: (name) => knownValue(nodeAt(vars, name)), readMagic: () => undefined });
 }
 
 describe('before a run,', () => {
   it('a condition is open if an old core gives text for a number in it', () => {
-    const decide = (version: string) => resolverFor(version).decide(scope, valueOf('condition'));
-    expect(['2.14.18', '2.19.0'].map(decide)).to.deep.equal([undefined, true]);
+    const decide = (version: string) => variablesOf(version).decide(valueOf('condition'));
+    expect(['2.14.18', '2.19.0'].map(decide)).to.deep.equal(['may', 'yes']);
   });
 
   it('a name is known although another key of its map fails on an old core', () => {
-    expect(resolverFor('2.14.18').resolve(scope, '{{ app.name }}.yml', undecided)).to.deep.equal({
+    expect(resolveOne(variablesOf('2.14.18'), '{{ app.name }}.yml', vars)).to.deep.equal({
       text: 'web.yml',
       reach: 'known',
     });
   });
 
   it('a name is open if its result has braces again', () => {
-    expect(createResolver().resolve(scope, '{{ raw | trim }}.yml', undecided).reach).to.equal(
-      'open',
-    );
+    expect(resolveOne(variablesOf(), '{{ raw | trim }}.yml', vars).reach).to.equal('open');
   });
 
   it('a value without templates stays as it is, unless a run decides it', () => {
-    expect(createResolver().evaluate(scope, valueOf('word'))).to.equal(valueOf('word'));
-    expect(createResolver().evaluate(scope, undecided)).to.equal(undefined);
+    expect(nodeOf(variablesOf().evaluate(valueOf('word')))).to.equal(valueOf('word'));
+    expect(variablesOf().evaluate(undecidedAt(vars)).kind).to.equal('unknown');
   });
 });

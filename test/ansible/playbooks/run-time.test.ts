@@ -1,8 +1,13 @@
 /** What the tasks of a play may set or create. */
 import { expect } from 'chai';
 import { lineOf, type Project } from '../../../src/ansible/playbooks/model.js';
-import { findSetters, findTaskVars, listCreated } from '../../../src/ansible/playbooks/run-time.js';
-import { listDistinctScopes } from '../../../src/ansible/playbooks/scope-files.js';
+import { openInterpreter } from '../../../src/ansible/analysis/plays/interpreter.js';
+import { openSetters } from '../../../src/ansible/analysis/plays/setters.js';
+import { endOf } from '../../../src/ansible/analysis/plays/steps.js';
+import { listGaps, listLayers } from '../../../src/ansible/analysis/plays/values.js';
+import { listCreated } from '../../../src/ansible/playbooks/run-time.js';
+import { openNoHosts, otherHost } from '../../../src/ansible/plays/hosts.js';
+import { planForAnyHost } from '../../../src/ansible/plays/run-playbooks.js';
 import { wordSearcher } from '../../../src/ansible/playbooks/word-search.js';
 import { openInMemory } from '../../support/memory-project.js';
 import { play, task, vault, type Texts } from '../../support/name-projects.js';
@@ -17,11 +22,26 @@ const decryptAs = ({ files }: Project, plaintext: string): Promise<boolean> =>
     decrypt: () => Promise.resolve({ ok: true, value: { plaintext } }),
   }));
 
+function runAll(project: Project) {
+  const interpreter = openInterpreter(project, { hosts: openNoHosts() });
+  return project.plays.map((own) => planForAnyHost(interpreter, own).run());
+}
+
+/** What may have set a variable at the end of the plays, and what could not be read. */
+function describeSetters(runs: ReturnType<typeof runAll>, name: string): readonly string[] {
+  return runs.flatMap((run) => [
+    ...listLayers(endOf(run), otherHost, [name]).possible.above.map(
+      ({ kind, gap, vars }) => `${kind} ${gap?.kind ?? lineOf(vars)}`,
+    ),
+    ...listGaps(run, otherHost).map(({ kind }) => `tasks ${kind}`),
+  ]);
+}
+
 const setters: readonly (readonly [title: string, files: Texts, expected: string])[] = [
   ['a prompt', play('vars_prompt: [{name: other}, {name: app_port}]'), 'vars_prompt site.yml:1'],
   ['`register`', inPlay('ping: {}, register: app_port'), 'register site.yml:1'],
   ['`set_fact`', inPlay('set_fact: {app_port: 1, other: 2}'), 'set_fact site.yml:1'],
-  ['`add_host`', inRole('add_host: {name: a, app_port: 1}'), 'add_host roles/app/tasks/main.yml:1'],
+  ['`add_host`', inRole('add_host: {name: "{{ a }}", app_port: 1}'), 'add_host roles/app/tasks/main.yml:1'],
   ['no argument of another module', inPlay('template: {app_port: 1}, register: other'), ''],
   [
     'one of several files that set variables',
@@ -37,9 +57,9 @@ const setters: readonly (readonly [title: string, files: Texts, expected: string
     'set_fact t.yml:1',
   ],
   ['no computed name that does not fit', inFile('- set_fact: {"db_{{ b }}": 1}'), ''],
-  ['an encrypted task file', inFile(vault), 'set_fact encrypted'],
-  ['a broken task file with the name', inFile('- set_fact: {app_port: 1'), 'set_fact invalid'],
-  ['a broken task file that loads variables', inFile('- include_vars: [a'), 'set_fact invalid'],
+  ['an encrypted task file', inFile(vault), 'tasks encrypted'],
+  ['a broken task file with the name', inFile('- set_fact: {app_port: 1'), 'tasks invalid'],
+  ['a broken task file that loads variables', inFile('- include_vars: [a'), 'tasks invalid'],
   ['no broken task file that only reads it', inFile('- debug: {var: app_port'), ''],
   [
     'no file of a role that holds no tasks',
@@ -64,14 +84,9 @@ describe('a play may set a variable through', () => {
   for (const [title, files, expected] of setters)
     it(`${title}, however many names were asked for before`, () => {
       for (const count of [0, 12]) {
-        const project = openInMemory(files);
-        const find = (name: string) =>
-          project.plays.flatMap((own) => findSetters(project, own, name));
-        for (let index = 0; index < count; index++) find(`name${index}`);
-        const lines = find('app_port').map(
-          ({ how, span, gap }) => `${how} ${gap?.kind ?? lineOf(span)}`,
-        );
-        expect(lines.join(', '), `after ${count}`).to.equal(expected);
+        const runs = runAll(openInMemory(files));
+        for (let index = 0; index < count; index++) describeSetters(runs, `name${index}`);
+        expect(describeSetters(runs, 'app_port').join(', '), `after ${count}`).to.equal(expected);
       }
     });
 });
@@ -82,10 +97,10 @@ describe('an encrypted file of variables', () => {
       ...play('vars_prompt: [{name: port}], tasks: [include_vars: v.yml]'),
       'v.yml': vault,
     });
-    const find = () => project.plays.flatMap((own) => findSetters(project, own, 'port'));
-    expect(find().map(({ gap }) => gap?.kind)).to.deep.equal([undefined, 'encrypted']);
+    const find = () => describeSetters(runAll(project), 'port');
+    expect(find()).to.deep.equal(['vars_prompt site.yml:1', 'include_vars encrypted']);
     await decryptAs(project, 'other: 1');
-    expect(find().map(({ how }) => how)).to.deep.equal(['vars_prompt']);
+    expect(find()).to.deep.equal(['vars_prompt site.yml:1']);
   });
 });
 
@@ -93,8 +108,8 @@ describe('the `vars` of a task', () => {
   for (const key of ['port', '"port"', "'port'", 'port ', 'a-b'])
     it(`are found with the key <${key}>, after many other names`, () => {
       const project = openInMemory(inRole(`{ping: {}, vars: {${key}: 1}}`));
-      const find = (name: string) =>
-        listDistinctScopes(project).flatMap((scope) => findTaskVars(project, scope, name));
+      const findAll = openSetters(runAll(project), [otherHost]);
+      const find = (name: string) => findAll(name, true).spans;
       for (let index = 0; index < 12; index++) expect(find(`name${index}`)).to.be.empty;
       expect(find(key.replaceAll(/["' ]/g, '')).map(lineOf)).to.deep.equal([
         'roles/app/tasks/main.yml:1',
@@ -103,13 +118,11 @@ describe('the `vars` of a task', () => {
 });
 
 describe('an encrypted task file', () => {
-  it('has the `vars` of its tasks once it is decrypted, after many other names', async () => {
+  it('is not followed even when it is decrypted, since any name in it may be a secret', async () => {
     const project = openInMemory(inFile(vault));
-    const find = (name: string) =>
-      listDistinctScopes(project).flatMap((scope) => findTaskVars(project, scope, name));
-    for (let index = 0; index < 12; index++) find(`name${index}`);
-    await decryptAs(project, '- {ping: {}, vars: {port: 1}}');
-    expect(find('port').map(lineOf)).to.deep.equal(['t.yml:1']);
+    runAll(project);
+    await decryptAs(project, '- {set_fact: {port: 1}}');
+    expect(describeSetters(runAll(project), 'port')).to.deep.equal(['tasks encrypted']);
   });
 });
 

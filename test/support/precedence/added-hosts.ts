@@ -62,7 +62,7 @@ export const addedHostRows = [
   ),
   adds(
     'add_host in a play without hosts',
-    'UNSET or added: UNSET',
+    'UNSET',
     'hosts: absent, tasks: [{add_host: {name: h, x: added}}]',
   ),
   adds(
@@ -123,7 +123,7 @@ export const addedHostRows = [
   ),
   adds(
     'add_host with `order` runs for any host',
-    'UNSET or {{ y }}: h',
+    'UNSET or h or first: h',
     'hosts: all, order: reverse_inventory, tasks: [{add_host: {name: h, x: "{{ y }}"}}]',
   ),
   adds(
@@ -134,7 +134,7 @@ export const addedHostRows = [
   ...(
     [
       ['when: y == "first"', 'late', '{{ y }}', 'first'],
-      ['when: true', 'late', '{{ y[:0] }}any', 'UNSET or {{ y[:0] }}any: any'],
+      ['when: true', 'late', '{{ y[:0] }}any', 'any'],
       ['when: true', 'late', 'added', 'added'],
       [mayFail, 'late', 'added', 'UNSET or added: UNSET'],
       [mayHold, '"all:!late"', 'added', 'UNSET or added: UNSET'],
@@ -168,7 +168,7 @@ export const addedHostRows = [
   ),
   adds(
     'add_host on a host that only resembles localhost',
-    'UNSET or added: UNSET',
+    'UNSET',
     'hosts: [localhost2, mylocalhost], tasks: [{add_host: {name: h, x: added}}]',
   ),
   row(
@@ -196,13 +196,13 @@ export const addedHostRows = [
   ),
   adds(
     'add_host runs for the first host that includes its file',
-    'UNSET or added: added',
+    'added',
     'hosts: all, tasks: [{include_tasks: t.yml, when: y == "h"}]',
     { 't.yml': '[{add_host: {name: h, x: added}}]' },
   ),
   adds(
     'add_host runs in a file that only a later host names',
-    'UNSET or added: added',
+    'added',
     'hosts: all, tasks: [{include_tasks: "t/{{ y }}.yml"}]',
     { 't/first.yml': '[{debug: {}}]', 't/h.yml': '[{add_host: {name: h, x: added}}]' },
   ),
@@ -230,8 +230,8 @@ export const addedHostRows = [
     { 't.yml': '[{add_host: {name: "{{ y }}", x: added}}]' },
   ),
   row(
-    'add_host may run for any of many hosts that include its file',
-    'UNSET or added: added',
+    'add_host runs for the first of many hosts that include its file',
+    'added',
     {
       'inventory/inventory.yaml':
         '#!/usr/bin/env inventory-script\nplugin: inventory-script\nhosts: [{name: "a[1:9]"}, {name: h}]',
@@ -241,12 +241,12 @@ export const addedHostRows = [
   ),
   adds(
     'add_host on localhost does not read a value that a task has replaced',
-    'UNSET or added: added',
+    'added',
     'hosts: localhost, vars: {z: first}, tasks: [{set_fact: {z: h}}, {add_host: {name: "{{ z }}", x: added}}]',
   ),
   ...Object.entries({
     first: 'added',
-    'first, serial: 1': 'UNSET or added: added',
+    'first, serial: 1': 'added',
   }).map(([hosts, answer]) =>
     adds(
       `add_host on ${hosts} is in a file that only the variables of the host lead to`,

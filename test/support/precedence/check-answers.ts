@@ -7,7 +7,7 @@ import type { PrecedenceRow } from './row.js';
 interface Block {
   readonly seen_by: readonly { place: { line: number }; role?: string }[];
   readonly leaves: readonly { value?: string }[];
-  readonly possible_values: readonly { value?: string }[];
+  readonly possible_values: readonly { value?: unknown }[];
 }
 
 /** The blocks of the last play for a role. A role without any sees what its play does. */
@@ -35,7 +35,7 @@ export async function checkAnswers(system: System, row: PrecedenceRow): Promise<
   const values = selectBlocks(plays, role).flatMap(
     ({ leaves: [leaf], possible_values: possible }) => [
       leaf?.value ?? 'UNSET',
-      ...possible.map(({ value }) => value ?? '?'),
+      ...possible.map(({ value = '?' }) => (typeof value === 'string' ? value : '?')),
     ],
   );
   const all = [...new Set(values), ...(unread.length > 0 ? ['UNREAD'] : [])];

@@ -36,7 +36,7 @@ export const firstFoundRows = [
   ),
   loads(
     'with_first_found with a name that only a run decides',
-    'UNSET or b or os/a or UNREAD: os/a',
+    'UNSET or b or os/a: os/a',
     'os/a b c',
     first(`["os/${open}.yml", b.yml, c.yml]`),
   ),
@@ -100,13 +100,13 @@ export const firstFoundRows = [
   ),
   loads(
     'with_first_found with an open name that no file fits',
-    'UNSET or b or UNREAD: b',
+    'b',
     'b',
     first(`["os/${open}.yml", b.yml]`),
   ),
   loads(
     'first_found with a variable whose first name only a run decides',
-    'UNSET or b or os/a or UNREAD: os/a',
+    'UNSET or b or os/a: os/a',
     'os/a b',
     lookup(' terms '),
     `vars: {terms: ["os/${open}.yml", b.yml]}`,
@@ -152,7 +152,7 @@ export const firstFoundRows = [
   ),
   row(
     'with_first_found for tasks with an open name that no file fits',
-    'UNSET or UNREAD: UNSET',
+    'UNSET',
     typed('', 'vars: {y: a}'),
     after(
       `{include_tasks: "{{ item }}", with_first_found: [{files: ["d/${open}.yml"], skip: true}]}`,

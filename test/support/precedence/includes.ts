@@ -263,7 +263,7 @@ export const includeRows = [
   ),
   row(
     'include_role with a `role` that only a run decides',
-    'UNSET or fact or UNREAD: fact',
+    'UNSET or fact: fact',
     hostY,
     tasks('xa', setFact),
     after(`{include_role: {role: "x${open}"}}`),
@@ -286,7 +286,7 @@ export const includeRows = [
   ),
   row(
     'vars_files reads playbook_dir through a variable, and after a file that is not known',
-    'f or UNREAD: f',
+    'f',
     hostY,
     file('f'),
     { 'v/a.yml': 'w: 1' },

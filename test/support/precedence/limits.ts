@@ -32,7 +32,7 @@ export const limitRows = [
   ),
   row(
     'a file that a guess in a guess names again',
-    'last or fact or UNREAD: last',
+    'last or UNREAD: last',
     hostY,
     {
       'd/a.yml': `[{include_tasks: "../e/${open}.yml"}]`,
@@ -43,7 +43,7 @@ export const limitRows = [
   ),
   row(
     'a file that two guesses name runs in order',
-    'last or UNREAD: last',
+    'last',
     hostY,
     { 'd/a.yml': `[${setFact}]` },
     after(`{include_tasks: "d/${open}.yml"}, {include_tasks: "d/${open}.yml"}, ${set('last')}`),
@@ -67,7 +67,7 @@ export const limitRows = [
   ),
   row(
     'the files that a guess in a guess names once run in order',
-    'last or UNREAD: last',
+    'last',
     hostY,
     {
       'd/a.yml': `[{include_tasks: "../e/${open}.yml"}]`,
@@ -78,8 +78,8 @@ export const limitRows = [
     after(`{include_tasks: "d/${open}.yml"}, ${set('last')}`),
   ),
   row(
-    'a dependency that allows duplicates may run again after many entries',
-    'b or fact: fact',
+    'a dependency that allows duplicates runs again after many entries',
+    'fact',
     inRole,
     { 'roles/a/meta/main.yml': 'allow_duplicates: true' },
     tasks('b', set('b')),
@@ -108,9 +108,9 @@ export const limitRows = [
   ...(
     [
       [7, '{{ inventory_hostname }}', 'added'],
-      [8, '{{ inventory_hostname }}', 'UNSET or added: added'],
+      [8, '{{ inventory_hostname }}', 'added'],
       [49, 'h', 'added'],
-      [50, 'h', 'UNSET or added: added'],
+      [50, 'h', 'added'],
     ] as const
   ).map(([count, name, answer]) =>
     row(
@@ -123,7 +123,7 @@ export const limitRows = [
       ),
     ),
   ),
-  ...Object.entries({ 8: 'UNSET', 9: 'UNSET or added: UNSET' }).map(([count, answer]) =>
+  ...Object.entries({ 8: 'UNSET', 9: 'UNSET' }).map(([count, answer]) =>
     row(
       `add_host is in a file that only the second of ${count} other hosts includes`,
       answer,
@@ -134,7 +134,7 @@ export const limitRows = [
   ),
   row(
     'add_host with `serial` is in a file that only the variables of many hosts lead to',
-    'UNSET or added: added',
+    'added',
     afterHosts(9),
     { 'group_vars/all.yml': 'z: t/add.yml', 't/add.yml': '[{add_host: {name: h, x: added}}]' },
     onH('hosts: "a*", serial: 5, tasks: [{include_tasks: "{{ z }}"}]'),

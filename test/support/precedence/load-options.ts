@@ -56,7 +56,7 @@ export const loadOptionRows = [
   loads('`dir` with a template', 'a/f', 'a/f b/f', 'include_vars: {dir: "{{ y }}"}'),
   loads(
     '`dir` that only a run decides',
-    'UNSET or d/a/f or UNREAD: d/a/f',
+    'UNSET or d/a/f: d/a/f',
     'd/a/f',
     `include_vars: {dir: "d/${open}"}`,
   ),

@@ -47,19 +47,19 @@ export const loadRows = [
   loads('a name with a default', 'b', 'a b', `include_vars: "{{ flag | default('b') }}.yml"`),
   loads(
     'a name that only a run decides',
-    'UNSET or os/b or os/a or UNREAD: os/a',
+    'UNSET or os/b or os/a: os/a',
     'os/a os/b c',
     `include_vars: "os/${open}.yml"`,
   ),
   loads(
     'the known part of a name counts',
-    'UNSET or a/a or UNREAD: a/a',
+    'UNSET or a/a: a/a',
     'a/a b/a',
     `include_vars: "{{ y }}/${open}.yml"`,
   ),
   loads(
     'the fixed text in a variable counts',
-    'UNSET or os/a or UNREAD: os/a',
+    'UNSET or os/a: os/a',
     'os/a c',
     'include_vars: "{{ z }}.yml"',
     `vars: {z: "os/${open}"}`,
@@ -133,7 +133,7 @@ export const loadRows = [
   ),
   row(
     'a name that adds to a fact',
-    'UNSET or os/Linux or UNREAD: os/Linux',
+    'UNSET or os/Linux: os/Linux',
     files('os/Linux'),
     withFacts(`{include_vars: "os/{{ ansible_system ~ '' }}.yml"}`),
   ),
@@ -172,9 +172,7 @@ export const loadRows = [
     `include_vars: "{{ my_hostvars | default(inventory_files) | default('a') }}.yml"`,
   ),
   ...[
-    `${open}{{ ansible_system }}`,
     '{{ ansible_system | default(flag) }}',
-    "{{ ['a'] | random }}",
     '{{ my_ansible_system }}',
     '{{ ansible_config_file }}',
     '{{ ansible_collection_path }}',
@@ -188,7 +186,7 @@ export const loadRows = [
       `include_vars: "os/${name}.yml", ${mayFail}`,
     ),
   ),
-  ...['{{ ansible_system | lower }}', '{{ ansible_a_dir_name }}'].map((name) =>
+  ...['{{ ansible_system | lower }}', '{{ ansible_a_dir_name }}', `${open}{{ ansible_system }}`,"{{ ['a'] | random }}",].map((name) =>
     loads(
       `\`${name}\` is one word`,
       'UNSET or os/a: UNSET',
@@ -229,14 +227,14 @@ export const loadRows = [
   ),
   row(
     'a name from playbook_dir that only a run completes',
-    'UNSET or os/in_b or os/in_a or UNREAD: os/in_a',
+    'UNSET or os/in_b or os/in_a: os/in_a',
     hostY,
     files('os/in_a os/in_b os/out'),
     after(`{include_vars: "{{ playbook_dir }}/os/in_${open}.yml"}`),
   ),
   row(
     'a nested list in vars_files whose first name only a run decides',
-    'UNSET or b or os/a or UNREAD: os/a',
+    'UNSET or b or os/a: os/a',
     files('os/a b'),
     play(`vars_files: [["os/{{ ['a'] | random }}.yml", b.yml]], tasks: [SHOW]`),
   ),

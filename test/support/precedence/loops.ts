@@ -48,17 +48,17 @@ const loops = [
   inLoop('{{ y }}', 'loop_control: {loop_var: y}', 'host'),
   row(
     'set_fact in a loop reads its earlier rounds',
-    'a or {{ x }}{{ item }}: abc',
+    'abc or a: abc',
     after(`${set('a')}, ${set('{{ x }}{{ item }}', 'loop: [b, c]')}`),
   ),
   row(
     'a condition in a loop reads the earlier rounds',
-    'a or {{ item }}: b',
+    'b or a: b',
     after(`${set('a')}, ${set('{{ item }}', 'loop: [b, c], when: x == "a"')}`),
   ),
   row(
     'a condition may hold only in a later round',
-    'a or {{ item }}: c',
+    'c or a: c',
     after(`${set('a')}, ${set('{{ item }}', 'loop: [b, c], when: item == "b" or x == "b"')}`),
   ),
   row(
@@ -116,7 +116,7 @@ const loops = [
   inLoop('fact', 'with_items: "{{ map }}"', 'UNSET or fact: fact'),
   row(
     'one of several facts reads its earlier rounds',
-    'a or {{ x }}{{ item }}: abc',
+    'abc or a: abc',
     after(`${set('a')}, {set_fact: {z: 1, x: "{{ x }}{{ item }}"}, loop: [b, c]}`),
   ),
   row(

@@ -39,7 +39,7 @@ export const nameRows = [
   ),
   row(
     'with_first_found for tasks with a name that only a run decides',
-    'UNSET or b or os/a or UNREAD: os/a',
+    'UNSET or b or os/a: os/a',
     hostY,
     sets('os/a b'),
     after(`{include_tasks: "{{ item }}", with_first_found: ["os/${open}.yml", b.yml]}`),
@@ -53,7 +53,7 @@ export const nameRows = [
   ),
   row(
     'include_tasks with a name that only a run decides',
-    'UNSET or os/b or os/a or UNREAD: os/a',
+    'UNSET or os/b or os/a: os/a',
     hostY,
     sets('os/a os/b'),
     after(`{include_tasks: "os/${open}.yml"}`),
@@ -132,7 +132,7 @@ export const nameRows = [
   ),
   row(
     'include_role with a template in public',
-    'UNSET or UNREAD: a/defaults',
+    'a/defaults',
     hostY,
     defaults('a'),
     after('{include_role: {name: "{{ y }}", public: true}}'),
@@ -210,7 +210,7 @@ export const nameRows = [
   ),
   row(
     'a name after an include_vars that only may run',
-    'UNSET or os/b or os/a or UNREAD: os/b',
+    'UNSET or os/a or os/b: os/b',
     hostY,
     files('os/a os/b'),
     { 'y.yml': 'y: b' },
@@ -224,7 +224,7 @@ export const nameRows = [
   ),
   row(
     'the candidates of include_tasks are YAML files',
-    'UNSET or os/a or UNREAD: os/a',
+    'UNSET or os/a: os/a',
     hostY,
     sets('os/a'),
     { 'os/a.yml.orig': `[${set('orig')}]` },
@@ -273,7 +273,7 @@ export const nameRows = [
   {
     ...row(
       '`private_role_vars: false` exposes a role that a template names',
-      'UNSET or UNREAD: UNSET, a/defaults',
+      'UNSET or a/defaults: UNSET, a/defaults',
       hostY,
       defaults('a'),
       after('{include_role: {name: "{{ y }}"}}'),
@@ -324,7 +324,7 @@ export const nameRows = [
   ),
   row(
     'include_role with a name that is partly known',
-    'UNSET or web_b or web_a or UNREAD: web_a',
+    'UNSET or web_b or web_a: web_a',
     hostY,
     ...['web_a', 'web_b', 'db_a'].map((name) => tasks(name, set(name))),
     after(`{include_role: {name: "web_${open}"}}`),

@@ -179,8 +179,8 @@ const order = [
     play('roles: [{role: a, n: v, m: 1}, b, {name: a, m: 1, n: "v"}], tasks: [SHOW]'),
   ),
   row(
-    'a role that allows duplicates may run again',
-    'b or fact: fact',
+    'a role that allows duplicates runs again',
+    'fact',
     inRole,
     { 'roles/a/meta/main.yml': 'allow_duplicates: true' },
     tasks('b', set('b')),
@@ -208,8 +208,8 @@ const order = [
     after(`{include_role: {name: a}}, ${set('b')}, {include_role: {name: a}}`),
   ),
   row(
-    'a file that includes itself may run in any order',
-    'b or a: b',
+    'a file that includes itself ends with its last task',
+    'b',
     { 't.yml': `[${set('a')}, {include_tasks: t.yml, ${mayFail}}, ${set('b')}]` },
     afterPlays('hosts: all, tasks: [{include_tasks: t.yml}]'),
   ),
@@ -249,7 +249,7 @@ const order = [
   ),
   row(
     'a role that is skipped still runs its dependencies',
-    'b or fact: fact',
+    'fact',
     inRole,
     { 'roles/a/meta/main.yml': 'allow_duplicates: true' },
     tasks('b', set('b')),
@@ -273,8 +273,8 @@ const order = [
     play('vars: {active: false}, roles: [a, b, a], tasks: [SHOW]'),
   ),
   row(
-    'a role that includes itself may run in any order',
-    'b or a: b',
+    'a role that includes itself ends with its last task',
+    'b',
     tasks('a', `${set('a')}, {include_role: {name: a}, ${mayFail}}, ${set('b')}`),
     afterPlays('hosts: all, roles: [a]'),
   ),

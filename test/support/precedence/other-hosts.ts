@@ -21,25 +21,25 @@ export const otherHostRows = [
   ),
   row(
     'run_once sets the value of the first host',
-    'UNSET or {{ y }}: first',
+    'first',
     twoHosts,
     after(set('{{ y }}', 'run_once: true')),
   ),
   row(
     'run_once of a block counts for its tasks',
-    'UNSET or {{ y }}: first',
+    'first',
     twoHosts,
     after(`{block: [${set('{{ y }}')}], run_once: true}`),
   ),
   row(
     'run_once has the condition of the first host',
-    'UNSET or fact: fact',
+    'fact',
     twoHosts,
     after(set('fact', 'run_once: true, when: y == "first"')),
   ),
   row(
     'run_once loads the file of the first host',
-    'UNSET or UNREAD: first',
+    'first',
     twoHosts,
     file('first'),
     file('h'),
@@ -53,7 +53,7 @@ export const otherHostRows = [
   ),
   row(
     'run_once reads what was set for the first host',
-    'UNSET or {{ z }}: first',
+    'first',
     twoHosts,
     after(`{set_fact: {z: "{{ y }}"}}, ${set('{{ z }}', 'run_once: true')}`, 'vars: {z: play}'),
   ),
@@ -65,8 +65,8 @@ export const otherHostRows = [
     after(set('fact', 'delegate_to: first')),
   ),
   row(
-    'delegate_facts may set it for another host',
-    'UNSET or fact: UNSET',
+    'delegate_facts sets it for the other host only',
+    'UNSET',
     twoHosts,
     after(set('fact', 'delegate_to: first, delegate_facts: true')),
   ),
@@ -84,7 +84,7 @@ export const otherHostRows = [
   ),
   row(
     'run_once reads what an earlier play has set',
-    'UNSET or {{ z }}: first',
+    'first',
     twoHosts,
     play(
       'tasks: [{set_fact: {z: "{{ y }}"}}]',
@@ -147,7 +147,7 @@ export const otherHostRows = [
   ),
   row(
     'delegate_facts with a computed name',
-    'UNSET or ?: fact',
+    'UNSET or fact: fact',
     twoHosts,
     afterPlays(
       `hosts: first, tasks: [{set_fact: {z: 1, "{{ 'X' | lower }}": fact}, delegate_to: h, delegate_facts: true}]`,
@@ -161,27 +161,27 @@ export const otherHostRows = [
   ),
   row(
     '`run_once: "on"` counts as true',
-    'UNSET or {{ y }}: first',
+    'first',
     twoHosts,
     after(set('{{ y }}', 'run_once: "on"')),
   ),
   row(
     'run_once reads the vars_files of the first host',
-    'UNSET or {{ z }}: first',
+    'first',
     twoHosts,
     { 'v/first.yml': 'z: first', 'v/h.yml': 'z: h' },
     after(set('{{ z }}', 'run_once: true'), 'vars: {z: play}, vars_files: ["v/{{ y }}.yml"]'),
   ),
   row(
     'run_once does not read a default that a host overrides',
-    'UNSET or {{ y }}: first',
+    'first',
     twoHosts,
     { 'roles/a/defaults/main.yml': 'y: default' },
     after(set('{{ y }}', 'run_once: true'), 'roles: [a]'),
   ),
   row(
     'run_once has the groups of the first host',
-    'UNSET or fact: UNSET',
+    'UNSET',
     twoHosts,
     after(set('fact', `run_once: true, when: "'g' in group_names"`)),
   ),
@@ -201,20 +201,20 @@ export const otherHostRows = [
   ),
   row(
     'run_once of a block counts for the file that it includes',
-    'UNSET or {{ y }}: first',
+    'UNSET or h or first: first',
     twoHosts,
     { 't.yml': `[${set('{{ y }}')}]` },
     after('{block: [{include_tasks: t.yml}], run_once: true}'),
   ),
   row(
     'run_once of a play counts for its tasks',
-    'UNSET or {{ y }}: first',
+    'first',
     twoHosts,
     afterPlays(`hosts: all, run_once: true, tasks: [${set('{{ y }}')}]`),
   ),
   row(
     'delegate_facts of a block counts for the file that it includes',
-    'UNSET or fact: UNSET',
+    'UNSET',
     twoHosts,
     inFile,
     afterPlays(

@@ -21,7 +21,7 @@ export const repeatRows = [
   ...Object.entries({ set_fact: set, add_host: add }).flatMap(([action, write]) => [
     row(
       `two plays that take turns decide each other's conditions of ${action}`,
-      'all or two or one: two',
+      'all or one or two: two',
       inGroups('all'),
       inOrder('a b a b r', {
         a: write('one', 'when: x == "all"'),

@@ -25,7 +25,7 @@ import { noteOpenName } from '../find-files.js';
 import { noHost } from '../hosts.js';
 import { findDoubtsIn, listIterations, withItem } from '../loops.js';
 import { variablesAt } from '../read.js';
-import type { Condition, Doubts, Scope, Stretch, TaskStep, Walker } from '../trace.js';
+import type { Doubts, Scope, Stretch, TaskStep, Walker } from '../trace.js';
 import { exposeTarget } from './expose.js';
 import { findTargets, type Choice, type Target } from './find-targets.js';
 
