@@ -85,7 +85,7 @@ function referenceMaker(
   });
 }
 
-function listIncludeTasks(project: Project, scope: TaskScope): readonly PlacedTask[] {
+export function listIncludeTasks(project: Project, scope: TaskScope): readonly PlacedTask[] {
   return listTasks(project, scope, (text) => text.includes('include_vars')).filter(
     ({ action }) => action === 'include_vars',
   );

@@ -147,7 +147,7 @@ function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
 }
 
 /** Splits `a.yml name="{{ b }}"` into words without a key, and the others. */
-export function splitLine(node: Node | undefined): { words: string[]; entries: Entry[] } {
+function splitLine(node: Node | undefined): { words: string[]; entries: Entry[] } {
   const [words, entries]: [string[], Entry[]] = [[], []];
   if (node === undefined) return { words, entries };
   const { source, start, end } = node;

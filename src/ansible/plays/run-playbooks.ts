@@ -196,6 +196,7 @@ function openPlay(interpreter: Interpreter, entry: Entry, { state, before, time 
   const run: PlayRun = {
     interpreter,
     play,
+    playbook: entry.playbook,
     index,
     state,
     appliesTo,

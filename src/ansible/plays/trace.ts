@@ -28,7 +28,8 @@ export interface Interpreter {
 export interface PlayRun {
   readonly interpreter: Interpreter;
   readonly play: Play;
-  /** Its place among the plays of its playbook. */
+  /** The path of the playbook that is run, and its place among the plays there. */
+  readonly playbook: string;
   readonly index: number;
   /** What its playbook has written so far. */
   readonly state: State;

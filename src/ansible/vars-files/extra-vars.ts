@@ -9,10 +9,9 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';
-import type { Source } from '../../base/source/source.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { startOf, type Source } from '../../base/source/source.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { openFiles, type Files } from '../files/files.js';
-import { splitLine } from '../playbooks/tasks.js';
 
 const given = Symbol('extra vars');
 
@@ -72,16 +71,20 @@ function describe({ name }: Source): string {
   return name.startsWith('-e') ? `the value of ${name}` : name;
 }
 
+/** Spaces end a word, except within quotes and templates. */
+const word = /(?:\{\{[^}]*\}\}|"[^"]*"?|'[^']*'?|[^\s"'])+/g;
+
 const readPairs = oncePerObject((source: Source): Result<MapNode> => {
-  const span = { source, start: 0, end: source.text.length };
-  const line: Node = { ...span, kind: 'string', value: source.text };
-  const { words, entries } = splitLine(line);
-  const last = new Map(entries.map((entry) => [entry.key, entry]));
-  return words.length > 0 || last.has('')
-    ? fail(
-        `-e expects KEY=VALUE, JSON, YAML or @FILE, but ${describe(source)} has a word without a key`,
-      )
-    : ok(hideSecrets({ ...span, kind: 'map', entries: [...last.values()] }));
+  const entries = new Map<string, Entry>();
+  for (const { 0: text, index: start } of source.text.matchAll(word)) {
+    const [equals, end] = [text.indexOf('='), start + text.length];
+    if (equals < 1)
+      return fail(`-e expects KEY=VALUE, JSON, YAML or @FILE, but ${describe(source)} has a word without a key`);
+    const [key, value] = [text.slice(0, equals), text.slice(equals + 1).replace(/^(["'])(.*)\1$/s, '$2')];
+    const node: Node = { source, start: start + equals + 1, end, kind: 'string', value };
+    entries.set(key, { source, start, end: start + equals, key, value: node });
+  }
+  return ok(hideSecrets({ ...startOf(source), kind: 'map', entries: [...entries.values()] }));
 });
 
 const hideSecrets = oncePerObject((vars: MapNode): MapNode => hidePlainSecrets(vars));

@@ -18,6 +18,7 @@ import { listServices } from '../../playbooks/service-plays.js';
 import type { Verdict } from '../../playbooks/value.js';
 import { openFolderViews } from '../../plays/host-views.js';
 import { openHosts } from '../../plays/hosts.js';
+import type { Join } from '../../plays/joins.js';
 import { planProject } from '../../plays/run-playbooks.js';
 import type { Interpreter } from '../../plays/trace.js';
 import { openInterpreter } from './interpreter.js';
@@ -39,7 +40,7 @@ export interface Plays {
   listStarts(host: string): readonly Step[];
   /** It only may apply if that depends on the playbook that is run. */
   appliesTo(play: Play, host: string): Verdict;
-  /** The task that may have added the host to a group when the play ends. */
+  /** The task that may have added the host to a group, up to the end of the play. */
   mayJoin(play: Play, host: string, group: string): Created | undefined;
   /** Hosts and steps with the same layers get the same object. */
   listLayers(step: Step, host: string): ScopeLayers;
@@ -131,7 +132,7 @@ export function createPlays(
     mayJoin: (play, host, group) =>
       plays
         .listPlanned(play)
-        .flatMap(({ joinedAfter }) => joinedAfter()(host).joins)
+        .flatMap((one) => listJoins(one, host))
         .find((join) => runs().interpreter.hosts.matcher().fits(join, group)),
     listLayers: (step, host) => listLayers(step, host, undefined),
     view(step, hosts, request) {
@@ -162,6 +163,11 @@ export function createPlays(
 
 export function appliesTo(planned: PlannedPlay, host: string): Verdict {
   return planned.open().run.appliesTo(host);
+}
+
+function listJoins(planned: PlannedPlay, host: string): readonly Join[] {
+  const isInside = appliesTo(planned, host) !== 'no';
+  return (isInside ? planned.joinedAfter() : planned.open().run.joinedBefore)(host).joins;
 }
 
 function appliesInAny(places: readonly PlannedPlay[], host: string): Verdict {

@@ -6,7 +6,8 @@ import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve
 import { findDefinitions } from '../definitions.js';
 import { isBrokenWith, openSetters } from './setters.js';
 import { describeGaps, gapLead } from '../../playbooks/gap-messages.js';
-import { lineOf } from '../../playbooks/model.js';
+import { listNamedFiles } from '../../playbooks/loaded-files.js';
+import { lineOf, type Project } from '../../playbooks/model.js';
 import { appliesTo, type Plays } from './open-plays.js';
 import { findUncertainty } from './possible-values.js';
 import { listOwnGaps } from './values.js';
@@ -80,11 +81,20 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
         const spans = definitions.flatMap(({ kind, span, value }) =>
           ofTasks.test(kind) ? (value ?? span) : [],
         );
-        const broken = unread.filter((gap) => isBrokenWith(project, gap, name));
+        const broken = unread.filter((gap) => isBrokenWith(project, gap, name) && isRunByTasks(project, gap));
         return [...noteSetters(name, spans), ...noteBroken(name, broken)];
       }),
     ),
   };
+}
+
+/** Whether the gap is a file of tasks, or one that a task loads. */
+function isRunByTasks(project: Project, { span: { source } }: Gap): boolean {
+  const path = project.files.system.realPath(source.path);
+  return (
+    /[/\\](?:tasks|handlers)[/\\]/.test(path) ||
+    listNamedFiles(project).some(({ how, paths }) => how === 'include_vars' && paths.includes(path))
+  );
 }
 
 /** Returns a function that adds the note on `groups` and `group_names` to the notes on variables. */

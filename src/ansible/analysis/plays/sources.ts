@@ -1,7 +1,9 @@
 /** All maps of variables that plays bring, whichever task sees them. */
 import { itemAt } from '../../../base/data/arrays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import type { Project } from '../../playbooks/model.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { mapsOf } from '../../playbooks/fields.js';
+import type { Project, TaskScope } from '../../playbooks/model.js';
 import { listInside, type VarsSource } from '../../playbooks/role-order.js';
 import { contentsOf } from '../../playbooks/scopes.js';
 import { otherHost } from '../../plays/hosts.js';
@@ -92,9 +94,18 @@ export function listScopes(planned: PlannedPlay): readonly Step[] {
   return keep(opening, listScopes, () =>
     contentsOf(project, planned.play).scopes.map((scope): Step => {
       const step: Step = { ...opening, ...scope, kind: 'role' };
-      return scope.use ? { ...step, scope: roleScope(step, opening.scope) } : opening;
+      return scope.use ? { ...step, scope: roleScope(step, { ...opening.scope, params: listGiven(scope) }) } : opening;
     }),
   );
+}
+
+/** The `vars` of the tasks that include a role or one above it. */
+function listGiven({ use, parents }: TaskScope): readonly VarsSource[] {
+  return [...parents, ...(use ? [use] : [])]
+    .filter(({ how, isOfService }) => how === 'include_role' && !isOfService)
+    .flatMap(({ node, role }) =>
+      mapsOf(nodeAt(node, 'vars')).map((from) => ({ kind: 'role_params', role: role.name, from })),
+    );
 }
 
 /** The variables that the plays and roles of a project add for any host, each source once and in no order. No play runs. */

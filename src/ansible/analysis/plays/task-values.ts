@@ -17,9 +17,10 @@ import { listLayers, viewHost, type PlayLayer } from './values.js';
 
 /**
  * The values that one host may have at one step, highest first. Only the last one can be certain. In the
- * place of a host that the inventory lacks, it has `inventory`.
+ * place of a host that the inventory lacks, it has `inventory`. In a play that is made up, it starts with
+ * `tasks`, since any of them may have run before.
  */
-export type Candidates = readonly (Span | 'inventory')[];
+export type Candidates = readonly (Span | 'inventory' | 'tasks')[];
 
 /** `owner` is a task, a block or the entry of a role. It is empty if nothing is known to run it. */
 export function listCandidates(
@@ -32,8 +33,8 @@ export function listCandidates(
   for (const step of findSteps(project, plays, owner))
     for (const host of step.run.listHosts()) {
       if (getsTo(step, host) === 'no') continue;
-      const list = listAt(step, host, name);
-      const key = list.map((one) => (one === 'inventory' ? '' : `${one.source.path}:${one.start}`));
+      const list: Candidates = [...(project.plays.includes(step.play) ? [] : ['tasks' as const]), ...listAt(step, host, name)];
+      const key = list.map((one) => (typeof one === 'string' ? one : `${one.source.path}:${one.start}`));
       distinct.set(key.join(), list);
     }
   return [...distinct.values()];

@@ -3,7 +3,7 @@ import { nowhere } from '../../../base/source/source.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import { foldValue } from '../../layers/fold.js';
 import { mapAt } from '../../playbooks/nodes.js';
-import type { Gap } from '../../playbooks/project-files.js';
+import { distinctGaps, type Gap } from '../../playbooks/project-files.js';
 import { listLoopVariables } from '../../playbooks/tasks.js';
 import { unknownValue, type Value } from '../../playbooks/value.js';
 import type { HostView } from '../../plays/hosts.js';
@@ -53,7 +53,5 @@ export function listOwnGaps({ gaps }: Pick<PlayRun, 'gaps'>, host: string): read
 export function listGaps(run: PlayRun, host: string): readonly Gap[] {
   const { project, keep } = run.interpreter;
   const gaps = keep(run, listGaps, () => run.state.gaps.slice(0, run.index + 1).flat());
-  return keep(gaps, gaps.length === 0 ? '' : host, () => [
-    ...new Set([...(project.isNamed ? project.gaps : []), ...listOwnGaps({ gaps }, host)]),
-  ]);
+  return keep(gaps, gaps.length === 0 ? '' : host, () => distinctGaps([...(project.isNamed ? project.gaps : []), ...listOwnGaps({ gaps }, host)]));
 }

@@ -34,12 +34,17 @@ export interface Choice {
 export function findTargets(step: TaskStep, variables: Variables, iteration: Iteration): Choice {
   if (iteration.gap) return { iteration, targets: [], isKnown: false, gaps: [iteration.gap] };
   if (!includesTasks(step.task)) return { iteration, ...findRoles(step, variables) };
-  const { system } = step.run.interpreter.project.files;
-  const { paths, isKnown, gap } = findNamed(step, variables, nameOfFile(step.task));
+  const { files } = step.run.interpreter.project;
+  const name = nameOfFile(step.task);
+  const { paths, isKnown, gap } = findNamed(step, variables, name);
   const targets = paths
-    .filter((path) => isKnown || (/\.ya?ml$/.test(path) && system.kindOf(path) === 'file'))
+    .filter((path) => (isKnown || /\.ya?ml$/.test(path)) && files.system.kindOf(path) === 'file')
     .map((path) => ({ key: path, path }));
-  return { iteration, targets, isKnown, gaps: gap ? [gap] : [] };
+  const missing =
+    isKnown && targets.length < paths.length
+      ? files.note('missing-file', name, step.node, `the task file \`${name}\` does not exist`)
+      : gap;
+  return { iteration, targets, isKnown, gaps: missing ? [missing] : [] };
 }
 
 function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteration'> {

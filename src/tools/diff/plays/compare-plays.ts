@@ -116,9 +116,9 @@ export function comparePlays(
   };
 }
 
-function listOpenings(sides: Both<PlaySide>, { runs, folders, hosts }: RunPair): readonly Entry[] {
-  const steps = mapBoth(runs, (planned) => planned && openingOf(planned));
-  return hosts.map((own) => createEntry(sides, { steps, folders, hosts: own }));
+function listOpenings(sides: Both<PlaySide>, pair: RunPair): readonly Entry[] {
+  const steps = mapBoth(pair.runs, (planned) => planned && openingOf(planned));
+  return pair.hosts.map((hosts) => createEntry(sides, { ...pair, steps, hosts }));
 }
 
 interface LayerChanges extends ViewChanges {

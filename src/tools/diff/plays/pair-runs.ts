@@ -12,6 +12,8 @@ import type { PlaySide } from './play-side.js';
 export interface RunPair {
   /** Undefined on a side where the play does not apply to the hosts. */
   readonly runs: Both<PlannedPlay | undefined>;
+  /** As messages name it: on the new side, if that has it. */
+  readonly play: Play | undefined;
   /** The folder of the playbook, or where it would be. */
   readonly folders: Both<string>;
   readonly hosts: readonly HostPair[];
@@ -33,15 +35,15 @@ export function pairRuns(
     );
     return pairBy(places, [({ playbook }, key) => sides[key].identify(playbook), () => ''])
       .map((pair) => mapBoth(pair, (planned, key) => planned ?? places[key][0]))
-      .flatMap((runs) => splitHosts({ runs, folders, hosts }));
+      .flatMap((runs) => splitHosts({ runs, play: plays.new ?? plays.old, folders, hosts }));
   });
 }
 
 /** The hosts that the play has on both sides, on the new side only, and on the old side only. */
-function splitHosts({ runs, folders, hosts }: RunPair): readonly RunPair[] {
+function splitHosts({ runs, hosts, ...place }: RunPair): readonly RunPair[] {
   const parts = [runs, { ...runs, old: undefined }, { ...runs, new: undefined }].map((own) => ({
+    ...place,
     runs: own,
-    folders,
     hosts: [] as HostPair[],
   }));
   for (const pair of hosts) {

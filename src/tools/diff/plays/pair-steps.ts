@@ -30,6 +30,8 @@ export function pairSteps(
     (step, key) => `${wayDescriber(sides[key])(step)}\n${describeNode(step.node)}`,
     (step, key) => `${wayDescriber(sides[key])(step)}\n${outline(step)}`,
     (step) => `${step.kind} ${describeNode(step.node)}`,
+    ({ kind, use, path = '' }, key) =>
+      kind === 'task' ? key : `${kind} ${use?.role.name ?? ''} ${sides[key].identify(path)}`,
   ]);
   const does = (step: Step): boolean => isWork(step) || step.kind === 'file';
   const working = new Set(

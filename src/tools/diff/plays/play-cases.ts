@@ -47,6 +47,7 @@ export interface Case {
 interface Place {
   /** A side without a step has only the variables folders. */
   readonly steps: Both<Step | undefined>;
+  readonly play: Play | undefined;
   readonly folders: Both<string>;
   readonly hosts: HostPair;
 }
@@ -56,7 +57,7 @@ const notJoined = { joined: [], effective: [], links: [] } as const;
 /** Without `listLayers`, only the variables folders beside the playbooks count. */
 export function createEntry(
   sides: Both<PlaySide>,
-  { steps, folders, hosts }: Place,
+  { steps, play, folders, hosts }: Place,
   listLayers?: (step: Step, host: string) => PlayLayers | undefined,
 ): Entry {
   const contexts = mapBoth(steps, (step, key): Context => {
@@ -67,11 +68,8 @@ export function createEntry(
     return { play: step?.play, playbookDir: folders[key], joined, effective, links, layers };
   });
   const own = itemAt([steps.new ?? steps.old ?? []].flat(), 0);
-  return {
-    contexts,
-    hosts,
-    scope: steps.old?.use && !own.use ? { ...own, use: steps.old.use } : own,
-  };
+  const { use = steps.old?.use, parents, taskFiles } = own;
+  return { contexts, hosts, scope: { play: play ?? own.play, use, parents, taskFiles } };
 }
 
 /** A group that the inventory lacks matters only if it has a variables file or a parent, or ends `ungrouped`. */

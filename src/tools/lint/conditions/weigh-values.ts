@@ -19,10 +19,11 @@ export function weighValues(
 ): readonly Possible[] {
   if (definitions.length === 0) return [{ type: 'undefined' }];
   const values = definitions.map((definition) => ({ definition, possibles: read(definition) }));
-  const isOpen = values.length > 1 && values.some(({ possibles }) => possibles.some(isBroken));
-  const seen = isOpen ? listCandidates().flatMap((list) => findValues(list, values)) : [];
-  // Without a run that has the task, no value is known to lose.
-  const lists = seen.some((list) => list.length > 0) ? seen : [values.filter(isLoaded)];
+  const candidates = values.length > 1 && !values.every(isSound) ? listCandidates() : [];
+  // Without a run in which the task has a value, none is known to lose.
+  const lists = candidates.some((list) => list.length > 0)
+    ? candidates.flatMap((list) => findValues(list, values))
+    : [values.filter(isLoaded)];
   const counted = new Set(lists.flatMap(listCounted));
   const lose = (one: Possible): Possible => ({ ...one, mayLose: true });
   const weighed = values
@@ -42,12 +43,11 @@ export function weighValues(
 function findValues(list: Candidates, values: readonly Weighed[]): readonly (readonly Weighed[])[] {
   const find = (part: Candidates): readonly Weighed[] =>
     part.flatMap((place) =>
-      values.filter(
-        ({ definition: { span, value = span } }) =>
-          place !== 'inventory' &&
-          value.start === place.start &&
-          value.source.text === place.source.text,
-      ),
+      values.filter((own) => {
+        const { kind, span, value = span } = own.definition;
+        if (typeof place === 'string') return place === 'tasks' && kind === 'set_fact' && isSound(own);
+        return value.start === place.start && value.source.text === place.source.text;
+      }),
     );
   const at = list.indexOf('inventory');
   if (at < 0) return [find(list)];

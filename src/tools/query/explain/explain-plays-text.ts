@@ -2,14 +2,11 @@
 import type { Leaf } from '../../../ansible/layers/fold.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
 import { describeGaps, gapsData } from '../../../ansible/playbooks/gap-messages.js';
-import {
-  describePlay,
-  lineOf,
-  type Play,
-  type TaskScope,
-} from '../../../ansible/playbooks/model.js';
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
+import { describePlay, lineOf, type Play } from '../../../ansible/playbooks/model.js';
 import type { PossibleValue } from '../../../ansible/analysis/plays/possible-values.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { displayName } from '../../../base/source/display-name.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Span } from '../../../base/source/source.js';
 import { counted } from '../../../base/text/counted.js';
@@ -105,7 +102,7 @@ function sameLines(report: PlaysReport, result: PlayResult): readonly string[] {
   return [
     result.leaves.length === 0
       ? `${subject} ${s === '' ? 'have' : 'has'} no value for it either${condition}`
-      : `seen by ${subject}${condition}`,
+      : `seen by ${subject.replace(/,$/, '')}${condition}`,
     ...rows,
   ];
 }
@@ -140,15 +137,16 @@ function isReadElsewhere({ results }: PlaysReport, { reads, scopes }: PlayResult
 }
 
 function describeScopes(
-  { isCertain, host }: PlaysReport,
-  scopes: readonly TaskScope[],
+  report: PlaysReport,
+  scopes: readonly Step[],
 ): { subject: string; condition: string; s: string } {
+  const { isCertain, host } = report;
   const sorted = [
     ...scopes.filter(({ play }) => isCertain(play)),
     ...scopes.filter(({ play }) => !isCertain(play)),
   ];
-  const describe = ({ play, use }: TaskScope): string =>
-    `${use ? `the role ${use.role.name} in ` : ''}${describePlay(play)}`;
+  const describe = (step: Step): string =>
+    `${step.use ? `the role ${step.use.role.name} in ` : ''}${describePlay(step.play)}${describeRun(report, step)}`;
   // A play that is imported with different `vars` is named once.
   const names = [...new Set(sorted.map(describe))];
   const isOne = names.length === 1;
@@ -159,6 +157,17 @@ function describeScopes(
       : `, if ${isOne ? 'it runs' : 'they run'} on ${host}`,
     s: isOne ? 's' : '',
   };
+}
+
+/** Empty unless another run of the play is listed too. */
+function describeRun({ results }: PlaysReport, { play, run }: Pick<Step, 'play' | 'run'>): string {
+  const others = results.flatMap(({ scopes }) =>
+    scopes.flatMap((other) => (other.play === play && other.run !== run ? other.run : [])),
+  );
+  if (others.length === 0) return '';
+  const isRepeated = others.some(({ playbook }) => playbook === run.playbook);
+  const name = displayName(run.interpreter.project.files.system.cwd, run.playbook);
+  return isRepeated ? `, as play ${run.index + 1} of ${name},` : `, in a run of ${name},`;
 }
 
 function listSome(texts: readonly string[], count = maxListed): string {
@@ -246,7 +255,7 @@ function isNew({ result }: VariableRead): boolean {
 
 function countLines({ results, others, shown }: PlaysReport): readonly string[] {
   const playsOf = (list: readonly PlayResult[]): readonly Play[] =>
-    list.flatMap(({ scopes }) => scopes.map(({ play }) => play));
+    [...new Set(list.flatMap(({ scopes }) => scopes.map(({ play }) => play)))];
   const count = playsOf(others).length;
   if (count === 0 || (results.length === 0 && shown.length === 0)) return [];
   const differing = playsOf(
@@ -263,11 +272,12 @@ function countLines({ results, others, shown }: PlaysReport): readonly string[] 
 /** Empty if there is nothing to report. */
 export function playsData(report: PlaysReport): object {
   const { results, others, gaps, elsewhere, host, keys } = report;
-  const scopeData = ({ play, use }: TaskScope): object => ({
+  const scopeData = ({ play, use, run }: Step): object => ({
     name: play.name ?? null,
     place: locationData(play.node),
     ...(play.service && { service: play.name }),
     ...(use && { role: use.role.name }),
+    ...(describeRun(report, { play, run }) !== '' && { playbook: run.playbook }),
     certain: report.isCertain(play),
   });
   const possibleData = ({ kind, span, value, origin }: PossibleValue): object => ({
@@ -290,7 +300,7 @@ export function playsData(report: PlaysReport): object {
       })),
     more_reads: listDistinctReads(result).length > maxReads,
   }));
-  const otherCount = others.reduce((sum, { scopes }) => sum + scopes.length, 0);
+  const otherCount = new Set(others.flatMap(({ scopes }) => scopes.map(({ play }) => play))).size;
   return {
     ...(plays.length + otherCount > 0 && { plays, other_plays: otherCount }),
     ...(elsewhere.length > 0 && { set_elsewhere: elsewhere.map(locationData) }),

@@ -115,7 +115,7 @@ const rows: readonly LintRow[] = [
   ],
   [
     'an empty default that some hosts replace',
-    { ...app, [tasks]: task('extra and true'), ...inventory('extra: [a]') },
+    { ...app, [tasks]: task('extra and true'), 'inventory.yaml': 'hosts: [{name: web1, vars: {extra: [a]}}, {name: web2}]\n' },
     [`${tasks}:1 hint lint/broken-condition: if that is empty`],
   ],
   [
@@ -168,10 +168,20 @@ const rows: readonly LintRow[] = [
     [broken('compare the value')],
   ],
   [
+    'a list in the vars of a role, which beat the boolean of its play',
+    {
+      ...app,
+      'site.yml': '- {hosts: all, roles: [app], vars: {extra: true}}\n',
+      'roles/app/vars/main.yml': 'extra: [a]\n',
+    },
+    [`${tasks}:1 warning lint/broken-condition: gives a list`],
+  ],
+  [
     'a value that a task converts first',
     {
       ...app,
       [defaults]: 'extra: "no"\n',
+      [tasks]: `- import_tasks: first.yml\n${task('extra')}`,
       'roles/app/tasks/first.yml': '- set_fact: {extra: "{{ extra | bool }}"}\n',
     },
     [],
