@@ -3,7 +3,7 @@
  * their layers, and `files` says where it comes from. The result is for showing values. It must not
  * be printed for Ansible, which reads the files itself.
  */
-import { oncePerObject, memo } from '../../base/data/memo.js';
+import { once, oncePerObject, memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { type HostFiles, type ValueSource, listFiles } from '../../inventory/resolve/host-files.js';
@@ -22,19 +22,22 @@ export function addValues(
   findFiles: (host: string) => HostFiles | undefined,
 ): ResolvedInventory {
   const filesByHost = resolved.hosts.map(({ host }) => findFiles(host.name));
-  const allNames = new Set(resolved.names);
-  for (const names of new Set(filesByHost.map((files) => files?.names)))
-    for (const name of names?.values() ?? []) allNames.add(name);
-  const names = [...allNames].sort(byCodePoint);
-  const ranks = new Map(names.map((name, rank) => [name, rank]));
+  // Most views are asked about single variables, and never need the order of all names.
+  const listNames = once(() => {
+    const allNames = new Set(resolved.names);
+    for (const names of new Set(filesByHost.map((files) => files?.names)))
+      for (const name of names?.values() ?? []) allNames.add(name);
+    return [...allNames].sort(byCodePoint);
+  });
+  const ranks = once(() => new Map(listNames().map((name, rank) => [name, rank])));
   const rerank = oncePerObject((variable: Variable): Variable => ({
     ...variable,
-    rank: ranks.get(resolved.names[variable.rank] ?? '') ?? -1,
+    rank: ranks().get(resolved.names[variable.rank] ?? '') ?? -1,
   }));
   const combine = (own: readonly Variable[], files?: ShownFiles): readonly Variable[] => {
     const byName = new Map(own.map((variable) => [variable.name, rerank(variable)]));
     for (const [name, value] of files ? foldContested(files) : []) {
-      const rank = ranks.get(files?.names.get(name) ?? name) ?? -1;
+      const rank = ranks().get(files?.names.get(name) ?? name) ?? -1;
       byName.set(name, { name, value, rank, scope: 'set', id: -1 });
     }
     return [...byName.values()].sort((a, b) => a.rank - b.rank);
@@ -57,7 +60,14 @@ export function addValues(
     };
     return { ...listed, isAlone: sharesNothing, variables, composed, ...(files && { files }) };
   });
-  return { ...resolved, hosts, names, listed: resolved };
+  return {
+    ...resolved,
+    hosts,
+    get names() {
+      return listNames();
+    },
+    listed: resolved,
+  };
 }
 
 type ShownFiles = NonNullable<ResolvedHost['files']>;

@@ -2,7 +2,7 @@
  * Evaluates what plays and tasks write as templates, with variables that may be unknown. A template
  * that reads a variable with several options is evaluated once for each.
  */
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -105,9 +105,14 @@ export function createTemplateRunner(
   return { open, countEvaluations: () => count };
 }
 
+const parseCondition = oncePerObject((span: Node) =>
+  span.kind === 'string' && !isTemplated(span.value) && !isSensitive(span)
+    ? conditionAt({ value: span.value, span })
+    : undefined,
+);
+
 function decide(span: Node, evaluate: (attempt: Attempt) => Node | undefined): Verdict {
-  const isCode = span.kind === 'string' && !isTemplated(span.value) && !isSensitive(span);
-  const parsed = isCode ? conditionAt({ value: span.value, span }) : undefined;
+  const parsed = parseCondition(span);
   const result = parsed?.ok
     ? evaluate((evaluator, scope) => evaluator.evaluateExpression(scope, parsed.value, span))
     : span;

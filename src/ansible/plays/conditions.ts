@@ -29,10 +29,13 @@ export function withKeywords(outer: Scope, node: Node): Scope {
 
 /** The innermost value of a keyword such as `run_once`. */
 export function findKeyword({ scope, task }: Step, key: string): Node | undefined {
-  const owner = [...scope.keywords, ...(task ? [task.node] : [])].findLast((node) =>
-    nodeAt(node, key),
+  return (
+    nodeAt(task?.node, key) ??
+    nodeAt(
+      scope.keywords.findLast((node) => nodeAt(node, key)),
+      key,
+    )
   );
-  return nodeAt(owner, key);
 }
 
 export function hasFlag(step: Step, key: string): boolean {

@@ -22,6 +22,10 @@ export interface Decided<T> {
   readonly of: ByHost<readonly T[]>;
 }
 
+export function forAllHosts<T>(list: readonly T[]): Decided<T> {
+  return { classes: new Map([[list, undefined]]), of: () => list };
+}
+
 /** Decides for all hosts that can get to the step, whatever their conditions are. */
 export function decideNow<T extends { readonly iteration: Iteration }>(
   step: TaskStep,
@@ -49,9 +53,7 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
       : noteOpenName(step, nameOfFile(step.task) || step.task.action);
     if (gap) run.gaps.push({ gap, isMetBy: (host) => findEntryDoubts(step, host) !== undefined });
   });
-  return classes.size === 1
-    ? { classes: new Map([[only, undefined]]), of: () => only }
-    : { classes, of: (host) => ask(lookUp, host) };
+  return classes.size === 1 ? forAllHosts(only) : { classes, of: (host) => ask(lookUp, host) };
 }
 
 /**

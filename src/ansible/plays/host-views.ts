@@ -1,4 +1,5 @@
 /** The hosts with the `group_vars` and `host_vars` of a play, and with the groups that they have joined. */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
@@ -20,7 +21,7 @@ export interface FolderViews {
     hosts: readonly ResolvedHost[],
     request: PlayRequest,
   ): Outcome<ResolvedInventory>;
-  /** One host without the layers of a play. Hosts that have joined the same groups are viewed together. */
+  /** One host without the layers of a play. */
   see(folder: PlaybookFolder, host: string, joined: Joined): SeenHost;
   /** The groups of the inventory, and those with variables files. No others can change a value. */
   listEffective(folder: PlaybookFolder): ReadonlySet<string>;
@@ -32,6 +33,13 @@ export interface SeenHost {
   readonly variables: HostVariables;
   readonly listLayers: () => readonly Layer[];
 }
+
+/** Hosts that have joined the same groups are viewed together once there are more than this. */
+const maxAlone = 8;
+
+const byName = oncePerObject(({ hosts }: ResolvedInventory) =>
+  groupedBy(hosts, ({ host }) => host.name),
+);
 
 const unknownHost: SeenHost = { variables: { get: () => undefined }, listLayers: () => [] };
 
@@ -56,6 +64,7 @@ export function openFolderViews(
     listEffectiveGroups(inventory, folder),
   );
   const asked = once(() => new Set(resolved.hosts.map(({ host }) => host.name)));
+  const whole = once(() => inventory.select(everything).value);
   const views = new Map<string, (host: string) => SeenHost>();
   return {
     listEffective,
@@ -75,12 +84,12 @@ export function openFolderViews(
       );
       const isAsked = asked().has(host);
       const key = JSON.stringify([folder.path, effective, links, isAsked]);
-      return memo(views, key, () => {
-        const selected = isAsked ? resolved : inventory.select(everything).value;
-        return indexHosts(
+      const view = (selected: ResolvedInventory): ((name: string) => SeenHost) =>
+        indexHosts(
           viewAll(folder, selected, { addedGroups: () => effective, addedLinks: links }).value,
         );
-      })(host);
+      const all = isAsked ? resolved : whole();
+      return memo(views, key, () => openViews(all, view, effective.length > 0))(host);
     },
     async decrypt(openKeyring) {
       const fileCount = inventory.varsFiles.size;
@@ -91,6 +100,18 @@ export function openFolderViews(
       return hasOpened;
     },
   };
+}
+
+function openViews(
+  all: ResolvedInventory,
+  view: (selected: ResolvedInventory) => (host: string) => SeenHost,
+  hasJoined: boolean,
+): (host: string) => SeenHost {
+  const [alone, seeAll] = [new Map<string, SeenHost>(), once(() => view(all))];
+  return (host) =>
+    hasJoined && (alone.has(host) || alone.size < maxAlone)
+      ? memo(alone, host, () => view({ ...all, hosts: byName(all).get(host) ?? [] })(host))
+      : seeAll()(host);
 }
 
 function listEffectiveGroups(

@@ -90,16 +90,18 @@ export function openHosts(inventory: OpenInventory, folders: FolderViews): Hosts
         listChildren: (group) => read().groups.get(group)?.children ?? [],
       });
     });
+    const layers = new Map<string, readonly PlayLayer[]>();
+    const findLayers = (name: string): readonly PlayLayer[] => {
+      const { get, hasUnreadFiles } = seen().variables;
+      const value = get(name);
+      return value === undefined && hasUnreadFiles === true
+        ? unknownLayers
+        : toLayers(name, value, joinable());
+    };
     return {
       viewJoinable: joinable,
       get: (name) => seen().variables.get(name),
-      listLayers(name) {
-        const { get, hasUnreadFiles } = seen().variables;
-        const value = get(name);
-        return value === undefined && hasUnreadFiles === true
-          ? unknownLayers
-          : toLayers(name, value, joinable());
-      },
+      listLayers: (name) => memo(layers, name, findLayers),
       readGroupNames: once(() => toValue(host, membership)),
       hasInHostVars: (name) =>
         seen()

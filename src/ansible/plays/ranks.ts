@@ -12,7 +12,7 @@ import { askView } from './magic.js';
 import { listGivenVars, listPlayVars, listPrompts, listVarsFiles } from './play-vars.js';
 import { visitChanges } from './state.js';
 import type { Exposure, Log, PlayRun, Step, Viewpoint, Write } from './trace.js';
-import { keyOfNames, setsAny, type Names, type PlayLayer } from './written-layers.js';
+import { keyOfNames, setsAny, type Names, type PlayLayer, type Stack } from './written-layers.js';
 
 export interface Question extends Viewpoint {
   readonly names: Names;
@@ -34,7 +34,8 @@ export const aboveInventory: readonly Rank<Question>[] = [
   (question) => listExposed(question, 'vars'),
   ({ step, names }) => step.scope.role().vars(names),
   ({ step, names }) => replacing(step.run.interpreter.layers.load(listTaskVars(step), names)),
-  (question) => listWritten(question.step.run.state.loaded, question),
+  (question) => (question.wants === 'layers' ? listUnread(question) : []),
+  (question) => listLoaded(question.step.run.state.loaded.find(question.names), question),
   (question) => replacing(listWritten(question.step.run.state.facts, question)),
   ({ step, names }) => step.scope.role().params(names),
   (question) => replacing(listParams(question)),
@@ -133,6 +134,28 @@ const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({
   hidesLower: false,
 }));
 
+/** For a value, these count only if nothing sets the variable. */
+export function listUnread(question: Question): readonly PlayLayer[] {
+  return listLoaded(question.step.run.state.unread, question);
+}
+
+function listLoaded(writes: readonly Write<Stack>[], question: Question): readonly PlayLayer[] {
+  const { names, host, wants, step } = question;
+  if (writes.length === 0 || host === noHost || wants === 'written') return [];
+  const isUnread = writes === step.run.state.unread;
+  const layers = new Set<PlayLayer>();
+  const seen = new Set<Stack>();
+  visitChanges(writes, question, (stack, isCertain) => {
+    if (!isCertain && seen.size === seen.add(stack).size) return false;
+    const own = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));
+    for (const layer of own.toReversed()) layers.add(layer);
+    if (wants === 'value')
+      return isUnread || own.some((layer) => isWinner(layer) && !layer.isUnread);
+    return names?.length === 1 && !isUnread && layers.size >= maxWrites;
+  });
+  return [...layers].reverse();
+}
+
 function listWritten(log: Log, question: Question): readonly PlayLayer[] {
   const { names, host, wants } = question;
   const writes = host === noHost || wants === 'written' ? [] : log.find(names);
@@ -153,19 +176,16 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
     return layers.size >= maxWrites;
   };
   // An answer about many variables does without the values that they replace.
-  const isSettled = (write: Write<PlayLayer>): boolean =>
-    log.namesOf(write)?.every((name) => settled.has(name)) === true;
-  visitChanges(
-    writes,
-    question,
-    visit,
-    isOne || log !== question.step.run.state.facts ? undefined : isSettled,
-  );
+  const isSettled = (write: Write<PlayLayer>): boolean => {
+    const own = log.namesOf(write);
+    return typeof own === 'object' && own.every((name) => settled.has(name));
+  };
+  visitChanges(writes, question, visit, isOne ? undefined : isSettled);
   return [...layers].reverse();
 }
 
-function maySet({ vars, isUnread, result }: PlayLayer, names: Names): boolean {
-  if (isUnread === true || setsAny(vars, names)) return true;
+function maySet({ vars, result }: PlayLayer, names: Names): boolean {
+  if (setsAny(vars, names)) return true;
   const key = result && vars.entries[0]?.key;
   return key !== undefined && names?.some((name) => mayBe(key, name)) === true;
 }

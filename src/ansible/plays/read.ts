@@ -8,11 +8,17 @@ import { chooseValue, type Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
 import { readMagic } from './magic.js';
 import { readGroup } from './membership.js';
-import { aboveInventory, askInventory, belowInventory, type Question } from './ranks.js';
+import {
+  aboveInventory,
+  askInventory,
+  belowInventory,
+  listUnread,
+  type Question,
+} from './ranks.js';
 import type { Interpreter, Step, Viewpoint } from './trace.js';
 import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
 
-const allRanks = [...belowInventory, askInventory, ...aboveInventory];
+const allRanks = [listUnread, ...belowInventory, askInventory, ...aboveInventory];
 
 /** The value as it is written, so it may be a template. Those of `set_fact` are evaluated. */
 export function read({ step, host, isTesting = false }: Viewpoint, name: string): Value {

@@ -87,7 +87,8 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
   const starts = new Map<number, Step>();
   const open = (index: number): Step => {
     for (; scanned < index; scanned++) {
-      if (mayChangeGroups(interpreter, itemAt(entries, scanned).play)) lastChanger = scanned;
+      const { play } = itemAt(entries, scanned);
+      if (scanned < runs.length || mayChangeGroups(interpreter, play)) lastChanger = scanned;
       changers[scanned + 1] = lastChanger;
     }
     const last = changers[index] ?? -1;
@@ -144,8 +145,12 @@ function mayChangeGroups({ project, keep }: Interpreter, play: Play): boolean {
   const mayLeadAnywhere = (text: string): boolean => includesSomething(text) && isTemplated(text);
   const creates = (text: string): boolean => mayCreate(text) && !looksLikePlaybook(text);
   const anyFileCreates = (all: Project): boolean =>
-    keep(all, mayChangeGroups, () =>
-      listProjectFiles(all).some((path) => isTaskFile(path) && all.files.readIf(path, creates)),
+    keep(
+      all,
+      mayChangeGroups,
+      () =>
+        all.plays.some(({ node }) => mayCreate(node.source.text)) ||
+        listProjectFiles(all).some((path) => isTaskFile(path) && all.files.readIf(path, creates)),
     );
   return keep(play, mayChangeGroups, () => {
     if (listCreated(project, [play]).length > 0) return true;

@@ -3,39 +3,44 @@ import { countBefore } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { fitsPattern, isTemplated, toPattern } from '../playbooks/name-pattern.js';
 import type { Verdict } from '../playbooks/value.js';
-import type { Condition, Log, State, Stretch, Viewpoint, Write } from './trace.js';
-import type { PlayLayer } from './written-layers.js';
-
-type LayerWrite = Write<PlayLayer>;
+import type { Condition, Log, NameTest, State, Stretch, Viewpoint, Write } from './trace.js';
 
 export function createState(): State {
-  const [facts, loaded, added] = [createLog(), createLog(), createLog()];
-  return { facts, loaded, added, joins: [], gaps: [], counts: { all: 0, shared: 0 } };
+  return {
+    facts: createLog(),
+    loaded: createLog(),
+    unread: [],
+    added: createLog(),
+    joins: [],
+    gaps: [],
+    counts: { all: 0, shared: 0 },
+  };
 }
 
-function createLog(): Log {
-  const all = new Map<LayerWrite, readonly string[] | undefined>();
+function createLog<Change>(): Log<Change> {
+  const all = new Map<Write<Change>, readonly string[] | NameTest>();
   // These may set names that are not written down. The list of a name takes them in when it is used.
-  const open: { readonly write: LayerWrite; readonly fits: (name: string) => boolean }[] = [];
-  const named = new Map<string, { readonly writes: LayerWrite[]; taken: number }>();
-  const listFor = (name: string): LayerWrite[] => {
+  const open: { readonly write: Write<Change>; readonly fits: (name: string) => boolean }[] = [];
+  const named = new Map<string, { readonly writes: Write<Change>[]; taken: number }>();
+  const listFor = (name: string): Write<Change>[] => {
     const list = memo(named, name, () => ({ writes: [], taken: 0 }));
     if (list.taken < open.length)
       for (const { write, fits } of open.slice(list.taken)) if (fits(name)) list.writes.push(write);
     list.taken = open.length;
     return list.writes;
   };
-  const joined = new Map<unknown, { count: number; writes: readonly LayerWrite[] }>();
+  const joined = new Map<unknown, { count: number; writes: readonly Write<Change>[] }>();
   return {
     namesOf: (write) => all.get(write),
     append(write, names) {
       all.set(write, names);
-      if (names !== undefined && !names.some(isTemplated)) {
+      if (typeof names === 'function') open.push({ write, fits: names });
+      else if (!names.some(isTemplated))
         for (const name of new Set(names)) listFor(name).push(write);
-        return;
+      else {
+        const patterns = names.map(toPattern);
+        open.push({ write, fits: (name) => patterns.some((one) => fitsPattern(one, name)) });
       }
-      const patterns = names?.map(toPattern);
-      open.push({ write, fits: (name) => patterns?.some((one) => fitsPattern(one, name)) ?? true });
     },
     find(names) {
       if (names?.length === 1) return listFor(names[0] ?? '');

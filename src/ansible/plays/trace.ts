@@ -165,21 +165,24 @@ export interface GapWrite {
 }
 
 /** The writes of one kind, in the order of the run. */
-export interface Log {
-  /** A name may be a template. Without names, the write may set any variable. */
-  readonly append: (write: Write<PlayLayer>, names: readonly string[] | undefined) => void;
+export interface Log<Change = PlayLayer> {
+  /** It takes the names that the write may set, which may be templates, or a test for them. */
+  readonly append: (write: Write<Change>, names: readonly string[] | NameTest) => void;
   /** Those that may set one of the names, or without names all. */
-  readonly find: (names: readonly string[] | undefined) => readonly Write<PlayLayer>[];
-  /** The names that a write was appended with. */
-  readonly namesOf: (write: Write<PlayLayer>) => readonly string[] | undefined;
+  readonly find: (names: readonly string[] | undefined) => readonly Write<Change>[];
+  readonly namesOf: (write: Write<Change>) => readonly string[] | NameTest | undefined;
 }
+
+export type NameTest = (name: string) => boolean;
 
 /** All that lasts from one play of a run into the next. It only grows. */
 export interface State {
   /** `set_fact` and `register`. */
   readonly facts: Log;
-  /** `include_vars`. */
-  readonly loaded: Log;
+  /** `include_vars`. A file is parsed when a name in it is read. */
+  readonly loaded: Log<Stack>;
+  /** The names in `include_vars` that may lead to any file, or to none. */
+  readonly unread: Write<Stack>[];
   /** The variables of `add_host`. */
   readonly added: Log;
   readonly joins: JoinWrite[];

@@ -2,9 +2,9 @@
  * Turns the maps and files that plays name into layers for the fold. A question about some variables
  * parses only the files that have their names. Equal sources give the same layer.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
-import { startOf } from '../../base/source/source.js';
+import { startOf, type Source } from '../../base/source/source.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { itemsOf, mapsOf } from '../playbooks/fields.js';
@@ -63,9 +63,23 @@ export function setsAny(vars: MapNode, names: Names): boolean {
 function mayHave(files: ProjectFiles, { from, gap }: VarsSource, names: Names): boolean {
   if (gap !== undefined) return true;
   if (typeof from !== 'string') return setsAny(from, names);
+  const source = files.readIf(from, (text) => text.length > minOutlined);
+  const keys = source && names && listTopKeys(source);
+  if (keys !== undefined && !names?.some((name) => keys.has(name))) return false;
   const parsed = files.parseIf(from, mentions(names));
   return (parsed.root ?? parsed.gap) !== undefined;
 }
+
+/** A larger file is not parsed for a word that is only deep inside it. */
+const minOutlined = 10_000;
+
+/** Undefined unless each line that is not indented is a comment, an item or a plain key, and the first is a key. */
+const listTopKeys = oncePerObject(({ text }: Source): ReadonlySet<string> | undefined => {
+  const isPlain =
+    /^\w/.test(/^(?!---)[^\S\n]*[^\s#]/m.exec(text)?.[0] ?? '') &&
+    !/^(?![\s#-]|\w+ *:|$)/m.test(text);
+  return isPlain ? new Set(text.match(/^\w+/gm)) : undefined;
+});
 
 function readMaps(
   files: ProjectFiles,

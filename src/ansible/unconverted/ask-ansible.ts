@@ -119,7 +119,10 @@ export function hasPassword({ runsSources, vault }: UnconvertedRequest): boolean
   return runsSources || vault.length > 0;
 }
 
-function readSettings(files: Files, { sources, playbookDir }: UnconvertedRequest): Setup['play'] {
+export function readSettings(
+  files: Files,
+  { sources, playbookDir }: UnconvertedRequest,
+): Setup['play'] {
   const { system } = files;
   const config = files.config();
   // Like `ansible-inventory`, this takes the working directory for that of the playbooks by default.

@@ -14,20 +14,28 @@ interface CopyRequest {
   readonly prefix: string;
 }
 
-/** Scripts and plugins may read the files beside them, so these are copied too if they may run. */
-export function copyRevision(
-  system: System,
-  tree: RevisionTree,
-  { sources, runsSources, play, prefix }: CopyRequest,
-): WriteFailure | undefined {
-  const files = tree.system;
+/** Scripts and plugins may read the files beside them, so these count too if they may run. */
+export function listCopied(
+  files: System,
+  { sources, runsSources, play }: Omit<CopyRequest, 'prefix'>,
+): readonly string[] {
   const parents = listParentFolders(play);
   const roots = runsSources
     ? parents
     : parents.flatMap((folder) => [join(folder, 'group_vars'), join(folder, 'host_vars')]);
-  const paths = [...sources.filter((source) => isAbsolute(source)), ...roots].flatMap((root) =>
+  return [...sources.filter((source) => isAbsolute(source)), ...roots].flatMap((root) =>
     listBelow(files, root, []),
   );
+}
+
+export function copyRevision(
+  system: System,
+  tree: RevisionTree,
+  request: CopyRequest,
+): WriteFailure | undefined {
+  const { runsSources, play, prefix } = request;
+  const [files, parents] = [tree.system, listParentFolders(play)];
+  const paths = listCopied(files, request);
   const contents = new Map(paths.map((path) => [path, readBytes(files, path)]));
   for (const folder of new Set([
     ...parents,

@@ -2,16 +2,19 @@
  * Keeps Ansible's answers while files change. It is asked again after a source or `ansible.cfg` was
  * saved, and after a variables file was saved of which only it can say what it means.
  */
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Files } from '../files/files.js';
 import { findTarget } from '../files/unsaved-texts.js';
 import {
   askAnsible,
   hasPassword,
+  readSettings,
   type AnsibleAnswer,
   type UnconvertedRequest,
 } from './ask-ansible.js';
 import { compareVarsFiles, listInputs } from './changed-files.js';
+import { listCopied } from './copy-revision.js';
 
 /** By request. Analyses that differ only in unsaved texts share one map. */
 export type KeptAnswers = Map<string, KeptAnswer>;
@@ -39,9 +42,30 @@ export function askUnlessKept(
       ? earlier.outcome.then((answer) =>
           isOutdated(files, request, answer, earlier.saved) ? askAnsible(files, request) : answer,
         )
-      : askAnsible(files, request);
+      : askOncePerContent(files, request);
   kept.set(key, { outcome, standIns, saved: new Set() });
   return outcome;
+}
+
+const ofRevisions = oncePerObject(
+  (_texts: Files['texts']) => new Map<string, KeptAnswer['outcome']>(),
+);
+
+/** Revisions in which Ansible would get the same files share its answer. A script may give any. */
+function askOncePerContent(files: Files, request: UnconvertedRequest): KeptAnswer['outcome'] {
+  if (files.revision === undefined || request.runsSources) return askAnsible(files, request);
+  const paths = listCopied(files.system, { ...request, play: readSettings(files, request) });
+  const reads = paths.map((path) => files.read(path));
+  if (!reads.every((read) => read.ok)) return askAnsible(files, request);
+  const { file } = files.config();
+  const key = JSON.stringify([
+    request,
+    file?.path,
+    file && files.read(file.path),
+    paths,
+    reads.map(({ value }) => value.text),
+  ]);
+  return memo(ofRevisions(files.texts), key, () => askAnsible(files, request));
 }
 
 function isOutdated(

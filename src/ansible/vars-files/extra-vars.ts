@@ -79,8 +79,13 @@ const readPairs = oncePerObject((source: Source): Result<MapNode> => {
   for (const { 0: text, index: start } of source.text.matchAll(word)) {
     const [equals, end] = [text.indexOf('='), start + text.length];
     if (equals < 1)
-      return fail(`-e expects KEY=VALUE, JSON, YAML or @FILE, but ${describe(source)} has a word without a key`);
-    const [key, value] = [text.slice(0, equals), text.slice(equals + 1).replace(/^(["'])(.*)\1$/s, '$2')];
+      return fail(
+        `-e expects KEY=VALUE, JSON, YAML or @FILE, but ${describe(source)} has a word without a key`,
+      );
+    const [key, value] = [
+      text.slice(0, equals),
+      text.slice(equals + 1).replace(/^(["'])(.*)\1$/s, '$2'),
+    ];
     const node: Node = { source, start: start + equals + 1, end, kind: 'string', value };
     entries.set(key, { source, start, end: start + equals, key, value: node });
   }

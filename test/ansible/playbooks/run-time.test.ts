@@ -41,7 +41,11 @@ const setters: readonly (readonly [title: string, files: Texts, expected: string
   ['a prompt', play('vars_prompt: [{name: other}, {name: app_port}]'), 'vars_prompt site.yml:1'],
   ['`register`', inPlay('ping: {}, register: app_port'), 'register site.yml:1'],
   ['`set_fact`', inPlay('set_fact: {app_port: 1, other: 2}'), 'set_fact site.yml:1'],
-  ['`add_host`', inRole('add_host: {name: "{{ a }}", app_port: 1}'), 'add_host roles/app/tasks/main.yml:1'],
+  [
+    '`add_host`',
+    inRole('add_host: {name: "{{ a }}", app_port: 1}'),
+    'add_host roles/app/tasks/main.yml:1',
+  ],
   ['no argument of another module', inPlay('template: {app_port: 1}, register: other'), ''],
   [
     'one of several files that set variables',

@@ -186,7 +186,12 @@ export const loadRows = [
       `include_vars: "os/${name}.yml", ${mayFail}`,
     ),
   ),
-  ...['{{ ansible_system | lower }}', '{{ ansible_a_dir_name }}', `${open}{{ ansible_system }}`,"{{ ['a'] | random }}",].map((name) =>
+  ...[
+    '{{ ansible_system | lower }}',
+    '{{ ansible_a_dir_name }}',
+    `${open}{{ ansible_system }}`,
+    "{{ ['a'] | random }}",
+  ].map((name) =>
     loads(
       `\`${name}\` is one word`,
       'UNSET or os/a: UNSET',

@@ -81,7 +81,9 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
         const spans = definitions.flatMap(({ kind, span, value }) =>
           ofTasks.test(kind) ? (value ?? span) : [],
         );
-        const broken = unread.filter((gap) => isBrokenWith(project, gap, name) && isRunByTasks(project, gap));
+        const broken = unread.filter(
+          (gap) => isBrokenWith(project, gap, name) && isRunByTasks(project, gap),
+        );
         return [...noteSetters(name, spans), ...noteBroken(name, broken)];
       }),
     ),

@@ -63,7 +63,7 @@ export function findUncertainty(
   const beatsDefaults = winner !== undefined && !below.some(isWinner);
   const rivals = [
     ...(beatsDefaults ? [] : below.slice(below.findLastIndex(isWinner) + 1)),
-    ...(isAbove || step.isLoading ? [] : listJoinedLayers(step, host, isMerged ? undefined : name)),
+    ...(isAbove || step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged)),
     ...above.slice(above.findLastIndex(isWinner) + 1),
   ];
   const values = rivals.toReversed().flatMap((layer) => fromLayer(layer, name));
@@ -133,14 +133,18 @@ function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
 function listJoinedLayers(
   step: Step,
   { host }: ResolvedHost,
-  name: string | undefined,
+  name: string,
+  isMerged: boolean,
 ): readonly PlayLayer[] {
   const view = viewHost(step, host.name).viewJoinable();
-  return (view ? listJoinable(view, name) : []).map((layer) => {
-    const join = view?.joins.get(layer);
-    return {
-      ...layer,
-      condition: join ? `if ${join.how} at ${lineOf(join.span)} adds the host` : '',
-    };
-  });
+  const layers = view ? listJoinable(view, isMerged ? undefined : name) : [];
+  return layers
+    .filter(({ vars, isUnread }) => isUnread === true || findEntry(vars, name))
+    .map((layer) => {
+      const join = view?.joins.get(layer);
+      return {
+        ...layer,
+        condition: join ? `if ${join.how} at ${lineOf(join.span)} adds the host` : '',
+      };
+    });
 }

@@ -7,6 +7,7 @@ import { mayBe } from '../../playbooks/name-pattern.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { hasWord } from '../../playbooks/word-search.js';
 import { listOwnItems, listTaskVars } from '../../plays/ranks.js';
+import type { Log } from '../../plays/trace.js';
 import { endOf, listSteps, type PlayRun } from './steps.js';
 import { listWrittenLayers, type PlayLayer } from './values.js';
 
@@ -51,18 +52,22 @@ function layerLister(run: PlayRun, all: readonly string[]): (name: string) => re
       (host) => listWrittenLayers(endOf(run), host, names),
       () => hosts,
     );
-    const writes = [added, loaded, facts]
-      .flatMap((log) => log.find(names))
-      .filter(({ step }) => step.run === run || step.task?.action === 'add_host');
+    const guess = <T>(log: Log<T>): readonly T[] =>
+      log
+        .find(names)
+        .filter(({ step }) => step.run === run || step.task?.action === 'add_host')
+        .flatMap(({ guesses, isShared }) =>
+          hosts.slice(0, isShared ? undefined : 1).flatMap(guesses),
+        );
     const ofTasks = listSteps(run.steps, ({ text }) => hasWord(text, name))
       .filter(({ task, node }) => task !== undefined && node.source.text.includes(name))
       .flatMap((step) => [...listTaskVars(step), ...listOwnItems(step)]);
     return [
       ...[...outside.keys()].flatMap(({ possible }) => [...possible.below, ...possible.above]),
       ...[...roles].flatMap((stacks) => Object.values(stacks).flatMap((stack) => stack(names))),
-      ...writes.flatMap(({ guesses, isShared }) =>
-        hosts.slice(0, isShared ? undefined : 1).flatMap(guesses),
-      ),
+      ...guess(added),
+      ...guess(loaded).flatMap((stack) => stack(names)),
+      ...guess(facts),
       ...layers.load(ofTasks, names),
     ];
   };

@@ -83,7 +83,8 @@ function listLoaded(run: PlayRun, host: string): readonly PlayLayer[] {
     // A group that the host joins can change the names in `vars_files`.
     ...(run.joins.length > 0 ? listVarsFiles({ step: end, host }, undefined) : []),
     ...list(run.exposures, ({ defaults, vars }) => layers.load([...defaults, ...vars], undefined)),
-    ...list(run.state.loaded.find(undefined), (layer) => [layer]),
+    ...list(run.state.unread, (stack) => stack(undefined)),
+    ...list(run.state.loaded.find(undefined), (stack) => stack(undefined)),
   ];
 }
 
@@ -94,7 +95,9 @@ export function listScopes(planned: PlannedPlay): readonly Step[] {
   return keep(opening, listScopes, () =>
     contentsOf(project, planned.play).scopes.map((scope): Step => {
       const step: Step = { ...opening, ...scope, kind: 'role' };
-      return scope.use ? { ...step, scope: roleScope(step, { ...opening.scope, params: listGiven(scope) }) } : opening;
+      return scope.use
+        ? { ...step, scope: roleScope(step, { ...opening.scope, params: listGiven(scope) }) }
+        : opening;
     }),
   );
 }

@@ -33,8 +33,13 @@ export function listCandidates(
   for (const step of findSteps(project, plays, owner))
     for (const host of step.run.listHosts()) {
       if (getsTo(step, host) === 'no') continue;
-      const list: Candidates = [...(project.plays.includes(step.play) ? [] : ['tasks' as const]), ...listAt(step, host, name)];
-      const key = list.map((one) => (typeof one === 'string' ? one : `${one.source.path}:${one.start}`));
+      const list: Candidates = [
+        ...(project.plays.includes(step.play) ? [] : ['tasks' as const]),
+        ...listAt(step, host, name),
+      ];
+      const key = list.map((one) =>
+        typeof one === 'string' ? one : `${one.source.path}:${one.start}`,
+      );
       distinct.set(key.join(), list);
     }
   return [...distinct.values()];

@@ -11,6 +11,7 @@ import type { Membership } from '../../plays/joins.js';
 import { membershipAt } from '../../plays/membership.js';
 import { listLayers, listWrittenLayers, read, type ScopeLayers } from '../../plays/read.js';
 import type { PlayRun, Step } from '../../plays/trace.js';
+import { containsTemplate } from '../../templates/convert-value.js';
 import type { PlayLayer } from '../../plays/written-layers.js';
 
 export { listLayers, listWrittenLayers, type PlayLayer, type ScopeLayers };
@@ -44,6 +45,18 @@ export function findValue(step: Step, host: string, name: string): Node | undefi
   return foldValue([...below, layer, ...above], name);
 }
 
+/** Whether a value that the variable may have holds a template. No task is evaluated for this. */
+export function mayBeTemplate(step: Step, host: string, name: string): boolean {
+  const { below, above } = listWrittenLayers(step, host, [name]).possible;
+  const loaded = step.run.state.loaded.find([name]).flatMap(({ guesses }) => guesses(host));
+  const values = [...below, ...above, ...loaded.flatMap((stack) => stack([name]))].map(
+    ({ vars }) => findEntry(vars, name)?.value,
+  );
+  return [...values, viewHost(step, host).get(name)].some(
+    (value) => value && containsTemplate(value),
+  );
+}
+
 /** The roles and task files that cannot be read, and that the host may get to in a play. */
 export function listOwnGaps({ gaps }: Pick<PlayRun, 'gaps'>, host: string): readonly Gap[] {
   return gaps.flatMap(({ gap, isMetBy }) => (isMetBy(host) ? gap : []));
@@ -53,5 +66,7 @@ export function listOwnGaps({ gaps }: Pick<PlayRun, 'gaps'>, host: string): read
 export function listGaps(run: PlayRun, host: string): readonly Gap[] {
   const { project, keep } = run.interpreter;
   const gaps = keep(run, listGaps, () => run.state.gaps.slice(0, run.index + 1).flat());
-  return keep(gaps, gaps.length === 0 ? '' : host, () => distinctGaps([...(project.isNamed ? project.gaps : []), ...listOwnGaps({ gaps }, host)]));
+  return keep(gaps, gaps.length === 0 ? '' : host, () =>
+    distinctGaps([...(project.isNamed ? project.gaps : []), ...listOwnGaps({ gaps }, host)]),
+  );
 }

@@ -1,11 +1,11 @@
 /** `include_vars`. It stores templates, which are evaluated where they are read. */
+import { once } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import { textOf } from '../../playbooks/fields.js';
 import type { Found } from '../../playbooks/locate-files.js';
 import { mapAt, undecidedAt } from '../../playbooks/nodes.js';
 import { resolveOne } from '../../playbooks/resolve-name.js';
-import type { VarsSource } from '../../playbooks/role-order.js';
 import { nameOfFile } from '../../playbooks/tasks.js';
 import { unknownValue } from '../../playbooks/value.js';
 import type { Variables } from '../../playbooks/variables.js';
@@ -17,18 +17,20 @@ import { replacing } from '../ranks.js';
 import { variablesAt } from '../read.js';
 import type { Effect, TaskStep } from '../trace.js';
 import { toWrite } from '../writes.js';
-import type { PlayLayer } from '../written-layers.js';
+import type { PlayLayer, Stack } from '../written-layers.js';
 
-/** What one iteration loads. */
+/** What one iteration loads. Equal files give the same stack. */
 interface Load {
   readonly iteration: Iteration;
-  readonly layers: readonly PlayLayer[];
   readonly isKnown: boolean;
+  readonly loaded?: Stack | undefined;
+  /** Stands for the files that the name may lead to, but that were not found. */
+  readonly unread?: Stack | undefined;
 }
 
 /** The names in a file are not known before the file is, so its name is evaluated at once. */
 export function includeVars(step: TaskStep): void {
-  const { numberOf } = step.run.interpreter.sharing;
+  const { state, interpreter } = step.run;
   const loads = decideNow(step, {
     decide(host) {
       const variables = variablesAt({ step, host });
@@ -36,29 +38,25 @@ export function includeVars(step: TaskStep): void {
         load(step, withItem(variables, iteration), iteration),
       );
     },
-    describe: ({ layers, isKnown }) => `${isKnown} ${layers.map(numberOf).join()}`,
+    describe: ({ isKnown, loaded, unread }) =>
+      [
+        isKnown,
+        ...[loaded, unread].map((stack) => stack && interpreter.sharing.numberOf(stack)),
+      ].join(),
   });
-  const all = [...new Set([...loads.classes.keys()].flat().flatMap(({ layers }) => layers))];
-  const listEffects = (host: string): readonly Effect<PlayLayer>[] =>
-    loads.of(host).flatMap(({ iteration, layers, isKnown }) => {
-      const doubts = findDoubtsIn(step, host, iteration);
-      if (doubts === undefined) return [];
-      return layers.map((change) => ({ change, doubts: isKnown ? doubts : withDoubt(doubts) }));
-    });
-  step.run.state.loaded.append(toWrite(step, listEffects, all), listNames(step, all));
-}
-
-/** Undefined if a file cannot be read, and may set any. One with errors may only set the words that it has. */
-function listNames({ run }: TaskStep, layers: readonly PlayLayer[]): readonly string[] | undefined {
-  const lists = layers.map(({ vars, gap }) => {
-    if (gap === undefined)
-      return vars.entries.map(({ key }) => key).filter((key) => !key.includes('{'));
-    const { path } = gap.span.source;
-    const source =
-      gap.kind === 'invalid' ? run.interpreter.project.files.readIf(path, () => true) : undefined;
-    return source && (source.text.match(/\w+/g) ?? []);
-  });
-  return lists.every((list) => list !== undefined) ? lists.flat() : undefined;
+  const all = [...loads.classes.keys()].flat();
+  for (const part of ['loaded', 'unread'] as const) {
+    const stacks = [...new Set(all.flatMap((one) => one[part] ?? []))];
+    if (stacks.length === 0) continue;
+    const listEffects = (host: string): readonly Effect<Stack>[] =>
+      loads.of(host).flatMap(({ iteration, isKnown, [part]: change }) => {
+        const doubts = change && findDoubtsIn(step, host, iteration);
+        return change && doubts ? { change, doubts: isKnown ? doubts : withDoubt(doubts) } : [];
+      });
+    const write = toWrite(step, listEffects, stacks);
+    if (part === 'unread') state.unread.push(write);
+    else state.loaded.append(write, (name) => stacks.some((stack) => stack([name]).length > 0));
+  }
 }
 
 function findFiles(step: TaskStep, variables: Variables, { gap }: Iteration): Found {
@@ -73,40 +71,47 @@ const kind = 'include_vars';
 
 function load(step: TaskStep, variables: Variables, iteration: Iteration): Load {
   const { node, args } = step.task;
-  const { layers: written, keep } = step.run.interpreter;
+  const { layers, keep } = step.run.interpreter;
   const { paths, gap, ...located } = findFiles(step, variables, iteration);
   const isKnown = located.isKnown && nodeAt(args, 'hash_behaviour') === undefined;
-  const unread = (one: Found['gap']): VarsSource[] =>
-    one ? [{ kind, from: node, condition: '', gap: one }] : [];
-  const layers = written.load(
-    [...paths.map((from): VarsSource => ({ kind, from })), ...unread(gap)],
-    undefined,
-  );
+  const toUnread = (one: Found['gap']): Stack | undefined =>
+    one && keep(one, kind, () => layers.stack([{ kind, from: node, condition: '', gap: one }]));
+  const files = keep(layers, `${isKnown} ${paths.join('\n')}`, (): Stack => {
+    const stack = layers.stack(paths.map((from) => ({ kind, from })));
+    // The files that one task loads together replace each other's maps.
+    return isKnown && paths.length > 1 ? (names) => replacing(stack(names)) : stack;
+  });
   const name = textOf(nodeAt(args, 'name'));
-  // The files that one task loads together replace each other's maps.
   if (name === undefined)
-    return { iteration, isKnown, layers: isKnown ? replacing(layers) : layers };
-  const holder = resolveOne(variables, name, node);
-  if (holder.reach !== 'known')
     return {
       iteration,
       isKnown,
-      layers: written.load(unread(noteOpenName(step, name)), undefined),
+      loaded: paths.length > 0 ? files : undefined,
+      unread: toUnread(gap),
     };
-  const isRead = isKnown && paths.length > 0 && !layers.some(({ isUnread }) => isUnread);
-  const layer = keep(node, [kind, holder.text, isRead, ...paths].join('\n'), (): PlayLayer => {
-    const value = isRead ? joinMaps(step, layers) : undecidedAt(node);
-    const vars = mapAt(value, [[holder.text, value]]);
-    const plain = {
-      kind,
-      name: undefined,
-      order: undefined,
-      combines: written.combines,
-      vars,
-    } as const;
-    return isRead ? plain : { ...plain, condition: '', result: unknownValue('input', node) };
+  const holder = resolveOne(variables, name, node);
+  if (holder.reach !== 'known')
+    return { iteration, isKnown, unread: toUnread(noteOpenName(step, name)) };
+  const isFound = isKnown && paths.length > 0 && gap === undefined;
+  const loaded = keep(node, [kind, holder.text, isFound, ...paths].join('\n'), (): Stack => {
+    const list = once(() => [toHolder(step, holder.text, isFound ? files(undefined) : undefined)]);
+    return (names) => (names?.includes(holder.text) === false ? [] : list());
   });
-  return { iteration, isKnown, layers: [layer] };
+  return { iteration, isKnown, loaded };
+}
+
+/** The one variable that holds all that the files set. */
+function toHolder(
+  step: TaskStep,
+  name: string,
+  files: readonly PlayLayer[] | undefined,
+): PlayLayer {
+  const { node, run } = step;
+  const isRead = files !== undefined && !files.some(({ isUnread }) => isUnread);
+  const vars = mapAt(node, [[name, isRead ? joinMaps(step, files) : undecidedAt(node)]]);
+  const { combines } = run.interpreter.layers;
+  const layer = { kind, name: undefined, order: undefined, combines, vars } as const;
+  return isRead ? layer : { ...layer, condition: '', result: unknownValue('input', node) };
 }
 
 function joinMaps({ node }: TaskStep, layers: readonly PlayLayer[]): MapNode {

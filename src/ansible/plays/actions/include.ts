@@ -1,13 +1,14 @@
 /** `include_tasks`, `include_role` and their imports. The hosts split only here, where their names or loops differ. */
 import { itemAt } from '../../../base/data/arrays.js';
-import { memo } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import { mapsOf } from '../../playbooks/fields.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
 import { keyOfValue } from '../../playbooks/nodes.js';
 import { parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { searchBelow } from '../../playbooks/roles.js';
-import { listLoopVariables, nameOfFile } from '../../playbooks/tasks.js';
+import { findLoop, listLoopVariables, nameOfFile, type Task } from '../../playbooks/tasks.js';
 import { unknownValue } from '../../playbooks/value.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import type { ByHost } from '../by-host.js';
@@ -20,7 +21,7 @@ import {
   withDoubt,
   withKeywords,
 } from '../conditions.js';
-import { decideNow, runStretch, type Decided } from '../decide-now.js';
+import { decideNow, forAllHosts, runStretch, type Decided } from '../decide-now.js';
 import { noteOpenName } from '../find-files.js';
 import { noHost } from '../hosts.js';
 import { findDoubtsIn, listIterations, withItem } from '../loops.js';
@@ -31,16 +32,7 @@ import { findTargets, type Choice, type Target } from './find-targets.js';
 
 export function include(step: TaskStep, walker: Walker): void {
   const isImport = step.task.action.startsWith('import');
-  const choices = decideNow(step, {
-    decide(host) {
-      const variables = variablesAt({ step, host: isImport ? noHost : host });
-      return listIterations(step, variables).map((iteration) =>
-        findTargets(step, withItem(variables, iteration), iteration),
-      );
-    },
-    describe: ({ targets, isKnown, gaps }) =>
-      [isKnown, ...targets.map(({ key }) => key), ...gaps.map(({ name }) => name)].join('\n'),
-  });
+  const choices = choose(step, isImport);
   noteGaps(step, choices, isImport);
   for (const branches of listBranches(choices)) {
     const [first] = branches;
@@ -64,6 +56,35 @@ export function include(step: TaskStep, walker: Walker): void {
   }
 }
 
+/** A task without a template or loop leads all hosts to the same place, wherever its roles are entered. */
+function choose(step: TaskStep, isImport: boolean): Decided<Choice> {
+  const { task, run, scope, play, use, parents } = step;
+  const decide = (host: string): readonly Choice[] => {
+    const variables = variablesAt({ step, host: isImport ? noHost : host });
+    return listIterations(step, variables).map((iteration) =>
+      findTargets(step, withItem(variables, iteration), iteration),
+    );
+  };
+  if (!isFixed(task))
+    return decideNow(step, {
+      decide,
+      describe: ({ targets, isKnown, gaps }) =>
+        [isKnown, ...targets.map(({ key }) => key), ...gaps.map(({ name }) => name)].join('\n'),
+    });
+  const { keep, sharing } = run.interpreter;
+  const places = [scope.search, play.folder].map(sharing.numberOf);
+  return keep(task, [...places, ...[use, ...parents].map((one) => one?.role.path)].join(), () =>
+    forAllHosts(decide(noHost)),
+  );
+}
+
+const isFixed = oncePerObject(
+  (task: Task) =>
+    findLoop(task) === undefined &&
+    !isTemplated(task.operand ?? '') &&
+    !containsTemplate(task.args),
+);
+
 /** One file or role in one iteration, and the hosts that take it. */
 interface Branch {
   readonly target: Target;
@@ -76,39 +97,41 @@ interface Branch {
 }
 
 /** For each iteration, the branches among which a host chooses. */
-function listBranches({ classes }: Decided<Choice>): readonly (readonly Branch[])[] {
-  const iterations = new Map<number, Map<string, Branch>>();
-  for (const list of classes.keys())
-    for (const choice of list) {
-      const repeats = choice.iteration.anyItem !== undefined;
-      const branches = memo(
-        iterations,
-        repeats ? -1 : choice.iteration.index,
-        () => new Map<string, Branch>(),
-      );
-      for (const target of choice.targets)
-        memo(branches, target.key, () => ({
-          target,
-          choices: new Map(),
-          repeats,
-          hosts: undefined,
-          isGuess: false,
-        })).choices.set(list, choice);
-    }
-  return [...iterations]
-    .sort(([a], [b]) => a - b)
-    .map(([, byKey]) => {
-      const branches = [...byKey.values()];
-      shareFromFiles(branches);
-      for (const branch of branches) {
-        const lists = [...branch.choices.keys()];
-        if (lists.length < classes.size)
-          branch.hosts = new Set(lists.flatMap((list) => classes.get(list) ?? []));
-        branch.isGuess ||= [...branch.choices.values()].some(isGuess);
+const listBranches = oncePerObject(
+  ({ classes }: Decided<Choice>): readonly (readonly Branch[])[] => {
+    const iterations = new Map<number, Map<string, Branch>>();
+    for (const list of classes.keys())
+      for (const choice of list) {
+        const repeats = choice.iteration.anyItem !== undefined;
+        const branches = memo(
+          iterations,
+          repeats ? -1 : choice.iteration.index,
+          () => new Map<string, Branch>(),
+        );
+        for (const target of choice.targets)
+          memo(branches, target.key, () => ({
+            target,
+            choices: new Map(),
+            repeats,
+            hosts: undefined,
+            isGuess: false,
+          })).choices.set(list, choice);
       }
-      return branches;
-    });
-}
+    return [...iterations]
+      .sort(([a], [b]) => a - b)
+      .map(([, byKey]) => {
+        const branches = [...byKey.values()];
+        shareFromFiles(branches);
+        for (const branch of branches) {
+          const lists = [...branch.choices.keys()];
+          if (lists.length < classes.size)
+            branch.hosts = new Set(lists.flatMap((list) => classes.get(list) ?? []));
+          branch.isGuess ||= [...branch.choices.values()].some(isGuess);
+        }
+        return branches;
+      });
+  },
+);
 
 function isGuess({ isKnown, iteration }: Choice): boolean {
   return !isKnown || (iteration.isGuess && iteration.anyItem === undefined);

@@ -1,4 +1,5 @@
 /** `set_fact` and `register`. Their templates are evaluated at the task, so what they leave is a result. */
+import { spanOf } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../../formats/yaml/node.js';
 import { textOf } from '../../playbooks/fields.js';
@@ -24,12 +25,18 @@ import { toWrite } from '../writes.js';
 import type { PlayLayer } from '../written-layers.js';
 
 export function setFact(step: TaskStep): void {
-  setFacts(step, listAssigned(step.task));
+  setFacts(
+    step,
+    step.run.interpreter.keep(step.task, setFact, () => listAssigned(step.task)),
+  );
 }
 
 /** Sets each key to the result of its value. The keys and the values may be templates. */
 export function setFacts(step: TaskStep, entries: readonly Entry[]): void {
-  const guesses = entries.map((entry) => guessLayer(step, 'set_fact', entry));
+  const { keep } = step.run.interpreter;
+  const guesses = keep(step.node, setFacts, () =>
+    entries.map((entry) => guessLayer(step, 'set_fact', entry)),
+  );
   const write = toWrite(step, (host) => assignAll(step, host, entries), guesses);
   step.run.state.facts.append(
     write,
@@ -42,11 +49,9 @@ export function register(step: TaskStep): void {
   const span = nodeAt(step.task.node, 'register');
   const key = textOf(span);
   if (span === undefined || key === undefined) return;
-  const entry = { ...span, key, value: undecidedAt(span) };
-  const change = toLayer(step, 'register', {
-    entry,
-    name: key,
-    value: unknownValue('result', span),
+  const change = step.run.interpreter.keep(span, register, () => {
+    const entry = { ...spanOf(span), key, value: undecidedAt(span) };
+    return toLayer(step, 'register', { entry, name: key, value: unknownValue('result', span) });
   });
   const list = (host: string): Effect<PlayLayer>[] => [
     { change, doubts: findEntryDoubts(step, host) ?? [] },
@@ -136,7 +141,7 @@ export function toLayer(
   const { keep, layers } = run.interpreter;
   const node = nodeOf(value);
   const key = `${name}\n${node === entry.value ? '' : keyOf(value)}`;
-  return keep(kind === 'register' ? run.interpreter : entry, key, (): PlayLayer => {
+  return keep(entry, key, (): PlayLayer => {
     const toMap = (shown: Node): PlayLayer['vars'] => ({
       ...mapAt(entry, []),
       entries: [{ ...entry, key: name, value: shown }],

@@ -10,18 +10,16 @@ import {
   type Step,
 } from '../../../ansible/analysis/plays/steps.js';
 import {
-  findValue,
+  mayBeTemplate,
   listLayers,
   listWrittenLayers,
   type PlayLayer,
   type ScopeLayers,
 } from '../../../ansible/analysis/plays/values.js';
 import { mentions } from '../../../ansible/playbooks/word-search.js';
-import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { asSensitive } from '../../../base/secrecy/secrecy.js';
 import type { Source } from '../../../base/source/source.js';
-import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';
 import type { RunPair } from './pair-runs.js';
 import { pairSteps } from './pair-steps.js';
@@ -48,7 +46,7 @@ export function listStepEntries(
       const mayRead = (step: Step, words: readonly string[]): boolean =>
         words.some((word) => names.includes(word)) ||
         (step.task?.action === 'set_fact' &&
-          words.some((word) => isTemplate(findValue(step, own.new, word))));
+          words.some((word) => mayBeTemplate(step, own.new, word)));
       const starts = (): Both<Step> => mapBoth(runs, (run, key) => startOf(run, own[key]));
       const chosen = memo(paired(ways.old), ways.new, () =>
         pairSteps(sides, ways, { names, mayRead, starts }),
@@ -86,10 +84,6 @@ function listOneSided(
       };
     });
   });
-}
-
-function isTemplate(value: Node | undefined): boolean {
-  return value !== undefined && containsTemplate(value);
 }
 
 /** The results of `set_fact` and the items of a loop can hold any other variable, so they are not shown. */

@@ -45,7 +45,8 @@ function findValues(list: Candidates, values: readonly Weighed[]): readonly (rea
     part.flatMap((place) =>
       values.filter((own) => {
         const { kind, span, value = span } = own.definition;
-        if (typeof place === 'string') return place === 'tasks' && kind === 'set_fact' && isSound(own);
+        if (typeof place === 'string')
+          return place === 'tasks' && kind === 'set_fact' && isSound(own);
         return value.start === place.start && value.source.text === place.source.text;
       }),
     );

@@ -254,8 +254,9 @@ function isNew({ result }: VariableRead): boolean {
 }
 
 function countLines({ results, others, shown }: PlaysReport): readonly string[] {
-  const playsOf = (list: readonly PlayResult[]): readonly Play[] =>
-    [...new Set(list.flatMap(({ scopes }) => scopes.map(({ play }) => play)))];
+  const playsOf = (list: readonly PlayResult[]): readonly Play[] => [
+    ...new Set(list.flatMap(({ scopes }) => scopes.map(({ play }) => play))),
+  ];
   const count = playsOf(others).length;
   if (count === 0 || (results.length === 0 && shown.length === 0)) return [];
   const differing = playsOf(

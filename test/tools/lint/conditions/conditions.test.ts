@@ -115,7 +115,11 @@ const rows: readonly LintRow[] = [
   ],
   [
     'an empty default that some hosts replace',
-    { ...app, [tasks]: task('extra and true'), 'inventory.yaml': 'hosts: [{name: web1, vars: {extra: [a]}}, {name: web2}]\n' },
+    {
+      ...app,
+      [tasks]: task('extra and true'),
+      'inventory.yaml': 'hosts: [{name: web1, vars: {extra: [a]}}, {name: web2}]\n',
+    },
     [`${tasks}:1 hint lint/broken-condition: if that is empty`],
   ],
   [
