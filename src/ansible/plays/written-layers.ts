@@ -18,6 +18,8 @@ export interface PlayLayer extends Layer, Pick<VarsSource, 'condition' | 'gap' |
   readonly hidesLower?: boolean;
   /** What is written, if `vars` has the results of its templates. */
   readonly written?: MapNode;
+  /** The files that its one variable may hold, for `include_vars` with a `name`. */
+  readonly holds?: readonly string[];
 }
 
 /** The variables that a question is about; undefined for all. */

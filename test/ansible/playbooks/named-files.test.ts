@@ -9,7 +9,6 @@ import { listNamesInYaml } from '../../../src/ansible/playbooks/file-names.js';
 import {
   listIncludeTasks,
   listLoadedFiles,
-  locateIncluded,
 } from '../../../src/ansible/playbooks/loaded-files.js';
 import { expandPattern, locateResolved } from '../../../src/ansible/playbooks/locate-files.js';
 import { lineOf, type Project } from '../../../src/ansible/playbooks/model.js';
@@ -58,17 +57,6 @@ describe('the name of a file', () => {
   it('is left to a run if it is the item of a loop', () => {
     const project = open(play('tasks: [{include_tasks: "{{ item }}", loop: [a.yml]}]'));
     expect(listGaps(project)).to.deep.equal(['templated {{ item }}']);
-  });
-
-  it('is a template for `include_vars` if it or its loop has one', () => {
-    const tasks = ['a.yml', '"{{ b }}.yml"', '"{{ item }}", loop: [a.yml]', '"{{ c }}"'];
-    const project = open({
-      ...play(`tasks: [${tasks.map((text) => `{include_vars: ${text}}`).join()}]`),
-      'vars/a.yml': '',
-    });
-    expect(listIncludes(project).map(locateIncluded)).to.deep.equal(
-      [false, true, true, true].map((isTemplated) => ({ paths: ['/p/vars/a.yml'], isTemplated })),
-    );
   });
 
   it('is certain in a lookup if it is written out', () => {

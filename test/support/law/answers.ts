@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import type { System } from '../../../src/base/platform/system.js';
 import { runCommandLine, type CommandOutput } from '../command-line.js';
 import { isMap, variableNames, type Data } from './draft.js';
-import { hostNames, iniInventory, type Project } from './project.js';
+import { extraVarsFile, hostNames, iniInventory, type Project } from './project.js';
 
 /** An answer of `get` or `hosts`. Without a value, it says that the variable is not defined. */
 export interface Statement {
@@ -63,6 +63,8 @@ export interface Answer {
   readonly unread: readonly string[];
 }
 
+const extraVars = ['-e', `@${extraVarsFile}`];
+
 type Run = (...args: string[]) => Promise<CommandOutput>;
 
 export async function askAboutValues(system: System, project: Project): Promise<Answer[]> {
@@ -71,7 +73,7 @@ export async function askAboutValues(system: System, project: Project): Promise<
   const isCostly = project.inventory === iniInventory;
   const hosts = isCostly ? [hostNames[project.seed % hostNames.length] ?? ''] : hostNames;
   for (const playbook of project.playbooks) {
-    const run: Run = (...args) => runCommandLine(system, [...args, '--playbook', playbook]);
+    const run: Run = (...args) => runCommandLine(system, [...args, '--playbook', playbook, ...extraVars]);
     for (const name of variableNames) {
       const table = await askHosts(run, name);
       for (const host of hosts) {
@@ -154,7 +156,7 @@ export interface Comparison {
 }
 
 export async function askAboutEdit(system: System): Promise<Comparison> {
-  const command = ['diff', '--json', '--all-playbooks'];
+  const command = ['diff', '--json', '--all-playbooks', ...extraVars];
   const { exitCode, stdout, stderr } = await runCommandLine(system, command);
   if (exitCode > 1) return { changes: [], notCompared: '', error: stderr };
   const { not_compared: notCompared = [], host_sets: sets, ...rest } = JSON.parse(stdout) as Data;

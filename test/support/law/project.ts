@@ -17,6 +17,9 @@ export const typedInventory = 'inventory/inventory.yaml';
 /** Ansible always reads this file. Beside a typed inventory, it is a copy that Git ignores. */
 export const iniInventory = 'inventory/hosts.ini';
 
+/** Ansible and each command get this file with `-e`. It is mostly empty. */
+export const extraVarsFile = 'extra.yml';
+
 export interface Project {
   readonly seed: number;
   readonly draft: Draft;
@@ -42,6 +45,8 @@ export function buildProject(seed: number): Project {
         ['web', 'db'].includes(group) ? 'group_vars' : 'group_vars.filled',
       );
   if (chance(50)) writeVars(draft, 'inventory/host_vars/h2.yml', 'host_vars');
+  if (chance(20)) writeVars(draft, extraVarsFile, 'extra_vars');
+  else draft.documents.set(extraVarsFile, {});
   const playbooks = chance(20) ? ['site.yml', 'other.yml'] : ['site.yml'];
   for (const path of playbooks) {
     draft.filledGroups.length = 0;
@@ -137,6 +142,7 @@ function buildPlay(draft: Draft, path: string, playbookFolder: string, hosts: st
     name,
     hosts,
     gather_facts: false,
+    ...(!isDecided && chance(25) && { serial: pick([1, 2]) }),
     vars: Object.assign(vars, { flavour: pick(sizes) }),
     ...(prompts && {
       vars_prompt: [

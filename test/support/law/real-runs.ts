@@ -6,7 +6,7 @@ import type { Ansible } from '../ansible.js';
 import { writeFiles } from '../repository.js';
 import { runPlays } from '../seen-values.js';
 import type { Data } from './draft.js';
-import { iniInventory, renderProject, type Project } from './project.js';
+import { extraVarsFile, iniInventory, renderProject, type Project } from './project.js';
 
 /** What one task saw on one host. A variable that is not defined is absent. */
 export interface Sighting {
@@ -48,7 +48,7 @@ export async function runProjects(
           : await runPlays(
               ansible,
               missing.map((project) => folders.get(project) ?? ''),
-              ['-i', iniInventory, '-c', 'local', playbook],
+              ['-i', iniInventory, '-c', 'local', '-e', `@${extraVarsFile}`, playbook],
               { ANSIBLE_HASH_BEHAVIOUR: mergesMaps ? 'merge' : 'replace' },
             );
       for (const [index, project] of missing.entries()) {

@@ -51,9 +51,9 @@ export function buildSetter(place: Place): Data[] {
 /** Random steps; after a setter, a task prints what it sees. */
 export function buildSteps(place: Place, count: number): Data[] {
   const { draft, depth, path } = place;
-  const simple = [setFact, includeVars, includeVars, groupBy, addHost].map(withProbe);
+  const simple = [setFact, stateLoop, includeVars, includeVars, groupBy, addHost].map(withProbe);
   const nested = [block, taskFile, taskFile, taskFile, callRole, callRole, callRole];
-  const undecided = [rescue, rescue, notify, runOnce, register, endHost, ignoreFailure];
+  const undecided = [rescue, rescue, guardedBlock, notify, runOnce, register, endHost, ignoreFailure];
   const steps = [
     ...simple,
     taskWithVars,
@@ -110,6 +110,23 @@ function setFact({ draft, path }: Place): Data[] {
     vars[draft.pick(['v0', 'v2'])] =
       `${draft.unique('set_fact.template#')}({{ v1 | default('-') }})`;
   return [{ [draft.pick(['set_fact', 'ansible.builtin.set_fact'])]: vars }];
+}
+
+/** Each round reads what the one before has set, directly or through a helper variable. */
+function stateLoop({ draft }: Place): Data[] {
+  const name = draft.pick(['v0', 'v1']);
+  const [label, helper] = [draft.unique('set_fact.loop#'), draft.unique('helper')];
+  const state = `({{ ${name} | default('-') }}{{ round }})`;
+  const loop = { loop: ['a', 'b', 'c'].slice(draft.below(3)), loop_control: { loop_var: 'round' } };
+  return draft.chance(50)
+    ? [{ set_fact: { [name]: label + state }, ...loop }]
+    : [{ set_fact: { [name]: `${label}{{ ${helper} }}` }, vars: { [helper]: state }, ...loop }];
+}
+
+/** Ansible checks the condition of a block again at each task, so the block can end itself. */
+function guardedBlock(place: Place): Data[] {
+  const when = place.draft.pick([...conditions, 'v0 is not defined', 'v1 is not defined']);
+  return [{ block: [...setFact(place), ...buildBody(place), ...setFact(place)], when }];
 }
 
 function includeVars(place: Place): Data[] {

@@ -2,9 +2,10 @@
 import { itemAt } from '../../../base/data/arrays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { MapNode } from '../../../formats/yaml/node.js';
 import { mapsOf } from '../../playbooks/fields.js';
 import type { Project, TaskScope } from '../../playbooks/model.js';
-import { listInside, type VarsSource } from '../../playbooks/role-order.js';
+import { listInside, parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { contentsOf } from '../../playbooks/scopes.js';
 import { otherHost } from '../../plays/hosts.js';
 import { listVarsFiles } from '../../plays/play-vars.js';
@@ -102,13 +103,13 @@ export function listScopes(planned: PlannedPlay): readonly Step[] {
   );
 }
 
-/** The `vars` of the tasks that include a role or one above it. */
+/** The `vars` of the tasks that include a role or one above it. The parameters of the role around such a task beat them. */
 function listGiven({ use, parents }: TaskScope): readonly VarsSource[] {
-  return [...parents, ...(use ? [use] : [])]
-    .filter(({ how, isOfService }) => how === 'include_role' && !isOfService)
-    .flatMap(({ node, role }) =>
-      mapsOf(nodeAt(node, 'vars')).map((from) => ({ kind: 'role_params', role: role.name, from })),
-    );
+  return [...parents, ...(use ? [use] : [])].flatMap(({ how, isOfService, node, role }, index) => {
+    if (how !== 'include_role' || isOfService) return [];
+    const toSource = (from: MapNode): VarsSource => ({ kind: 'role_params', role: role.name, from });
+    return [...mapsOf(nodeAt(node, 'vars')).map(toSource), ...parents.slice(0, index).slice(-1).flatMap(parameters)];
+  });
 }
 
 /** The variables that the plays and roles of a project add for any host, each source once and in no order. No play runs. */

@@ -19,7 +19,7 @@ import type { Variables } from '../../playbooks/variables.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import { findEntryDoubts, ownDoubt, withDoubt } from '../conditions.js';
 import { findDoubtsIn, listIterations, overlayOf } from '../loops.js';
-import { variablesAt } from '../read.js';
+import { readAfterFact, variablesAt } from '../read.js';
 import type { Condition, Effect, TaskStep } from '../trace.js';
 import { toWrite } from '../writes.js';
 import type { PlayLayer } from '../written-layers.js';
@@ -78,8 +78,9 @@ function assignAll(
   const facts = new Map<string, Fact>();
   const readEarlier = (name: string): Value | undefined => {
     const fact = facts.get(name);
-    if (fact?.doubts.includes(ownDoubt) !== true) return fact?.value;
-    return oneOf([fact.value, outer.read(name)], fact.entry);
+    if (fact === undefined) return undefined;
+    const value = readAfterFact({ step, host }, name, fact.value);
+    return fact.doubts.includes(ownDoubt) ? oneOf([value, outer.read(name)], fact.entry) : value;
   };
   for (const iteration of listIterations(step, outer)) {
     const readItem = overlayOf(iteration);

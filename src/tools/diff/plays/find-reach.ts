@@ -256,8 +256,7 @@ export function findLoaded(
       listGiven(sides[key], play, host)
         .flatMap((sources) => sources.loaded)
         .filter(
-          ({ vars, gap }) =>
-            gap?.kind === 'templated' || system.realPath(vars.source.path) === path,
+          ({ vars, gap, holds = [vars.source.path] }) => gap?.kind === 'templated' || holds.some((own) => system.realPath(own) === path)
         );
     // If no host loads a file that fits a name, `-e` may choose it.
     const isLeftOver =
