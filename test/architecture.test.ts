@@ -147,6 +147,14 @@ describe('in the sources,', () => {
     expect(walkers).to.have.members(['ansible/files/files.ts', 'ansible/files/folders.ts']);
   });
 
+  it('only the analysis imports the interpreter of plays', () => {
+    const importers = imports
+      .filter(({ from, to }) => resolve(root, dirname(from), to).startsWith(join(root, 'ansible/plays/')))
+      .map(({ from }) => dirname(from))
+      .filter((folder) => !folder.startsWith('ansible/plays'));
+    expect(new Set(importers)).to.deep.equal(new Set(['ansible/analysis/plays']));
+  });
+
   it('there are no import cycles, not even between types', () => {
     for (const folder of [root, join(packages, 'jinja/src'), join(packages, 'report-page/src')]) {
       expect(importCycles(folder)).to.deep.equal([]);
