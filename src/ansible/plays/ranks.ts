@@ -26,13 +26,6 @@ export const belowInventory: readonly Rank<Question>[] = [
   ({ step, names }) => step.scope.role().defaults(names),
 ];
 
-/** These beat what `set_fact` has set. */
-export const aboveFacts: readonly Rank<Question>[] = [
-  ({ step, names }) => step.scope.role().params(names),
-  (question) => replacing(listParams(question)),
-  ({ step, names }) => listGivenVars(step.run, names),
-];
-
 export const aboveInventory: readonly Rank<Question>[] = [
   listAdded,
   ({ step, names }) => replacing(listPlayVars(step.run, names)),
@@ -44,7 +37,9 @@ export const aboveInventory: readonly Rank<Question>[] = [
   (question) => (question.wants === 'layers' ? listUnread(question) : []),
   (question) => listLoaded(question.step.run.state.loaded.find(question.names), question),
   (question) => replacing(listWritten(question.step.run.state.facts, question)),
-  ...aboveFacts,
+  ({ step, names }) => step.scope.role().params(names),
+  (question) => replacing(listParams(question)),
+  ({ step, names }) => listGivenVars(step.run, names),
 ];
 
 export function askInventory(question: Question): readonly PlayLayer[] {

@@ -2,13 +2,13 @@
 import { memo } from '../../base/data/memo.js';
 import type { PlayLayers } from '../layers/play-view.js';
 import { dropRepeatsOf } from '../playbooks/role-order.js';
-import { oneOf, optionsOf, unknownValue, type Value } from '../playbooks/value.js';
+import type { Value } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import { chooseValue, type Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
 import { readMagic } from './magic.js';
 import { readGroup } from './membership.js';
-import { aboveFacts, aboveInventory,
+import { aboveInventory,
   askInventory,
   belowInventory,
   listUnread,
@@ -22,17 +22,6 @@ const allRanks = [listUnread, ...belowInventory, askInventory, ...aboveInventory
 /** The value as it is written, so it may be a template. Those of `set_fact` are evaluated. */
 export function read({ step, host, isTesting = false }: Viewpoint, name: string): Value {
   return chooseValue(allRanks, { step, host, isTesting, names: [name], wants: 'value' }, name);
-}
-
-/** The value if the task itself has set the variable to `fact` in an earlier iteration. */
-export function readAfterFact({ step, host }: Viewpoint, name: string, fact: Value): Value {
-  const question: Question = { step, host, names: [name], wants: 'value' };
-  const higher = aboveFacts.flatMap((rank) => rank(question));
-  if (step.run.interpreter.layers.combines === 'merge' && optionsOf(fact).some((node) => node?.kind === 'map'))
-    return unknownValue('order', step.node);
-  if (higher.length === 0) return fact;
-  const value = read({ step, host }, name);
-  return higher.some(({ condition }) => condition === undefined) ? value : oneOf([value, fact], step.node);
 }
 
 /** Use it within one computation for one host, since it remembers what it has read. */

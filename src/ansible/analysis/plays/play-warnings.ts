@@ -3,6 +3,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../../base/source/source.js';
 import { someNames } from '../../../base/text/some-names.js';
+import { findEntry } from '../../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { warnOfGaps } from '../../playbooks/gap-messages.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
@@ -41,7 +42,11 @@ export function warnOfUncertainty(
   for (const { scope, value: view } of views) {
     const used = [...view.names.filter(isUsed), ...named];
     for (const host of view.hosts) {
-      for (const gap of listGaps(scope.run, host.host.name)) gaps.add(gap);
+      const { above } = plays.listLayers(scope, host.host.name);
+      const isGiven = (name: string): boolean =>
+        above.some(({ kind, vars }) => kind === 'extra_vars' && findEntry(vars, name));
+      if (used.length === 0 || !used.every(isGiven))
+        for (const gap of listGaps(scope.run, host.host.name)) gaps.add(gap);
       for (const name of listDoubtful(plays, scope, host, { used, isUsed, gaps })) {
         const uncertainty = findUncertainty(plays, scope, host, name);
         for (const gap of uncertainty.gaps) gaps.add(gap);

@@ -19,7 +19,7 @@ import type { Variables } from '../../playbooks/variables.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import { findEntryDoubts, ownDoubt, withDoubt } from '../conditions.js';
 import { findDoubtsIn, listIterations, overlayOf } from '../loops.js';
-import { readAfterFact, variablesAt } from '../read.js';
+import { variablesAt } from '../read.js';
 import type { Condition, Effect, TaskStep } from '../trace.js';
 import { toWrite } from '../writes.js';
 import type { PlayLayer } from '../written-layers.js';
@@ -68,7 +68,7 @@ export interface Assignment {
 
 type Fact = Assignment & { readonly doubts: readonly Condition[] };
 
-/** The iterations run in order, and each sees what the earlier ones have set. */
+/** The iterations run in order, and each sees what the earlier ones have set, even if a parameter outranks facts. */
 function assignAll(
   step: TaskStep,
   host: string,
@@ -78,9 +78,8 @@ function assignAll(
   const facts = new Map<string, Fact>();
   const readEarlier = (name: string): Value | undefined => {
     const fact = facts.get(name);
-    if (fact === undefined) return undefined;
-    const value = readAfterFact({ step, host }, name, fact.value);
-    return fact.doubts.includes(ownDoubt) ? oneOf([value, outer.read(name)], fact.entry) : value;
+    if (fact?.doubts.includes(ownDoubt) !== true) return fact?.value;
+    return oneOf([fact.value, outer.read(name)], fact.entry);
   };
   for (const iteration of listIterations(step, outer)) {
     const readItem = overlayOf(iteration);
