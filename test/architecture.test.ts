@@ -149,7 +149,9 @@ describe('in the sources,', () => {
 
   it('only the analysis imports the interpreter of plays', () => {
     const importers = imports
-      .filter(({ from, to }) => resolve(root, dirname(from), to).startsWith(join(root, 'ansible/plays/')))
+      .filter(({ from, to }) =>
+        resolve(root, dirname(from), to).startsWith(join(root, 'ansible/plays/')),
+      )
       .map(({ from }) => dirname(from))
       .filter((folder) => !folder.startsWith('ansible/plays'));
     expect(new Set(importers)).to.deep.equal(new Set(['ansible/analysis/plays']));

@@ -65,7 +65,7 @@ function resolveParts(variables: Variables, written: string, span: Span): Resolv
     const result = code === '' ? notSet : variables.evaluate(templateAt(span, `{{ ${code} }}`));
     const [only, other] = listTexts(result);
     if (only !== undefined && other === undefined) return only;
-    if (code === '') parts.add(choosesWords(text) ? 'fact' : 'path');
+    if (code === '') parts.add(classifyStatements(variables, text, span));
     else parts.add(classify(variables, code, result));
     return `{{ ${code} }}`;
   };
@@ -127,10 +127,14 @@ function isAnchored(variables: Variables, text: string): boolean {
   return hasFixedText(isInRole ? pattern : stem) || text.includes('/');
 }
 
-/** Whether the statements of a text can only give the words between them. */
-function choosesWords(text: string): boolean {
+/** Statements give the words between them, and what is printed there. */
+function classifyStatements(variables: Variables, text: string, span: Span): Part {
   const statements = text.slice(text.indexOf('{%'), text.lastIndexOf('%}'));
-  return !/\{\{|\//.test(statements);
+  const printed = Array.from(statements.matchAll(/\{\{-?([^{}]*?)-?\}\}/g), ([, code = '']) =>
+    classify(variables, code, variables.evaluate(templateAt(span, `{{${code}}}`))),
+  );
+  if (statements.includes('/') || printed.includes('path')) return 'path';
+  return statements.includes('{{') ? 'word' : 'fact';
 }
 
 /** A fact in a name is a word such as `Debian`, and never leads to another folder. */

@@ -8,7 +8,8 @@ import { chooseValue, type Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
 import { readMagic } from './magic.js';
 import { readGroup } from './membership.js';
-import { aboveInventory,
+import {
+  aboveInventory,
   askInventory,
   belowInventory,
   listUnread,

@@ -6,10 +6,7 @@ import { findDirectUse } from '../../../src/ansible/analysis/loaded-places.js';
 import { openFiles } from '../../../src/ansible/files/files.js';
 import { textOf } from '../../../src/ansible/playbooks/fields.js';
 import { listNamesInYaml } from '../../../src/ansible/playbooks/file-names.js';
-import {
-  listIncludeTasks,
-  listLoadedFiles,
-} from '../../../src/ansible/playbooks/loaded-files.js';
+import { listIncludeTasks, listLoadedFiles } from '../../../src/ansible/playbooks/loaded-files.js';
 import { expandPattern, locateResolved } from '../../../src/ansible/playbooks/locate-files.js';
 import { lineOf, type Project } from '../../../src/ansible/playbooks/model.js';
 import { wildcard } from '../../../src/ansible/playbooks/name-pattern.js';

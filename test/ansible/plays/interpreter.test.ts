@@ -11,14 +11,24 @@ import type { System } from '../../../src/base/platform/system.js';
 import { everything } from '../../../src/inventory/resolve/select.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { variableNames } from '../../support/law/draft.js';
-import { buildProject, hostNames, renderProject, typedInventory } from '../../support/law/project.js';
+import {
+  buildProject,
+  hostNames,
+  renderProject,
+  typedInventory,
+} from '../../support/law/project.js';
 import { systemWith } from '../../support/lint-findings.js';
 
 const firstSeed = Number(process.env.SEED ?? 1);
 
 async function openOn(system: System, path: string, isShared = true) {
   const { value: inventory } = await openAnalysis(system).openTyped(`${system.cwd}/${path}`);
-  return createPlays(openProjectOf(inventory), inventory, inventory.select(everything).value, isShared);
+  return createPlays(
+    openProjectOf(inventory),
+    inventory,
+    inventory.select(everything).value,
+    isShared,
+  );
 }
 
 describe('without sharing between hosts,', () => {
@@ -32,15 +42,28 @@ describe('without sharing between hosts,', () => {
         .flatMap((step) =>
           variableNames.map((name) => {
             const { below, above } = listLayers(step, host, [name]).possible;
-            const places = [...below, ...above].map(({ vars, condition }) => [vars.source.name, vars.start, condition]);
-            return JSON.stringify([host, step.time, name, getsTo(step, host), keyOf(readValue(step, host, name)), places]);
+            const places = [...below, ...above].map(({ vars, condition }) => [
+              vars.source.name,
+              vars.start,
+              condition,
+            ]);
+            return JSON.stringify([
+              host,
+              step.time,
+              name,
+              getsTo(step, host),
+              keyOf(readValue(step, host, name)),
+              places,
+            ]);
           }),
         ),
     );
   };
   for (let seed = firstSeed; seed < firstSeed + 12; seed++)
     it(`each step has the same values in project ${seed}`, async () => {
-      const system = systemWith(renderProject({ ...buildProject(seed), inventory: typedInventory }));
+      const system = systemWith(
+        renderProject({ ...buildProject(seed), inventory: typedInventory }),
+      );
       const [alone, shared] = [await describeAll(system, false), await describeAll(system, true)];
       expect(shared).to.have.length(alone.length).and.not.be.empty;
       for (const [index, line] of alone.entries()) expect(shared[index]).to.equal(line);
@@ -53,10 +76,15 @@ describe('ten times the', () => {
     'inventory.yaml': `vars: {flavour: plain, count: 0}\nhosts: [${range(hosts)
       .map((index) => `{name: h${index}, vars: {size: s${index % 3}}}`)
       .join()}]`,
-    'site.yml': `- {hosts: all, roles: [${range(roles).map((index) => `r${index}`).join()}]}`,
+    'site.yml': `- {hosts: all, roles: [${range(roles)
+      .map((index) => `r${index}`)
+      .join()}]}`,
     ...Object.fromEntries(
       range(roles).flatMap((role) => [
-        [`roles/r${role}/tasks/main.yml`, '- include_tasks: "{{ flavour }}.yml"\n- group_by: {key: "{{ size }}"}'],
+        [
+          `roles/r${role}/tasks/main.yml`,
+          '- include_tasks: "{{ flavour }}.yml"\n- group_by: {key: "{{ size }}"}',
+        ],
         [
           `roles/r${role}/tasks/plain.yml`,
           range(tasks)
@@ -91,10 +119,20 @@ describe('ten times the', () => {
 
 describe('the page on the interpreter', () => {
   it('has an example that gives what it says', async () => {
-    const page = readFileSync(new URL('../../../src/ansible/plays/README.md', import.meta.url), 'utf8');
-    const files = Array.from(page.matchAll(/```yaml\n# (\S+)\n([^]*?)```/g), ([, path = '', text = '']) => [path, text] as const);
-    const [, command = '', output = ''] = /```console\n\$ inventory-script (.*)\n([^]*?)```/.exec(page) ?? [];
-    const { stdout } = await runCommandLine(systemWith(Object.fromEntries(files)), command.split(' '));
+    const page = readFileSync(
+      new URL('../../../src/ansible/plays/README.md', import.meta.url),
+      'utf8',
+    );
+    const files = Array.from(
+      page.matchAll(/```yaml\n# (\S+)\n([^]*?)```/g),
+      ([, path = '', text = '']) => [path, text] as const,
+    );
+    const [, command = '', output = ''] =
+      /```console\n\$ inventory-script (.*)\n([^]*?)```/.exec(page) ?? [];
+    const { stdout } = await runCommandLine(
+      systemWith(Object.fromEntries(files)),
+      command.split(' '),
+    );
     expect(stdout).to.equal(output).and.include('web1');
   });
 });

@@ -2,13 +2,26 @@
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
 import { isMap, variableNames, type Data, type Draft } from '../../support/law/draft.js';
-import { buildProject, hostNames, renderProject, typedInventory } from '../../support/law/project.js';
+import {
+  buildProject,
+  hostNames,
+  renderProject,
+  typedInventory,
+} from '../../support/law/project.js';
 import { systemWith } from '../../support/lint-findings.js';
 
 const firstSeed = Number(process.env.SEED ?? 1);
 const count = Number(process.env.WORDING_PROJECTS ?? 3);
 
-const words = [...variableNames, 'size', 'set_fact: x', 'include_vars', 'group_by', 'register: v0', 'notify'];
+const words = [
+  ...variableNames,
+  'size',
+  'set_fact: x',
+  'include_vars',
+  'group_by',
+  'register: v0',
+  'notify',
+];
 
 function listTasks(data: unknown, isTask = false): Data[] {
   if (Array.isArray(data)) return data.flatMap((item) => listTasks(item, isTask));
@@ -42,13 +55,17 @@ function reword(seed: number): Record<string, string> {
     path,
     path.endsWith('.yml') && draft.chance(50) ? `# ${draft.pick(words)}\n${text}` : text,
   ]);
-  const unrelated = '- {hosts: all, tasks: [{set_fact: {unrelated: 1}}, {debug: {var: unrelated}}]}\n';
+  const unrelated =
+    '- {hosts: all, tasks: [{set_fact: {unrelated: 1}}, {debug: {var: unrelated}}]}\n';
   return { ...Object.fromEntries(files), 'unrelated.yml': unrelated };
 }
 
 interface Explained {
   readonly unread?: readonly unknown[];
-  readonly plays?: readonly { leaves: readonly { value?: unknown }[]; possible_values: readonly unknown[] }[];
+  readonly plays?: readonly {
+    leaves: readonly { value?: unknown }[];
+    possible_values: readonly unknown[];
+  }[];
 }
 
 async function listAnswers(files: Record<string, string>): Promise<readonly string[]> {
@@ -57,9 +74,17 @@ async function listAnswers(files: Record<string, string>): Promise<readonly stri
   for (const host of hostNames)
     for (const name of variableNames) {
       const { stdout, stderr } = await run('get', host, name, '--playbook', 'site.yml');
-      const { plays = [], unread = [] } = JSON.parse((await run('explain', host, name)).stdout || '{}') as Explained;
-      const values = new Set(plays.map(({ leaves }) => JSON.stringify(leaves.map(({ value }) => value))));
-      const doubts = [stderr.includes('warning'), unread.length > 0, plays.some((own) => own.possible_values.length > 0)];
+      const { plays = [], unread = [] } = JSON.parse(
+        (await run('explain', host, name)).stdout || '{}',
+      ) as Explained;
+      const values = new Set(
+        plays.map(({ leaves }) => JSON.stringify(leaves.map(({ value }) => value))),
+      );
+      const doubts = [
+        stderr.includes('warning'),
+        unread.length > 0,
+        plays.some((own) => own.possible_values.length > 0),
+      ];
       answers.push(`${host} ${name} ${stdout} ${doubts.join()} ${[...values].sort().join()}`);
     }
   const codes = (await run('lint')).stdout.match(/"code": ?"[^"]+"/g) ?? [];

@@ -73,7 +73,8 @@ export async function askAboutValues(system: System, project: Project): Promise<
   const isCostly = project.inventory === iniInventory;
   const hosts = isCostly ? [hostNames[project.seed % hostNames.length] ?? ''] : hostNames;
   for (const playbook of project.playbooks) {
-    const run: Run = (...args) => runCommandLine(system, [...args, '--playbook', playbook, ...extraVars]);
+    const run: Run = (...args) =>
+      runCommandLine(system, [...args, '--playbook', playbook, ...extraVars]);
     for (const name of variableNames) {
       const table = await askHosts(run, name);
       for (const host of hosts) {

@@ -53,7 +53,16 @@ export function buildSteps(place: Place, count: number): Data[] {
   const { draft, depth, path } = place;
   const simple = [setFact, stateLoop, includeVars, includeVars, groupBy, addHost].map(withProbe);
   const nested = [block, taskFile, taskFile, taskFile, callRole, callRole, callRole];
-  const undecided = [rescue, rescue, guardedBlock, notify, runOnce, register, endHost, ignoreFailure];
+  const undecided = [
+    rescue,
+    rescue,
+    guardedBlock,
+    notify,
+    runOnce,
+    register,
+    endHost,
+    ignoreFailure,
+  ];
   const steps = [
     ...simple,
     taskWithVars,

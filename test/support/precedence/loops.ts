@@ -23,6 +23,12 @@ const inLoop = (value: string, keys: string, answer: string): PrecedenceRow =>
   row(`\`${value}\` with \`${keys}\``, answer, data, after(set(value, keys)));
 
 const loops = [
+  row(
+    'a round reads what the last one has set, although a parameter outranks it',
+    'pab',
+    play('roles: [{role: a, x: p}]', 'tasks: [SHOW]'),
+    { 'roles/a/tasks/main.yml': `[${set('{{ x }}{{ item }}', 'loop: [a, b]')}]` },
+  ),
   inLoop('{{ item }}', 'loop: [a, b]', 'b'),
   inLoop('{{ item }}', 'loop: "{{ list }}"', 'b'),
   inLoop('{{ item }}', 'loop: [a, "{{ y }}"]', 'host'),

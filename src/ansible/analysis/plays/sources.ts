@@ -89,6 +89,31 @@ function listLoaded(run: PlayRun, host: string): readonly PlayLayer[] {
   ];
 }
 
+/** The files of variables of which it is known whether these hosts get them, such as those of a role that none of them reaches. */
+export function listDecidedFiles(
+  planned: PlannedPlay,
+  all: readonly Sources[],
+): ReadonlySet<string> {
+  const { gaps, interpreter } = planned.run();
+  const lists = new Set(
+    all.flatMap(({ opening, roles }) => [opening, ...roles.map(listRoleLayers)]),
+  );
+  const layers: readonly PlayLayer[] = [
+    ...[...lists].flatMap(({ below, above }) => [...below, ...above]),
+    ...all.flatMap(({ loaded }) => loaded.filter(({ condition }) => condition === undefined)),
+  ];
+  const isWhole = !gaps.some(({ gap }) => gap.kind === 'limit');
+  const ofRoles = (isWhole ? contentsOf(interpreter.project, planned.play).scopes : [])
+    .flatMap(
+      (scope) =>
+        Object.values(listInside(interpreter.project, scope)).flat() as readonly VarsSource[],
+    )
+    .flatMap(({ from, condition }) =>
+      typeof from === 'string' && condition === undefined ? from : [],
+    );
+  return new Set([...layers.flatMap(({ vars, holds = [vars.source.path] }) => holds), ...ofRoles]);
+}
+
 /** The opening of a play, and the start of each role that it may lead to, as they are written. The play does not run. */
 export function listScopes(planned: PlannedPlay): readonly Step[] {
   const opening = openingOf(planned);
@@ -107,8 +132,15 @@ export function listScopes(planned: PlannedPlay): readonly Step[] {
 function listGiven({ use, parents }: TaskScope): readonly VarsSource[] {
   return [...parents, ...(use ? [use] : [])].flatMap(({ how, isOfService, node, role }, index) => {
     if (how !== 'include_role' || isOfService) return [];
-    const toSource = (from: MapNode): VarsSource => ({ kind: 'role_params', role: role.name, from });
-    return [...mapsOf(nodeAt(node, 'vars')).map(toSource), ...parents.slice(0, index).slice(-1).flatMap(parameters)];
+    const toSource = (from: MapNode): VarsSource => ({
+      kind: 'role_params',
+      role: role.name,
+      from,
+    });
+    return [
+      ...mapsOf(nodeAt(node, 'vars')).map(toSource),
+      ...parents.slice(0, index).slice(-1).flatMap(parameters),
+    ];
   });
 }
 

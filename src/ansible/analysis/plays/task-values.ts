@@ -4,15 +4,16 @@ import { spanOf, type Span } from '../../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../../formats/yaml/node.js';
 import type { Play, Project } from '../../playbooks/model.js';
 import { mapAt, textAt } from '../../playbooks/nodes.js';
+import { findDoubts } from '../../plays/conditions.js';
 import { otherHost } from '../../plays/hosts.js';
 import { listJoinable } from '../../plays/joinable-layers.js';
 import { planForAnyHost } from '../../plays/run-playbooks.js';
-import type { Interpreter } from '../../plays/trace.js';
+import type { Condition, Interpreter, Viewpoint } from '../../plays/trace.js';
 import { isPlay } from '../file-users.js';
 import { findDirectUse } from '../loaded-places.js';
 import { openWithoutInventory } from './interpreter.js';
 import type { Plays } from './open-plays.js';
-import { getsTo, listStepsIn, type PlayRun, type Step } from './steps.js';
+import { listStepsIn, type PlayRun, type Step } from './steps.js';
 import { listLayers, viewHost, type PlayLayer } from './values.js';
 
 /**
@@ -30,18 +31,14 @@ export function listCandidates(
   name: string,
 ): readonly Candidates[] {
   const distinct = new Map<string, Candidates>();
-  for (const step of findSteps(project, plays, owner))
-    for (const host of step.run.listHosts()) {
-      if (getsTo(step, host) === 'no') continue;
-      const list: Candidates = [
-        ...(project.plays.includes(step.play) ? [] : ['tasks' as const]),
-        ...listAt(step, host, name),
-      ];
-      const key = list.map((one) =>
-        typeof one === 'string' ? one : `${one.source.path}:${one.start}`,
-      );
-      distinct.set(key.join(), list);
-    }
+  for (const { step, host } of findViewpoints(project, plays, owner)) {
+    const isMadeUp = !project.plays.includes(step.play);
+    const list: Candidates = [...(isMadeUp ? ['tasks' as const] : []), ...listAt(step, host, name)];
+    const key = list.map((one) =>
+      typeof one === 'string' ? one : `${one.source.path}:${one.start}`,
+    );
+    distinct.set(key.join(), list);
+  }
   return [...distinct.values()];
 }
 
@@ -67,12 +64,16 @@ function listAt(step: Step, host: string, name: string): Candidates {
 const maxSteps = 8;
 
 /** If no host gets to the task, its plays run for any host. Without a play, one is made up. */
-function findSteps(project: Project, plays: Plays | undefined, owner: Node): readonly Step[] {
+function findViewpoints(
+  project: Project,
+  plays: Plays | undefined,
+  owner: Node,
+): readonly Viewpoint[] {
   const path = project.files.system.realPath(owner.source.path);
   const users = findDirectUse(project, path)?.users.filter(isPlay) ?? [];
   const interpreter = plays?.interpreter() ?? openWithoutInventory(project);
   const runAlone = (play: Play): PlayRun =>
-    interpreter.keep(play, findSteps, () => planForAnyHost(interpreter, play).run());
+    interpreter.keep(play, findViewpoints, () => planForAnyHost(interpreter, play).run());
   const ways: readonly (() => readonly PlayRun[])[] = [
     () => users.flatMap((play) => plays?.listPlanned(play).map((one) => one.run()) ?? []),
     () => users.slice(0, maxSteps).map(runAlone),
@@ -84,9 +85,27 @@ function findSteps(project: Project, plays: Plays | undefined, owner: Node): rea
     const steps = listRuns().flatMap((run) =>
       listStepsIn(run, path).filter(isOwn).slice(0, maxSteps),
     );
-    if (steps.length > 0) return steps;
+    const viewpoints = steps.flatMap((step) =>
+      [...step.run.listHosts()].flatMap((host) =>
+        mayJudge(step, owner, host) ? { step, host } : [],
+      ),
+    );
+    if (viewpoints.length > 0) return viewpoints;
   }
   return [];
+}
+
+/** Whether the host can get to the condition of `owner`, whatever that itself gives. */
+function mayJudge(step: Step, owner: Node, host: string): boolean {
+  const isOuter = ({ when }: Condition): boolean =>
+    when?.[0]?.source !== owner.source || when[0].start < owner.start;
+  const conditions = step.scope.conditions.map((one) =>
+    isOuter(one) ? one : { depth: one.depth },
+  );
+  return (
+    findDoubts({ ...step, task: undefined, scope: { ...step.scope, conditions } }, host) !==
+    undefined
+  );
 }
 
 /** One that runs the role of a file, and one that runs the file itself. */

@@ -45,6 +45,13 @@ export function findValue(step: Step, host: string, name: string): Node | undefi
   return foldValue([...below, layer, ...above], name);
 }
 
+/** Whether a file that cannot be read may set a variable that nothing else sets. */
+export function hasUnreadFiles(step: Step, host: string): boolean {
+  return read({ step, host }, unusedName).kind === 'unknown';
+}
+
+const unusedName = '-';
+
 /** Whether a value that the variable may have holds a template. No task is evaluated for this. */
 export function mayBeTemplate(step: Step, host: string, name: string): boolean {
   const { below, above } = listWrittenLayers(step, host, [name]).possible;

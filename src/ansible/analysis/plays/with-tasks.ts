@@ -28,7 +28,7 @@ import {
 } from '../../templates/resolved-variables.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { nodeOf } from '../../playbooks/value.js';
-import { findMembership, findValue, readValue, viewHost } from './values.js';
+import { findMembership, findValue, hasUnreadFiles, readValue, viewHost } from './values.js';
 import { listCreated } from '../../playbooks/run-time.js';
 import type { HostVariables } from '../../templates/template-inventory.js';
 import { undecidedAt } from '../../playbooks/nodes.js';
@@ -119,6 +119,7 @@ function variablesAt(step: Step, { host }: ResolvedHost): HostVariables {
       : readValue(step, host.name, name).kind !== 'known';
   return {
     get: (name) => memo(values, name, () => findValue(step, host.name, name)),
+    hasUnreadFiles: hasUnreadFiles(step, host.name),
     listNotes: (name) =>
       isOpen(name) ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : [],
   };

@@ -94,7 +94,9 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
     return { iteration, isKnown, unread: toUnread(noteOpenName(step, name)) };
   const isFound = isKnown && paths.length > 0 && gap === undefined;
   const loaded = keep(node, [kind, holder.text, isFound, ...paths].join('\n'), (): Stack => {
-    const list = once(() => [{ ...toHolder(step, holder.text, isFound ? files(undefined) : undefined), holds: paths }]);
+    const list = once(() => [
+      { ...toHolder(step, holder.text, isFound ? files(undefined) : undefined), holds: paths },
+    ]);
     return (names) => (names?.includes(holder.text) === false ? [] : list());
   });
   return { iteration, isKnown, loaded };

@@ -26,7 +26,7 @@ import type { Play } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { mayReadThroughHostvars } from '../../../ansible/playbooks/reads.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import { listRoleLayers } from '../../../ansible/analysis/plays/sources.js';
+import { listDecidedFiles } from '../../../ansible/analysis/plays/sources.js';
 import { openingOf } from '../../../ansible/analysis/plays/steps.js';
 import { listOwnGaps, type ScopeLayers } from '../../../ansible/analysis/plays/values.js';
 import { relativePath } from '../../../base/source/relative-path.js';
@@ -159,20 +159,11 @@ function describeCoverage(
     for (const { paths } of reached)
       for (const path of paths[key]) files.add(system.realPath(path));
     for (const pair of runs) {
-      const play = pair.runs[key]?.play;
-      if (play === undefined) continue;
+      const planned = pair.runs[key];
       const all = listSourcePairs(pair).flatMap((sources) => sources[key] ?? []);
-      const lists = new Set(
-        all.flatMap(({ opening, roles }) => [opening, ...roles.map(listRoleLayers)]),
-      );
-      const loaded = all.flatMap((own) =>
-        own.loaded.filter(({ condition }) => condition === undefined),
-      );
-      const paths = memo(plays, play, () => new Set());
-      for (const { vars } of new Set(
-        [...lists].flatMap(({ below, above }) => [...below, ...above]).concat(loaded),
-      ))
-        paths.add(system.realPath(vars.source.path));
+      if (planned === undefined) continue;
+      const paths = memo(plays, planned.play, () => new Set());
+      for (const path of listDecidedFiles(planned, all)) paths.add(system.realPath(path));
     }
   }
   const possible = listPossiblyChanged(
@@ -195,7 +186,13 @@ function listWarnedGaps(
   if (!isWhole) return gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit');
   const inPlays = pairs.flatMap(({ runs, hosts }) => {
     const run = runs.new?.run();
-    return run ? [...new Set(hosts.flatMap((pair) => listOwnGaps(run, pair.new.host.name)))] : [];
+    if (run === undefined) return [];
+    // The files that fit a name are compared, so a name is a gap only if none does.
+    const unfound = new Set(
+      contentsOf(side.plays().project, run.play).gaps.map(({ span }) => span),
+    );
+    const all = new Set(hosts.flatMap((pair) => listOwnGaps(run, pair.new.host.name)));
+    return [...all].filter(({ kind, span }) => kind !== 'templated' || unfound.has(span));
   });
   return [...gaps, ...inPlays];
 }

@@ -256,7 +256,8 @@ export function findLoaded(
       listGiven(sides[key], play, host)
         .flatMap((sources) => sources.loaded)
         .filter(
-          ({ vars, gap, holds = [vars.source.path] }) => gap?.kind === 'templated' || holds.some((own) => system.realPath(own) === path)
+          ({ vars, gap, holds = [vars.source.path] }) =>
+            gap?.kind === 'templated' || holds.some((own) => system.realPath(own) === path),
         );
     // If no host loads a file that fits a name, `-e` may choose it.
     const isLeftOver =

@@ -31,7 +31,9 @@ export function weighValues(
     .flatMap((value) => {
       if (!counted.has(value)) return value.possibles.map(lose);
       // A stronger value may fill an empty one wherever it matters.
-      const isStrongest = lists.every(([first = value]) => first === value);
+      const isStrongest = lists.every(
+        ([first = value]) => first.definition.kind === value.definition.kind,
+      );
       return value.possibles.map((one) =>
         isStrongest || one.isTrue ? one : { ...one, isTrue: undefined },
       );
