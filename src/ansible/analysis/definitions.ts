@@ -94,14 +94,16 @@ export function findSetFor({ files, root }: Project, name: string, host: string)
 
 const nothing: ProjectDefinitions = { definitions: [], gaps: [] };
 
+const purposes = oncePerObject((_project: Project) => new Map<string, Purpose | undefined>());
+
+const mayComputeNames = oncePerObject(({ text }: Source) => computesDefinitions(text));
+
 function searchFile(project: Project, path: string, name: string | undefined): ProjectDefinitions {
   const { files } = project;
-  const purpose = findPurpose(project, path);
+  const purpose = memo(purposes(project), path, () => findPurpose(project, path));
   if (purpose === undefined) return nothing;
-  const mayDefine = (text: string): boolean =>
-    text.includes(name ?? '') || computesDefinitions(text);
   const source = files.readIf(path, (text) => !isVaultText(text));
-  if (source !== undefined && !mayDefine(source.text)) return nothing;
+  if (source && !mayComputeNames(source) && !source.text.includes(name ?? '')) return nothing;
   const inInventory = source && purpose.kind === 'file' && searchInventory(project, source, name);
   if (inInventory) return { definitions: inInventory, gaps: [] };
   if (purpose.kind === 'file' && !/\.ya?ml(?:\.sample)?$/.test(path)) return nothing;

@@ -3,6 +3,7 @@
  * too many possible uses, but none is missing unless the answer has a gap.
  * Keys and strings with the name count as possible reads only if nothing reads it by name.
  */
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -75,6 +76,8 @@ const mayComputeNames = (text: string): boolean => computesNames.test(text);
 const mayReadOpenly = (text: string): boolean => mayComputeNames(text) || callsLookup.test(text);
 const computesNothing = (): boolean => false;
 
+const computing = oncePerObject((_test: typeof mayComputeNames) => new WeakMap<Source, boolean>());
+
 function* searchFiles(
   project: Project,
   name: string,
@@ -95,7 +98,10 @@ function* searchFiles(
     if (source === undefined) {
       const { gap } = mayHoldVariables(path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
-    } else if (hasName(source.text) || mayCompute(source.text)) {
+    } else if (
+      memo(computing(mayCompute), source, () => mayCompute(source.text)) ||
+      hasName(source.text)
+    ) {
       const { reads, gap } = readFile(project, source);
       yield { uses: find(reads), gaps: gap && hasName(source.text) ? [gap] : [] };
     }

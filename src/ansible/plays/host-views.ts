@@ -25,6 +25,8 @@ export interface FolderViews {
   see(folder: PlaybookFolder, host: string, joined: Joined): SeenHost;
   /** The groups of the inventory, and those with variables files. No others can change a value. */
   listEffective(folder: PlaybookFolder): ReadonlySet<string>;
+  /** False if no group but `all` can set the variable. Any host gives the same answer. */
+  isOfGroups(folder: PlaybookFolder, host: string, name: string): boolean;
   /** Decrypts the `group_vars` and `host_vars` that were met so far. True if there were new ones to try. */
   decrypt(openKeyring: () => Keyring): Promise<boolean>;
 }
@@ -66,22 +68,21 @@ export function openFolderViews(
   const asked = once(() => new Set(resolved.hosts.map(({ host }) => host.name)));
   const whole = once(() => inventory.select(everything).value);
   const views = new Map<string, (host: string) => SeenHost>();
-  return {
+  const inGroups = new Map<PlaybookFolder, (name: string) => boolean>();
+  const folders: FolderViews = {
     listEffective,
-    view(folder, hosts, request) {
-      // A host that is already seen through a play must not bring that play's layers.
-      const own = hosts.map((host) => host.files?.listed ?? host);
-      const isAll =
-        own.length === resolved.hosts.length &&
-        own.every((host, index) => host === resolved.hosts[index]);
-      return viewAll(folder, isAll ? resolved : { ...resolved, hosts: own }, request);
-    },
-    see(folder, host, { groups, links }) {
-      const linked = new Set(links.flatMap(({ children }) => children));
-      // Any group ends `ungrouped`, so one stays.
-      const effective = groups.filter(
-        (group, index) => index === 0 || linked.has(group) || listEffective(folder).has(group),
-      );
+    isOfGroups: (folder, host, name) =>
+      memo(inGroups, folder, () =>
+        indexGroupNames(
+          folders.see(folder, host, {
+            groups: [...listEffective(folder)].filter(isJoinable),
+            links: [],
+          }),
+        ),
+      )(name),
+    view: (folder, hosts, request) => viewAll(folder, selectListed(resolved, hosts), request),
+    see(folder, host, joined) {
+      const [effective, { links }] = [keepEffective(joined, () => listEffective(folder)), joined];
       const isAsked = asked().has(host);
       const key = JSON.stringify([folder.path, effective, links, isAsked]);
       const view = (selected: ResolvedInventory): ((name: string) => SeenHost) =>
@@ -96,10 +97,34 @@ export function openFolderViews(
       for (const [selected, folders] of withUnread.splice(0))
         await viewAsPlayDecrypted(inventory, selected, { ...folders, openKeyring });
       const hasOpened = inventory.varsFiles.size > fileCount && openKeyring().isConfigured;
-      if (hasOpened) views.clear();
+      if (hasOpened) for (const kept of [views, inGroups]) kept.clear();
       return hasOpened;
     },
   };
+  return folders;
+}
+
+/** Any group ends `ungrouped`, so one stays. */
+function keepEffective(
+  { groups, links }: Joined,
+  listEffective: () => ReadonlySet<string>,
+): readonly string[] {
+  const linked = new Set(links.flatMap(({ children }) => children));
+  return groups.filter(
+    (group, index) => index === 0 || linked.has(group) || listEffective().has(group),
+  );
+}
+
+/** A host that is already seen through a play must not bring that play's layers. */
+function selectListed(
+  resolved: ResolvedInventory,
+  hosts: readonly ResolvedHost[],
+): ResolvedInventory {
+  const own = hosts.map((host) => host.files?.listed ?? host);
+  const isAll =
+    own.length === resolved.hosts.length &&
+    own.every((host, index) => host === resolved.hosts[index]);
+  return isAll ? resolved : { ...resolved, hosts: own };
 }
 
 function openViews(
@@ -112,6 +137,18 @@ function openViews(
     hasJoined && (alone.has(host) || alone.size < maxAlone)
       ? memo(alone, host, () => view({ ...all, hosts: byName(all).get(host) ?? [] })(host))
       : seeAll()(host);
+}
+
+function isJoinable(group: string | undefined): boolean {
+  return group !== 'all';
+}
+
+function indexGroupNames({ listLayers }: SeenHost): (name: string) => boolean {
+  const layers = listLayers().filter(
+    ({ kind, name }) => kind.startsWith('group') && isJoinable(name),
+  );
+  const names = new Set(layers.flatMap(({ vars }) => vars.entries.map(({ key }) => key)));
+  return layers.some(({ isUnread }) => isUnread) ? () => true : (name) => names.has(name);
 }
 
 function listEffectiveGroups(

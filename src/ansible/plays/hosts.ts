@@ -90,13 +90,15 @@ export function openHosts(inventory: OpenInventory, folders: FolderViews): Hosts
         listChildren: (group) => read().groups.get(group)?.children ?? [],
       });
     });
+    const mayChange = (name: string): boolean =>
+      membership.possible.length > 0 && folders.isOfGroups(folder, host, name);
     const layers = new Map<string, readonly PlayLayer[]>();
     const findLayers = (name: string): readonly PlayLayer[] => {
       const { get, hasUnreadFiles } = seen().variables;
       const value = get(name);
       return value === undefined && hasUnreadFiles === true
         ? unknownLayers
-        : toLayers(name, value, joinable());
+        : toLayers(name, value, mayChange(name) ? joinable() : undefined);
     };
     return {
       viewJoinable: joinable,

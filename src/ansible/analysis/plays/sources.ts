@@ -1,12 +1,14 @@
 /** All maps of variables that plays bring, whichever task sees them. */
 import { itemAt } from '../../../base/data/arrays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
+import type { Source } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import { mapsOf } from '../../playbooks/fields.js';
 import type { Project, TaskScope } from '../../playbooks/model.js';
 import { listInside, parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { contentsOf } from '../../playbooks/scopes.js';
+import { mentions } from '../../playbooks/word-search.js';
 import { otherHost } from '../../plays/hosts.js';
 import { listVarsFiles } from '../../plays/play-vars.js';
 import { toScopeLayers } from '../../plays/read.js';
@@ -14,8 +16,17 @@ import { planForAnyHost } from '../../plays/run-playbooks.js';
 import { roleScope } from '../../plays/role-scope.js';
 import { countWrites } from '../../plays/state.js';
 import type { Condition, Write } from '../../plays/trace.js';
+import { setsAny } from '../../plays/written-layers.js';
 import { openWithoutInventory } from './interpreter.js';
-import { endOf, openingOf, openWays, type PlannedPlay, type PlayRun, type Step } from './steps.js';
+import {
+  endOf,
+  listSteps,
+  openingOf,
+  openWays,
+  type PlannedPlay,
+  type PlayRun,
+  type Step,
+} from './steps.js';
 import { listWrittenLayers, type PlayLayer, type ScopeLayers } from './values.js';
 
 /** What one run of a play gives a host. Hosts that get the same share the object. */
@@ -87,6 +98,29 @@ function listLoaded(run: PlayRun, host: string): readonly PlayLayer[] {
     ...list(run.state.unread, (stack) => stack(undefined)),
     ...list(run.state.loaded.find(undefined), (stack) => stack(undefined)),
   ];
+}
+
+/** False if no layer of the run has one of the variables, for the hosts with these sources. */
+export function maySetAny(
+  run: PlayRun,
+  all: readonly Sources[],
+  names: readonly string[],
+): boolean {
+  const { facts, loaded, added, joins } = run.state;
+  if (joins.length > 0 || [facts, loaded, added].some((log) => log.find(names).length > 0))
+    return true;
+  const lists = new Set(
+    all.flatMap(({ opening, roles }) => [opening, ...roles.map(listRoleLayers)]),
+  );
+  const layers = [...lists].flatMap(({ possible }) => [...possible.below, ...possible.above]);
+  if ([...layers, ...all.flatMap((own) => own.loaded)].some(({ vars }) => setsAny(vars, names)))
+    return true;
+  const { keep } = run.interpreter;
+  const hasName = (source: Source): boolean =>
+    keep(source, names, () => mentions(names)?.(source.text) ?? true);
+  return listSteps(run.steps, hasName).some(
+    ({ kind, node }) => kind === 'task' && hasName(node.source),
+  );
 }
 
 /** The files of variables of which it is known whether these hosts get them, such as those of a role that none of them reaches. */

@@ -15,6 +15,7 @@ import {
   compareFolders,
   compareViews,
   describeScopes,
+  listInFolders,
   type Comparison,
   type SeenChange,
   type ViewChanges,
@@ -38,7 +39,7 @@ import type { ChangedFile } from '../account/changed-files.js';
 import { createEntry, type Entry } from './play-cases.js';
 import { listPossiblyChanged } from './possible-changes.js';
 import { listStepEntries } from './step-entries.js';
-import { findNames, listSourcePairs } from './find-names.js';
+import { findNames, listFolderEntries, listSourcePairs, mayHaveNames } from './find-names.js';
 import { amendDiff } from './amend-diff.js';
 import { createAllowance } from '../derived/allowance.js';
 import { joinDerived } from '../derived/collect.js';
@@ -125,6 +126,7 @@ interface LayerChanges extends ViewChanges {
   /** The hosts that a play applies to. */
   readonly hosts: ReadonlySet<string>;
   readonly runs: readonly RunPair[];
+  readonly names: readonly string[];
   readonly entries: readonly Entry[];
 }
 
@@ -135,22 +137,31 @@ function compareLayers(
   files: readonly ChangedFile[],
 ): LayerChanges {
   const { sides } = comparison;
-  const names = findNames(comparison, runs, files);
+  const inFolders = listInFolders(comparison, listFolderEntries(sides, runs));
+  const names = [
+    ...new Set([
+      ...inFolders.flatMap(({ keys }) => keys[0] ?? []),
+      ...findNames(sides, runs, files),
+    ]),
+  ];
+  // If the inventory and its folders are the same, a play differs only if it has one of the names.
+  const open = inFolders.length > 0 ? runs : runs.filter((pair) => mayHaveNames(pair, names));
   const entries =
     names.length === 0
-      ? runs.flatMap((pair) => listOpenings(sides, pair))
-      : listStepEntries(sides, runs, names);
+      ? open.flatMap((pair) => listOpenings(sides, pair))
+      : listStepEntries(sides, open, names);
   return {
     ...compareViews(comparison, entries, new Set(names)),
     hosts: new Set(runs.flatMap(({ hosts }) => hosts.map((pair) => pair.new.host.name))),
     runs,
+    names,
     entries,
   };
 }
 
 function describeCoverage(
   sides: Both<PlaySide>,
-  { runs, entries, changes }: LayerChanges,
+  { runs, names, entries, changes }: LayerChanges,
   reached: readonly ReachedFiles[],
 ): Coverage {
   const [plays, files] = [new Map<Play, Set<string>>(), new Set<string>()];
@@ -169,6 +180,7 @@ function describeCoverage(
   const possible = listPossiblyChanged(
     sides.new,
     entries,
+    names,
     changes.map(({ change }) => change),
   );
   const doubtful = mapBoth(possible, (maps, key) =>

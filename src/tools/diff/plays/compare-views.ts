@@ -62,13 +62,13 @@ export function compareFolders(comparison: Comparison, entries: readonly Entry[]
   };
 }
 
-/** The variables that differ without the layers of the plays. */
+/** What differs without the layers of the plays. */
 export function listInFolders(
   comparison: Comparison,
   entries: readonly Entry[],
-): readonly string[] {
-  return collectCases(entries, () => undefined).flatMap((each) =>
-    compareCase(comparison, each).changes.flatMap(({ keys }) => keys[0] ?? []),
+): readonly Change[] {
+  return collectCases(entries, () => undefined).flatMap(
+    (each) => compareCase(comparison, each).changes,
   );
 }
 

@@ -2,6 +2,7 @@
 import {
   listRoleLayers,
   listSources,
+  maySetAny,
   type Sources,
 } from '../../../ansible/analysis/plays/sources.js';
 import { endOf, openingOf, type Step } from '../../../ansible/analysis/plays/steps.js';
@@ -14,7 +15,6 @@ import type { MapNode } from '../../../formats/yaml/node.js';
 import type { ChangedFile } from '../account/changed-files.js';
 import { mapBoth, type Both } from '../both.js';
 import { findChangedInMaps, findChangedNames } from './changed-names.js';
-import { listInFolders, type Comparison } from './compare-views.js';
 import { pairBy } from './pair-plays.js';
 import type { RunPair } from './pair-runs.js';
 import { createEntry, type Entry } from './play-cases.js';
@@ -35,23 +35,14 @@ export const listSourcePairs = oncePerObject(({ runs, hosts }: RunPair): readonl
   return [...pairs.values()].flatMap((byNew) => [...byNew.values()]);
 });
 
+/** The variables in which the layers of the plays can differ. */
 export function findNames(
-  comparison: Comparison,
+  sides: Both<PlaySide>,
   pairs: readonly RunPair[],
   files: readonly ChangedFile[],
 ): readonly string[] {
-  const { sides } = comparison;
   const lists = new Set(pairs.flatMap(listSourcePairs).flatMap(listChanged));
-  return [
-    ...new Set([
-      ...listInFolders(
-        comparison,
-        pairs.flatMap((pair) => listJoinEntries(sides, pair)),
-      ),
-      ...[...lists].flat(),
-      ...files.flatMap((file) => listEditedInTasks(sides, file)),
-    ]),
-  ];
+  return [...[...lists].flat(), ...files.flatMap((file) => listEditedInTasks(sides, file))];
 }
 
 const noLayers: ScopeLayers = { below: [], above: [], possible: { below: [], above: [] } };
@@ -88,17 +79,41 @@ function describeChain({ use, parents }: Step): string {
   return [...parents, use].map((each) => each?.role.name).join('\n');
 }
 
-/** The hosts without the layers of the play: at its start, and at its end if they can join groups in it. */
-function listJoinEntries(sides: Both<PlaySide>, pair: RunPair): readonly Entry[] {
-  const { runs, hosts } = pair;
-  const joins = [runs.old, runs.new].some((planned) => planned?.run().joins.length);
-  const places = [
-    mapBoth(runs, (planned) => planned && openingOf(planned)),
-    ...(joins ? [mapBoth(runs, (planned) => planned && endOf(planned.run()))] : []),
-  ];
-  return places.flatMap((steps) =>
-    hosts.map((own) => createEntry(sides, { ...pair, steps, hosts: own }, () => undefined)),
-  );
+/** Whether a task of the play may get one of the variables from anything but the inventory, on either side. */
+export function mayHaveNames(pair: RunPair, names: readonly string[]): boolean {
+  return (['old', 'new'] as const).some((key) => {
+    const run = names.length === 0 ? undefined : pair.runs[key]?.run();
+    return (
+      run &&
+      maySetAny(
+        run,
+        listSourcePairs(pair).flatMap((sources) => sources[key] ?? []),
+        names,
+      )
+    );
+  });
+}
+
+/** Each host once for each folder and each set of groups that it has at the start or the end of a play. */
+export function listFolderEntries(
+  sides: Both<PlaySide>,
+  pairs: readonly RunPair[],
+): readonly Entry[] {
+  const seen = new Map<string, Set<unknown>>();
+  return pairs.flatMap((pair) => {
+    const { runs, folders, hosts } = pair;
+    const joins = [runs.old, runs.new].some((planned) => planned?.run().state.joins.length);
+    const places = [
+      mapBoth(runs, (planned) => planned && openingOf(planned)),
+      ...(joins ? [mapBoth(runs, (planned) => planned && endOf(planned.run()))] : []),
+    ];
+    const done = joins ? new Set() : memo(seen, `${folders.old}\n${folders.new}`, () => new Set());
+    return hosts
+      .filter((own) => done.size < done.add(own).size)
+      .flatMap((own) =>
+        places.map((steps) => createEntry(sides, { ...pair, steps, hosts: own }, () => undefined)),
+      );
+  });
 }
 
 /** The `vars` and `set_fact` in a playbook or a file of tasks. */

@@ -11,19 +11,21 @@ import { findChangedInMaps } from './changed-names.js';
 import type { Entry } from './play-cases.js';
 import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
 
-/** The maps that may apply, and have a changed variable which none of the `changes` names. */
+/** The maps that may apply, and have one of the `compared` variables changed, although none of the `changes` names it. */
 export function listPossiblyChanged(
   side: PlaySide,
   entries: readonly Entry[],
+  compared: readonly string[],
   changes: readonly Change[],
 ): Both<readonly MapNode[]> {
-  const reported = new Set(changes.map(({ keys }) => keys[0]));
+  const unreported = new Set(compared);
+  for (const { keys } of changes) unreported.delete(keys[0] ?? '');
   const changed = { old: new Set<MapNode>(), new: new Set<MapNode>() };
   const comparer = (isOpen: boolean) =>
     oncePerObject((old: PlayLayers) =>
       oncePerObject((current: PlayLayers): void => {
         const maps = mapBoth({ old, new: current }, (own) => listPossibleMaps(own, isOpen));
-        const names = new Set(findChangedInMaps(maps).filter((name) => !reported.has(name)));
+        const names = new Set(findChangedInMaps(maps).filter((name) => unreported.has(name)));
         for (const key of ['old', 'new'] as const)
           for (const map of maps[key])
             if (map.entries.some((entry) => names.has(entry.key))) changed[key].add(map);
