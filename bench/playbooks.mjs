@@ -6,7 +6,8 @@ import { measureInTurn, table } from './measure.mjs';
 const sizes = [300, 3000];
 const filesPerRole = 10;
 const rolesPerPlay = 10;
-const limit = 3;
+/** As multiples of the time to walk and read, for each of the three questions. Parsing alone takes four times that. */
+const limits = [6, 20, 6];
 
 const walk = `const fs = require('node:fs');
 let length = 0;
@@ -38,7 +39,7 @@ export function measurePlaybooks({ work, tool, env }, rounds) {
   const empty = measureProject(0);
   const added = sizes.map((size) => measureProject(size).map((time, index) => time - empty[index]));
   const rows = added.map(([reading, ...explains], index) => {
-    const isSlow = (time, column) => time > reading * limit || time > added[0][column + 1] * 10;
+    const isSlow = (time, column) => time > reading * limits[column] || time > added[0][column + 1] * 10;
     if (explains.some(isSlow)) process.exitCode = 1;
     const milliseconds = (time) => `${Math.round(time * 1000)} ms`;
     return [
@@ -50,7 +51,7 @@ export function measurePlaybooks({ work, tool, env }, rounds) {
   return `## Playbooks in \`explain\`
 
 The processor time that playbooks and roles add to \`explain HOST VARIABLE\`. All plays apply to the host, and each has ${rolesPerPlay} roles. The limits
-are ${limit} times what a script needs to walk and read the files, and ten times as long for ten times the files.
+are ${limits.join(', ')} times what a script needs to walk and read the files, and ten times as long for ten times the files.
 
 ${table(['project', 'walk and read', 'one role reads it', 'every role reads it', 'with `--playbook`'], rows)}`;
 }

@@ -18,6 +18,7 @@ import {
   readsInFile,
 } from '../../playbooks/reads.js';
 import { keyOfFiles } from '../../playbooks/scope-files.js';
+import { findLoop } from '../../playbooks/tasks.js';
 import { nodeOf } from '../../playbooks/value.js';
 import {
   getsTo,
@@ -86,21 +87,45 @@ function listCandidates(
     (source, step) =>
       mayRead(source) || (listInFiles(step).length > 0 && source.text.includes('template')),
   );
+  let last: Step | undefined;
   return steps.flatMap((step): readonly Candidate[] => {
     const { kind, task, node } = step;
     if (kind === 'file' || kind === 'end') return [];
+    if (only === undefined && last !== undefined && seesTheSame(step, last)) return [];
     const inFiles = task === undefined || task.action === 'template' ? listInFiles(step) : [];
     const isRead = kind === 'play' || (task !== undefined && mayRead(node.source));
-    const all = isRead ? listOwn(step, name) : [];
-    if (all.length + inFiles.length === 0 && !(isRead && task && listOpen(node).length > 0))
-      return [];
-    const early = all.length === 0 ? [] : listLoaded(step);
-    const isEarly = ({ source, start }: Span): boolean =>
-      early.some((one) => one.source === source && one.start <= start && start < one.end);
-    const own = { step, spans: all.filter((span) => !isEarly(span)), inFiles };
-    if (!all.some(isEarly)) return [own];
-    return [{ step: { ...step, isLoading: true }, spans: all.filter(isEarly), inFiles: [] }, own];
+    const spans = isRead ? listOwn(step, name) : [];
+    if (spans.length > 0) last = step;
+    const isOpen = isRead && task !== undefined && listOpen(node).length > 0;
+    return spans.length + inFiles.length > 0 || isOpen
+      ? splitLoading({ step, spans, inFiles })
+      : [];
   });
+}
+
+/** In a file that writes nothing, the first reader stands for the next ones that have no variables of their own. */
+function seesTheSame(step: Step, earlier: Step): boolean {
+  const isPlain = ({ task }: Step): boolean =>
+    task?.action === '' && task.vars.length === 0 && findLoop(task) === undefined;
+  return (
+    step.time === earlier.time &&
+    step.parent === earlier.parent &&
+    step.scope === earlier.scope &&
+    isPlain(step) &&
+    isPlain(earlier)
+  );
+}
+
+function splitLoading(candidate: Candidate): readonly Candidate[] {
+  const { step, spans } = candidate;
+  const early = spans.length === 0 ? [] : listLoaded(step);
+  const isEarly = ({ source, start }: Span): boolean =>
+    early.some((one) => one.source === source && one.start <= start && start < one.end);
+  if (!spans.some(isEarly)) return [candidate];
+  return [
+    { step: { ...step, isLoading: true }, spans: spans.filter(isEarly), inFiles: [] },
+    { ...candidate, spans: spans.filter((span) => !isEarly(span)) },
+  ];
 }
 
 /** What Ansible evaluates while it loads a play, without a host. */

@@ -91,9 +91,7 @@ export function startOf(run: PlayRun, host: string): Step {
   const { steps, interpreter } = run;
   const outside = listWorkOutside(run, host);
   const isFirst = (step: Step): boolean =>
-    !step.isHandler &&
-    (isWork(step) || step.postponed?.listSteps().some(isWork) === true) &&
-    getsTo(step, host) !== 'no';
+    !step.isHandler && (isWork(step) || hasWork(step)) && getsTo(step, host) !== 'no';
   const first = outside.find(({ isHandler }) => !isHandler) ?? steps.find(isFirst) ?? endOf(run);
   return interpreter.keep(outside, first, (): Step => {
     const start = itemAt(steps, 0);
@@ -101,6 +99,18 @@ export function startOf(run: PlayRun, host: string): Step {
     const params = combine(outside.map((step) => [...step.scope.params, ...listOwnItems(step)]));
     return { ...start, time: first.time, scope: { ...start.scope, vars, params } };
   });
+}
+
+/** Whether a postponed file does something. A line that names a module spares parsing it. */
+function hasWork({ postponed, run }: Step): boolean {
+  const namesModule = (text: string): boolean =>
+    /^[- ] (?:[\w.]+\.(?!import_|include_)\w+:)/m.test(text);
+  const { files } = run.interpreter.project;
+  return (
+    postponed !== undefined &&
+    (postponed.paths.some((path) => files.readIf(path, namesModule)) ||
+      postponed.listSteps().some(isWork))
+  );
 }
 
 /** What only some of the tasks get is possible. Items that differ between hosts are left out. */
