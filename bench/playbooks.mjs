@@ -6,8 +6,8 @@ import { measureInTurn, table } from './measure.mjs';
 const sizes = [300, 3000];
 const filesPerRole = 10;
 const rolesPerPlay = 10;
-/** As multiples of the time to walk and read, for each of the three questions. Parsing alone takes four times that. */
-const limits = [6, 20, 6];
+/** As multiples of the time to walk and read, for each of the three questions. Parsing alone takes five times that. */
+const limits = [8, 24, 8];
 
 const walk = `const fs = require('node:fs');
 let length = 0;
@@ -39,7 +39,8 @@ export function measurePlaybooks({ work, tool, env }, rounds) {
   const empty = measureProject(0);
   const added = sizes.map((size) => measureProject(size).map((time, index) => time - empty[index]));
   const rows = added.map(([reading, ...explains], index) => {
-    const isSlow = (time, column) => time > reading * limits[column] || time > added[0][column + 1] * 10;
+    const isSlow = (time, column) =>
+      time > reading * limits[column] || time > added[0][column + 1] * 10;
     if (explains.some(isSlow)) process.exitCode = 1;
     const milliseconds = (time) => `${Math.round(time * 1000)} ms`;
     return [

@@ -178,14 +178,14 @@ describeBothWays('diff, task by task', (diff) => {
       expect(lines.sort().join('; ')).to.equal(expected);
     });
 
-  it('names a file of a role that one host can pass on to the others', async () => {
+  it('reports a file of a role that one host can pass on to the others as possible for all', async () => {
     const text = await compare(
       diff,
       '{include_role: {name: r_small, vars_from: "{{ size }}"}}',
       ['roles/r_small/vars/small.yml', '3', '4'],
       [],
     );
-    expect(text).to.include('Not compared\n  roles/r_small/vars/small.yml  reaches 2 hosts: a, b');
+    expect(text).to.include('    possibly a, b\n~ level  3 → 4  roles/r_small/vars/small.yml');
   });
 
   it('compares unchanged files whose order has changed', async () => {
