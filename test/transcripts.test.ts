@@ -1,7 +1,7 @@
 /**
  * Small inventories next to the output of commands, many to a file in `fixtures/transcripts`. `=== title` starts a test,
  * `--- path` a file, and `$ arguments` a command, followed by what it prints. The lines after a title are `inventory.yaml`.
- * Files before the first title belong to every test. Everything runs in memory. `UPDATE_GOLDEN=1` rewrites the output.
+ * A file starts with a line of description. Files before the first title belong to every test. Everything runs in memory. `UPDATE_GOLDEN=1` rewrites the output.
  * With `«old→new»` in the text or the path of a file, `diff` compares the two versions of the project.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -223,11 +223,11 @@ describe('in the CI of examples/company,', function () {
     expect(await runAction({ ...inputs, strict: 'true' })).to.include({ exitCode: 1 });
   });
 
-  it('GitHub passes the playbooks to lint and to the comment', async () => {
+  it('GitHub passes the playbooks and extra variables to lint and to the comment', async () => {
     repository.git('rm', '-rq', '.');
     repository.commit({
       'inventory.yaml': 'hosts: [{name: web1}]\n',
-      'site.yml': '- {hosts: all, roles: [app]}\n',
+      'site.yml': '- {hosts: all, roles: ["{{ part }}"]}\n',
       'roles/app/defaults/main.yml': 'workers: 2\n',
     });
     repository.commit({ 'roles/app/defaults/main.yml': 'workers: 3\n' });
@@ -236,6 +236,7 @@ describe('in the CI of examples/company,', function () {
       checks: 'lint',
       comment: 'true',
       playbook: 'site.yml',
+      'extra-vars': 'part=other\npart=app',
     });
     expect(exitCode, log).to.equal(0);
     expect(log).to.not.include('not affected');

@@ -152,6 +152,7 @@ function nameConfig(state: State, path: string): State {
     revision: revision && {
       machine: configure(revision.machine),
       tree: {
+        ...revision.tree,
         system: configure(revision.tree.system),
         withUntracked: configure(revision.tree.withUntracked),
       },

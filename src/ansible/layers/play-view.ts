@@ -109,7 +109,7 @@ function planPlay(
   const settings = inventory.readSettings(playbookDir);
   const folders = openPlayFolders(system, settings);
   const extraVars = listExtraVars(inventory.files).map((one) =>
-    typeof one === 'string' ? ({ kind: 'group_vars', owner: 'all', path: one } as const) : one,
+    typeof one === 'string' ? ({ kind: 'group_vars', owner: '', path: one } as const) : one,
   );
   const hasLayers =
     extraVars.length > 0 ||

@@ -1,6 +1,6 @@
 /** Lists the steps of a trace, with those of the postponed files that a question needs. */
 import type { Source } from '../../base/source/source.js';
-import { isInclude } from '../playbooks/tasks.js';
+import { actions } from './actions/index.js';
 import type { Step } from './trace.js';
 
 /** Says from its text whether a file can matter. It gets the step of the postponed file that has or includes it. */
@@ -27,9 +27,5 @@ export function listSteps(trace: readonly Step[], isWanted: FileTest): readonly 
 
 /** Tasks that only load or set variables, or lead to others, do not count as what a play does. */
 export function isWork({ task }: Step): boolean {
-  return (
-    task !== undefined &&
-    !isInclude(task) &&
-    !/^(?:set_fact|include_vars|group_by|add_host|meta)$/.test(task.action)
-  );
+  return task !== undefined && !actions.has(task.action);
 }

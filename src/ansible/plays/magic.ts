@@ -3,15 +3,22 @@ import { nowhere } from '../../base/source/source.js';
 import { shortName } from '../../inventory/resolve/host-scope.js';
 import { textAt } from '../playbooks/nodes.js';
 import { knownValue, type Value } from '../playbooks/value.js';
+import { findExtraValue } from '../vars-files/extra-vars.js';
 import { noHost, otherHost, type HostView } from './hosts.js';
 import { membershipAt } from './membership.js';
 import type { Viewpoint } from './trace.js';
 
+const own =
+  /^(?:inventory_(?:hostname(?:_short)?|dir)|group_names|playbook_dir|role_(?:path|name))$/;
+
+/** `-e` beats even these. */
 export function readMagic(viewpoint: Viewpoint, name: string): Value | undefined {
   const { step, host } = viewpoint;
   const { project, sharing } = step.run.interpreter;
   const { inventoryFolders } = project;
   const role = step.use?.role;
+  const given = own.test(name) ? findExtraValue(project.files.all, name) : undefined;
+  if (given !== undefined) return knownValue(given);
   switch (name) {
     case 'inventory_hostname':
     case 'inventory_hostname_short':

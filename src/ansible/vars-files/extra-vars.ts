@@ -10,7 +10,7 @@ import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';
 import { startOf, type Source } from '../../base/source/source.js';
-import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { openFiles, type Files } from '../files/files.js';
 
 const given = Symbol('extra vars');
@@ -29,6 +29,18 @@ export type ExtraVars = MapNode | string;
 /** Lowest first. An argument that cannot be read is left out, as is a file that a revision lacks. */
 export function listExtraVars(files: Files): readonly ExtraVars[] {
   return readArguments(files).flatMap((read) => (read.ok ? read.value : []));
+}
+
+/** The paths after `@`, whether or not they exist. */
+export function listExtraFiles({ machine, system }: Files): readonly string[] {
+  const { [given]: args = [] }: WithExtraVars = machine;
+  return args.flatMap((text) => (text.startsWith('@') ? resolve(system.cwd, text.slice(1)) : []));
+}
+
+/** The value that wins, if no encrypted file has another. */
+export function findExtraValue(files: Files, name: string): Node | undefined {
+  const maps = listExtraVars(files).filter((one) => typeof one !== 'string');
+  return maps.flatMap((vars) => findEntry(vars, name)?.value ?? []).at(-1);
 }
 
 /** What is wrong with the first bad argument. It quotes no value. */
@@ -50,8 +62,8 @@ const readArguments = oncePerObject((files: Files): readonly Result<ExtraVars>[]
 function readFile(files: Files, name: string): Result<ExtraVars> {
   const path = resolve(files.system.cwd, name);
   const { revision, texts } = files;
-  const isUntracked = revision !== undefined && files.system.kindOf(path) === undefined;
-  const read = (isUntracked ? openFiles(revision.withUntracked, texts) : files).read(path);
+  const isIgnored = revision?.isIgnored?.(path) === true && files.system.kindOf(path) === undefined;
+  const read = (isIgnored ? openFiles(revision.withUntracked, texts) : files).read(path);
   if (read.ok) return isVaultText(read.value.text) ? ok(path) : readYaml(files, read.value);
   const reason = read.error.failure === 'missing' ? 'does not exist' : 'cannot be read';
   return fail(`-e names the file ${JSON.stringify(name)}, which ${reason}`);
@@ -71,25 +83,47 @@ function describe({ name }: Source): string {
   return name.startsWith('-e') ? `the value of ${name}` : name;
 }
 
-/** Spaces end a word, except within quotes and templates. */
-const word = /(?:\{\{[^}]*\}\}|"[^"]*"?|'[^']*'?|[^\s"'])+/g;
+/** Spaces end a word, except within quotes and templates. A quote that is left over is a word of its own. */
+const word = /(?:\{\{[^}]*\}\}|\\.|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^\s"'])+|["']/gs;
 
 const readPairs = oncePerObject((source: Source): Result<MapNode> => {
   const entries = new Map<string, Entry>();
   for (const { 0: text, index: start } of source.text.matchAll(word)) {
     const [equals, end] = [text.indexOf('='), start + text.length];
-    if (equals < 1)
-      return fail(
-        `-e expects KEY=VALUE, JSON, YAML or @FILE, but ${describe(source)} has a word without a key`,
-      );
-    const [key, value] = [
-      text.slice(0, equals),
-      text.slice(equals + 1).replace(/^(["'])(.*)\1$/s, '$2'),
-    ];
+    if (equals < 1) return fail(describeWord(source, text));
+    const value = decodeEscapes(text.slice(equals + 1)).replace(/^(["'])(.*)\1$/s, '$2');
     const node: Node = { source, start: start + equals + 1, end, kind: 'string', value };
+    const key = text.slice(0, equals);
     entries.set(key, { source, start, end: start + equals, key, value: node });
   }
   return ok(hideSecrets({ ...startOf(source), kind: 'map', entries: [...entries.values()] }));
 });
+
+function describeWord(source: Source, text: string): string {
+  if (/^["']$/.test(text)) return `${describe(source)} has a quote that is not closed`;
+  const hint = /\.(?:ya?ml|json)$/.test(text) ? '; write @ before the name of a file' : '';
+  return `-e expects KEY=VALUE, JSON, YAML or @FILE, but ${describe(source)} has a word without a key${hint}`;
+}
+
+const controls: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+};
+
+/** Ansible reads Python's escapes in these values. */
+function decodeEscapes(text: string): string {
+  return text.replaceAll(
+    /\\(?:([\\'"abfnrtv])|x([\da-fA-F]{2})|u([\da-fA-F]{4})|U(000[\da-fA-F]{5}))/g,
+    (_all, letter: string | undefined, ...codes: readonly unknown[]) =>
+      letter === undefined
+        ? String.fromCodePoint(Number.parseInt(String(codes.find(Boolean)), 16))
+        : (controls[letter] ?? letter),
+  );
+}
 
 const hideSecrets = oncePerObject((vars: MapNode): MapNode => hidePlainSecrets(vars));

@@ -70,7 +70,8 @@ function asUnread(
   reason: string,
   help?: string,
 ): VarsFile {
-  const message = `\`${source.name}\` ${reason}, and may override values of the ${file.kind === 'group_vars' ? 'group' : 'host'} \`${file.owner}\``;
+  const owner = `of the ${file.kind === 'group_vars' ? 'group' : 'host'} \`${file.owner}\``;
+  const message = `\`${source.name}\` ${reason}, and may override ${file.owner === '' ? 'any value' : `values ${owner}`}`;
   const span = startOf({ ...source, text: '' });
   const unread = diagnostic('ansible/unread-vars-file', span, message, { help });
   return { ...file, vars: emptyMap(source), unread };

@@ -4,7 +4,6 @@
  * `@` for hosts and the cause, and a space for everything else.
  */
 import { exportOriginText } from '../query/explain/explain-text.js';
-import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
@@ -19,10 +18,11 @@ import {
   type DiffSection,
 } from './change-line.js';
 import { derivedLines, movesConnection } from './derived/derived-lines.js';
+import { causeText, reachText } from './cause-text.js';
 import { groupByHosts, type HostGroup } from './host-groups.js';
 import { maxShortChange } from './part-differences.js';
 import { partLines } from './part-lines.js';
-import type { Aspect, Cause, Change, Diff, Subject, DisplayValue } from './model.js';
+import type { Aspect, Change, Diff, Subject, DisplayValue } from './model.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
@@ -320,56 +320,6 @@ function variableLines(change: Change): Block {
   const title = change.name + (change.old?.name === undefined ? '' : ` (was ${change.old.name})`);
   if (change.reorders === undefined) return valueLines(change, title, '');
   return valueLines({ ...change, action: 'changed' }, `${title}, order of keys`, '');
-}
-
-/** Of many plays only one is named, to keep the heading short. */
-function reachText({ where, plays = [] }: Cause): string {
-  const named = plays.length > 2 ? [plays[0], `${plays.length - 1} more`] : plays;
-  const inPlays = plays.length === 0 ? '' : `, in ${named.join(' and ')}`;
-  return `${where === undefined ? '' : ` ${where}`}${inPlays}`;
-}
-
-/** The reason in words: "tag web (order 20), which they now have". */
-function causeText(
-  { kind, name, order, reason, over, plays = [] }: Cause,
-  sets: 'sets' | 'gives' = 'sets',
-): string {
-  const subject = causeSubject(kind, name, order);
-  switch (reason) {
-    case 'edited':
-      return subject;
-    case 'joined':
-      return `${subject}, which they now have`;
-    case 'left':
-      return `${subject}, which they no longer have`;
-    case 'silent':
-      // The hosts may have left the play, while its files are unchanged.
-      return `${subject}, which no longer ${/^(?:inventory|host)$|_vars$|_files$/.test(kind) ? 'set' : sets} it${plays.length > 0 ? ' for them' : ''}`;
-    case 'wins':
-      return `${subject}, which now wins over ${over ?? ''}`;
-  }
-}
-
-function causeSubject(
-  kind: Cause['kind'],
-  name: string | undefined,
-  order: number | undefined,
-): string {
-  switch (kind) {
-    case 'host':
-      return "the host's own vars";
-    case 'include_vars':
-      return kind;
-    case 'lookup':
-      return 'a lookup';
-    case 'upstream':
-      return `the upstream value${name?.includes(', ') === true ? 's' : ''} ${name ?? ''}`;
-    case 'groups':
-    case 'keyed_groups':
-      return `${describeLayer({ kind, name, order })}: ${name ?? ''}`;
-    default:
-      return describeLayer({ kind, name, order });
-  }
 }
 
 function valueText(aspect: Aspect | undefined): string {

@@ -51,7 +51,10 @@ export async function openSnapshots(
       ? addInstalledRoles(own, disk, isIgnored)
       : { tree: own, isInstalled: never };
     const kind = commit ? 'revision' : 'working tree';
-    const analysis = createAnalysis(system, machine.analysis.files.atRevision(tree));
+    const analysis = createAnalysis(
+      system,
+      machine.analysis.files.atRevision({ ...tree, isIgnored }),
+    );
     return { kind, name: commit?.revision ?? '', commit: commit?.id, tree, isInstalled, analysis };
   };
   const blobs: Blobs = new Map();

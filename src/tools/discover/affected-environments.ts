@@ -1,4 +1,5 @@
 /** Finds the environments that changed files can affect. Nothing runs, not even Ansible. */
+import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
@@ -37,6 +38,8 @@ interface Search {
   readonly store: FileStore;
   readonly isRemoved: (path: string) => boolean;
   readonly hasRemovals: boolean;
+  /** The files of `-e`. */
+  readonly extraFiles: readonly string[];
   readonly plays: PlayDependencyLister;
 }
 
@@ -60,6 +63,7 @@ export function affectedEnvironments(
     store: { ...present.store(), system },
     isRemoved: (path) => system.kindOf(path) !== present.system.kindOf(path),
     hasRemovals,
+    extraFiles: listExtraFiles(present),
     plays: playDependencyLister(files, machine, playbooks, (path) => changesAt(path).length > 0),
   };
   const changes = environments.map((environment) => {
@@ -103,6 +107,7 @@ function listDependencies(search: Search, environment: Environment): Dependencie
     ['inventory', listInventoryFiles(search, environment)],
     ['inventory', listRemovedSiblings(search, environment)],
     ['variables', varsFolders],
+    ['variables', search.extraFiles],
     ['variables', varsFolders.flatMap((folder) => listFilesIn(search, folder))],
     ['variables', ofPlays.flatMap(({ variables }) => variables)],
     ['settings', readings.flatMap((reading) => listConfigs(search, reading))],

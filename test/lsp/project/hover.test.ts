@@ -304,3 +304,14 @@ describe('a hover in a project', () => {
     });
   });
 });
+
+describe('the setting extraVars', () => {
+  const start = useProjectEditors();
+
+  it('beats what a task has set', async () => {
+    const editor = await start(shop, { extraVars: ['{"workers": 5}'] });
+    expect(await editor.hover(tasks, '{{ w|>orkers'))
+      .to.include(`\`5\` ${all}`)
+      .and.include('given with -e');
+  });
+});

@@ -1,4 +1,5 @@
 /** Lists the files that differ between the sides, apart from those that the inventory's comparison covers. */
+import { listExtraVars } from '../../../ansible/vars-files/extra-vars.js';
 import { dirname, join } from 'node:path';
 import { maxQuickFiles, mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
 import type { Files } from '../../../ansible/files/files.js';
@@ -111,6 +112,9 @@ function coverageTest(
     ...side.documents.map(({ source }) => source.path),
     ...inventory.sourceFiles.map(({ path }) => path),
     ...varsFiles,
+    ...listExtraVars(inventory.files).flatMap((one) =>
+      typeof one === 'string' ? [] : one.source.path,
+    ),
   ]);
   const others = once(() => toSet(listTypedFiles(inventory)));
   return (path) => !unread.has(path) && (own.has(path) || others().has(path));

@@ -3,6 +3,11 @@
  * host, a group or host that a task creates, `localhost`, or a play that loads the file by its name.
  */
 import { sep, join, dirname, resolve } from 'node:path';
+import type { Files } from '../../../ansible/files/files.js';
+import { isTemplated, replaceTemplates } from '../../../ansible/playbooks/name-pattern.js';
+import { containsTemplate } from '../../../ansible/templates/convert-value.js';
+import { findExtraValue } from '../../../ansible/vars-files/extra-vars.js';
+import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
 import { describePlay, lineOf, type Play } from '../../../ansible/playbooks/model.js';
 import { canCreate, listCreated, type Created } from '../../../ansible/playbooks/run-time.js';
@@ -149,20 +154,35 @@ interface Loaded {
   readonly plays: readonly Play[];
   readonly cause: Pick<Cause, 'kind' | 'name' | 'where'>;
   /** True if it only fits a name with a template. */
-  readonly isTemplated?: boolean;
+  readonly isGuess?: boolean;
+  /** True if `-e` decides all that the name reads. */
+  readonly isChosen?: boolean;
 }
 
 function listNamedFiles({ plays }: PlaySide): readonly Loaded[] {
-  return listLoadedFiles(plays().project).flatMap(
-    ({ how, span, paths, plays: users, isTemplated }) => {
-      const cause = {
-        kind: how,
-        name: undefined,
-        ...(how !== 'vars_files' && { where: `at ${lineOf(span)}` }),
-      };
-      return paths.map((path) => ({ path, plays: users, cause, isTemplated }));
-    },
-  );
+  return listLoadedFiles(plays().project).flatMap(({ how, span, text, paths, plays: users }) => {
+    const cause = {
+      kind: how,
+      name: undefined,
+      ...(how !== 'vars_files' && { where: `at ${lineOf(span)}` }),
+    };
+    const isChosen = isTemplated(text) && isDecidedByExtraVars(plays().project.files.all, text);
+    return paths.map((path) => ({
+      path,
+      plays: users,
+      cause,
+      isGuess: isTemplated(text) && !isChosen,
+      isChosen,
+    }));
+  });
+}
+
+function isDecidedByExtraVars(files: Files, name: string): boolean {
+  const isGiven = (code: string): boolean => {
+    const value = findExtraValue(files, /^\s*(\w+)\s*(?:\||$)/.exec(code)?.[1] ?? '');
+    return value !== undefined && !containsTemplate(value) && !isSensitive(value);
+  };
+  return !isTemplated(replaceTemplates(name, (code) => (isGiven(code) ? '' : '{{ }}')));
 }
 
 export function listInVarsFolders(side: PlaySide): readonly Loaded[] {
@@ -209,9 +229,9 @@ export function listUncompared(side: PlaySide): readonly Loaded[] {
     ({ layer }) => layer.kind !== 'vars_files' && layer.gap !== undefined,
   );
   return [
-    ...listNamedFiles(side).filter(
-      ({ path, cause }) => cause.kind !== 'vars_files' || !compared.has(path),
-    ),
+    ...listNamedFiles(side)
+      .filter(({ path, cause }) => cause.kind !== 'vars_files' || !compared.has(path))
+      .map((one) => ({ ...one, isChosen: one.isChosen === true && !uncertain.has(one.path) })),
     ...ofRoles.map(({ layer, play }) => ({
       path: pathOf(layer),
       plays: [play],
@@ -250,7 +270,7 @@ export function findLoaded(
     const applying = users.filter((play) => hostsOf(play).length > 0 || targetsLocalhost(play));
     if (applying.length === 0 && users.length > 0) return [];
     const isFollowed =
-      added !== undefined && uses.every((use) => use.cause.kind === 'include_vars');
+      added !== undefined && uses.every((use) => use.cause.kind === 'include_vars' || use.isChosen);
     const { system } = sides[key].inventory.files;
     const listLayers = (play: Play, host: string): Sources['loaded'] =>
       listGiven(sides[key], play, host)
@@ -262,7 +282,7 @@ export function findLoaded(
     // If no host loads a file that fits a name, `-e` may choose it.
     const isLeftOver =
       isFollowed &&
-      uses.some(({ isTemplated }) => isTemplated) &&
+      uses.some(({ isGuess }) => isGuess) &&
       applying.every((play) => hostsOf(play).every((host) => listLayers(play, host).length === 0));
     const isOpen = (play: Play, host: string): boolean =>
       !isFollowed ||
