@@ -23,6 +23,43 @@ const joins = (title: string, answer: string, groups: string, list: string): Pre
   row(title, answer, twoHosts, inGroups(groups), after(list));
 
 export const groupRows = [
+  row(
+    'a group_by that runs twice names another group the second time',
+    'in_b',
+    inGroups('in_a in_b'),
+    { 't.yml': '[{group_by: {key: "in_{{ z }}"}}]' },
+    after(`{set_fact: {z: a}}, {include_tasks: t.yml}, {set_fact: {z: b}}, {include_tasks: t.yml}`),
+  ),
+  row(
+    'a group_by that only may run can make a group of the host deeper',
+    'z or g: g',
+    {
+      'inventory/inventory.yaml':
+        '#!/usr/bin/env inventory-script\nplugin: inventory-script\ntags: {g: {}, z: {}}\nhosts: [{name: h, tags: [g, z]}]',
+    },
+    inGroups('g z'),
+    after(`{group_by: {key: g, parents: [outer]}, ${mayHold}}`),
+  ),
+  row(
+    'a role has both `vars/a.yml` and `vars/vars/a.yml`',
+    'UNSET or inner or outer: inner, outer',
+    play('roles: [a]', 'tasks: [SHOW]'),
+    {
+      'roles/a/tasks/main.yml': '[include_vars: vars/a.yml]',
+      'roles/a/vars/a.yml': 'x: outer',
+      'roles/a/vars/vars/a.yml': 'x: inner',
+    },
+  ),
+  row(
+    'a role has both `tasks/a.yml` and `tasks/tasks/a.yml`',
+    'inner',
+    play('roles: [a]', 'tasks: [SHOW]'),
+    {
+      'roles/a/tasks/main.yml': '[include_tasks: tasks/a.yml]',
+      'roles/a/tasks/a.yml': `[${set('outer')}]`,
+      'roles/a/tasks/tasks/a.yml': `[${set('inner')}]`,
+    },
+  ),
   joins(
     'group_by counts in its own play',
     'in_h',
