@@ -4,29 +4,22 @@
  */
 import { itemAt } from '../../base/data/arrays.js';
 import { memo, once } from '../../base/data/memo.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Play, Project } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
-import { listExposed } from '../playbooks/role-order.js';
 import { listCreated, mayCreate } from '../playbooks/run-time.js';
 import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
-import { includesSomething, isTaskFile, linksOf } from '../playbooks/scopes.js';
-import type { Verdict } from '../playbooks/value.js';
+import { includesSomething, isTaskFile } from '../playbooks/scopes.js';
 import { looksLikePlaybook } from '../files/file-kind.js';
 import type { ByHost } from './by-host.js';
-import { noDoubts } from './conditions.js';
-import { noHost, otherHost } from './hosts.js';
 import { noMembership, type Membership } from './joins.js';
-import type { Match } from './match-hosts.js';
-import { membershipAfter, toMembership } from './membership.js';
-import { variablesAt } from './read.js';
+import { membershipAfter } from './membership.js';
+import { openPlay, type Entry } from './open-play.js';
 import { createState } from './state.js';
-import type { Condition, Interpreter, PlayRun, Scope, State, Step } from './trace.js';
+import type { Interpreter, PlayRun, Step } from './trace.js';
 import { runPlay } from './walk.js';
-import { isOutOfStep } from './writes.js';
 
-/** A play at one place of a playbook. Call these functions only outside the computations of `by-host.ts`. */
+/** Call these functions only outside the computations of `by-host.ts`. */
 export interface PlannedPlay {
   readonly play: Play;
   /** The path of the playbook that is run. */
@@ -64,16 +57,6 @@ export function planForAnyHost(interpreter: Interpreter, play: Play): PlannedPla
   return itemAt(planRun(interpreter, [{ play, playbook: '', isForAnyHost: true }]), 0);
 }
 
-interface Entry {
-  readonly play: Play;
-  readonly playbook: string;
-  readonly isConditional?: boolean;
-  readonly isForAnyHost?: boolean;
-}
-
-/** Leaves room for the steps of a play. */
-const timePerPlay = 2 ** 20;
-
 /** The plays of a playbook are followed for this many steps in all. */
 const maxStepsInAll = 300_000;
 
@@ -95,7 +78,7 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
     runUpTo(last);
     const before = memberships[last] ?? (() => noMembership);
     return memo(starts, index, () =>
-      openPlay(interpreter, itemAt(entries, index), { state, before, time: index * timePerPlay }),
+      openPlay(interpreter, itemAt(entries, index), { state, before, index }),
     );
   };
   const runUpTo = (last: number): void => {
@@ -162,117 +145,4 @@ function mayChangeGroups({ project, keep }: Interpreter, play: Play): boolean {
       paths.some((path) => project.files.readIf(path, mayLeadAnywhere));
     return isOpen && anyFileCreates(project);
   });
-}
-
-interface Before {
-  readonly state: State;
-  readonly before: ByHost<Membership>;
-  readonly time: number;
-}
-
-function openPlay(interpreter: Interpreter, entry: Entry, { state, before, time }: Before): Step {
-  const { play, isForAnyHost = false } = entry;
-  const index = time / timePerPlay;
-  const { project, hosts, layers, sharing, keep } = interpreter;
-  const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
-  const listed = once(() => [...hosts.read().hosts].filter((host) => appliesTo(host) !== 'no'));
-  const decide = (host: string): Verdict => {
-    if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
-    if (host === otherHost) return decideOther(run, isForAnyHost ? undefined : match(), listed);
-    return isForAnyHost ? 'may' : match().appliesTo(host, () => before(host).joins);
-  };
-  const verdicts = new Map<string, Verdict>();
-  const lookUp = (host: string): Verdict => memo(verdicts, host, decide);
-  const appliesTo = (host: string): Verdict => sharing.ask(lookUp, host);
-  const withRequired = (host: string): Membership => {
-    const { joins } = before(host);
-    if (joins.length === 0 || play.service || isForAnyHost || lookUp(host) !== 'may')
-      return before(host);
-    return toMembership(
-      interpreter,
-      joins,
-      match().listRequired(host, () => joins),
-    );
-  };
-  const required = new Map<string, Membership>();
-  const lookUpJoined = (host: string): Membership => memo(required, host, withRequired);
-  const isInOrder =
-    !isOutOfStep(play) && !nodeAt(play.node, 'order') && !play.service && !isForAnyHost;
-  const run: PlayRun = {
-    interpreter,
-    play,
-    playbook: entry.playbook,
-    index,
-    state,
-    appliesTo,
-    listHosts: sharing.once(
-      () => new Set([...listed(), ...(lookUp(otherHost) === 'no' ? [] : [otherHost])]),
-    ),
-    listFirstHosts: once(() => (isInOrder ? match().listFirst() : [])),
-    joinedBefore: (host) => sharing.ask(lookUpJoined, host),
-    exposed: () =>
-      keep(play, listExposed, () => {
-        const { defaults, vars } = listExposed(project, play);
-        return { defaults: layers.stack(defaults), vars: layers.stack(vars) };
-      }),
-    exposures: [],
-    joins: [],
-    gaps: [],
-    rechecks: [],
-    steps: [],
-    hasEnded: undefined,
-    mayHaveLeftRole: false,
-  };
-  const start = toStart(run, time, entry.isConditional === true);
-  return start;
-}
-
-/** The other host is followed only where it can matter: in a play for `localhost`, or for hosts that are not listed. */
-function decideOther(
-  run: PlayRun,
-  match: Match | undefined,
-  listed: () => readonly string[],
-): Verdict {
-  const { hosts } = run.interpreter;
-  if (match?.namesLocalhost === true && !hosts.read().hosts.has('localhost')) return 'yes';
-  const mayExist =
-    match === undefined ||
-    !hosts.isComplete ||
-    run.state.joins.some(
-      ({ step, written }) =>
-        step.run.index < run.index && written.some(({ kind }) => kind === 'host'),
-    );
-  return mayExist && listed().length === 0 ? 'may' : 'no';
-}
-
-function toStart(run: PlayRun, time: number, isConditional: boolean): Step {
-  const { play } = run;
-  const condition: Condition = {
-    depth: 0,
-    enters(host) {
-      const verdict = run.appliesTo(host);
-      if (verdict === 'no') return undefined;
-      return verdict === 'yes' && !isConditional ? noDoubts : doubts;
-    },
-  };
-  const doubts = [condition];
-  const links = once(() => linksOf(run.interpreter.project, play, undefined));
-  const none = run.interpreter.layers.stack([]);
-  const stacks = { defaults: none, vars: none, params: none };
-  const scope: Scope = {
-    conditions: doubts,
-    hosts: undefined,
-    role: () => stacks,
-    vars: [],
-    params: [],
-    keywords: [play.node],
-    search: links().search,
-    guessed: undefined,
-  };
-  // prettier-ignore
-  return {
-    kind: 'play', node: play.node, task: undefined, path: undefined, parent: undefined, run, scope, time,
-    until: time, play, use: undefined, parents: [], taskFiles: links().taskFiles, postponed: undefined,
-    isHandler: false, hasEnded: undefined, mayHaveLeftRole: false,
-  };
 }

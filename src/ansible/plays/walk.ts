@@ -73,10 +73,24 @@ function createWalk(steps: Step[], now: () => number, findStart: () => Step): Wa
       const { run, play, use, parents, taskFiles, node, isHandler } = parent;
       const { hasEnded, mayHaveLeftRole } = run;
       const time = now();
-      // prettier-ignore
       const step: Step = {
-        kind: 'file', node, task: undefined, path: undefined, parent, run, scope, time, until: time,
-        play, use, parents, taskFiles, postponed: undefined, isHandler, hasEnded, mayHaveLeftRole,
+        kind: 'file',
+        node,
+        task: undefined,
+        path: undefined,
+        parent,
+        run,
+        scope,
+        time,
+        until: time,
+        play,
+        use,
+        parents,
+        taskFiles,
+        postponed: undefined,
+        isHandler,
+        hasEnded,
+        mayHaveLeftRole,
       };
       steps.push(Object.assign(step, fields));
       return step;

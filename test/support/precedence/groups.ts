@@ -40,26 +40,6 @@ export const groupRows = [
     inGroups('g z'),
     after(`{group_by: {key: g, parents: [outer]}, ${mayHold}}`),
   ),
-  row(
-    'a role has both `vars/a.yml` and `vars/vars/a.yml`',
-    'UNSET or inner or outer: inner, outer',
-    play('roles: [a]', 'tasks: [SHOW]'),
-    {
-      'roles/a/tasks/main.yml': '[include_vars: vars/a.yml]',
-      'roles/a/vars/a.yml': 'x: outer',
-      'roles/a/vars/vars/a.yml': 'x: inner',
-    },
-  ),
-  row(
-    'a role has both `tasks/a.yml` and `tasks/tasks/a.yml`',
-    'inner',
-    play('roles: [a]', 'tasks: [SHOW]'),
-    {
-      'roles/a/tasks/main.yml': '[include_tasks: tasks/a.yml]',
-      'roles/a/tasks/a.yml': `[${set('outer')}]`,
-      'roles/a/tasks/tasks/a.yml': `[${set('inner')}]`,
-    },
-  ),
   joins(
     'group_by counts in its own play',
     'in_h',

@@ -3,6 +3,26 @@ import { after, defaults, files, play, row, set, typed, withFacts } from './row.
 
 export const spellingRows = [
   row(
+    'a role has both `vars/a.yml` and `vars/vars/a.yml`',
+    'UNSET or inner or outer: inner, outer',
+    play('roles: [a]', 'tasks: [SHOW]'),
+    {
+      'roles/a/tasks/main.yml': '[include_vars: vars/a.yml]',
+      'roles/a/vars/a.yml': 'x: outer',
+      'roles/a/vars/vars/a.yml': 'x: inner',
+    },
+  ),
+  row(
+    'a role has both `tasks/a.yml` and `tasks/tasks/a.yml`',
+    'inner',
+    play('roles: [a]', 'tasks: [SHOW]'),
+    {
+      'roles/a/tasks/main.yml': '[include_tasks: tasks/a.yml]',
+      'roles/a/tasks/a.yml': `[${set('outer')}]`,
+      'roles/a/tasks/tasks/a.yml': `[${set('inner')}]`,
+    },
+  ),
+  row(
     'import_role with a template is exposed to earlier tasks',
     'b/defaults',
     defaults('a'),

@@ -2,22 +2,14 @@
 import { itemAt } from '../../../base/data/arrays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Source } from '../../../base/source/source.js';
-import { nodeAt } from '../../../formats/yaml/look-up.js';
-import type { MapNode } from '../../../formats/yaml/node.js';
-import { mapsOf } from '../../playbooks/fields.js';
-import type { Project, TaskScope } from '../../playbooks/model.js';
-import { listInside, parameters, type VarsSource } from '../../playbooks/role-order.js';
+import { listInside, type VarsSource } from '../../playbooks/role-order.js';
 import { contentsOf } from '../../playbooks/scopes.js';
 import { mentions } from '../../playbooks/word-search.js';
-import { otherHost } from '../../plays/hosts.js';
 import { listVarsFiles } from '../../plays/play-vars.js';
 import { toScopeLayers } from '../../plays/read.js';
-import { planForAnyHost } from '../../plays/run-playbooks.js';
-import { roleScope } from '../../plays/role-scope.js';
 import { countWrites } from '../../plays/state.js';
 import type { Condition, Write } from '../../plays/trace.js';
 import { setsAny } from '../../plays/written-layers.js';
-import { openWithoutInventory } from './interpreter.js';
 import {
   endOf,
   listSteps,
@@ -75,6 +67,13 @@ export function listRoleLayers({ run: { interpreter }, scope }: Step): ScopeLaye
   });
 }
 
+/** What is written around the tasks of a play and of its roles, each list once. */
+export function listAround(all: Iterable<Sources>): readonly ScopeLayers[] {
+  return [
+    ...new Set([...all].flatMap(({ opening, roles }) => [opening, ...roles.map(listRoleLayers)])),
+  ];
+}
+
 const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({ ...layer, condition: '' }));
 
 function listLoaded(run: PlayRun, host: string): readonly PlayLayer[] {
@@ -109,10 +108,7 @@ export function maySetAny(
   const { facts, loaded, added, joins } = run.state;
   if (joins.length > 0 || [facts, loaded, added].some((log) => log.find(names).length > 0))
     return true;
-  const lists = new Set(
-    all.flatMap(({ opening, roles }) => [opening, ...roles.map(listRoleLayers)]),
-  );
-  const layers = [...lists].flatMap(({ possible }) => [...possible.below, ...possible.above]);
+  const layers = listAround(all).flatMap(({ possible }) => [...possible.below, ...possible.above]);
   if ([...layers, ...all.flatMap((own) => own.loaded)].some(({ vars }) => setsAny(vars, names)))
     return true;
   const { keep } = run.interpreter;
@@ -129,11 +125,8 @@ export function listDecidedFiles(
   all: readonly Sources[],
 ): ReadonlySet<string> {
   const { gaps, interpreter } = planned.run();
-  const lists = new Set(
-    all.flatMap(({ opening, roles }) => [opening, ...roles.map(listRoleLayers)]),
-  );
   const layers: readonly PlayLayer[] = [
-    ...[...lists].flatMap(({ below, above }) => [...below, ...above]),
+    ...listAround(all).flatMap(({ below, above }) => [...below, ...above]),
     ...all.flatMap(({ loaded }) => loaded.filter(({ condition }) => condition === undefined)),
   ];
   const isWhole = !gaps.some(({ gap }) => gap.kind === 'limit');
@@ -146,56 +139,4 @@ export function listDecidedFiles(
       typeof from === 'string' && condition === undefined ? from : [],
     );
   return new Set([...layers.flatMap(({ vars, holds = [vars.source.path] }) => holds), ...ofRoles]);
-}
-
-/** The opening of a play, and the start of each role that it may lead to, as they are written. The play does not run. */
-export function listScopes(planned: PlannedPlay): readonly Step[] {
-  const opening = openingOf(planned);
-  const { project, keep } = opening.run.interpreter;
-  return keep(opening, listScopes, () =>
-    contentsOf(project, planned.play).scopes.map((scope): Step => {
-      const step: Step = { ...opening, ...scope, kind: 'role' };
-      return scope.use
-        ? { ...step, scope: roleScope(step, { ...opening.scope, params: listGiven(scope) }) }
-        : opening;
-    }),
-  );
-}
-
-/** The `vars` of the tasks that include a role or one above it. The parameters of the role around such a task beat them. */
-function listGiven({ use, parents }: TaskScope): readonly VarsSource[] {
-  return [...parents, ...(use ? [use] : [])].flatMap(({ how, isOfService, node, role }, index) => {
-    if (how !== 'include_role' || isOfService) return [];
-    const toSource = (from: MapNode): VarsSource => ({
-      kind: 'role_params',
-      role: role.name,
-      from,
-    });
-    return [
-      ...mapsOf(nodeAt(node, 'vars')).map(toSource),
-      ...parents.slice(0, index).slice(-1).flatMap(parameters),
-    ];
-  });
-}
-
-/** The variables that the plays and roles of a project add for any host, each source once and in no order. No play runs. */
-export function listPossibleVars(project: Project): ScopeLayers['possible'] {
-  const interpreter = openWithoutInventory(project);
-  return interpreter.keep(project, listPossibleVars, () => {
-    const all = new Set<PlayLayer>();
-    for (const play of project.plays) {
-      const { below, above } = listWrittenLayers(
-        openingOf(planForAnyHost(interpreter, play)),
-        otherHost,
-      ).possible;
-      const inRoles = contentsOf(project, play).scopes.flatMap((scope) => {
-        const { defaults, vars, params } = listInside(project, scope);
-        return interpreter.layers.load([...defaults, ...vars, ...params], undefined);
-      });
-      for (const layer of [...below, ...above, ...inRoles]) all.add(layer);
-    }
-    const isBelow = ({ kind }: PlayLayer): boolean => kind === 'role_defaults';
-    const written = [...all].filter(({ kind }) => kind !== 'vars_prompt' && kind !== 'extra_vars');
-    return { below: written.filter(isBelow), above: written.filter((layer) => !isBelow(layer)) };
-  });
 }

@@ -104,7 +104,7 @@ export function startOf(run: PlayRun, host: string): Step {
 /** Whether a postponed file does something. A line that names a module spares parsing it. */
 function hasWork({ postponed, run }: Step): boolean {
   const namesModule = (text: string): boolean =>
-    /^[- ] (?:[\w.]+\.(?!import_|include_)\w+:)/m.test(text);
+    /^[- ] [\w.]+\.(?!import_|include)\w+:/m.test(text);
   const { files } = run.interpreter.project;
   return (
     postponed !== undefined &&

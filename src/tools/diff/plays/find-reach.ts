@@ -20,11 +20,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import { appliesTo } from '../../../ansible/analysis/plays/open-plays.js';
-import {
-  listRoleLayers,
-  listSources,
-  type Sources,
-} from '../../../ansible/analysis/plays/sources.js';
+import { listAround, listSources, type Sources } from '../../../ansible/analysis/plays/sources.js';
 import type { ReachedFiles } from './compare-files.js';
 
 /** Undefined if the layers of the hosts on both sides show all that the files can do. */
@@ -207,11 +203,8 @@ export function listUncompared(side: PlaySide): readonly Loaded[] {
     const all = new Set(
       side.side.resolved.hosts.flatMap(({ host }) => listGiven(side, play, host.name)),
     );
-    const lists = new Set(
-      [...all].flatMap(({ opening, roles }) => [opening, ...roles.map(listRoleLayers)]),
-    );
     const own = new Set(
-      [...lists].flatMap(({ possible }) => [...possible.below, ...possible.above]),
+      listAround(all).flatMap(({ possible }) => [...possible.below, ...possible.above]),
     );
     return [...own].map((layer) => ({ layer, play }));
   });

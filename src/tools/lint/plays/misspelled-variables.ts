@@ -20,7 +20,7 @@ import { findEntry, type Entry, type MapNode } from '../../../formats/yaml/node.
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, isOfInventory, type Variable } from './inventory-variables.js';
-import { listPossibleVars } from '../../../ansible/analysis/plays/sources.js';
+import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 import { isThirdParty } from './third-party.js';
 import { missingCodeTester, missingRoleTester, unreadTester } from './unread-tests.js';
 

@@ -24,7 +24,7 @@ import { isLoadedByPlay } from '../precedence/overrides.js';
 import { asHint, unlessRefuted } from '../seriousness.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { findLosses, type Loss } from './play-losses.js';
-import { listPossibleVars } from '../../../ansible/analysis/plays/sources.js';
+import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 
 export function findOverriddenByPlay(
   files: LintedFiles,

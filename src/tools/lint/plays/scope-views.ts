@@ -1,6 +1,6 @@
 /** For each play and each role in it: its hosts, and the variables that the play puts below and above theirs. */
 import { appliesTo, openPlays } from '../../../ansible/analysis/plays/open-plays.js';
-import { listScopes } from '../../../ansible/analysis/plays/sources.js';
+import { listScopes } from '../../../ansible/analysis/plays/written-scopes.js';
 import { openingOf, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { listWrittenLayers, type ScopeLayers } from '../../../ansible/analysis/plays/values.js';
 import type { Play, Project } from '../../../ansible/playbooks/model.js';

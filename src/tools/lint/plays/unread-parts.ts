@@ -7,7 +7,7 @@ import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { someNames } from '../../../base/text/some-names.js';
 import { listUnreadTasks } from '../conditions/written-conditions.js';
 import type { LintedFiles } from '../inputs.js';
-import { listPossibleVars } from '../../../ansible/analysis/plays/sources.js';
+import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 
 const reportedGaps: Readonly<
   Partial<Record<Gap['kind'], readonly [plural: string, help: string]>>

@@ -17,7 +17,7 @@ import { nameChain } from '../../../base/text/name-chain.js';
 import { findEntry, type Entry, type MapNode } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
-import { listPossibleVars } from '../../../ansible/analysis/plays/sources.js';
+import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 import { scopeViewer } from '../plays/scope-views.js';
 import { asHint } from '../seriousness.js';
 import { listTemplated } from './templated-values.js';

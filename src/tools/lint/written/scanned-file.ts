@@ -16,7 +16,7 @@ import { listTaskSources } from '../conditions/written-conditions.js';
 import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
-import { listPossibleVars } from '../../../ansible/analysis/plays/sources.js';
+import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 
 export interface LintedFile extends ScannedFile {
   /** An inventory in one of two formats, a variables file, or a file with plays or tasks. */

@@ -1,0 +1,156 @@
+/** Prepares one run of a play: which hosts it applies to, and the step at which it starts. */
+import { memo, once } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Play } from '../playbooks/model.js';
+import { listExposed } from '../playbooks/role-order.js';
+import { linksOf } from '../playbooks/scopes.js';
+import type { Verdict } from '../playbooks/value.js';
+import type { ByHost } from './by-host.js';
+import { noDoubts } from './conditions.js';
+import { noHost, otherHost } from './hosts.js';
+import type { Membership } from './joins.js';
+import type { Match } from './match-hosts.js';
+import { toMembership } from './membership.js';
+import { variablesAt } from './read.js';
+import type { Condition, Interpreter, PlayRun, Scope, State, Step } from './trace.js';
+import { isOutOfStep } from './writes.js';
+
+/** A play at one place of a playbook. */
+export interface Entry {
+  readonly play: Play;
+  readonly playbook: string;
+  readonly isConditional?: boolean;
+  readonly isForAnyHost?: boolean;
+}
+
+/** Leaves room for the steps of a play. */
+const timePerPlay = 2 ** 20;
+
+interface Before {
+  readonly state: State;
+  readonly before: ByHost<Membership>;
+  readonly index: number;
+}
+
+export function openPlay(
+  interpreter: Interpreter,
+  entry: Entry,
+  { state, before, index }: Before,
+): Step {
+  const { play, isForAnyHost = false } = entry;
+  const { project, hosts, layers, sharing, keep } = interpreter;
+  const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
+  const listed = once(() => [...hosts.read().hosts].filter((host) => appliesTo(host) !== 'no'));
+  const decide = (host: string): Verdict => {
+    if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
+    if (host === otherHost) return decideOther(run, isForAnyHost ? undefined : match(), listed);
+    return isForAnyHost ? 'may' : match().appliesTo(host, () => before(host).joins);
+  };
+  const verdicts = new Map<string, Verdict>();
+  const lookUp = (host: string): Verdict => memo(verdicts, host, decide);
+  const appliesTo = (host: string): Verdict => sharing.ask(lookUp, host);
+  const withRequired = (host: string): Membership => {
+    const { joins } = before(host);
+    if (joins.length === 0 || play.service || isForAnyHost || lookUp(host) !== 'may')
+      return before(host);
+    return toMembership(
+      interpreter,
+      joins,
+      match().listRequired(host, () => joins),
+    );
+  };
+  const required = new Map<string, Membership>();
+  const lookUpJoined = (host: string): Membership => memo(required, host, withRequired);
+  const isInOrder =
+    !isOutOfStep(play) && !nodeAt(play.node, 'order') && !play.service && !isForAnyHost;
+  const run: PlayRun = {
+    interpreter,
+    play,
+    playbook: entry.playbook,
+    index,
+    state,
+    appliesTo,
+    listHosts: sharing.once(
+      () => new Set([...listed(), ...(lookUp(otherHost) === 'no' ? [] : [otherHost])]),
+    ),
+    listFirstHosts: once(() => (isInOrder ? match().listFirst() : [])),
+    joinedBefore: (host) => sharing.ask(lookUpJoined, host),
+    exposed: () =>
+      keep(play, listExposed, () => {
+        const { defaults, vars } = listExposed(project, play);
+        return { defaults: layers.stack(defaults), vars: layers.stack(vars) };
+      }),
+    exposures: [],
+    joins: [],
+    gaps: [],
+    rechecks: [],
+    steps: [],
+    hasEnded: undefined,
+    mayHaveLeftRole: false,
+  };
+  const start = toStart(run, index * timePerPlay, entry.isConditional === true);
+  return start;
+}
+
+/** The other host is followed only where it can matter: in a play for `localhost`, or for hosts that are not listed. */
+function decideOther(
+  run: PlayRun,
+  match: Match | undefined,
+  listed: () => readonly string[],
+): Verdict {
+  const { hosts } = run.interpreter;
+  if (match?.namesLocalhost === true && !hosts.read().hosts.has('localhost')) return 'yes';
+  const mayExist =
+    match === undefined ||
+    !hosts.isComplete ||
+    run.state.joins.some(
+      ({ step, written }) =>
+        step.run.index < run.index && written.some(({ kind }) => kind === 'host'),
+    );
+  return mayExist && listed().length === 0 ? 'may' : 'no';
+}
+
+function toStart(run: PlayRun, time: number, isConditional: boolean): Step {
+  const { play } = run;
+  const condition: Condition = {
+    depth: 0,
+    enters(host) {
+      const verdict = run.appliesTo(host);
+      if (verdict === 'no') return undefined;
+      return verdict === 'yes' && !isConditional ? noDoubts : doubts;
+    },
+  };
+  const doubts = [condition];
+  const links = once(() => linksOf(run.interpreter.project, play, undefined));
+  const none = run.interpreter.layers.stack([]);
+  const stacks = { defaults: none, vars: none, params: none };
+  const scope: Scope = {
+    conditions: doubts,
+    hosts: undefined,
+    role: () => stacks,
+    vars: [],
+    params: [],
+    keywords: [play.node],
+    search: links().search,
+    guessed: undefined,
+  };
+  return {
+    kind: 'play',
+    node: play.node,
+    task: undefined,
+    path: undefined,
+    parent: undefined,
+    run,
+    scope,
+    time,
+    until: time,
+    play,
+    use: undefined,
+    parents: [],
+    taskFiles: links().taskFiles,
+    postponed: undefined,
+    isHandler: false,
+    hasEnded: undefined,
+    mayHaveLeftRole: false,
+  };
+}
