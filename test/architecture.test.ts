@@ -92,7 +92,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:sea': ['base/platform/version.ts'],
   'node:module': ['base/platform/lazy-package.ts', 'cli/parts.ts'],
   'node:util': ['cli/arguments/quick-parse.ts', 'base/diagnostics', 'cli/terminal/painter.ts'],
-  'node:v8': ['lsp/project/lint-thread.ts'],
+  'node:v8': ['cli/optimize-late.ts', 'lsp/project/lint-thread.ts'],
   'node:os': ['tools/cache', 'base/platform/machine.ts'],
   'node:child_process': [
     'base/platform/system.ts',

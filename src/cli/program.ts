@@ -14,6 +14,7 @@ import { quickParse } from './arguments/quick-parse.js';
 import { readFiles, readOptions, type ParsedArguments } from './arguments/read-options.js';
 import { withOutputFormat } from './arguments/output-format.js';
 import { commands as allCommands } from './commands.js';
+import { optimizeLate } from './optimize-late.js';
 import { terminalWidth, type CommandResult } from './terminal/output.js';
 import { outputKind, safeResult } from './terminal/safe-output.js';
 import { withProgress } from './terminal/progress.js';
@@ -26,7 +27,9 @@ export async function runWithProgress(
   scriptPath: string,
 ): Promise<CommandResult> {
   const ordered = commandFirst(args, allCommands);
-  const isQuick = commandOf(ordered, allCommands)?.isQuick === true;
+  const command = commandOf(ordered, allCommands);
+  const isQuick = command?.isQuick === true;
+  if (command !== undefined && 'extra-vars' in command.flags) optimizeLate();
   if (isQuick || ordered.includes('--watch') || asksForHelp(ordered, valueFlags(allCommands)))
     return await runProgram(system, args, scriptPath);
   // The progress line would overwrite Ansible's password prompt.

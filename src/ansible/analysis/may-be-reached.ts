@@ -95,7 +95,7 @@ const mayBeLoaded = /\.json$|[/\\](?:tasks|handlers|meta|defaults|vars)[/\\][^/\
 
 const leadingFolders = new RegExp(String.raw`^(?:(?:\.\.?|${inRole}|${wildcard})/)+`);
 
-function isPlaybook(all: Files, path: string): boolean {
+export function isPlaybook(all: Files, path: string): boolean {
   if (!/\.ya?ml(?:\.sample)?$/.test(path)) return false;
   const source = all.read(path, maxLength);
   return !source.ok || looksLikePlaybook(source.value.text);

@@ -5,7 +5,7 @@
  */
 import { once, oncePerObject, memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import type { Node } from '../../formats/yaml/node.js';
+import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import { type HostFiles, type ValueSource, listFiles } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { ownValues } from '../../inventory/resolve/received-values.js';
@@ -58,6 +58,9 @@ export function addValues(
       const byFiles = memo(lists, own, () => new Map<HostFiles, readonly Variable[]>());
       return memo(byFiles, shared, () => combine(own, files));
     };
+    // A typed inventory may spell a name in several ways.
+    if (files !== undefined && inventory.format !== 'typed' && inventory.merged === undefined)
+      Object.assign(variables, { find: variableFinder(files) });
     return { ...listed, isAlone: sharesNothing, variables, composed, ...(files && { files }) };
   });
   return {
@@ -112,14 +115,38 @@ function foldContested(files: ShownFiles): ReadonlyMap<string, Node> {
   for (const layer of layers.toReversed())
     for (const entry of layer.vars.entries) {
       const { key } = entry;
-      const isOwn = layer.combines === undefined;
-      if ((isOwn && !files.names.has(key)) || seen.has(key)) continue;
+      if ((layer.combines === undefined && !files.names.has(key)) || seen.has(key)) continue;
       seen.add(key);
-      if (isOwn && !(files.mergesMaps && entry.value.kind === 'map')) continue;
-      const value = foldBelow(layers, layer, entry);
+      const value = foldTop(files, layers, layer, entry);
       if (value !== undefined) values.set(key, value);
     }
   return values;
+}
+
+function foldTop(
+  { mergesMaps }: ShownFiles,
+  layers: readonly Layer[],
+  top: Layer,
+  entry: Entry,
+): Node | undefined {
+  const isOwn = top.combines === undefined && !(mergesMaps && entry.value.kind === 'map');
+  return isOwn ? undefined : foldBelow(layers, top, entry);
+}
+
+function variableFinder(files: ShownFiles): (name: string) => Node | undefined {
+  const [listLayers, values] = [
+    once(() => files.listLayers()),
+    new Map<string, Node | undefined>(),
+  ];
+  const find = (name: string): Node | undefined => {
+    const top = listLayers().findLast(({ vars }) => findEntry(vars, name));
+    const entry = top && findEntry(top.vars, name);
+    return (
+      (top && entry && foldTop(files, listLayers(), top, entry)) ??
+      files.listed.variables().find((variable) => variable.name === name)?.value
+    );
+  };
+  return (name) => (files.names.has(name) ? memo(values, name, find) : undefined);
 }
 
 /** Composed variables override the transport, so they hold the winner wherever a file competes with either. */

@@ -4,7 +4,7 @@
  * the play itself. Only the files of the given hosts are read. If there is nothing to add, the hosts
  * are returned as they are. The diagnostics are warnings about what cannot be read.
  */
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { type Outcome, type Diagnostic, diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -107,7 +107,9 @@ function planPlay(
   const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
   const resolved = shown.listed === undefined ? shown : { ...shown.listed, hosts: withoutFiles };
   const settings = inventory.readSettings(playbookDir);
-  const folders = openPlayFolders(system, settings);
+  const folders = inventory.files.keep(inventory, `folders ${playbookDir ?? ''}`, () =>
+    openPlayFolders(system, settings),
+  );
   const extraVars = listExtraVars(inventory.files).map((one) =>
     typeof one === 'string' ? ({ kind: 'group_vars', owner: '', path: one } as const) : one,
   );
@@ -216,6 +218,11 @@ function toExtraLayers({ extraVars, files, settings }: PlayPlan): PlayLayers | u
   return above.length === 0 ? undefined : { below: [], above };
 }
 
+const indexByName = oncePerObject(
+  (groups: readonly RankedGroup[]) =>
+    new Map([rankOfAll, ...groups].map((group) => [group.name, group])),
+);
+
 /** Returns a function that replaces a plan by its layers, and keeps the stages that depend on the host. */
 function createArranger(
   inventory: OpenInventory,
@@ -227,7 +234,7 @@ function createArranger(
   const toLayer = (planned: VarsPath, groups: readonly RankedGroup[]): FileLayer | undefined => {
     const file = files.get(planned);
     const name = planned.kind === 'group_vars' ? planned.owner : undefined;
-    const group = [rankOfAll, ...groups].find((candidate) => candidate.name === name);
+    const group = name === undefined ? undefined : indexByName(groups).get(name);
     return (
       file && {
         ...file,

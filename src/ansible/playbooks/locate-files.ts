@@ -50,10 +50,8 @@ export function locate(place: Place, subfolder: string, name: string): Located {
   if (role !== undefined && subfolder === 'tasks') bases.unshift(join(role.path, subfolder));
   if (role !== undefined && subfolder === 'handlers') bases.push(join(role.path, 'tasks'));
   if (!path.includes(wildcard)) {
-    const existing = bases
-      .map((base) => resolve(base, path))
-      .find((candidate) => project.files.system.kindOf(candidate) !== undefined);
-    return { paths: existing === undefined ? [] : [existing], isTemplated: false };
+    const base = bases.find((one) => project.files.system.kindOf(resolve(one, path)) !== undefined);
+    return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
   }
   const starts = bases.filter((base) => !isOpenName(path) || basename(base) === subfolder);
   const paths = (isAbsolute(path) ? ['/'] : starts).flatMap((base) =>

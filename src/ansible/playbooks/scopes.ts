@@ -23,7 +23,14 @@ import {
 import { resolveInPlay } from './loading-names.js';
 import type { RoleSearch } from './locations.js';
 import type { Span } from '../../base/source/source.js';
-import { includesTasks, nameOfFile, readTasks, tasksOfPlay, type Task } from './tasks.js';
+import {
+  includesTasks,
+  isInclude,
+  nameOfFile,
+  readTasks,
+  tasksOfPlay,
+  type Task,
+} from './tasks.js';
 
 /** A role that a task imports or includes. */
 export interface RoleCall {
@@ -146,9 +153,9 @@ export function linksOf(project: Project, play: Play, use: RoleUse | undefined):
   });
 }
 
-/** The links of a file of tasks that is included while a play runs. */
+/** What Ansible loads with a file of tasks that is included while a play runs. */
 export function linksOfFile(place: Place, search: RoleSearch, path: string): Links {
-  const walk = startWalk(place, search);
+  const walk = startWalk(place, search, true);
   walk.followFile(path, true);
   return { entries: [], ...walk.finish() };
 }
@@ -216,7 +223,7 @@ interface Walk {
   finish(): Omit<Links, 'entries'>;
 }
 
-function startWalk(place: Place, search: RoleSearch): Walk {
+function startWalk(place: Place, search: RoleSearch, onlyImports = false): Walk {
   const { project, role } = place;
   const { files } = project;
   const gaps = new Set<Gap>();
@@ -233,9 +240,9 @@ function startWalk(place: Place, search: RoleSearch): Walk {
     keepLast(
       tasks.flatMap((task) => {
         const isStatic = task.action.startsWith('import_');
-        if (task.action.endsWith('_role'))
+        if (onlyImports ? !isStatic : !isInclude(task)) return [];
+        if (!includesTasks(task))
           return keep(readRoleTask(files, task, own)).map((use) => ({ use, isStatic }));
-        if (!includesTasks(task)) return [];
         const resolve = isStatic ? search.resolve : undefined;
         const { paths, isGuess, gap } = locateTasks({ ...place, file }, task, resolve);
         if (gap !== undefined) gaps.add(gap);

@@ -59,7 +59,7 @@ class TooDeep extends Error {
 /** Without `isShared`, each host computes all its results itself. */
 export function createSharing(isShared = true): Sharing {
   const all: Kept<unknown>[] = [];
-  const numbers = new WeakMap<object, number>();
+  const numbers = new Map<object, number>();
   let [asked, count]: [Asked[] | undefined, number] = [undefined, 0];
   const runShallow = createStack();
   const record = <T>(into: Asked[] | undefined, compute: ByHost<T>, host: string): T => {

@@ -8,7 +8,9 @@ import type { ByHost } from './by-host.js';
 import { findEntryDoubts } from './conditions.js';
 import { noteOpenName } from './find-files.js';
 import type { Iteration } from './loops.js';
-import type { PlayRun, Stretch, TaskStep } from './trace.js';
+import { findExposures } from './ranks.js';
+import { countWrites } from './state.js';
+import type { PlayRun, Stretch, TaskStep, Write } from './trace.js';
 
 interface Question<T> {
   readonly decide: ByHost<readonly T[]>;
@@ -74,7 +76,20 @@ export function runStretch(
   stretch.end = now();
   const count = stretch.order === 'repeats' ? 'all' : 'shared';
   if (counts[count] === before[count]) stretch.order = 'linear';
-  if (stretch.order === 'linear') return;
+  if (stretch.order === 'linear' || !mayHaveReadEarly(run, stretch)) return;
   forget();
   for (const recheck of run.rechecks.slice(firstRecheck)) recheck();
+}
+
+/** Whether anything that the play has read so far can be changed by a write in the stretch. */
+function mayHaveReadEarly(run: PlayRun, { start, order }: Stretch): boolean {
+  const { facts, loaded, added, unread, joins } = run.state;
+  const hasEarly = (writes: readonly Write<unknown>[]): boolean =>
+    writes
+      .slice(countWrites(writes, start))
+      .some(({ isShared }) => isShared || order === 'repeats');
+  const mayChange = (name: string): boolean =>
+    [facts, loaded, added].some((log) => hasEarly(log.find([name]))) ||
+    hasEarly(findExposures(run, [name]));
+  return hasEarly(unread) || hasEarly(joins) || [...run.namesRead].some(mayChange);
 }

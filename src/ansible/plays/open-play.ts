@@ -84,6 +84,7 @@ export function openPlay(
     joins: [],
     gaps: [],
     rechecks: [],
+    namesRead: new Set(),
     steps: [],
     hasEnded: undefined,
     mayHaveLeftRole: false,

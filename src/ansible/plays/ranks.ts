@@ -16,8 +16,9 @@ import { keyOfNames, setsAny, type Names, type PlayLayer, type Stack } from './w
 
 export interface Question extends Viewpoint {
   readonly names: Names;
-  /** `value`: only what decides it. `layers`: also the values that it replaces. `written`: nothing that a task writes. */
-  readonly wants: 'value' | 'layers' | 'written';
+  /** `value`: only what decides it. `layers`: also the values that it replaces. `certain`: it may leave
+   * out what only may apply. `written`: nothing that a task writes. */
+  readonly wants: 'value' | 'layers' | 'certain' | 'written';
 }
 
 /** Lowest first. */
@@ -147,6 +148,8 @@ function listLoaded(writes: readonly Write<Stack>[], question: Question): readon
   const seen = new Set<Stack>();
   visitChanges(writes, question, (stack, isCertain) => {
     if (!isCertain && seen.size === seen.add(stack).size) return false;
+    const unknown = wants === 'value' ? stack.giveUp?.(names?.[0] ?? '') : undefined;
+    if (unknown !== undefined) return layers.add(unknown).size > 0;
     const own = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));
     for (const layer of own.toReversed()) layers.add(layer);
     if (wants === 'value')
@@ -177,11 +180,16 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
   };
   // An answer about many variables does without the values that they replace.
   const isSettled = (write: Write<PlayLayer>): boolean => {
+    if (wants === 'certain' && isOfOtherGuess(write, question)) return true;
     const own = log.namesOf(write);
     return typeof own === 'object' && own.every((name) => settled.has(name));
   };
   visitChanges(writes, question, visit, isOne ? undefined : isSettled);
   return [...layers].reverse();
+}
+
+function isOfOtherGuess({ step: { scope } }: Write<unknown>, { step }: Question): boolean {
+  return scope.conditions.some((one) => one.isGuess && step.scope.conditions[one.depth] !== one);
 }
 
 function maySet({ vars, result }: PlayLayer, names: Names): boolean {

@@ -22,6 +22,7 @@ const allRanks = [listUnread, ...belowInventory, askInventory, ...aboveInventory
 
 /** The value as it is written, so it may be a template. Those of `set_fact` are evaluated. */
 export function read({ step, host, isTesting = false }: Viewpoint, name: string): Value {
+  step.run.namesRead.add(name);
   return chooseValue(allRanks, { step, host, isTesting, names: [name], wants: 'value' }, name);
 }
 
@@ -48,6 +49,14 @@ export function listLayers(step: Step, host: string, names: Names): ScopeLayers 
   return step.isLoading
     ? list(noHost)
     : keep(step, keyOfNames(names), () => sharing.share(list))(host);
+}
+
+/** The layers of all variables that certainly apply. */
+export function listCertainLayers(step: Step, host: string): PlayLayers {
+  const { keep, sharing } = step.run.interpreter;
+  return keep(step, listCertainLayers, () =>
+    sharing.share((one) => collect({ step, host: one, names: undefined, wants: 'certain' })),
+  )(step.isLoading ? noHost : host);
 }
 
 /** Like `listLayers`, but without what tasks have written. */

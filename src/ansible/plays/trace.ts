@@ -49,6 +49,8 @@ export interface PlayRun {
   readonly gaps: GapWrite[];
   /** Each evaluates a name again, and adds a gap if it now leads elsewhere. */
   readonly rechecks: (() => void)[];
+  /** The variables that its steps have looked up. */
+  readonly namesRead: Set<string>;
   /** The trace. */
   readonly steps: Step[];
   /** Whether a `meta` task so far has ended the play for a host. */
@@ -118,6 +120,8 @@ export interface Condition {
   readonly when?: readonly Node[];
   /** For a play or an include, which are judged once: whether a host gets inside. With neither, it only may hold. */
   readonly enters?: ByHost<Doubts>;
+  /** True if it leads to a candidate of a name that is not known, and so is a doubt for every host. */
+  readonly isGuess?: boolean;
   /** The part of the run that it leads into. Conditions that share one are rivals: a host takes at most one. */
   readonly stretch?: Stretch;
 }

@@ -2,6 +2,7 @@
  * Turns the maps and files that plays name into layers for the fold. A question about some variables
  * parses only the files that have their names. Equal sources give the same layer.
  */
+import { itemAt } from '../../base/data/arrays.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { startOf, type Source } from '../../base/source/source.js';
@@ -10,6 +11,8 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import { itemsOf, mapsOf } from '../playbooks/fields.js';
 import { noteWrongKind, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
 import type { VarsSource } from '../playbooks/role-order.js';
+import { mapAt } from '../playbooks/nodes.js';
+import { unknownValue } from '../playbooks/value.js';
 import { mentions, wordSearcher } from '../playbooks/word-search.js';
 
 /** A layer with a `condition` only may apply. One with a `gap` has no variables, and may set any. */
@@ -26,13 +29,19 @@ export interface PlayLayer extends Layer, Pick<VarsSource, 'condition' | 'gap' |
 export type Names = readonly string[] | undefined;
 
 /** Gives the layers that set one of the variables or cannot be read, lowest first. */
-export type Stack = (names: Names) => readonly PlayLayer[];
+export interface Stack {
+  (names: Names): readonly PlayLayer[];
+  /** Set for the candidates of a name. It gives a layer without a value if parsing those with the variable takes too long. */
+  readonly giveUp?: (name: string) => PlayLayer | undefined;
+}
 
 export interface WrittenLayers {
   readonly combines: NonNullable<Layer['combines']>;
   readonly load: (sources: readonly VarsSource[], names: Names) => readonly PlayLayer[];
   /** For sources that are asked about many variables. */
   readonly stack: (sources: readonly VarsSource[]) => Stack;
+  /** For files of which a host gets at most one. */
+  readonly stackCandidates: (kind: VarsSource['kind'], paths: readonly string[]) => Stack;
 }
 
 export function openWrittenLayers(
@@ -55,7 +64,31 @@ export function openWrittenLayers(
   };
   const load: WrittenLayers['load'] = (sources, names) =>
     sources.length === 0 ? [] : sources.flatMap((source) => loadOne(source, names));
-  return { combines, load, stack: (sources) => openStack(files, sources, load) };
+  const stack: WrittenLayers['stack'] = (sources) => openStack(files, sources, load);
+  const stackCandidates: WrittenLayers['stackCandidates'] = (kind, paths) => {
+    const whole = stack(paths.map((from) => ({ kind, from })));
+    const texts = paths.flatMap((path) => files.readIf(path, () => true) ?? []);
+    if (!isCostly(texts)) return whole;
+    const span = startOf({ ...itemAt(texts, 0), text: '' });
+    const [vars, result] = [mapAt(span, []), unknownValue('limit', span)];
+    const layer = { kind, name: undefined, order: undefined, vars, result, condition: '' };
+    const answers = new Map<string, PlayLayer | undefined>();
+    const giveUp = (name: string): PlayLayer | undefined =>
+      isCostly(texts.filter((one) => listTopKeys(one)?.has(name) ?? one.text.includes(name)))
+        ? layer
+        : undefined;
+    return Object.assign((names: Names) => whole(names), {
+      giveUp: (name: string) => memo(answers, name, giveUp),
+    });
+  };
+  return { combines, load, stack, stackCandidates };
+}
+
+/** So much text is parsed to find the options of one variable. */
+const maxParsed = 1_000_000;
+
+function isCostly(sources: readonly Source[]): boolean {
+  return sources.length > 1 && sources.reduce((sum, { text }) => sum + text.length, 0) > maxParsed;
 }
 
 export function setsAny(vars: MapNode, names: Names): boolean {

@@ -25,25 +25,29 @@ const rankNames = /* @__PURE__ */ oncePerObject(
 
 /** The variables of a host of `resolved`. They are merged when the first one is read. */
 export function variablesOfHost(
-  { names, inventory }: Pick<ResolvedInventory, 'names' | 'inventory'>,
+  resolved: Pick<ResolvedInventory, 'names' | 'inventory'>,
   host: ResolvedHost,
   listPlayNotes?: ListPlayNotes,
 ): HostVariables {
-  const ranks = rankNames(names);
+  const { inventory } = resolved;
   let merged: readonly Variable[] | undefined;
   let own: ReadonlyMap<string, Node> | undefined;
   let generated: Map<string, Node | undefined> | undefined;
   let layers: readonly Layer[] | undefined;
   const listLayers = (): readonly Layer[] => (layers ??= layersOf(host, inventory));
+  const findMerged = (name: string): Node | undefined => {
+    const rank = rankNames(resolved.names).get(name);
+    return rank === undefined
+      ? undefined
+      : findVariable((merged ??= host.variables()), rank)?.value;
+  };
   const get = (name: string): Node | undefined => {
     if (host.composed.length > 0 || name.startsWith('ansible_')) {
       const value = (own ??= ownValues(host)).get(name);
       if (value !== undefined) return value;
     }
-    const rank = ranks.get(name);
-    const variable =
-      rank === undefined ? undefined : findVariable((merged ??= host.variables()), rank);
-    if (variable !== undefined || !name.startsWith('inventory_')) return variable?.value;
+    const value = (host.variables.find ?? findMerged)(name);
+    if (value !== undefined || !name.startsWith('inventory_')) return value;
     generated ??= new Map();
     return memo(generated, name, () => foldValue(listLayers(), name));
   };
@@ -56,10 +60,20 @@ export function variablesOfHost(
   return {
     get,
     listLayers,
-    replacesMagic: (name) => ranks.has(name) && !isHiddenByAnsible(name, 'task', listLayers),
+    replacesMagic: (name) =>
+      hasName(resolved, host, name) && !isHiddenByAnsible(name, 'task', listLayers),
     hasUnreadFiles: unread.length > 0,
     listNotes: unread.length > 0 || listPlayNotes !== undefined ? listNotes : undefined,
   };
+}
+
+/** Whether any host of `resolved` may have the variable, or at least this one. */
+export function hasName(
+  resolved: Pick<ResolvedInventory, 'names'>,
+  { variables, files }: ResolvedHost,
+  name: string,
+): boolean {
+  return variables.find && files ? files.names.has(name) : rankNames(resolved.names).has(name);
 }
 
 const describeUnread = /* @__PURE__ */ oncePerObject(

@@ -19,7 +19,7 @@ export interface HostVariables {
   /** Whether a value takes the place of one that Ansible gives each host, such as `inventory_hostname`. */
   readonly replacesMagic?: (name: string) => boolean;
   /** Where the values come from, for explanations. */
-  readonly listLayers?: () => readonly Layer[];
+  readonly listLayers?: (name?: string) => readonly Layer[];
 }
 
 export interface TemplateInventory {

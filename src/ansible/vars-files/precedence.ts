@@ -31,23 +31,35 @@ export function rankGroups(
   groups: readonly GroupLinks[],
   addedGroups: (host: string) => readonly string[] = () => [],
 ): (host: string) => readonly RankedGroup[] {
+  const { direct, rank } = indexGroups(groups);
+  return (host) => {
+    const [listed, added] = [direct.get(host) ?? [], addedGroups(host)];
+    return rank(
+      added.length === 0 ? listed : [...listed.filter((name) => name !== 'ungrouped'), ...added],
+    );
+  };
+}
+
+interface GroupIndex {
+  /** The groups that list a host. */
+  readonly direct: ReadonlyMap<string, readonly string[]>;
+  /** These groups and all above them. */
+  readonly rank: (own: readonly string[]) => readonly RankedGroup[];
+}
+
+const indexGroups = oncePerObject((groups: readonly GroupLinks[]): GroupIndex => {
   const parents = findParents(groups);
   const direct = new Map<string, string[]>();
   for (const { name, hosts } of groups)
     if (name !== 'all') for (const host of hosts) memo(direct, host, () => []).push(name);
   const rankGroup = createRanker(groups, parents);
-  const rank = (own: readonly string[]): readonly RankedGroup[] => {
-    const names = reachableFrom(own, (name) => parents.get(name));
-    return [...names].map(rankGroup).sort(byPrecedence);
-  };
   const lists = new Map<string, readonly RankedGroup[]>();
-  return (host) => {
-    const [listed, added] = [direct.get(host) ?? [], addedGroups(host)];
-    const own =
-      added.length === 0 ? listed : [...listed.filter((name) => name !== 'ungrouped'), ...added];
-    return memo(lists, own.join('\n'), () => rank(own));
-  };
-}
+  const rank: GroupIndex['rank'] = (own) =>
+    memo(lists, own.join('\n'), () =>
+      [...reachableFrom(own, (name) => parents.get(name))].map(rankGroup).sort(byPrecedence),
+    );
+  return { direct, rank };
+});
 
 /** The groups with more children. */
 export function addLinks(

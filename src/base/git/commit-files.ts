@@ -20,7 +20,7 @@ export interface TreeEntry {
   readonly index: number;
 }
 
-/** The links of a repository, or its files with one extension, in the order of their paths. */
+/** The links of a repository, its files with one common extension, or all others, in the order of their paths. */
 interface Batch {
   readonly entries: TreeEntry[];
   /** How many entries the next fetch adds to the one that is needed. */
@@ -50,8 +50,11 @@ export function listingArguments(commit: string): readonly string[] {
   return ['ls-tree', '-r', '-z', '--full-tree', commit];
 }
 
-/** The number doubles with each fetch, so even the largest batch takes few of them. */
+/** The number grows fourfold with each fetch, so even the largest batch takes few of them. */
 const firstAhead = 32;
+
+/** Links, submodules, and files that no play reads as text. */
+const keptApart = /^\d|^\.(?:png|jpe?g|gif|ico|pdf|zip|t?gz|xz|bz2|jar|rpm|deb|bin)$/;
 
 /** Adds what Git has listed for the repository at `prefix`, which is empty or ends with a slash. */
 export function addListing(tree: Tree, listing: string, prefix: string): void {
@@ -63,7 +66,13 @@ export function addListing(tree: Tree, listing: string, prefix: string): void {
   });
   const kindOf = (row: (typeof rows)[number]): string =>
     isLink(row) || isModule(row) ? row.mode : extname(row.path);
-  for (const alike of groupedBy(rows, kindOf).values()) {
+  const byKind = groupedBy(rows, kindOf);
+  const batchOf = (row: (typeof rows)[number]): string => {
+    const kind = kindOf(row);
+    const isRare = (byKind.get(kind)?.length ?? 0) <= firstAhead;
+    return isRare && !keptApart.test(kind) ? 'others' : kind;
+  };
+  for (const alike of groupedBy(rows, batchOf).values()) {
     const batch: Batch = { entries: [], ahead: firstAhead };
     for (const [index, { mode, id, path }] of alike.entries()) {
       const entry = { mode, id, root, batch, index };
@@ -97,7 +106,7 @@ export function readContent({ base, blobs }: Tree, entry: TreeEntry): Uint8Array
     .filter((other) => !blobs.has(other.id))
     .slice(0, batch.ahead)
     .map((other) => other.id);
-  batch.ahead *= 2;
+  batch.ahead *= 4;
   return fetchBlobs(base, { root, needed: id, likely }, blobs);
 }
 

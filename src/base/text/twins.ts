@@ -2,7 +2,7 @@
  * Twins are names that are one edit apart: a character is added, left out or changed, or two neighbours are
  * swapped. A changed digit makes no twin, since `db1` and `db2` are alike on purpose.
  */
-import { memo } from '../data/memo.js';
+import { memo, oncePerObject } from '../data/memo.js';
 
 /** Longer names have no twins, so that the work stays linear. */
 const maxLength = 250;
@@ -23,22 +23,30 @@ export function findTwins(
   names: Iterable<string>,
   words: Iterable<string>,
 ): ReadonlyMap<string, ReadonlySet<string>> {
-  const [ends, byRest] = [new Set<string>(), new Map<string, Set<string>>()];
-  for (const name of names) {
-    if (name.length > maxLength) continue;
-    for (const length of [name.length - 1, name.length, name.length + 1])
-      for (const end of listEnds(name, length)) ends.add(end);
-    for (const rest of listRests(name)) memo(byRest, rest, () => new Set()).add(name);
-  }
+  const byEnd = new Map<string, string[]>();
+  for (const name of names)
+    for (const length of name.length > maxLength ? [] : [-1, 0, 1])
+      for (const end of listEnds(name, name.length + length)) memo(byEnd, end, () => []).push(name);
+  const indexRests = oncePerObject((alike: readonly string[]) => {
+    const byRest = new Map<string, string[]>();
+    for (const name of alike)
+      for (const rest of listRests(name)) memo(byRest, rest, () => []).push(name);
+    return byRest;
+  });
+  const narrow = (alike: readonly string[], word: string): readonly string[] =>
+    alike.length <= maxCompared
+      ? alike
+      : listRests(word).flatMap((rest) => indexRests(alike).get(rest) ?? []);
   const twins = new Map<string, Set<string>>();
-  for (const word of ends.size === 0 ? [] : words) {
-    if (!listEnds(word, word.length).some((end) => ends.has(end))) continue;
-    for (const rest of listRests(word))
-      for (const name of byRest.get(rest) ?? [])
+  for (const word of byEnd.size === 0 ? [] : words)
+    for (const end of listEnds(word, word.length))
+      for (const name of narrow(byEnd.get(end) ?? [], word))
         if (areTwins(name, word)) memo(twins, name, () => new Set()).add(word);
-  }
   return twins;
 }
+
+/** More names with one end get an index, so that the work stays linear. */
+const maxCompared = 64;
 
 /** A twin of this length has the same start or the same end. */
 function listEnds(name: string, length: number): readonly string[] {

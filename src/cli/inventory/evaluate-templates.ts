@@ -39,7 +39,7 @@ export async function describeTemplates(
   leaves: readonly Leaf[],
   withReads: boolean,
 ): Promise<ReadonlyMap<Leaf, LeafAddition>> {
-  const results = await withTasks(inventory, shown, play, (listTasks) =>
+  const results = await withTasks(inventory, shown, { ...play, readsFew: withReads }, (listTasks) =>
     explainResults(shown.hosts.flatMap(listTasks), leaves, withReads),
   );
   return describeLeaves(results);

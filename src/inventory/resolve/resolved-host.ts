@@ -5,6 +5,12 @@ import type { ConstructedGroups, Membership } from './constructed-groups.js';
 import type { HostFiles } from './host-files.js';
 import type { Assignment } from './services.js';
 import type { Variable } from './variables.js';
+
+export interface ListVariables {
+  (): readonly Variable[];
+  /** If set, it gives one of them without merging the others. */
+  readonly find?: (name: string) => Node | undefined;
+}
 import type { Layer } from './layer.js';
 import type { UnconvertedGroup } from './unconverted-group.js';
 
@@ -27,7 +33,7 @@ export interface ResolvedHost {
    * Returns its merged variables sorted by name, excluding transport variables. They are merged on
    * demand, and cached only if hosts share them.
    */
-  variables(): readonly Variable[];
+  readonly variables: ListVariables;
   /** Its composed variables, sorted by name. They override merged variables. */
   readonly composed: readonly ComposedVariable[];
   /** The groups that expressions put it into. */

@@ -1,4 +1,5 @@
 /** Keeps the values that Ansible's own variables hide out of what a play is said to see. */
+import { byCodePoint } from '../../../base/data/order.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../../base/source/source.js';
 import { someNames } from '../../../base/text/some-names.js';
@@ -7,10 +8,11 @@ import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve
 import { findDecidingLayer } from '../../layers/fold.js';
 import { layersOf } from '../../layers/host-layers.js';
 import type { OpenInventory } from '../../layers/open-inventory.js';
-import { isHiddenByAnsible, isOwnName, type Reader } from '../../layers/own-names.js';
+import { isHiddenByAnsible, listOwnNames, type Reader } from '../../layers/own-names.js';
 import type { TaskScope } from '../../playbooks/model.js';
 import { readController } from '../../templates/controller.js';
 import { unknownAt } from '../../templates/evaluate-value.js';
+import { hasName } from '../../templates/resolved-variables.js';
 import { mapAt } from '../../playbooks/nodes.js';
 
 function isHidden(
@@ -48,7 +50,9 @@ export function withoutHiddenValues(
   outcome: Outcome<ResolvedInventory>,
 ): Outcome<ResolvedInventory> & { readonly hidden: readonly string[] } {
   const { value: view } = outcome;
-  const candidates = view.names.filter((name) => isOwnName(name) || name === 'omit');
+  const candidates = [...listOwnNames(), 'omit']
+    .filter((name) => view.hosts.some((host) => hasName(view, host, name)))
+    .sort(byCodePoint);
   if (candidates.length === 0) return { ...outcome, hidden: [] };
   const all = new Set<string>();
   const hosts = view.hosts.map((host): ResolvedHost => {

@@ -29,7 +29,7 @@ export function openInterpreter(
 ): Interpreter {
   const { files } = project;
   const merges = settings?.mergesMaps ?? mergesMaps(files.all.config());
-  const kept = new WeakMap<object, Map<unknown, unknown>>();
+  const kept = new Map<object, Map<unknown, unknown>>();
   return {
     project,
     hosts,
@@ -39,12 +39,11 @@ export function openInterpreter(
       parsedTemplates(files.all.texts),
     ),
     sharing: createSharing(isShared),
-    keep: <T>(owner: object, key: unknown, compute: () => T): T =>
-      memo(
-        memo(kept, owner, () => new Map<unknown, unknown>()),
-        key,
-        compute,
-      ) as T,
+    keep<T>(owner: object, key: unknown, compute: () => T): T {
+      let own = kept.get(owner);
+      if (own === undefined) kept.set(owner, (own = new Map()));
+      return memo(own, key, compute) as T;
+    },
   };
 }
 

@@ -9,9 +9,9 @@ import { describeGaps, gapLead } from '../../playbooks/gap-messages.js';
 import { listNamedFiles } from '../../playbooks/loaded-files.js';
 import { lineOf, type Project } from '../../playbooks/model.js';
 import { appliesTo, type Plays } from './open-plays.js';
-import { findUncertainty } from './possible-values.js';
+import type { Uncertainty } from './possible-values.js';
 import { listOwnGaps } from './values.js';
-import { openingOf, type PlannedPlay, type Step } from './steps.js';
+import { openingOf, type PlannedPlay } from './steps.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { listCreated } from '../../playbooks/run-time.js';
 import type { ListPlayNotes } from '../../templates/resolved-variables.js';
@@ -22,7 +22,7 @@ export interface PlayNotes {
   /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
   readonly inAnyPlay: ListPlayNotes;
   /** For the values of one play: what only a run decides. */
-  readonly inPlay: (scope: Step, host: ResolvedHost) => ListPlayNotes;
+  readonly inPlay: (findUncertainty: (name: string) => Uncertainty) => ListPlayNotes;
   readonly inHostvars: ListPlayNotes;
 }
 
@@ -60,11 +60,11 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
     inAnyPlay: orGroups((name, value) =>
       memo(value === undefined ? ofUnset : ofSet, name, () => findAll(name, value !== undefined)),
     ),
-    inPlay: (scope, host) => {
+    inPlay: (findUncertainty) => {
       const notes = new Map<string, readonly ResultNote[]>();
       return orGroups((name) =>
         memo(notes, name, () => {
-          const uncertainty = findUncertainty(openPlays(), scope, host, name);
+          const uncertainty = findUncertainty(name);
           const spans = uncertainty.values.map(({ span }) => span);
           const broken = uncertainty.gaps.filter((gap) =>
             isBrokenWith(openPlays().project, gap, name),

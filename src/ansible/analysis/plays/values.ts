@@ -9,12 +9,18 @@ import { unknownValue, type Value } from '../../playbooks/value.js';
 import type { HostView } from '../../plays/hosts.js';
 import type { Membership } from '../../plays/joins.js';
 import { membershipAt } from '../../plays/membership.js';
-import { listLayers, listWrittenLayers, read, type ScopeLayers } from '../../plays/read.js';
+import {
+  listCertainLayers,
+  listLayers,
+  listWrittenLayers,
+  read,
+  type ScopeLayers,
+} from '../../plays/read.js';
 import type { PlayRun, Step } from '../../plays/trace.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import type { PlayLayer } from '../../plays/written-layers.js';
 
-export { listLayers, listWrittenLayers, type PlayLayer, type ScopeLayers };
+export { listCertainLayers, listLayers, listWrittenLayers, type PlayLayer, type ScopeLayers };
 
 export function findMembership(step: Step, host: string): Membership {
   return membershipAt({ step })(host);

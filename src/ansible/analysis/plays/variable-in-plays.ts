@@ -11,6 +11,8 @@ import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import { explainLeaves, type Leaf } from '../../layers/fold.js';
 import { isOwnName } from '../../layers/own-names.js';
 import { readsIn } from '../../playbooks/file-reads.js';
+import { variablesOfHost } from '../../templates/resolved-variables.js';
+import type { HostVariables } from '../../templates/template-inventory.js';
 import { withOwnLayer } from './hidden-values.js';
 import { narrowTo, type Plays } from './open-plays.js';
 import { findMembership, type ScopeLayers } from './values.js';
@@ -36,6 +38,8 @@ export interface VariableInPlays {
   /** Scopes with the same layers get the same object. */
   readonly see: (scope: Step) => VariableInScope;
   readonly findUncertainty: (step: Step) => Uncertainty;
+  /** They are right only for this variable. */
+  readonly variablesAt: (step: Step) => HostVariables;
 }
 
 /** `keys` are a variable, or the path of a part of it. Ask again after anything was decrypted. */
@@ -48,7 +52,7 @@ export function askPlays(
   const [key = ''] = keys;
   const name = whole.nameInAnsible(key);
   const plays = adapt(narrowTo(whole, name));
-  type Seen = readonly [VariableInScope, ResolvedHost];
+  type Seen = readonly [VariableInScope, ResolvedHost, HostVariables];
   const compute = (scope: Step, { below, above }: ScopeLayers): Seen => {
     const { value, diagnostics: warnings } = plays.view(scope, [host]);
     const [seen = host] = value.hosts;
@@ -60,7 +64,7 @@ export function askPlays(
       warnings,
       listAliases: once(() => listAliases(layers, name)),
     };
-    return [answer, seen];
+    return [answer, seen, variablesOfHost(value, seen)];
   };
   const keyOfPlay = (scope: Step): string =>
     JSON.stringify([
@@ -82,6 +86,7 @@ export function askPlays(
     name,
     see: (scope) => look(scope)[0],
     findUncertainty: (scope) => findUncertainty(plays, scope, look(scope)[1], key),
+    variablesAt: (scope) => look(scope)[2],
   };
 }
 

@@ -3,6 +3,7 @@
  * or with `--playbook` one for each play. The other hosts, their files, the playbooks and the vault
  * passwords are read only if a template needs them.
  */
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { createInterpreter } from '../../../inventory/expr/expressions.js';
 import { listAllFiles } from '../../../inventory/resolve/host-files.js';
@@ -20,7 +21,10 @@ import {
   type EvaluatorOptions,
 } from '../../templates/evaluator.js';
 import { withVault } from '../../templates/open-vault.js';
-import { createPlayNotes } from './play-notes.js';
+import type { Plays } from './open-plays.js';
+import { createPlayNotes, type PlayNotes } from './play-notes.js';
+import { findUncertainty } from './possible-values.js';
+import { askPlays, type VariableInPlays } from './variable-in-plays.js';
 import {
   toTemplateInventory,
   variablesOfHost,
@@ -60,21 +64,23 @@ export async function withTasks<T>(
     Pick<EvaluatorOptions, 'reveals'> & {
       /** True if `attempt` needs only steps, and the values of the inventory. */
       readonly skipsPlays?: boolean;
+      /** True if `attempt` reads few variables, and only through scopes. The `host` of a task then lacks those of its play. */
+      readonly readsFew?: boolean;
     },
   attempt: (listTasks: ListTasks, openStep: OpenStep) => T,
 ): Promise<T> {
   const { playbooks, openKeyring, reveals } = options;
   const isNamed = playbooks.length > 0 && options.skipsPlays !== true;
-  const plays = once(() => asAgreeing(openNamedPlays(inventory, shown, options)));
+  const named = once(() => openNamedPlays(inventory, shown, options));
+  const notes = createPlayNotes(named, shown);
   const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
-  const views = isNamed
-    ? await plays().withDecrypted(openKeyring, () => viewEachPlay(plays(), withoutFiles))
-    : [];
-  const inPlays = new Map<string, { play: Step; view: ResolvedInventory; host: ResolvedHost }[]>();
-  for (const { scope: play, value: view } of views)
-    for (const host of view.hosts)
-      memo(inPlays, host.host.name, () => []).push({ play, view, host });
-  const notes = createPlayNotes(plays, shown);
+  const listInPlays = options.readsFew === true ? listByName : listWhole;
+  const inPlays = groupedBy(
+    isNamed
+      ? await named().withDecrypted(openKeyring, () => listInPlays(named(), withoutFiles, notes))
+      : [],
+    ({ host }) => host.host.name,
+  );
   const others = createOtherHosts(inventory, options);
   const run = (): Promise<T> =>
     withVault(openKeyring, (decrypt) => {
@@ -92,14 +98,62 @@ export async function withTasks<T>(
         (own) =>
           inPlays
             .get(own.host.name)
-            ?.map(({ play, view, host }) =>
-              open(play, host, variablesOfHost(view, host, notes.inPlay(play, host))),
-            ) ?? [open(undefined, own, variablesOfHost(shown, own, notes.inAnyPlay))],
+            ?.map(({ play, host, variables }) => open(play, host, variables)) ?? [
+            open(undefined, own, variablesOfHost(shown, own, notes.inAnyPlay)),
+          ],
         (step, host) => open(step, host, variablesAt(step, host)),
       );
     });
   const result = await run();
   return (await others.complete()) ? await run() : result;
+}
+
+interface HostInPlay {
+  readonly play: Step;
+  readonly host: ResolvedHost;
+  readonly variables: HostVariables;
+}
+
+function listWhole(
+  whole: Plays,
+  hosts: readonly ResolvedHost[],
+  notes: PlayNotes,
+): readonly HostInPlay[] {
+  const plays = asAgreeing(whole);
+  return viewEachPlay(plays, hosts).flatMap(({ scope: play, value: view }) =>
+    view.hosts.map((host) => {
+      const listNotes = notes.inPlay((name) => findUncertainty(plays, play, host, name));
+      return { play, host, variables: variablesOfHost(view, host, listNotes) };
+    }),
+  );
+}
+
+/** Only the tasks that set a variable which is read are evaluated. */
+function listByName(
+  plays: Plays,
+  hosts: readonly ResolvedHost[],
+  notes: PlayNotes,
+): readonly HostInPlay[] {
+  return hosts.flatMap((host) => {
+    const asked = new Map<string, VariableInPlays>();
+    const ask = (name: string): VariableInPlays =>
+      memo(asked, name, () => askPlays(plays, host, [name], asAgreeing));
+    return plays.listStarts(host.host.name).map((play): HostInPlay => {
+      const own = (name: string): HostVariables => ask(name).variablesAt(play);
+      const listNotes = notes.inPlay((name) => ask(name).findUncertainty(play));
+      const variables: HostVariables = {
+        get: (name) => own(name).get(name),
+        listLayers: (name = '') => own(name).listLayers?.() ?? [],
+        replacesMagic: (name) => own(name).replacesMagic?.(name) === true,
+        hasUnreadFiles: own('').hasUnreadFiles === true,
+        listNotes: (name) => [
+          ...(own(name).listNotes?.(name) ?? []),
+          ...listNotes(name, undefined),
+        ],
+      };
+      return { play, host, variables };
+    });
+  });
 }
 
 /** Once tasks have certainly changed the groups of a host, `group_names` has them. */

@@ -55,7 +55,10 @@ export function includeVars(step: TaskStep): void {
       });
     const write = toWrite(step, listEffects, stacks);
     if (part === 'unread') state.unread.push(write);
-    else state.loaded.append(write, (name) => stacks.some((stack) => stack([name]).length > 0));
+    else
+      state.loaded.append(write, (name) =>
+        stacks.some((stack) => stack.giveUp?.(name) !== undefined || stack([name]).length > 0),
+      );
   }
 }
 
@@ -77,9 +80,10 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
   const toUnread = (one: Found['gap']): Stack | undefined =>
     one && keep(one, kind, () => layers.stack([{ kind, from: node, condition: '', gap: one }]));
   const files = keep(layers, `${isKnown} ${paths.join('\n')}`, (): Stack => {
+    if (!isKnown) return layers.stackCandidates(kind, paths);
     const stack = layers.stack(paths.map((from) => ({ kind, from })));
     // The files that one task loads together replace each other's maps.
-    return isKnown && paths.length > 1 ? (names) => replacing(stack(names)) : stack;
+    return paths.length > 1 ? (names) => replacing(stack(names)) : stack;
   });
   const name = textOf(nodeAt(args, 'name'));
   if (name === undefined)

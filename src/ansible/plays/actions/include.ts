@@ -126,14 +126,14 @@ const listBranches = oncePerObject(
           const lists = [...branch.choices.keys()];
           if (lists.length < classes.size)
             branch.hosts = new Set(lists.flatMap((list) => classes.get(list) ?? []));
-          branch.isGuess ||= [...branch.choices.values()].some(isGuess);
+          branch.isGuess ||= [...branch.choices.values()].some(isCandidate);
         }
         return branches;
       });
   },
 );
 
-function isGuess({ isKnown, iteration }: Choice): boolean {
+function isCandidate({ isKnown, iteration }: Choice): boolean {
   return !isKnown || (iteration.isGuess && iteration.anyItem === undefined);
 }
 
@@ -168,7 +168,8 @@ function withEntry(
     const isOpen = others.length < doubts.length || !choice.isKnown || isForFirstHost;
     return isOpen ? withDoubt(others, itemAt(scope.conditions, -1)) : others;
   }, keyOfDoubts);
-  const scope = withCondition(step.scope, { enters, stretch });
+  const isGuess = [...branch.choices.values()].every(({ isKnown }) => !isKnown);
+  const scope = withCondition(step.scope, { enters, stretch, isGuess });
   return { ...scope, hosts: branch.hosts ?? scope.hosts };
 }
 

@@ -1,7 +1,11 @@
 /** Lists the files that differ between the sides, apart from those that the inventory's comparison covers. */
 import { listExtraVars } from '../../../ansible/vars-files/extra-vars.js';
 import { dirname, join } from 'node:path';
-import { maxQuickFiles, mayBeReached } from '../../../ansible/analysis/may-be-reached.js';
+import {
+  isPlaybook,
+  maxQuickFiles,
+  mayBeReached,
+} from '../../../ansible/analysis/may-be-reached.js';
 import type { Files } from '../../../ansible/files/files.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { maxEntries } from '../../../ansible/playbooks/project-files.js';
@@ -146,7 +150,7 @@ function mayMatter(sides: Both<PlaySide>, file: ChangedFile): boolean {
     // Whatever names an edited file only on the old side has changed too.
     const counts =
       key === 'new' ||
-      /\.ya?ml$/.test(file.old) ||
+      isPlaybook(inventory.files, file.old) ||
       !sides.new.inventory.files.system.kindOf(file.new);
     return exists && counts && mayBeReached(inventory.files, root, sources, file[key]);
   });

@@ -11,6 +11,7 @@ import {
 } from '../../../ansible/analysis/plays/steps.js';
 import {
   mayBeTemplate,
+  listCertainLayers,
   listLayers,
   listWrittenLayers,
   type PlayLayer,
@@ -56,7 +57,7 @@ export function listStepEntries(
           asWritten(listLayers(step, host, names)),
         ),
         isPossible: !ways.old.isCertain(steps.old) && !ways.new.isCertain(steps.new),
-        listAllLayers: (key) => listLayers(steps[key], own[key], undefined),
+        listAllLayers: (key) => listCertainLayers(steps[key], own[key]),
       }));
     });
   });

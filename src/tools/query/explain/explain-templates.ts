@@ -98,9 +98,9 @@ export function explainResults(
 
 /** A map has one origin for each layer that contributes to it. */
 function findOrigins({ scope, path }: Read): ExplainedRead['origins'] {
-  const layers = scope.variables.listLayers?.() ?? [];
   const index = path.findIndex((key) => typeof key === 'number');
   const [name = '', ...below] = (index < 0 ? path : path.slice(0, index)).map(String);
+  const layers = scope.variables.listLayers?.(name) ?? [];
   const isSpelled = layers.some(({ vars }) => findEntry(vars, name) !== undefined);
   const key = isSpelled ? name : spelledKeys(layers, []).find((own) => safeName(own) === name);
   const keys = [key ?? name, ...below];
