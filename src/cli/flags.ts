@@ -11,9 +11,13 @@ export const commonFlags = {
     kind: 'text',
     short: 'i',
     value: 'FILE',
-    description:
-      "the inventory: a file or a folder; explain, get, hosts, graph, diff, lint, doctor and report also read Ansible's own INI and YAML, and need --run-sources only for scripts and plugins",
+    description: 'the inventory: a file or a folder',
     offers: 'files',
+  },
+  verbose: {
+    kind: 'switch',
+    short: 'v',
+    description: 'show the details of an answer, such as all readers and the names of unread files',
   },
   color: { kind: 'switch', description: 'colour messages even without a terminal' },
   'no-color': { kind: 'switch', description: 'never colour messages' },

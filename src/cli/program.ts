@@ -4,6 +4,8 @@
  */
 import { collectNotices } from '../base/platform/notices.js';
 import type { System } from '../base/platform/system.js';
+import { asVerbose } from '../base/platform/verbosity.js';
+import { shellWord } from '../base/text/shell-word.js';
 import type { Context } from './arguments/context.js';
 import type { Command, CommandUsage } from './arguments/define-command.js';
 import { markDashedFiles } from './arguments/dashed-files.js';
@@ -71,7 +73,12 @@ export async function runProgram(
       quickParse(selectedCommand, words) ?? (await fullParse(commands, words)),
     );
     if (parsed.version === true) return { exitCode: 0, stdout: versionText(), stderr: '' };
-    const context = { system, scriptPath, ...readCommon(selectedCommand, parsed, commands) };
+    const context = {
+      system: parsed.verbose === true ? asVerbose(system) : system,
+      scriptPath,
+      commandLine: describeCommandLine(selectedCommand, ordered),
+      ...readCommon(selectedCommand, parsed, commands),
+    };
     const result = await runWithNotices(selectedCommand, context, parsed);
     return safeResult(system, result, outputKind(selectedCommand, parsed), context.colour);
   } catch (error) {
@@ -153,6 +160,12 @@ function readCommon(
       return usage && helpText(usage, commands, terminalWidth('stdout'));
     },
   };
+}
+
+/** The arguments of `-e` may be secrets. */
+function describeCommandLine({ name }: CommandUsage, args: readonly string[]): string {
+  const hasValues = args.some((word) => /^(?:-e|--extra-vars)/.test(word));
+  return hasValues ? `${name} …` : args.map(shellWord).join(' ');
 }
 
 /** `--color`, `--no-color`, or neither. */

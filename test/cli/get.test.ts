@@ -89,7 +89,7 @@ describe('get', () => {
 describe('explain for all hosts', () => {
   itPrints([
     [
-      'explain ntp.poll --all',
+      'explain ntp.poll -v',
       '3 hosts: web[1:3]',
       '  ntp.poll = 8',
       '    wins       8  inventory.yaml:4:80  tag web (order 10)',
@@ -130,7 +130,7 @@ describe('explain for all hosts', () => {
   itFails([
     ['explain ntp.pol --all', 1, 'did you mean `ntp.poll`?'],
     ['explain --group bsae', 1, 'did you mean `base`?'],
-    ['explain ntp.poll', 2, 'or add --all'],
+    ['explain ntp.poll ntp', 2, 'put a host before it'],
     ['explain web1 ntp --all', 2, '--all requires a PATH'],
     ['explain web1 --group web', 2, '--group cannot be combined'],
   ]);

@@ -21,6 +21,8 @@ export interface Leaf {
   readonly isSecret: boolean;
   readonly isUnknown: boolean;
   readonly isConflict: boolean;
+  /** True if `value` is the result of the templates that the winners have. */
+  readonly isEvaluated: boolean;
   /** JSON, or a description if the value is not known. */
   readonly value: string | undefined;
   readonly winners: readonly Part[];
@@ -144,6 +146,7 @@ function createLookups(data: PageData) {
       isSecret: (flags & 4) !== 0,
       isUnknown: (flags & 8) !== 0,
       isConflict: (flags & 16) !== 0,
+      isEvaluated: (flags & 32) !== 0,
       value: value < 0 ? undefined : text(value),
       winners: rest.slice(0, count).map(part),
       remover: remover < 0 ? undefined : part(remover),

@@ -94,7 +94,14 @@ export type LayerKind =
 export type PageLeaf = readonly number[];
 
 /** The flags of a leaf: two bits for the outcome, and one bit for each property. */
-export type LeafFlag = 'nothing' | 'value' | 'map' | 'secret' | 'unknown' | 'conflict';
+export type LeafFlag =
+  | 'nothing'
+  | 'value'
+  | 'map'
+  | 'secret'
+  | 'unknown'
+  | 'conflict'
+  | 'evaluated';
 
 /** Hosts that list the same tags. */
 export interface PageKind {

@@ -48,6 +48,7 @@ export function ValueRow({
               <Layer part={source} /> <SourceLocation location={source.location} />
             </>
           )}
+          {leaf.isEvaluated && <span class="badge">template</span>}
           {leaf.isConflict && <span class="badge bad">conflict</span>}
           {leaf.winners.length > 1 && <span class="badge">{leaf.winners.length} merged</span>}
           {leaf.losers.length > 0 && !leaf.isConflict && !isMixed && (
@@ -95,13 +96,14 @@ function Explanation({ leaf }: { readonly leaf: Leaf }): JSX.Element {
             part={winner}
             isSecret={leaf.isSecret}
             isUnknown={leaf.isUnknown}
-            isAbove={isWhole && winners.length === 1}
+            isAbove={isWhole && winners.length === 1 && !leaf.isEvaluated}
           />
         ))}
         {[...losers].reverse().map((loser, index) => (
           <PartLine key={index} verdict={loser.reason} part={loser} isSecret />
         ))}
       </ol>
+      {leaf.isEvaluated && <p class="note">The template was evaluated with the values of the inventory.</p>}
     </>
   );
 }

@@ -112,7 +112,7 @@ export function VariableView({ model, route }: ViewProps): JSX.Element {
       {outcomes.length > 0 && (
         <Section
           title={isGroup ? 'Expressions' : valuesTitle}
-          note={`on ${counted(hosts, 'host')}, most common first`}
+          note={`${counted(new Set(outcomes.map(({ leaf }) => leaf.value)).size, 'value')} on ${counted(hosts, 'host')}, most common first`}
         >
           <Outcomes model={model} path={path} outcomes={outcomes} {...queryProps(route)} />
         </Section>
@@ -182,7 +182,7 @@ function Outcomes({ model, path, outcomes, query, setQuery }: OutcomesProps): JS
       query={query}
       setQuery={setQuery}
       label={model.say('Filter by value, tag or host')}
-      noun="value"
+      noun="row"
     >
       {(matches) => (
         <List

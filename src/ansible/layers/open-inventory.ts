@@ -52,6 +52,8 @@ export interface OpenInventory {
   readonly unreadSources: readonly Diagnostic[];
   /** Set if Ansible merges a typed inventory with other sources. The other members then describe the result. */
   readonly merged?: MergedSources;
+  /** Set if the question is about the `localhost` that Ansible makes up. It is not among the hosts. */
+  readonly implicitHost?: string;
   /** The variables files that have been read so far, by path. */
   readonly varsFiles: Map<string, VarsFile>;
   /**

@@ -2,6 +2,9 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../base/source/source.js';
+import { counted } from '../../base/text/counted.js';
+import { shorten } from '../../base/text/shorten.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
 import { passwordHelp } from '../vars-files/read-vars-file.js';
 import { lineOf } from './model.js';
 import { distinctGaps, type Gap } from './project-files.js';
@@ -39,12 +42,63 @@ export function describeGaps(
   });
 }
 
-export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {
-  return describeGaps(gaps).map(({ kind, text }) =>
-    diagnostic('ansible/unread-play-file', nowhere, `${gapLead} ${text}`, {
-      help: kind === 'encrypted' ? passwordHelp : undefined,
-    }),
+const nouns: Readonly<Record<Gap['kind'], readonly [one: string, many: string]>> = {
+  'missing-role': ['the missing role …', 'missing role'],
+  'missing-playbook': ['the missing playbook …', 'missing playbook'],
+  'missing-file': ['the missing file …', 'missing file'],
+  encrypted: ['the encrypted file …', 'encrypted file'],
+  invalid: ['the unreadable file …', 'unreadable file'],
+  outside: ['…, which is outside the project', 'outside file'],
+  templated: ['…, which only a run finds', 'templated include'],
+  cycle: ['the cycle in …', 'cycle'],
+  limit: ['what lies beyond a limit', 'overlong part'],
+};
+
+export type Unread = Pick<Gap, 'kind' | 'name'>;
+
+/** Such as "2 missing roles or 1 encrypted file". A single one is named. */
+export function summarizeUnread(all: readonly Unread[]): string {
+  const distinct = [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one])).values()];
+  const [first, second] = distinct;
+  if (first !== undefined && second === undefined)
+    return nouns[first.kind][0].replace('…', () => `\`${shorten(first.name, 70)}\``);
+  const counts = [...groupedBy(distinct, ({ kind }) => kind)].map(([kind, { length }]) =>
+    counted(length, nouns[kind][1]),
   );
+  return [counts.slice(0, -1).join(', '), counts.at(-1)].filter(Boolean).join(' or ');
+}
+
+/** A variables file that was not read. */
+export function toUnread({
+  vars,
+  isEncrypted,
+  gap,
+}: Layer & { isEncrypted?: boolean; gap?: Gap | undefined }): Unread {
+  return gap ?? { kind: isEncrypted === true ? 'encrypted' : 'invalid', name: vars.source.name };
+}
+
+const gapsOfWarnings = new WeakMap<Diagnostic, readonly Gap[]>();
+
+/** Replaces several warnings from `warnOfGaps` with one that only counts. */
+export function foldGapWarnings(all: readonly Diagnostic[]): readonly Diagnostic[] {
+  const own = all.filter((one) => gapsOfWarnings.has(one));
+  const gaps = distinctGaps(own.flatMap((one) => gapsOfWarnings.get(one) ?? []));
+  if (gaps.length < 2) return all;
+  const message = `plays may see other values from ${summarizeUnread(gaps)}`;
+  const folded = diagnostic('ansible/unread-play-file', nowhere, message, { help: namesHelp });
+  return [folded, ...all.filter((one) => !own.includes(one))];
+}
+
+export const namesHelp = '--verbose names them';
+
+export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {
+  const all = [...gaps];
+  return describeGaps(all).map(({ kind, text }) => {
+    const help = kind === 'encrypted' ? passwordHelp : undefined;
+    const warning = diagnostic('ansible/unread-play-file', nowhere, `${gapLead} ${text}`, { help });
+    gapsOfWarnings.set(warning, all);
+    return warning;
+  });
 }
 
 /** The field `unread` of JSON. */

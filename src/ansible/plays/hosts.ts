@@ -26,6 +26,10 @@ export const noHost = '\0';
 export interface Hosts {
   readonly read: () => ReadInventory;
   readonly matcher: () => Matcher;
+  /** The implicit `localhost`, if its variables are known. It then takes the place of the other host. */
+  readonly implicit?: string | undefined;
+  /** The hosts of the inventory, and the implicit one. */
+  readonly listAll: () => readonly string[];
   /** False if a source of the inventory was not read. */
   readonly isComplete: boolean;
   /** The groups of a host in the inventory, without `all`. */
@@ -66,6 +70,7 @@ export function openNoHosts(): Hosts {
   return {
     read: () => read,
     matcher: once(() => openMatcher(read)),
+    listAll: () => [],
     isComplete: false,
     listGroups: () => [],
     see: () => unknownView,
@@ -114,6 +119,8 @@ export function openHosts(inventory: OpenInventory, folders: FolderViews): Hosts
   const hosts: Hosts = {
     read,
     matcher: once(() => openMatcher(read())),
+    implicit: inventory.implicitHost,
+    listAll: once(() => [...read().hosts, ...(hosts.implicit ? [hosts.implicit] : [])]),
     isComplete: inventory.unreadSources.length === 0,
     listGroups: (host) => groupsOf()(host).map(({ name }) => name),
     see: (folder, host, membership) =>

@@ -40,9 +40,10 @@ export function openPlay(
   const { play, isForAnyHost = false } = entry;
   const { project, hosts, layers, sharing, keep } = interpreter;
   const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
-  const listed = once(() => [...hosts.read().hosts].filter((host) => appliesTo(host) !== 'no'));
+  const listed = once(() => hosts.listAll().filter((host) => appliesTo(host) !== 'no'));
   const decide = (host: string): Verdict => {
     if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
+    if (host === hosts.implicit) return !isForAnyHost && match().namesLocalhost ? 'yes' : 'no';
     if (host === otherHost) return decideOther(run, isForAnyHost ? undefined : match(), listed);
     return isForAnyHost ? 'may' : match().appliesTo(host, () => before(host).joins);
   };
@@ -80,6 +81,24 @@ export function openPlay(
         const { defaults, vars } = listExposed(project, play);
         return { defaults: layers.stack(defaults), vars: layers.stack(vars) };
       }),
+    ...startProgress(),
+  };
+  const start = toStart(run, index * timePerPlay, entry.isConditional === true);
+  return start;
+}
+
+type Progress =
+  | 'exposures'
+  | 'joins'
+  | 'gaps'
+  | 'rechecks'
+  | 'namesRead'
+  | 'steps'
+  | 'hasEnded'
+  | 'mayHaveLeftRole';
+
+function startProgress(): Pick<PlayRun, Progress> {
+  return {
     exposures: [],
     joins: [],
     gaps: [],
@@ -89,8 +108,6 @@ export function openPlay(
     hasEnded: undefined,
     mayHaveLeftRole: false,
   };
-  const start = toStart(run, index * timePerPlay, entry.isConditional === true);
-  return start;
 }
 
 /** The other host is followed only where it can matter: in a play for `localhost`, or for hosts that are not listed. */
@@ -100,7 +117,8 @@ function decideOther(
   listed: () => readonly string[],
 ): Verdict {
   const { hosts } = run.interpreter;
-  if (match?.namesLocalhost === true && !hosts.read().hosts.has('localhost')) return 'yes';
+  if (match?.namesLocalhost === true && !hosts.read().hosts.has('localhost'))
+    return hosts.implicit === undefined ? 'yes' : 'no';
   const mayExist =
     match === undefined ||
     !hosts.isComplete ||

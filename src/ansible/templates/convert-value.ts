@@ -114,7 +114,10 @@ export function createConverter({ mark, decrypt, isPasswordName }: Placeholders)
       case 'vault':
         return deferred(() => decrypt(node.value));
       case 'unknown':
-        return unknownBecause({ kind: 'upstream', message: unknownText(node).slice(1, -1) });
+        return unknownBecause({
+          kind: 'upstream',
+          message: node.obstacle ?? unknownText(node).slice(1, -1),
+        });
       case 'list':
         return list(node.items.map((item, index) => convertPart(item, index, index)));
       case 'map':

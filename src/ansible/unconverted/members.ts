@@ -4,7 +4,7 @@
  */
 import { memo } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
-import type { Span } from '../../base/source/source.js';
+import { nowhere, type Span } from '../../base/source/source.js';
 import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import type { Host, Inventory, Name, Tag } from '../../inventory/model/inventory.js';
 import { resolveInventory, type ResolveOptions } from '../../inventory/resolve/resolve.js';
@@ -12,9 +12,27 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js
 import type { Selection } from '../../inventory/resolve/select.js';
 import type { AnsibleAnswer } from './ask-ansible.js';
 
+interface Members extends Pick<AnsibleAnswer, 'unreadSources'> {
+  readonly reading: Pick<AnsibleAnswer['reading'], 'groups' | 'hosts'>;
+  readonly positions: Pick<AnsibleAnswer['positions'], 'findMention'>;
+}
+
+/** For one host without groups, which no file lists. */
+export function createLoneSelector(
+  host: string,
+  names: readonly string[],
+): ReturnType<typeof createSelector> {
+  const positions = { findMention: () => undefined };
+  return createSelector(
+    { reading: { groups: [], hosts: [[host, null]] }, positions, unreadSources: [] },
+    nowhere,
+    names,
+  );
+}
+
 /** `start` stands for every place that is not known. `names` are those of the variables. */
 export function createSelector(
-  answer: AnsibleAnswer,
+  answer: Members,
   start: Span,
   names: readonly string[],
 ): (selection: Selection) => Outcome<ResolvedInventory> {
@@ -41,7 +59,7 @@ export function createSelector(
 }
 
 function defineMembers(
-  { reading, positions }: AnsibleAnswer,
+  { reading, positions }: Members,
   start: Span,
 ): Pick<Inventory, 'hosts' | 'tags'> {
   const groups = reading.groups.filter(({ name }) => name !== 'all' && name !== 'ungrouped');

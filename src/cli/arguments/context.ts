@@ -11,6 +11,8 @@ export interface CommandRequest {
   readonly file: string | undefined;
   /** The path by which the program was started. */
   readonly scriptPath: string;
+  /** The arguments, quoted for a shell, for a message that suggests them with more. */
+  readonly commandLine?: string;
   /** `--color` is true, `--no-color` false. */
   readonly colour: boolean | undefined;
   /** The names of commands, to suggest one if the inventory does not exist. */

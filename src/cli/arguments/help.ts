@@ -28,6 +28,8 @@ export function helpText(
 ): string {
   const width = Math.max(minWidth, Math.min(columns, maxWidth));
   const isProgram = command.name === '';
+  const listFlags = (ofPlugin: boolean): readonly HelpEntry[] =>
+    ownFlagEntries(command).filter(({ term }) => term.startsWith('--plugin-') === ofPlugin);
   const parts = [
     usageLines(command)
       .map((line) => `${wrap(line, width)}\n`)
@@ -36,7 +38,7 @@ export function helpText(
       ? taskSections(commands, width)
       : [`${wrap(sentence(command.summary), width, '')}\n`]),
     section('Arguments', operandEntries(command), width),
-    section(isProgram ? 'For Ansible' : 'Flags', ownFlagEntries(command), width),
+    section(isProgram ? 'For Ansible' : 'Flags', listFlags(false), width),
     section('Common flags', commonFlagEntries(command), width),
     ...(isProgram
       ? [
@@ -50,6 +52,7 @@ export function helpText(
             exitCodes.map(({ code, description }) => ({ term: String(code), text: description })),
             width,
           ),
+          section('Used by the inventory plugin', listFlags(true), width),
         ]
       : []),
     `${plural(command.examples.length, 'Example')}:\n${command.examples.map((example) => exampleText(example, width)).join('')}`,
@@ -70,7 +73,10 @@ function taskSections(commands: readonly CommandUsage[], width: number): readonl
       ),
   );
   const hint = 'Run `inventory-script help COMMAND` for the flags and examples of a command.';
-  return [...sections, `${wrap(hint, width)}\n`];
+  const general = named.filter(({ flags }) => 'run-sources' in flags).map(({ name }) => name);
+  const lead = `These commands work on any Ansible project, as it is: ${general.join(', ')}. The others need an inventory in inventory-script's format, or none.`;
+  const leads = general.length === 0 ? [] : [`${wrap(lead, width, '')}\n`];
+  return [...leads, ...sections, `${wrap(hint, width)}\n`];
 }
 
 /** Wraps an example with backslashes, so that it can still be pasted into a shell. */

@@ -41,12 +41,12 @@ export const answerCommand = defineCommand({
     'plugin-format': {
       kind: 'text',
       value: 'NUMBER',
-      description: 'for the inventory plugin: print its private format',
+      description: 'print the private format of the plugin',
     },
     'plugin-cache': {
       kind: 'text',
       value: 'SECONDS',
-      description: 'for the inventory plugin: cache the output for this long (0: no limit)',
+      description: 'cache the output for this long (0: no limit)',
     },
   },
   examples: ['inventory-script inventory.yaml --list --tag net'],

@@ -11,7 +11,8 @@ import { nowhere } from '../../base/source/source.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
-import { failure, besideValuesText } from '../terminal/report-failure.js';
+import { besideValuesText } from '../terminal/beside-values.js';
+import { failure } from '../terminal/report-failure.js';
 import { withResolvedInventory, type OpenResolution } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
@@ -25,6 +26,10 @@ import type { Result } from '../../base/data/result.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { lookUpInPlays, agreeOn } from '../../tools/query/show/look-up-in-plays.js';
+import { commandFor } from '../../base/text/own-command.js';
+import { shellWord } from '../../base/text/shell-word.js';
+import { collectFromNodes } from '../../formats/yaml/walk.js';
+import { suggestPlaybook } from '../inventory/suggest-playbook.js';
 import { getEvaluated } from '../inventory/evaluate-templates.js';
 
 export const getCommand = defineCommand({
@@ -51,7 +56,10 @@ export const getCommand = defineCommand({
   ],
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
-    const context = narrowToHost(detectUnconverted(given, options), options.HOST);
+    const context = narrowToHost(
+      detectUnconverted(given, { ...options, guesses: true }),
+      options.HOST,
+    );
     const { HOST: name, PATH: path, reveal, json } = options;
     const { system, colour } = context;
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);
@@ -71,10 +79,17 @@ export const getCommand = defineCommand({
         reveal,
       });
       if (value.ok) {
-        const stderr = besideValuesText(system, warnings, colour) + notes;
+        const hint = !options.evaluate && holdsVault(value.value) ? ciphertextHint : '';
+        const stderr = besideValuesText(system, warnings, colour) + notes + hint;
         return { exitCode: 0, stdout: plainText(value.value, json), stderr };
       }
-      const { message, help } = value.error;
+      const { message, help: own, isMissing } = value.error;
+      const retry = (flags: string): string =>
+        commandFor(given.file)(`get ${shellWord(name)} ${shellWord(path)} ${flags}`);
+      const ofPlays = isMissing
+        ? suggestPlaybook(resolution, withoutFiles, { path, play }, retry)
+        : undefined;
+      const help = ofPlays ?? own;
       const error = diagnostic('report/no-value', nowhere, message, { help });
       return {
         exitCode: 1,
@@ -84,6 +99,13 @@ export const getCommand = defineCommand({
     });
   },
 });
+
+const ciphertextHint =
+  'inventory-script: this is ciphertext; add --evaluate and the vault password for the plain text\n';
+
+function holdsVault(node: Node): boolean {
+  return collectFromNodes([node], ({ kind }) => kind).includes('vault');
+}
 
 interface Question {
   readonly path: string;

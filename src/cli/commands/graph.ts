@@ -26,7 +26,8 @@ import type { CommandRequest } from '../arguments/context.js';
 import { layOut } from '../graph/graphviz.js';
 import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import { isTerminal, type CommandResult } from '../terminal/output.js';
-import { failure, notAppliedText } from '../terminal/report-failure.js';
+import { notAppliedText } from '../terminal/beside-values.js';
+import { failure } from '../terminal/report-failure.js';
 import { writeOutput } from '../files/write-output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
@@ -75,7 +76,7 @@ export const graphCommand = defineCommand({
     json: 'json',
   }),
   run(given, options) {
-    const context = detectUnconverted(given, options);
+    const context = detectUnconverted(given, { ...options, guesses: options.output === undefined });
     return runGraph(
       context.system,
       { ...context, ...selected(options), format: options.format },

@@ -30,7 +30,8 @@ import type { Source, Spanned } from '../../base/source/source.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
-import { failure, notAppliedText, besideValuesText } from '../terminal/report-failure.js';
+import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
+import { failure } from '../terminal/report-failure.js';
 import { writeOutput } from '../files/write-output.js';
 import { evaluateShownHosts, type Subject } from '../inventory/evaluate-templates.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -114,7 +115,7 @@ export const hostsCommand = defineCommand({
     'hosts-file': 'verbatim',
   }),
   run(given, options) {
-    const context = detectUnconverted(given, options);
+    const context = detectUnconverted(given, { ...options, guesses: options.output === undefined });
     return runHosts(
       context.system,
       {

@@ -65,7 +65,10 @@ export const lintCommand = defineCommand({
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   run(given, options) {
     const targets = targetsOf(given, options);
-    const context = targets === undefined ? detectUnconverted(given, options) : given;
+    const context =
+      targets === undefined
+        ? detectUnconverted(given, { ...options, guesses: !options.fix })
+        : given;
     const { playbooks, playbookDir, openKeyring } = readPlayFlags(context.system, options);
     const reading = readOpenOptions(context.system, options);
     const request: LintRequest = {

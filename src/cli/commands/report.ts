@@ -26,6 +26,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { version } from '../../base/platform/version.js';
 import { notWritten, writeText } from '../files/write-output.js';
+import { openResults } from '../inventory/evaluate-templates.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, selected, selection } from '../flags.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
@@ -131,7 +132,7 @@ async function runReport(
       (diagnostic) => diagnostic.code === 'resolve/unknown-selection',
     );
     if (unknown.length > 0) return failure(system, unknown, request.colour);
-    const page = renderPage(await reportedOf(system, resolution), digester(system));
+    const page = renderPage(await reportedOf(system, resolution, play), digester(system));
     const stderr =
       problemsText(system, diagnostics, request.colour) +
       diagnosticsText(system, listUnmerged(inventory), request.colour);
@@ -169,7 +170,7 @@ async function writeIndex(
   for (const path of paths) {
     const validated = await validateApplied(store.system, path, everything, { store });
     const resolution = await withFiles(system, openResolution(system, validated), play);
-    const reported = await reportedOf(system, resolution);
+    const reported = await reportedOf(system, resolution, play);
     members.push({
       reported,
       path: relativePath(root, path),
@@ -254,12 +255,14 @@ async function withFiles(
 async function reportedOf(
   system: System,
   { diagnostics, findings, inventory, resolved }: CheckedResolution,
+  play: PlayOptions,
 ): Promise<ReportInput> {
   const { loaded } = inventory;
   return {
     tool: `inventory-script ${version}`,
     name: displayName(system.cwd, inventory.path),
     resolved,
+    findResult: await openResults({ inventory, shown: resolved, play: { ...play, playbooks: [] } }),
     documents: listDocuments(inventory),
     states: loaded?.workspace.upstreams?.states,
     originsAt: findOrigins(inventory),

@@ -21,7 +21,8 @@ import {
   type SideOrigin,
 } from '../../tools/diff/side.js';
 import type { Machine } from '../../tools/diff/snapshots.js';
-import { diagnosticsText, listMissingValues, notAppliedText } from '../terminal/report-failure.js';
+import { listMissingValues, notAppliedText } from '../terminal/beside-values.js';
+import { diagnosticsText } from '../terminal/report-failure.js';
 
 export interface CompareSettings extends LoadOptions {
   /** Folders of inventories that may use the exports; undefined if not requested. */

@@ -8,6 +8,7 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
 import { explainGroup } from '../../tools/query/explain/explain-group.js';
 import {
+  alikeHostsBrief,
   alikeHostsJson,
   alikeHostsText,
   explainHosts,
@@ -21,7 +22,8 @@ import { nearest, didYouMean, suggestion } from '../../base/text/suggest.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
-import { failure, notAppliedText, besideValuesText } from '../terminal/report-failure.js';
+import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
+import { failure } from '../terminal/report-failure.js';
 import {
   listUnmerged,
   withResolvedInventory,
@@ -29,6 +31,7 @@ import {
 } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/analysis/plays/named-plays.js';
+import { isVerbose } from '../../base/platform/verbosity.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { explainInProject } from './explain-in-project.js';
 
@@ -43,6 +46,7 @@ export function runExplainAll(
   if (pathKeys.length === 0)
     throw new Misuse(`--all expects a variable such as nginx.workers, got ${JSON.stringify(path)}`);
   const isUsed = (name: string): boolean => pathKeys.slice(0, 2).includes(name);
+  const verbose = isVerbose(context.system);
   const named = pathKeys[0] === 'vars' ? pathKeys.slice(1, 2) : pathKeys.slice(0, 1);
   return withResolvedInventory(context.system, context, everything, async (resolution) => {
     const { inventory, valid } = resolution;
@@ -54,7 +58,7 @@ export function runExplainAll(
     const hasHosts = sets.some(({ leaves }) => leaves.length > 0);
     const inProject =
       keys.length === 0 ? undefined : await explainInProject(inventory, resolved, keys, play);
-    const below = inProject?.text(hasHosts) ?? '';
+    const below = inProject?.text(hasHosts, verbose) ?? '';
     const origins = { originsAt: findOrigins(inventory) };
     const toJson = (): string => alikeHostsJson(sets, keys, origins, inProject?.data);
     if (!hasHosts && inProject?.isSet !== true) {
@@ -67,14 +71,17 @@ export function runExplainAll(
       if (!valid || below === '') return result;
       return json ? { ...result, stdout: toJson() } : { ...result, stderr: result.stderr + below };
     }
-    const where =
-      play.playbooks.length > 0 ? 'outside the roles of these plays' : 'in the inventory';
     const above = hasHosts
-      ? alikeHostsText(sets, keys, origins)
-      : escapeControls(`no host has ${pathText(keys)} ${where}`) + '\n';
-    const text = below === '' ? above : `${above}\n${below}`;
+      ? (verbose ? alikeHostsText : alikeHostsBrief)(sets, keys, origins)
+      : describeNoHosts(`${pathText(keys)} ${inProject?.answer ?? ''}`, play);
+    const text = [above, below].filter(Boolean).join(verbose ? '\n' : '');
     return conclude(context, resolution, unread, json ? toJson() : text);
   });
+}
+
+function describeNoHosts(answer: string, { playbooks }: PlaybookOptions): string {
+  const where = playbooks.length > 0 ? 'outside the roles of these plays' : 'in the inventory';
+  return `${escapeControls(answer)}; no host has it ${where}\n`;
 }
 
 /** `explain --group NAME`. The name of a tag or service is accepted for its group. */

@@ -9,6 +9,7 @@ import { explainLeaves, type Leaf } from '../../ansible/layers/fold.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import {
+  openExplainedProject,
   openNamedPlays,
   viewAsNamed,
   type PlaybookOptions,
@@ -19,11 +20,15 @@ import type { Step } from '../../ansible/analysis/plays/steps.js';
 import { askPlays, type VariableInScope } from '../../ansible/analysis/plays/variable-in-plays.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { evaluateReads, type Subject } from '../inventory/evaluate-templates.js';
-import { findSetFor } from '../../ansible/analysis/definitions.js';
+import { explainText } from '../../tools/query/explain/explain-text.js';
+import {
+  headlineOf,
+  shortAnswer,
+  type Explanation,
+} from '../../tools/query/explain/short-answer.js';
+import { findDefinitions, findSetFor } from '../../ansible/analysis/definitions.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isNowhere, type Span } from '../../base/source/source.js';
-import { pathText } from '../../base/text/path-text.js';
-import { escapeControls } from '../../base/text/terminal.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import {
   playsData,
@@ -50,12 +55,13 @@ export interface PlayAddition {
   /** The host with all its values. With `leaves`, call it only if more than these is needed. */
   readonly view: () => Promise<ResolvedInventory>;
   readonly warnings: readonly Diagnostic[];
+  /** What follows the answer in any case. */
   readonly text: string;
   readonly data: object;
-  /** True if the named plays disagree, so that `text` is the whole answer. */
-  readonly isDisputed?: boolean;
-  /** True if `text` shows a value that a play sees. */
-  readonly hasValue?: boolean;
+  /** Set for one variable. */
+  readonly report?: PlaysReport;
+  /** True if the plays add anything about that variable. */
+  readonly hasNews?: boolean;
 }
 
 type Answer = Pick<PlayAddition, 'leaves' | 'view' | 'warnings'>;
@@ -91,6 +97,25 @@ export async function explainInPlays(
     text: notes.map(({ text }) => text).join(''),
     data: notes.reduce((all, { data }) => ({ ...all, ...data }), {}),
   };
+}
+
+/** The text about one variable. With `isVerbose`, all details follow the first line. */
+export function answerText(explanation: Explanation, isVerbose: boolean): string {
+  if (!isVerbose) return shortAnswer(explanation);
+  const { leaves, context, report } = explanation;
+  const [head, own] = [headlineOf(explanation), explainText(leaves, true, context)];
+  return (own.startsWith(head) ? '' : head) + own + (report ? playsText(report) : '');
+}
+
+/** Whether a file of the project sets a variable. */
+export function isSetInProject(
+  inventory: OpenInventory,
+  name: string,
+  options: PlaybookOptions,
+): boolean {
+  return findDefinitions(openExplainedProject(inventory, options), name).definitions.some(
+    ({ isComputed }) => isComputed !== true,
+  );
 }
 
 function toAnswer({ value, diagnostics }: Outcome<ResolvedInventory>): Answer {
@@ -140,19 +165,19 @@ async function explainVariable(
     keys,
     shown,
     isDisputed,
+    project: plays.project,
     elsewhere:
       shown.length > 0 || isDisputed
         ? []
         : omitListed(findSetFor(plays.project, name, host.host.name), explanation, layers),
     isCertain: (play) => plays.appliesTo(play, host.host.name) === 'yes',
   };
-  const head = isDisputed ? `${escapeControls(pathText(keys))} differs between the plays\n` : '';
   return {
     ...answer,
-    text: head + playsText(report),
+    text: '',
     data: playsData(report),
-    isDisputed,
-    hasValue: report.results.some(({ leaves }) => leaves.length > 0),
+    report,
+    hasNews: playsText(report) !== '',
   };
 }
 

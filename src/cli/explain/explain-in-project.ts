@@ -8,14 +8,20 @@ import {
   type PlaybookOptions,
 } from '../../ansible/analysis/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { projectData, projectText } from '../../tools/query/explain/explain-project-text.js';
+import {
+  projectData,
+  projectText,
+  summarizeDefinitions,
+} from '../../tools/query/explain/explain-project-text.js';
 import { explainProject } from '../../tools/query/explain/explain-project.js';
 import { describeNoPlaybooks } from '../../tools/query/explain/no-playbooks.js';
 
 export interface ProjectAddition {
   /** Whether the project sets the path in a place that no host gets it from. */
   readonly isSet: boolean;
-  readonly text: (hasHosts: boolean) => string;
+  /** Such as `= 80`, or `is set in 3 places`. */
+  readonly answer: string;
+  readonly text: (hasHosts: boolean, isVerbose: boolean) => string;
   readonly data: object;
 }
 
@@ -33,7 +39,8 @@ export async function explainInProject(
   const note = describeNoPlaybooks(project, inventory);
   return {
     isSet: result.isSet,
-    text: (hasHosts) => projectText(result, hasHosts) + note.text,
+    answer: summarizeDefinitions(result),
+    text: (hasHosts, isVerbose) => projectText(result, hasHosts, isVerbose) + note.text,
     data: { ...projectData(result), ...note.data },
   };
 }

@@ -1,5 +1,5 @@
 /**
- * The parts of `explain`, `get` and `hosts` that evaluate templates.
+ * The parts of `explain`, `get`, `hosts` and `report` that evaluate templates.
  * Loads late: only templates and `--evaluate` need it.
  */
 import type { Leaf } from '../../ansible/layers/fold.js';
@@ -7,7 +7,14 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import { listDistinct } from '../../ansible/analysis/plays/agree.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
-import { evaluateValue, type EvaluatedValue } from '../../ansible/templates/evaluate-value.js';
+import { hidingResults } from '../../ansible/templates/hide-results.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
+import type { FindResult } from '../../tools/report/page-hosts.js';
+import {
+  evaluateValue,
+  withoutUnsafeMarks,
+  type EvaluatedValue,
+} from '../../ansible/templates/evaluate-value.js';
 import { distinctNotes, isOldCoreNote, type ResultNote } from '../../ansible/templates/notes.js';
 import { withTasks, type Task } from '../../ansible/analysis/plays/with-tasks.js';
 import { fail, type Result } from '../../base/data/result.js';
@@ -55,6 +62,21 @@ export async function evaluateReads(
   return await withTasks(inventory, shown, { ...play, skipsPlays: true }, (listTasks, openStep) =>
     withReadResults({ ...question, host }, listTasks, openStep),
   );
+}
+
+/** For `report`. A result that has read a secret is hidden. Undefined if it is not known, or omitted. */
+export function openResults({ inventory, shown, play }: Subject): Promise<FindResult> {
+  return withTasks(inventory, shown, { ...play, skipsNotes: true }, (listTasks): FindResult => {
+    let last: Task | undefined;
+    return (host, node, path) => {
+      if (last?.host !== host) [last] = listTasks(host);
+      const result =
+        last && evaluateValue(hidingResults(last.evaluator), last.scope, { node, path });
+      return result?.value && result.obstacles.length === 0
+        ? hidePlainSecrets(withoutUnsafeMarks(result.value), path)
+        : undefined;
+    };
+  });
 }
 
 export interface EvaluatedAnswer {

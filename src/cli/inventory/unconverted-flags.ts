@@ -1,6 +1,12 @@
 /** Lets a command accept an inventory in Ansible's own formats. */
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
-import type { Environment } from '../../ansible/environments/environment.js';
+import { dirname } from 'node:path';
+import { notify } from '../../base/platform/notices.js';
+import { displayName } from '../../base/source/display-name.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { findOnlyEnvironment } from '../../tools/discover/environments-below.js';
+import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import {
   findEnvironment,
   findUnconvertedSources,
@@ -29,6 +35,8 @@ export interface UnconvertedFlagValues {
   readonly 'ask-vault-pass': boolean;
   readonly 'run-sources': boolean;
   readonly recursive?: boolean;
+  /** True for a command that writes nothing. Without any inventory, it takes the only one below. */
+  readonly guesses?: boolean;
 }
 
 /** Sets `environment`, and `unconverted` if it has no typed inventory. Only a command with `--recursive` takes several of ours. */
@@ -45,6 +53,9 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   });
   const request = { ...context, hasPassword: vault.length > 0 || options['run-sources'] };
   const located = options.recursive === true ? undefined : findEnvironment(recording, request);
+  const isOpen = located?.ok === false && located.error.cause === 'nothing-named';
+  const guessed = isOpen && mayGuess(options) ? withOnlyEnvironment(context) : undefined;
+  if (guessed !== undefined) return detectUnconverted(guessed, { ...options, guesses: false });
   const environment = located?.ok === true ? located.value : undefined;
   const detected =
     located === undefined
@@ -67,6 +78,25 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   const isMixed = environment?.sources.some((source) => source !== environment.typed[0]) === true;
   const mixed = isMixed ? readOpenOptions(system, options) : undefined;
   return { ...context, environment, mixed, system: overlay(system, { readFile }) };
+}
+
+function mayGuess({ guesses, 'run-sources': runsSources }: UnconvertedFlagValues): boolean {
+  return guesses === true && !runsSources;
+}
+
+/** Names the one environment that a search finds, unless a setting names anything. */
+function withOnlyEnvironment(context: Context): Context | undefined {
+  const { system } = context;
+  if (readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST) !== undefined) return undefined;
+  const only = findOnlyEnvironment(system);
+  if (only === undefined) return undefined;
+  const { sources, origin, config } = only;
+  const isOwn = config === undefined || dirname(config) === system.cwd;
+  if (!isOwn && system.env.ANSIBLE_CONFIG !== undefined) return undefined;
+  notify(system, `using \`${describeEnvironment(system.cwd, only)}\`, the only inventory here`);
+  const files = origin === 'configured' ? [] : sources.map((path) => displayName(system.cwd, path));
+  const own = isOwn ? system : overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: config } });
+  return { ...context, system: own, files, file: files[0] };
 }
 
 function listUnconverted(environment: Environment | undefined): UnconvertedSources | undefined {

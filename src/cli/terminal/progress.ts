@@ -1,6 +1,6 @@
 /**
- * Shows the elapsed time and the number of files read during a long run. The line appears after one
- * second if standard error is a terminal, and is erased before anything else is printed. The main
+ * Shows the elapsed time and the number of files read during a long run. The line appears after two
+ * seconds if standard error is a terminal, and is erased before anything else is printed. The main
  * thread works synchronously, so a worker thread draws the line. The two communicate through shared
  * memory.
  */
@@ -24,7 +24,7 @@ const cells = new Int32Array(require('node:worker_threads').workerData);
 const start = Date.now();
 const write = (text) => { try { writeSync(2, '\\r\\x1b[K' + text); } catch {} };
 let shows = false;
-while (Atomics.wait(cells, ${done}, 0, shows ? 200 : 1000) === 'timed-out') {
+while (Atomics.wait(cells, ${done}, 0, shows ? 200 : 2000) === 'timed-out') {
   Atomics.store(cells, ${painted}, 1);
   if (Atomics.load(cells, ${done}) !== 0) break;
   shows = true;

@@ -18,7 +18,7 @@ export interface JsonStyle {
    * for.
    */
   readonly redact: boolean;
-  /** True to describe unknown values in unquoted prose. The result is then not valid JSON. */
+  /** True to describe unknown and encrypted values in unquoted prose. The result is then not valid JSON. */
   readonly inWords?: boolean;
   /** True to mark strings in plain data as unsafe if Ansible could mistake them for templates. */
   readonly markTemplates: boolean;
@@ -28,10 +28,10 @@ export interface JsonStyle {
 
 /** The JSON text of a merged value; lines after the first are indented by `indent`. */
 export function nodeToJson(node: Node, style: JsonStyle, indent: string): string {
-  if (style.redact && isRedacted(node))
-    return secrecyOf(node) === 'vault-text'
-      ? wrapped('__ansible_vault', redacted, style, indent)
-      : `"${redacted}"`;
+  if (style.redact && isRedacted(node)) {
+    if (secrecyOf(node) !== 'vault-text') return `"${redacted}"`;
+    return style.inWords ? '(encrypted)' : wrapped('__ansible_vault', redacted, style, indent);
+  }
   switch (node.kind) {
     case 'string':
       return quoted(node.value, style);

@@ -2,6 +2,7 @@
 import type { Definition } from '../../ansible/analysis/definitions.js';
 import type { Contribution } from '../../ansible/layers/fold.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
+import { toUnread, type Unread } from '../../ansible/playbooks/gap-messages.js';
 import { describePlay, lineOf } from '../../ansible/playbooks/model.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -59,11 +60,14 @@ function resultText({ result, obstacle, origin, step }: Sighting, keys: readonly
   if (obstacle === undefined)
     return written?.kind === 'string' && keys.length === 1 ? 'omitted' : notSet;
   if (written === undefined && obstacle.kind === 'undefined') return notSet;
-  return `not known (${prose(obstacle.message.replace(/^not known: /, ''))})`;
+  return `not known (${prose(obstacle.message)})`;
 }
 
-/** The places that win on most hosts come first. */
+/** The places that win on most hosts come first. The `host_vars` of many hosts share a line. */
 function listWinners(own: Sightings, keys: readonly string[]): readonly string[] {
+  const ofHosts = own.filter(({ origin }) => origin.winners[0]?.layer.kind === 'host_vars');
+  const hostFiles = new Set(ofHosts.map(({ origin }) => origin.winners[0]?.span.source));
+  const example = ofHosts[0]?.origin.winners[0];
   const linesOf = oncePerObject((origin: Origin) => {
     const { written, winners } = origin;
     const isFallback = isLeftToRun(origin);
@@ -71,19 +75,25 @@ function listWinners(own: Sightings, keys: readonly string[]): readonly string[]
       written && (isFallback || containsTemplate(written))
         ? ` as ${show(written, origin, keys)}`
         : '';
-    return winners.map(
-      (winner, index) =>
-        `${isFallback ? 'otherwise ' : ''}set in ${placeText(winner)}${index === 0 ? template : ''}`,
+    return winners.map((winner, index) =>
+      example && hostFiles.size > 2 && winner.layer.kind === 'host_vars'
+        ? `set in ${hostFiles.size} host_vars files, such as ${code(lineOf(example.span))}`
+        : `${isFallback ? 'otherwise ' : ''}set in ${placeText(winner)}${index === 0 ? template : ''}`,
     );
   });
   const byLine = largestFirst(
-    own.flatMap(({ host, origin }) => linesOf(origin).map((line) => ({ host, line }))),
+    own.flatMap((sighting) => linesOf(sighting.origin).map((line) => ({ ...sighting, line }))),
     ({ line }) => line,
   );
-  const total = countHosts(own);
-  return byLine.map(([line, hosts]) =>
-    countHosts(hosts) === total ? line : `${line}, on ${countHosts(hosts)} of them`,
-  );
+  return byLine.map(([line, sightings]) => {
+    const hosts = new Set(sightings.map(({ host }) => host));
+    const isOfPlays = own.filter(({ host }) => hosts.has(host)).length > sightings.length;
+    const count =
+      hosts.size === countHosts(own) || line.includes(' host_vars files')
+        ? ''
+        : `, on ${hosts.size} of them`;
+    return line + count + (isOfPlays ? scopeText(sightings, true) : '');
+  });
 }
 
 function largestFirst<T extends { readonly host: string }>(
@@ -99,10 +109,11 @@ function largestFirst<T extends { readonly host: string }>(
 /** What was replaced on any of these hosts, and what a run may change. */
 function listOthers(own: Sightings, keys: readonly string[], max: number): readonly string[] {
   const origins = [...new Set(own.map(({ origin }) => origin))].slice(0, 100);
+  const winning = new Set(origins.flatMap(({ winners }) => winners.map(placeText)));
   const losers = origins.flatMap((origin) =>
-    origin.losers.map(
-      (loser) => `replaces ${show(loser.node, origin, keys)} in ${placeText(loser)}`,
-    ),
+    origin.losers
+      .filter((loser) => !winning.has(placeText(loser)))
+      .map((loser) => `replaces ${show(loser.node, origin, keys)} in ${placeText(loser)}`),
   );
   const possible = origins.flatMap((origin) =>
     origin.possible.map(({ value, span, origin: how }) => {
@@ -225,10 +236,12 @@ function describeLosses(
 }
 
 /** The files and roles that could not be read, and may set the variable. */
-export function listUnread(sightings: Sightings): readonly string[] {
+export function listUnread(sightings: Sightings): readonly Unread[] {
   return [...new Set(sightings.map(({ origin }) => origin))].flatMap(({ rivals, gaps }) => [
-    ...rivals.map(({ vars }) => vars.source.name),
-    ...gaps.map(({ name }) => name),
+    ...rivals
+      .filter(({ vars }) => !gaps.some(({ name }) => name === vars.source.name))
+      .map(toUnread),
+    ...gaps,
   ]);
 }
 

@@ -1,11 +1,12 @@
 /** The hover for a variable in any file of a project, with a part for each environment that reaches the file. */
 import { findDefinitions } from '../../ansible/analysis/definitions.js';
 import { listUnconvertedFiles } from '../../ansible/layers/open-inventory.js';
+import { summarizeUnread } from '../../ansible/playbooks/gap-messages.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';
-import { code, limited, withBullets } from './hover-parts.js';
+import { code, limited, prose, withBullets } from './hover-parts.js';
 import {
   describeValues,
   describeWinsAndLosses,
@@ -55,7 +56,7 @@ export async function hoverInProject(
   );
   const blocks = describeParts(parts, variable, views.some(mayBeMistaken));
   const sightings = parts.flatMap((part) => part.sightings);
-  const unread = limited(listUnread(sightings).map(code), 2).join(', ');
+  const unread = prose(summarizeUnread(listUnread(sightings)));
   const isUnset = ({ origin, obstacle }: Sighting): boolean =>
     origin.written === undefined && origin.possible.length === 0 && obstacle?.kind === 'undefined';
   const hasNoValue = blocks.length === 0 || sightings.every(isUnset);
@@ -68,7 +69,7 @@ export async function hoverInProject(
       `No host is known to ${variable.definition ? 'get this value' : 'reach this place'}.`,
     ...(hasNoValue ? [describeElsewhere(view, variable)] : []),
     ...(isRun || hasNoValue ? [] : describeInPlays(view, variable)),
-    ...(unread === '' ? [] : [`It may be set in what could not be read: ${unread}.`]),
+    ...(unread === '' ? [] : [`It may be set in ${unread}.`]),
     ...(parts.some(({ reach }) => reach === 'cut short')
       ? ['More tasks read it than were looked at.']
       : []),

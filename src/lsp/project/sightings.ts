@@ -31,7 +31,7 @@ import type { Keyring } from '../../formats/vault/keyring.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
-import { hidingResults } from './hide-results.js';
+import { hidingResults } from '../../ansible/templates/hide-results.js';
 import type { OpenEnvironment } from './open-environment.js';
 import { findPlaces, type Places } from './places-of-file.js';
 import type { VariableAt } from './variable-at.js';

@@ -3,8 +3,9 @@
  * together. If many hosts have the same changes with different values, one of them is shown as an
  * example.
  */
-import { listPossibleHosts, type Cause, type Change } from './model.js';
+import { listPossibleHosts, type Aspect, type Cause, type Change } from './model.js';
 import { causeKey } from './variables.js';
+import { memo } from '../../base/data/memo.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 
 export interface HostGroup {
@@ -38,6 +39,41 @@ export function groupByHosts(changes: readonly Change[]): readonly HostGroup[] {
     differ: 'nothing',
   }));
   return fold(fold(hostGroups, 2, 'places', valuesOf), minGroupsToFold, 'values', () => '');
+}
+
+/** Puts the groups together that have the same cause in the own files of their hosts. */
+export function joinHostFiles(
+  groups: readonly HostGroup[],
+): readonly (readonly [HostGroup, ...HostGroup[]])[] {
+  const keyOf = (group: HostGroup): unknown =>
+    group.cause?.kind === 'host_vars' && group.differ === 'nothing' ? causeKey(group.cause) : group;
+  return [...groupedBy(groups, keyOf).values()];
+}
+
+/**
+ * A new line adds a value in most plays, and changes it where a role has a default. That is one edit, so the
+ * hosts for which it is a change lose the addition. The same goes for a removal.
+ */
+export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
+  const placeOf = ({ name }: Change, aspect: Aspect | undefined): string | undefined =>
+    aspect?.span && `${name} ${aspect.span.source.name}:${aspect.span.start}`;
+  const changed = new Map<string | undefined, Set<string>>();
+  for (const change of changes.filter(({ action }) => action === 'changed'))
+    for (const key of ['old', 'new'] as const)
+      for (const host of change.hosts ?? [])
+        memo(changed, `${key} ${placeOf(change, change[key]) ?? ''}`, () => new Set()).add(host);
+  return changes.flatMap((change) => {
+    if (!/^(?:added|removed)$/.test(change.action) || change.derived?.length) return change;
+    const key = change.action === 'added' ? 'new' : 'old';
+    const others = changed.get(`${key} ${placeOf(change, change[key]) ?? '-'}`);
+    if (!others) return change;
+    const keep = (hosts: readonly string[] = []): readonly string[] =>
+      hosts.filter((host) => !others.has(host));
+    const hosts = keep(change.hosts);
+    return hosts.length === 0
+      ? []
+      : { ...change, hosts, possibleHosts: keep(change.possibleHosts) };
+  });
 }
 
 /** Assigns numbers to lists of names: equal lists have the same number. */

@@ -19,7 +19,7 @@ import {
 } from './change-line.js';
 import { derivedLines, movesConnection } from './derived/derived-lines.js';
 import { causeText, reachText } from './cause-text.js';
-import { groupByHosts, type HostGroup } from './host-groups.js';
+import { groupByHosts, joinHostFiles, withoutEchoes, type HostGroup } from './host-groups.js';
 import { maxShortChange } from './part-differences.js';
 import { partLines } from './part-lines.js';
 import type { Aspect, Change, Diff, Subject, DisplayValue } from './model.js';
@@ -64,14 +64,14 @@ function listChangeSections({
     }
     if (subjectChanges.length === 0) return [];
     if (subject === 'variable') {
-      const groups = groupByHosts(subjectChanges);
+      const groups = groupByHosts(withoutEchoes(subjectChanges));
       const count = groups.reduce((sum, group) => sum + group.changes.length, 0);
       return [
         {
           title: titles[subject],
           count,
-          blocks: connectionsFirst(groups, ({ changes: own }) => own).map((group) =>
-            variableBlock(group, hosts.new),
+          blocks: joinHostFiles(connectionsFirst(groups, ({ changes: own }) => own)).map((own) =>
+            variableBlock(own, hosts.new),
           ),
         },
       ];
@@ -296,23 +296,29 @@ function consumerLines({ consumers }: Change): Block {
   );
 }
 
-function variableBlock(group: HostGroup, hostCount: number): Block {
-  const { hosts, possibleHosts, cause, changes, differ } = group;
-  const possible = new Set(possibleHosts);
-  const certain = hosts.filter((host) => !possible.has(host));
+/** The groups have one cause, and share the heading. */
+function variableBlock(groups: readonly [HostGroup, ...HostGroup[]], hostCount: number): Block {
+  const [{ cause, changes: first, differ }] = groups;
   const reason = cause === undefined ? '' : `, because of ${causeText(cause)}${reachText(cause)}`;
   const example =
     differ === 'nothing'
       ? ''
-      : `; ${differ} differ by host, shown for ${changes[0]?.hosts?.[0] ?? ''}`;
+      : `; ${differ} differ by host, shown for ${first[0]?.hosts?.[0] ?? ''}`;
+  const count = new Set(groups.flatMap(({ hosts }) => hosts)).size;
   return [
-    line('@', [`${hosts.length} of ${counted(hostCount, 'host')}${reason}${example}`]),
-    ...(certain.length === 0 ? [] : [line(' ', [`  ${namesText(certain)}`])]),
-    ...(possible.size === 0 ? [] : [line(' ', [`  possibly ${namesText(possibleHosts)}`])]),
-    ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
-      ...variableLines(change),
-      ...derivedLines([change]),
-    ]),
+    line('@', [`${count} of ${counted(hostCount, 'host')}${reason}${example}`]),
+    ...groups.flatMap(({ hosts, possibleHosts, changes }) => {
+      const possible = new Set(possibleHosts);
+      const certain = hosts.filter((host) => !possible.has(host));
+      return [
+        ...(certain.length === 0 ? [] : [line(' ', [`  ${namesText(certain)}`])]),
+        ...(possible.size === 0 ? [] : [line(' ', [`  possibly ${namesText(possibleHosts)}`])]),
+        ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
+          ...variableLines(change),
+          ...derivedLines([change]),
+        ]),
+      ];
+    }),
   ];
 }
 

@@ -29,11 +29,6 @@ function countChanges(
 ): string {
   const count = (action: Change['action']): number =>
     changes.filter((change) => change.subject === 'host' && change.action === action).length;
-  const parts = [
-    ['added', count('added')],
-    ['removed', count('removed')],
-    ['renamed', count('renamed')],
-  ] as const;
   const total = sections.reduce((sum, section) => sum + section.count, 0);
   const hasUnreadEdit = changes.some(
     ({ subject, action }) => subject === 'file' && action === 'changed',
@@ -42,8 +37,17 @@ function countChanges(
     (side) =>
       `; some ${side} values are hidden because ${hasUnreadEdit ? unreadEdit : secretChanges[side]}`,
   );
-  const hostCounts = parts.flatMap(([verb, number]) => (number === 0 ? [] : [`${number} ${verb}`]));
-  return `${hosts.touched === 0 ? `no ${count('removed') === 0 ? '' : 'remaining '}hosts` : `${hosts.touched} of ${counted(hosts.new, 'host')}`} touched${hostCounts.length === 0 ? '' : ` (${hostCounts.join(', ')})`}, ${counted(total, 'change')}${summarizeDerived(changes)}${notes.join('')}`;
+  const moves = (['added', 'removed', 'renamed'] as const).filter((action) => count(action) > 0);
+  const others = Math.max(0, hosts.touched - count('added') - count('renamed'));
+  const touched =
+    moves.length === 0
+      ? [`${others === 0 ? 'no hosts' : `${others} of ${counted(hosts.new, 'host')}`} touched`]
+      : moves.map(
+          (action, index) =>
+            `${index === 0 ? counted(count(action), 'host') : count(action)} ${action}`,
+        );
+  if (moves.length > 0 && others > 0) touched.push(`${counted(others, 'other')} touched`);
+  return `${[...touched, counted(total, 'change')].join(', ')}${summarizeDerived(changes)}${notes.join('')}`;
 }
 
 const secretChanges = { old: 'a secret was added', new: 'a secret was removed' };

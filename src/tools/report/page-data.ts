@@ -17,7 +17,7 @@ import { exportOriginText, type OriginsAt } from '../query/explain/explain-text.
 import { collectGroupVars, pageServices, pageTags, settingsOf } from './page-definitions.js';
 import { pageExports, pageState, pageUpstreams, type AppliedState } from './page-exchange.js';
 import { pageCarriers } from './page-carriers.js';
-import { numbersOf, pageHosts } from './page-hosts.js';
+import { numbersOf, pageHosts, type FindResult } from './page-hosts.js';
 import { openLedger, type Ledger } from './page-ledger.js';
 import { redactForPage } from './page-secrets.js';
 import type { PageData, PageDiagnostic } from '@inventory-script/report-page/shape';
@@ -28,6 +28,8 @@ export interface ReportInput {
   /** The name of the inventory in messages. */
   readonly name: string;
   readonly resolved: ResolvedInventory;
+  /** Without it, templates are shown as they are written. */
+  readonly findResult?: FindResult;
   readonly documents: readonly Document[];
   /** The states of upstreams that were read. */
   readonly states: UpstreamStates | undefined;
@@ -50,6 +52,7 @@ export function pageData({
   tool,
   name,
   resolved,
+  findResult,
   documents,
   states,
   originsAt = () => [],
@@ -66,7 +69,7 @@ export function pageData({
   const numbers = numbersOf(inventory);
   const groupVars = collectGroupVars(resolved);
   const context = { ledger, documents, nameOf, groupVars };
-  const { kinds, hosts } = pageHosts(resolved, ledger, numbers);
+  const { kinds, hosts } = pageHosts(resolved, ledger, numbers, findResult);
   const isValid = isLinted || !hasErrors(diagnostics);
   const sources = [...inventory.secretSources.values()].sort((a, b) => byCodePoint(a.name, b.name));
   const rest = {

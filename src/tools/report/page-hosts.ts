@@ -5,10 +5,12 @@
  */
 import type { Inventory } from '../../inventory/model/inventory.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { findEntry, type MapNode } from '../../formats/yaml/node.js';
-import { memo } from '../../base/data/memo.js';
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import { containsTemplate } from '../../ansible/templates/convert-value.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { memo, once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { explainLeaves } from '../../ansible/layers/fold.js';
+import { explainLeaves, type Leaf } from '../../ansible/layers/fold.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import type { Ledger } from './page-ledger.js';
 import type { PageHost, PageKind } from '@inventory-script/report-page/shape';
@@ -20,41 +22,70 @@ export interface NameIndexes {
   readonly services: ReadonlyMap<string, number>;
 }
 
+/** The result of the templates in a value of a host. Undefined if it is not known. */
+export type FindResult = (
+  host: ResolvedHost,
+  value: Node,
+  keys: readonly string[],
+) => Node | undefined;
+
+/** So many values are evaluated, which keeps the page small. The rest are shown as they are written. */
+const maxResults = 100_000;
+
 /** Maps each variable name to the layers that set it. */
 type Setters = ReadonlyMap<string, readonly Layer[]>;
+
+interface Kind {
+  readonly index: number;
+  readonly setters: Setters;
+  /** The variables whose results may differ from those of its first host. */
+  readonly templated: readonly { name: string; explain: Explained; first: number | undefined }[];
+}
+
+interface Explained {
+  readonly hasTemplates: boolean;
+  /** The index of the variable, unless it has no leaves. */
+  readonly of: (host: ResolvedHost) => number | undefined;
+}
 
 /** Returns the hosts in file order, and their kinds in order of first appearance. */
 export function pageHosts(
   { hosts, inventory }: ResolvedInventory,
   ledger: Ledger,
   numbers: NameIndexes,
+  findResult: FindResult = () => undefined,
 ): { readonly kinds: readonly PageKind[]; readonly hosts: readonly PageHost[] } {
-  const explained = explainer(ledger);
-  const kinds = new Map<string, { readonly index: number; readonly setters: Setters }>();
+  const explained = explainer(ledger, findResult);
+  const kinds = new Map<string, Kind>();
   const pageKinds: PageKind[] = [];
   const keyOf = kindKeys();
+  const openKind = (host: ResolvedHost, layers: readonly Layer[]): Kind => {
+    const setters = settersIn(layers.filter(isShared));
+    const all = [...setters]
+      .sort(([a], [b]) => byCodePoint(a, b))
+      .map(([name, own]) => ({ name, explain: explained(name, own) }))
+      .map((one) => ({ ...one, first: one.explain.of(host) }));
+    const table = ledger.table(all.flatMap(({ first }) => first ?? []));
+    const index = pageKinds.push(pageKind(host, table, ledger, numbers)) - 1;
+    return { index, setters, templated: all.filter(({ explain }) => explain.hasTemplates) };
+  };
   const pages = hosts.map((host): PageHost => {
     const layers = layersOf(host, inventory).filter(({ kind }) => kind !== 'tool');
-    const key = keyOf(host, layers);
-    let kind = kinds.get(key);
-    if (kind === undefined) {
-      const setters = settersIn(layers.filter(isShared));
-      const names = [...setters.keys()].sort(byCodePoint);
-      const table = ledger.table(names.flatMap((name) => explained(name, setters.get(name) ?? [])));
-      kinds.set(
-        key,
-        (kind = { index: pageKinds.push(pageKind(host, table, ledger, numbers)) - 1, setters }),
-      );
-    }
+    const kind = memo(kinds, keyOf(host, layers), () => openKind(host, layers));
     const ownSetters = settersIn(layers.filter((layer) => !isShared(layer)));
-    const variables = [...ownSetters].flatMap(([name, ownLayers]) =>
-      explained(
-        name,
-        host.files === undefined
-          ? [...(kind.setters.get(name) ?? []), ...ownLayers]
-          : layers.filter(({ vars }) => findEntry(vars, name) !== undefined),
-      ),
+    const variables = [...ownSetters].flatMap(
+      ([name, ownLayers]) =>
+        explained(
+          name,
+          host.files === undefined
+            ? [...(kind.setters.get(name) ?? []), ...ownLayers]
+            : layers.filter(({ vars }) => findEntry(vars, name) !== undefined),
+        ).of(host) ?? [],
     );
+    for (const { name, explain, first } of kind.templated) {
+      const own = ownSetters.has(name) ? undefined : explain.of(host);
+      if (own !== undefined && own !== first) variables.push(own);
+    }
     const locationIndex = ledger.location(host.host.definition.record ?? host.host.definition.name);
     return variables.length === 0
       ? [host.host.name, kind.index, locationIndex]
@@ -95,26 +126,40 @@ function settersIn(layers: readonly Layer[]): Setters {
   return setters;
 }
 
-/**
- * Returns a memoized function that explains a variable. Its result is a list with the variable's
- * index, or an empty list if the variable has no leaves.
- */
-function explainer(ledger: Ledger): (name: string, layers: readonly Layer[]) => readonly number[] {
-  const cache = new Map<string, readonly number[]>();
+/** Returns a memoized function that explains a variable. */
+function explainer(
+  ledger: Ledger,
+  findResult: FindResult,
+): (name: string, layers: readonly Layer[]) => Explained {
+  const cache = new Map<string, Explained>();
   const ids = new Map<MapNode, number>();
   const idOf = ({ vars }: Layer): number => memo(ids, vars, () => ids.size);
-  const explain = (name: string, layers: readonly Layer[]): readonly number[] => {
+  let count = 0;
+  const explain = (name: string, layers: readonly Layer[]): Explained => {
     const shown = layers.map((layer) => ({ ...layer, vars: hidePlainSecrets(layer.vars) }));
-    const leaves = explainLeaves(shown, [name]).map((leaf) => ledger.leaf(leaf));
-    return leaves.length === 0 ? [] : [ledger.variable(name, leaves)];
-  };
-  const singleLayerCache = new Map<MapNode, Map<string, readonly number[]>>();
-  const explainSingleLayer = (name: string, layer: Layer): readonly number[] => {
-    const layerCache = memo(
-      singleLayerCache,
-      layer.vars,
-      () => new Map<string, readonly number[]>(),
+    const leaves = explainLeaves(shown, [name]);
+    const templated = new Set(
+      leaves.filter(({ value }) => value && !isSensitive(value) && containsTemplate(value)),
     );
+    const add = (host?: ResolvedHost): number | undefined => {
+      const evaluate = (leaf: Leaf): Node | undefined =>
+        host && leaf.value && templated.has(leaf)
+          ? findResult(host, leaf.value, leaf.keys)
+          : undefined;
+      const rows = leaves.map((leaf) => ledger.leaf(leaf, evaluate(leaf)));
+      return rows.length === 0 ? undefined : ledger.variable(name, rows);
+    };
+    const written = once(add);
+    const hasTemplates = templated.size > 0;
+    return {
+      hasTemplates,
+      of: (host) =>
+        hasTemplates && (count += templated.size) <= maxResults ? add(host) : written(),
+    };
+  };
+  const singleLayerCache = new Map<MapNode, Map<string, Explained>>();
+  const explainSingleLayer = (name: string, layer: Layer): Explained => {
+    const layerCache = memo(singleLayerCache, layer.vars, () => new Map<string, Explained>());
     return memo(layerCache, name, () => explain(name, [layer]));
   };
   return (name, layers) => {

@@ -27,7 +27,8 @@ export interface Ledger {
   /** Adds a string, escaping characters that can reorder or hide text, and returns its index. */
   text(text: string): number;
   location(span: Span): number;
-  leaf(leaf: Leaf): number;
+  /** `result` is that of its templates. */
+  leaf(leaf: Leaf, result?: Node): number;
   variable(name: string, leaves: readonly number[]): number;
   table(variables: readonly number[]): number;
 }
@@ -94,7 +95,7 @@ export function openLedger(originsAt: (span: Span) => readonly string[] = () => 
     },
     text,
     location: locationIndex,
-    leaf: (leaf) => leaves.add(leafRow(leaf, { text, part, value })),
+    leaf: (leaf, result) => leaves.add(leafRow(leaf, result, { text, part, value })),
     variable: (name, leafNumbers) => variables.add([text(name), ...leafNumbers]),
     table: (list) => tables.add(list),
   };
@@ -144,12 +145,17 @@ interface LeafNumbers {
 }
 
 /** Encodes a leaf as described for `PageLeaf`. */
-function leafRow(leaf: Leaf, { text, part, value }: LeafNumbers): readonly number[] {
+function leafRow(
+  leaf: Leaf,
+  result: Node | undefined,
+  { text, part, value }: LeafNumbers,
+): readonly number[] {
   const winners = leaf.winners.map(part);
   return [
     text(pathText(leaf.keys)),
-    flagsOf(leaf),
-    leaf.outcome === 'value' ? value(leaf, winners) : -1,
+    ...(result === undefined
+      ? [flagsOf(leaf), leaf.outcome === 'value' ? value(leaf, winners) : -1]
+      : [flagsOf(leaf) | 32 | (holdsRedacted(result) ? 4 : 0), text(nodeText(result, true))]),
     winners.length,
     ...winners,
     leaf.remover === undefined ? -1 : part(leaf.remover),

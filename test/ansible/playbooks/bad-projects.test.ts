@@ -11,7 +11,7 @@ function project(files: Files, env: Record<string, string> = {}) {
   const inventory = 'hosts: [{name: web1, vars: {port: 1}}]\n';
   const system = systemWith({ 'inventory.yaml': inventory, ...files }, env);
   return (command = 'get', flags = ['--playbook', 'site.yml']) =>
-    runCommandLine(system, [command, 'web1', 'port', ...flags]);
+    runCommandLine(system, [command, 'web1', 'port', '-v', ...flags]);
 }
 
 const site = (play: string): Files => ({ 'site.yml': `- {hosts: all, ${play}}\n` });
@@ -330,7 +330,8 @@ describe('explain', () => {
       'secret.yml': vaultText('db: {token: hunter2}\n', 'open'),
       password: 'open\n',
     });
-    const explain = (...words: string[]) => runCommandLine(system, ['explain', '--all', ...words]);
+    const explain = (...words: string[]) =>
+      runCommandLine(system, ['explain', '--all', '-v', ...words]);
     expect((await explain('db')).stderr).to.include('`secret.yml` is encrypted');
     for (const format of ['text', 'json']) {
       const flags = ['--format', format, '--vault-password-file', 'password'];

@@ -286,7 +286,7 @@ describe('with playbooks,', () => {
       'plays/roles/linked': { linkTo: folder },
       'plays/roles/inner/vars/main.yml': { linkTo: file },
     });
-    const { exitCode, stdout } = await run('explain', 'web1', 'port');
+    const { exitCode, stdout } = await run('explain', 'web1', 'port', '-v');
     expect(exitCode).to.equal(0);
     expect(stdout).to.include('6 paths are outside the project').and.not.include('4242');
   });
@@ -349,7 +349,7 @@ describe('explain ends quickly with a clear message', () => {
   for (const [title, files, message] of cases)
     it(`on ${title}`, async () => {
       const system = memorySystem({ '/inventory.yaml': inventory, ...files });
-      const { exitCode, stdout } = await runCommandLine(system, ['explain', 'web1', 'port']);
+      const { exitCode, stdout } = await runCommandLine(system, ['explain', 'web1', 'port', '-v']);
       expect(stdout).to.include('port = 1').and.include(message);
       expect(exitCode).to.equal(0);
     });

@@ -170,7 +170,7 @@ describe('explain says why it cannot follow', () => {
 
 it('a warning counts the missing roles that it does not name', async () => {
   const warn = async (names: string): Promise<string> =>
-    (await run(site(`roles: [${names}]`), 'get h x', named)).stderr;
+    (await run(site(`roles: [${names}]`), 'get h x -v', named)).stderr;
   expect(await warn('a, b, c, d, e, f, g, h, i, j'))
     .to.include('`j`')
     .and.not.include('more');
@@ -190,7 +190,7 @@ it('explain says that the search for playbooks has stopped at its limit', async 
       kindOf: (path) => (path.endsWith('.png') ? 'file' : system.kindOf(path)),
       realPath: (path) => path,
     },
-    ['explain', 'h', 'x'],
+    ['explain', 'h', 'x', '-v'],
   );
   expect(stdout).to.include('stopped after 100000 entries');
 });

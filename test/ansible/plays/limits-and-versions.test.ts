@@ -21,7 +21,7 @@ describe('at the limits,', () => {
     const explain = async (name: string) => {
       const site = `- {hosts: all, tasks: [{debug: {var: ${name}}}]}\n`;
       return (
-        await run({ 'site.yml': site, 'group_vars/all.yml': chain.join('\n') }, 'explain h x')
+        await run({ 'site.yml': site, 'group_vars/all.yml': chain.join('\n') }, 'explain h x -v')
       ).stdout;
     };
     expect(await explain('v19')).to.include('seen by the play at site.yml:1');

@@ -55,7 +55,7 @@ describe('templates that take much work', () => {
   it('are explained once, however many routes lead to them', async () => {
     const vars = chain(40, (name) => `{{ ${name} }}{{ ${name}_again[:0] }}`);
     for (const name of Object.keys(vars)) vars[`${name}_again`] = `{{ ${name} }}`;
-    const { stdout } = await run(vars, 'explain', 'web1', 'v40');
+    const { stdout } = await run(vars, 'explain', 'web1', 'v40', '-v');
     expect(stdout).to.include('evaluated  "x"  with');
     expect(stdout.split('\n').length).to.be.below(400);
   });

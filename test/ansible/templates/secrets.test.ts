@@ -108,11 +108,13 @@ for (const [title, files] of Object.entries(sources))
     });
 
     it('does not show which branch it took', async () => {
-      const { stdout } = await unlocked('explain', 'web1', 'branch');
-      expect(stdout)
-        .to.include('\n  evaluated  "<redacted>"')
-        .and.include('when_equal = ')
-        .and.include('otherwise = ');
+      for (const flags of [[], ['-v']]) {
+        const { stdout } = await unlocked('explain', 'web1', 'branch', ...flags);
+        expect(stdout)
+          .to.match(/^branch = "<redacted>"\n/)
+          .and.include('when_equal = ')
+          .and.include('otherwise = ');
+      }
     });
 
     it('cannot select hosts', async () => {

@@ -43,13 +43,9 @@ describe('with group_vars and host_vars,', () => {
     expect(JSON.stringify([unread, read])).to.not.include('hunter2');
   });
 
-  for (const [count, lines, text] of [
-    [5, 5, '`fleet/group_vars/web/5.yml` is encrypted'],
-    [
-      6,
-      1,
-      '6 encrypted files were not read, and may override values: `fleet/group_vars/web/1.yml`',
-    ],
+  for (const [count, lines, text, flag] of [
+    [5, 5, '`fleet/group_vars/web/5.yml` is encrypted', ' --verbose'],
+    [2, 1, '2 encrypted files were not read, and may override values', ''],
   ] as const)
     it(`diff, hosts and get print ${lines === 1 ? 'one warning' : 'a warning each'} for ${count} encrypted files`, async () => {
       const { run } = project(
@@ -61,7 +57,7 @@ describe('with group_vars and host_vars,', () => {
         ),
       );
       for (const command of ['diff', 'hosts --json --vars', 'get web1 ansible_user']) {
-        const { stderr } = await run(...command.split(' '));
+        const { stderr } = await run(...(command + flag).split(' '));
         expect(stderr.match(/unread-vars-file/g), command).to.have.length(lines);
         expect(stderr).to.include(text).and.include('--vault-password-file');
       }

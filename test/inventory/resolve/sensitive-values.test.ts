@@ -134,8 +134,10 @@ for (const [origin, upstream] of [
     });
 
     it("do not hide the inventory's own values from `explain`", async () => {
-      const { text } = await printed(system, 'explain', '-i', 'web', 'web1', 'creds');
-      const withoutOrigins = text.replaceAll(/^ {13}network\..*\n/gm, '');
+      const { text } = await printed(system, 'explain', '-i', 'web', 'web1', 'creds', '-v');
+      const withoutOrigins = text
+        .replace(/^creds = a map\n/, '')
+        .replaceAll(/^ {13}network\..*\n/gm, '');
       expect(withoutOrigins.replaceAll(/web\/\S+/g, '@')).to.equal(
         [
           'creds = "<redacted>"',

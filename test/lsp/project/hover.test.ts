@@ -198,7 +198,7 @@ describe('a hover in a project', () => {
     });
     const hover = await editor.hover(tasks, '{{ |>http');
     expect(hover).to.include(`- may be \`1\` from \`${tasks}:1\``);
-    expect(hover).to.include('It may be set in what could not be read: `host_vars/web1.yml`.');
+    expect(hover).to.include('It may be set in the encrypted file `host_vars/web1.yml`.');
   });
 
   it('does not state a value that a loop or `register` replaces', async () => {

@@ -151,7 +151,7 @@ result: "{{ ${expression} }}"
     });
     await editor.type('group_vars/all.yml', 'hidden: hunter1\nhidden: hunter2\nhunter3: 1\n');
     const all = await askEverything(editor, [template, 'group_vars/all.yml']);
-    expect(all).to.include('It may be set in what could not be read: `group_vars/all.yml`');
+    expect(all).to.include('It may be set in the encrypted file `group_vars/all.yml`');
     expect(all).not.to.include('hunter');
   });
 

@@ -41,6 +41,11 @@ export async function checkAnswers(system: System, row: PrecedenceRow): Promise<
   const all = [...new Set(values), ...(unread.length > 0 ? ['UNREAD'] : [])];
   expect(all.join(' or '), explained.stderr).to.equal(says);
   if (!/\{\{|\?|UNREAD/.test(says)) expect(values).to.include.members([...sees]);
+  // The short answer keeps every doubt.
+  if (all.length > 1) {
+    const { stdout, stderr } = await run('explain', 'h', 'x');
+    expect(stdout + stderr).to.match(/^ {2}(?:or|may be|unless) /m);
+  }
   // `get` and `hosts` answer for the tasks outside roles, and fail if plays disagree.
   if (role !== undefined || plays.length > 1) return;
   const expected = [

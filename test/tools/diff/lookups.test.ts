@@ -95,6 +95,7 @@ describe('a template with a lookup', () => {
       'explain',
       'web1',
       'port_live',
+      '-v',
     ]);
     expect(stdout)
       .to.match(/read in +direct.yml:1/)

@@ -180,7 +180,9 @@ describe('without an inventory, the message', () => {
   it('names the environments of the project', async () => {
     const { exitCode, stderr } = await run(project, 'hosts');
     expect(exitCode).to.equal(1);
-    expect(stderr).to.contain(`specify one of these inventories: ${choices})`);
+    expect(stderr).to.contain(
+      'run one of these: `cd other && inventory-script hosts`, `inventory-script -i site hosts`, `inventory-script -i inventories/lab/hosts.ini hosts`',
+    );
   });
 
   it('advises an import if the command needs our format', async () => {
@@ -205,5 +207,43 @@ describe('a typed inventory in an inner folder of a configured source', () => {
       '/p/inv/inventory.yaml',
       '/p/inv/eu/inventory.yaml',
     ]);
+  });
+});
+
+describe('with one inventory below the working directory,', () => {
+  const project = { 'site/prod/inventory.yaml': typed };
+
+  it('a command that only reads uses it, and says so', async () => {
+    expect(await run(project, 'hosts', '--format', 'names')).to.deep.equal({
+      exitCode: 0,
+      stdout: 'typed1\n',
+      stderr: 'inventory-script: using `site/prod/inventory.yaml`, the only inventory here\n',
+    });
+  });
+
+  for (const words of [
+    '--list',
+    '--host typed1',
+    'lint --fix',
+    'hosts --run-sources',
+    'report -o -',
+    'hosts -o a',
+  ])
+    it(`${words} does not guess`, async () => {
+      const { exitCode, stderr } = await run(project, ...words.split(' '));
+      expect(exitCode).to.equal(1);
+      expect(stderr).to.contain('no inventory given');
+    });
+
+  it('a setting that names a missing one stops the search', async () => {
+    const { exitCode, stderr } = await run({ ...project, ...naming('generated') }, 'hosts');
+    expect(exitCode).to.equal(1);
+    expect(stderr).to.contain('`generated` (from `ansible.cfg`) does not exist');
+  });
+
+  it('a suggested command does not repeat the values of -e', async () => {
+    const two = { ...project, 'site/lab/inventory.yaml': typed };
+    const { stderr } = await run(two, 'hosts', '-e', 'a=hunter2');
+    expect(stderr).to.contain('`inventory-script -i site/lab hosts …`').and.not.contain('hunter2');
   });
 });

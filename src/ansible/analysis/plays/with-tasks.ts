@@ -64,6 +64,8 @@ export async function withTasks<T>(
     Pick<EvaluatorOptions, 'reveals'> & {
       /** True if `attempt` needs only steps, and the values of the inventory. */
       readonly skipsPlays?: boolean;
+      /** True to leave out the notes on what plays may do to the values of the inventory. */
+      readonly skipsNotes?: boolean;
       /** True if `attempt` reads few variables, and only through scopes. The `host` of a task then lacks those of its play. */
       readonly readsFew?: boolean;
     },
@@ -72,7 +74,11 @@ export async function withTasks<T>(
   const { playbooks, openKeyring, reveals } = options;
   const isNamed = playbooks.length > 0 && options.skipsPlays !== true;
   const named = once(() => openNamedPlays(inventory, shown, options));
-  const notes = createPlayNotes(named, shown);
+  const none = (): [] => [];
+  const notes = {
+    ...createPlayNotes(named, shown),
+    ...(options.skipsNotes && { inAnyPlay: none, inHostvars: none }),
+  };
   const withoutFiles = shown.hosts.map((host) => host.files?.listed ?? host);
   const listInPlays = options.readsFew === true ? listByName : listWhole;
   const inPlays = groupedBy(

@@ -1,9 +1,9 @@
-/** Prints what plays add to an explanation: as text below it, or as more fields of its JSON. */
+/** Prints all that plays add to an explanation: as text below it for `--verbose`, or as more fields of its JSON. */
 import type { Leaf } from '../../../ansible/layers/fold.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
 import { describeGaps, gapsData } from '../../../ansible/playbooks/gap-messages.js';
 import type { Step } from '../../../ansible/analysis/plays/steps.js';
-import { describePlay, lineOf, type Play } from '../../../ansible/playbooks/model.js';
+import { describePlay, lineOf, type Play, type Project } from '../../../ansible/playbooks/model.js';
 import type { PossibleValue } from '../../../ansible/analysis/plays/possible-values.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { displayName } from '../../../base/source/display-name.js';
@@ -30,6 +30,7 @@ import {
   locationData,
   nodeText,
   rawJson,
+  rowText,
   valueText,
 } from './explain-text.js';
 
@@ -42,13 +43,14 @@ export interface PlaysReport extends PlaysExplanation {
   readonly elsewhere: readonly Span[];
   /** True if named plays disagree, so that each matters. */
   readonly isDisputed: boolean;
+  readonly project: Project;
   readonly isCertain: (play: Play) => boolean;
 }
 
 const maxListed = 3;
 
 /** Once a play reads the variable, those that do not are only counted. Without a value above, certain answers lead. */
-function focus(report: PlaysReport): PlaysReport {
+export function focus(report: PlaysReport): PlaysReport {
   const { results, others, shown, keys } = report;
   const readers = new Set(results.flatMap(({ reads }) => reads.map(({ step }) => step.play)));
   const isAll = readers.size === 0 || report.isDisputed || isReadByAnsible(keys[0] ?? '');
@@ -124,7 +126,9 @@ function otherLines(report: PlaysReport, result: PlayResult): readonly string[] 
     ...(isSingle ? lines.slice(1) : lines.map((line) => `  ${line}`)),
     ...lostRows(report, result, leaves),
     ...readRows(result),
-    ...(isReadElsewhere(report, result) ? [row('read in', 'no task while it has this value')] : []),
+    ...(isReadElsewhere(report, result)
+      ? [rowText('read in', 'no task while it has this value')]
+      : []),
   ];
 }
 
@@ -170,7 +174,7 @@ function describeRun({ results }: PlaysReport, { play, run }: Pick<Step, 'play' 
   return isRepeated ? `, as play ${run.index + 1} of ${name},` : `, in a run of ${name},`;
 }
 
-function listSome(texts: readonly string[], count = maxListed): string {
+export function listSome(texts: readonly string[], count = maxListed): string {
   const items =
     texts.length > count ? [...texts.slice(0, count), `${texts.length - count} more`] : texts;
   return items.length < 2
@@ -178,12 +182,8 @@ function listSome(texts: readonly string[], count = maxListed): string {
     : `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`;
 }
 
-function row(label: string, ...cells: readonly string[]): string {
-  return `  ${[label.padEnd(9), ...cells].join('  ')}`;
-}
-
 /** The part of a variable's value at a path, or as much as there is of it. */
-function partAt(value: Node, keys: readonly string[]): Node {
+export function partAt(value: Node, keys: readonly string[]): Node {
   let part = value;
   for (const key of keys.slice(1)) {
     const next =
@@ -201,7 +201,7 @@ function cellsOf(value: Node, keys: readonly string[]): readonly string[] {
 
 function possibleRows({ keys }: PlaysReport, { possible }: PlayResult): readonly string[] {
   const rows = [...possible.values()].map(({ isTask, value, span, origin }) =>
-    row(
+    rowText(
       isTask ? 'may be overridden by' : 'may apply',
       ...(value ? cellsOf(value, keys) : ['(not known)', formatLocation(span)]),
       origin,
@@ -229,7 +229,7 @@ function lostRows(
       : findEntry(layer.vars, keys[0] ?? '')?.value;
     return value === undefined
       ? []
-      : row('replaced', ...cellsOf(value, keys), describeLayer(layer));
+      : rowText('replaced', ...cellsOf(value, keys), describeLayer(layer));
   });
   return [...new Set(rows)];
 }
@@ -238,7 +238,7 @@ function readRows(own: PlayResult): readonly string[] {
   // Readers with a result of their own are the news.
   const reads = listDistinctReads(own).toSorted((a, b) => Number(isNew(b)) - Number(isNew(a)));
   const rows = reads.map((read) =>
-    row(
+    rowText(
       'read in',
       lineOf(read.span),
       ...(read.step.isLoading ? ['where Ansible has no host, and does not see the inventory'] : []),
@@ -246,7 +246,9 @@ function readRows(own: PlayResult): readonly string[] {
       ...(isNew(read) ? [`evaluated there: ${shorten(read.result?.text ?? '', 120)}`] : []),
     ),
   );
-  return rows.length > maxReads ? [...rows.slice(0, maxReads), row('read in', 'more files')] : rows;
+  return rows.length > maxReads
+    ? [...rows.slice(0, maxReads), rowText('read in', 'more files')]
+    : rows;
 }
 
 function isNew({ result }: VariableRead): boolean {

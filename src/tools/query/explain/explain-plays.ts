@@ -27,6 +27,7 @@ import type { Span } from '../../../base/source/source.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import { identical } from '../../../inventory/resolve/unify.js';
+import type { BriefResult } from './explain-text.js';
 
 export interface VariableRead {
   readonly span: Span;
@@ -40,6 +41,7 @@ export interface VariableRead {
 export interface ReadResult {
   readonly text: string;
   readonly data: object;
+  readonly brief: BriefResult;
   /** True if the explanation above the plays has the same result. */
   readonly isShown: boolean;
 }
@@ -53,6 +55,8 @@ export interface PlayResult {
   /** The layers of plays and roles that set the variable, in any of the scopes. */
   readonly layers: Set<Layer>;
   readonly possible: Map<string, PossibleValue>;
+  /** What could not be read, and may set the variable in these scopes. */
+  readonly gaps: Set<Gap>;
   /** The first in each file of each step. */
   readonly reads: VariableRead[];
 }
@@ -167,6 +171,7 @@ function addScope(
     leaves,
     layers: new Set(),
     possible: new Map(),
+    gaps: new Set(),
     reads: [],
   }));
   const isCovered = result.scopes.some(
@@ -181,7 +186,7 @@ function addScope(
       `${placeOf(value.span)} ${value.value ? keyOfValue(value.value) : ''}`,
       value,
     );
-  for (const gap of uncertainty.gaps) gaps.add(gap);
+  for (const gap of uncertainty.gaps) for (const set of [gaps, result.gaps]) set.add(gap);
   return result;
 }
 

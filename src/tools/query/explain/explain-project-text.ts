@@ -2,7 +2,11 @@
 import type { Definition } from '../../../ansible/analysis/definitions.js';
 import { isCertain, type Use } from '../../../ansible/analysis/uses.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
-import { describeGaps, gapsData } from '../../../ansible/playbooks/gap-messages.js';
+import {
+  describeGaps,
+  gapsData,
+  summarizeUnread,
+} from '../../../ansible/playbooks/gap-messages.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { formatLocation, positionAt } from '../../../base/source/position.js';
 import { counted } from '../../../base/text/counted.js';
@@ -11,26 +15,42 @@ import { escapeControls } from '../../../base/text/terminal.js';
 import type { ProjectExplanation } from './explain-project.js';
 import { dataOf, locationData, nodeText, rawJson } from './explain-text.js';
 
-const maxRows = 8;
+const maxRows = { brief: 3, verbose: 8 };
 const maxPossibleRows = 3;
 const maxLineNumbers = 5;
 const maxValueLength = 50;
 const maxGapLength = 160;
 
 /** `hasHosts` is true if the values of hosts are printed above. */
-export function projectText(explanation: ProjectExplanation, hasHosts: boolean): string {
+export function projectText(
+  explanation: ProjectExplanation,
+  hasHosts: boolean,
+  isVerbose: boolean,
+): string {
   const { definitions, gaps } = explanation;
+  const limit = maxRows[isVerbose ? 'verbose' : 'brief'];
   const certain = definitions.filter(({ isComputed }) => isComputed !== true);
   const possible = definitions.filter(({ isComputed }) => isComputed === true);
   return [
-    ...definitionLines(hasHosts ? 'also set' : 'set', certain, maxRows),
+    // Without hosts, the first line of the answer has the heading.
+    ...definitionLines('also set', certain, limit).slice(hasHosts ? 0 : 1),
     ...definitionLines('may be set', possible, maxPossibleRows),
-    ...useLines(explanation, hasHosts || certain.length > 0),
-    ...(gaps.length === 0 ? [] : ['may be set or read in what could not be read:']),
-    ...describeGaps(gaps, 3).map(({ text }) => `  ${shorten(text, maxGapLength)}`),
+    ...useLines(explanation, hasHosts || certain.length > 0, limit),
+    ...(gaps.length === 0
+      ? []
+      : [`may be set or read in ${isVerbose ? 'what could not be read:' : summarizeUnread(gaps)}`]),
+    ...describeGaps(isVerbose ? gaps : [], 3).map(({ text }) => `  ${shorten(text, maxGapLength)}`),
   ]
     .map((line) => `${escapeControls(line)}\n`)
     .join('');
+}
+
+export function summarizeDefinitions({ definitions }: ProjectExplanation): string {
+  const certain = definitions.filter(({ isComputed }) => isComputed !== true);
+  const [first, second] = certain;
+  return first?.value && second === undefined
+    ? `= ${shorten(nodeText(first.value, true), maxValueLength)}  from ${describeDefinition(first)}`
+    : `is set in ${counted(certain.length, 'place')}`;
 }
 
 /** If not all fit, each kind gets a row before any gets a second. */
@@ -91,6 +111,7 @@ function describeDefinition({ kind, owner }: Definition): string {
 function useLines(
   { name, uses, gaps, hasPlays }: ProjectExplanation,
   isSet: boolean,
+  limit: number,
 ): readonly string[] {
   const certain = uses.filter(isCertain);
   const possible = uses.filter(
@@ -98,7 +119,7 @@ function useLines(
   );
   if (uses.length > 0)
     return [
-      ...placeLines('read', certain, maxRows),
+      ...placeLines('read', certain, limit),
       ...placeLines('may be read', possible, maxPossibleRows),
     ];
   // Ansible reads its own settings, and the roles of this program those of services.

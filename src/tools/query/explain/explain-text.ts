@@ -25,6 +25,8 @@ import {
   type RecordOriginsAt,
 } from './record-origins.js';
 import { explainLoss } from '../../../ansible/layers/loss-rules.js';
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
+import type { ResultNote } from '../../../ansible/templates/notes.js';
 import { mapParts } from '../../../formats/yaml/walk.js';
 
 const reasons: Readonly<Record<LossReason, string>> = {
@@ -47,6 +49,18 @@ export type CarrierOf = (variable: string) => string | undefined;
 export interface LeafAddition {
   readonly lines: readonly string[];
   readonly data: object;
+  /** For a short answer: one result, or several if the named plays disagree. */
+  readonly results: readonly BriefResult[];
+}
+
+/** The result of the templates in a value. */
+export interface BriefResult {
+  readonly text: string;
+  readonly isKnown: boolean;
+  readonly play?: Step | undefined;
+  /** The variables that the templates name, each with its value, and then with its place. */
+  readonly reads?: readonly (readonly [string, string])[];
+  readonly notes: readonly ResultNote[];
 }
 
 /** Additional information for explanations, if it is known. */
@@ -61,16 +75,12 @@ export interface ExplainContext {
 export function explainText(
   leaves: readonly Leaf[],
   withLosers: boolean,
-  {
-    originsAt = () => [],
-    carrierOf = () => undefined,
-    recordsAt = () => [],
-    additions,
-  }: ExplainContext = {},
+  context: ExplainContext = {},
 ): string {
+  const { carrierOf = () => undefined, recordsAt = () => [], additions } = context;
   const lines = (withLosers ? leaves : leaves.filter(isListedByDefault)).flatMap((leaf) => {
     const [first = '', ...rest] = withLosers
-      ? linesWithLosers(leaf, originsAt, recordsAt)
+      ? linesWithLosers(leaf, context)
       : [leafLine(leaf, recordsAt)];
     const carrier = carrierIn(leaf, carrierOf);
     return [
@@ -135,7 +145,10 @@ export function explainData(
 }
 
 /** Returns the carrier group of a leaf; undefined if it has no value or no carrier. */
-function carrierIn({ keys, outcome, winners }: Leaf, carrierOf: CarrierOf): string | undefined {
+export function carrierIn(
+  { keys, outcome, winners }: Leaf,
+  carrierOf: CarrierOf,
+): string | undefined {
   const isFromFile = winners.some(({ layer }) => layer.combines !== undefined);
   return outcome === 'value' && !isFromFile ? carrierOf(keys[0] ?? '') : undefined;
 }
@@ -147,7 +160,8 @@ function rivalData(layer: Layer): object {
 /** The files that cannot be read and would override a value; empty if there are none. */
 export function rivalsText({ rivals = [] }: Leaf): string {
   const names = rivals.map(({ vars }) => vars.source.name);
-  return names.length === 0 ? '' : `unless set in ${names.join(' or ')}`;
+  const where = names.length > 2 ? `one of ${names.length} unread files` : names.join(' or ');
+  return names.length === 0 ? '' : `unless set in ${where}`;
 }
 
 function carrierData(carrier: string | undefined): object {
@@ -176,7 +190,16 @@ function leafLine(leaf: Leaf, recordsAt: RecordOriginsAt): string {
   ].join('  ');
 }
 
-function linesWithLosers(leaf: Leaf, originsAt: OriginsAt, recordsAt: RecordOriginsAt): string[] {
+/** One place that sets a value. */
+export interface Row {
+  readonly label: string;
+  readonly writer: Contribution;
+  /** Why it lost, and where its references and records come from. */
+  readonly remarks: readonly string[];
+}
+
+/** The winners of a leaf, then its losers from the highest. */
+export function listRows(leaf: Leaf, { originsAt, recordsAt }: ExplainContext): readonly Row[] {
   const addition = ({ node }: Contribution): string =>
     node.kind === 'list' ? 'appended' : 'merged';
   const first = leaf.winners.length > 1 ? 'base' : 'wins';
@@ -187,27 +210,40 @@ function linesWithLosers(leaf: Leaf, originsAt: OriginsAt, recordsAt: RecordOrig
     ...[...leaf.losers].reverse().map((loser: Loser) => [reasons[loser.reason], loser] as const),
   ];
   if (leaf.remover !== undefined) rows.unshift(['wins', leaf.remover]);
+  return rows.map(([label, writer]) => ({
+    label,
+    writer,
+    remarks: [
+      ...lossLines(leaf, writer),
+      ...(originsAt?.(writer.span) ?? []).map(exportOriginText),
+      ...(recordsAt?.(writer.span) ?? []).map(recordOriginText),
+    ],
+  }));
+}
+
+export function rowText(label: string, ...cells: readonly string[]): string {
+  return `  ${[label.padEnd(9), ...cells].join('  ')}`;
+}
+
+function linesWithLosers(leaf: Leaf, context: ExplainContext): string[] {
   return [
     headText(leaf),
-    ...(leaf.rivals ?? []).map(
-      (rival) =>
-        `  may win    (cannot be read)  ${rival.vars.source.name}  ${describeLayer(rival)}`,
+    ...(leaf.rivals ?? []).map((rival) =>
+      rowText('may win', '(cannot be read)', rival.vars.source.name, describeLayer(rival)),
     ),
-    ...rows.flatMap(([label, writer]) => [
-      `  ${label.padEnd(9)}  ${shorten(displayText(writer.node), 120)}  ${originText([writer])}`,
-      ...lossLines(leaf, writer),
-      ...originsAt(writer.span).map((origin) => `${' '.repeat(13)}${exportOriginText(origin)}`),
-      ...recordsAt(writer.span).map((origin) => `${' '.repeat(13)}${recordOriginText(origin)}`),
+    ...listRows(leaf, context).flatMap(({ label, writer, remarks }) => [
+      rowText(label, shorten(displayText(writer.node), 120), originText([writer])),
+      ...remarks.map((remark) => rowText('', remark)),
     ]),
   ];
 }
 
 function lossLines(leaf: Leaf, writer: Contribution): readonly string[] {
   const loss = 'reason' in writer ? explainLoss(leaf, writer) : undefined;
-  return loss === undefined ? [] : [`${' '.repeat(13)}lost: ${loss.why}`];
+  return loss === undefined ? [] : [`lost: ${loss.why}`];
 }
 
-function headText(leaf: Leaf): string {
+export function headText(leaf: Leaf): string {
   const values = { nothing: 'is not set', map: '= a map', value: `= ${valueText(leaf, true)}` };
   return `${pathText(leaf.keys)} ${values[leaf.outcome]}`;
 }
@@ -243,7 +279,7 @@ function hasNoLine({ span, layer }: Pick<Contribution, 'span' | 'layer'>): boole
   return layer.rank !== undefined && layer.isUnread !== true && span.source.text === '';
 }
 
-function locationText(contribution: Pick<Contribution, 'span' | 'layer'>): string {
+export function locationText(contribution: Pick<Contribution, 'span' | 'layer'>): string {
   const { span } = contribution;
   return hasNoLine(contribution) ? `${span.source.name} (no line)` : formatLocation(span);
 }

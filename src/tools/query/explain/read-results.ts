@@ -8,7 +8,7 @@ import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import { safeName } from '../../../inventory/model/safe-name.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import type { PlayResult, ReadResult, VariableRead } from './explain-plays.js';
-import { resultData, resultText } from './result-text.js';
+import { resultData, resultText, toBrief } from './result-text.js';
 
 /** The readers of one value that are evaluated. */
 const maxEvaluated = 100;
@@ -39,6 +39,7 @@ export function withReadResults(
     return {
       text: resultText(result) + (isOpen ? ', unless a task sets what it reads' : ''),
       data: resultData(result),
+      brief: toBrief(result),
     };
   };
   const shown = new Set(

@@ -12,7 +12,9 @@ import {
   nodeText,
   originText,
   rawJson,
+  type BriefResult,
   type LeafAddition,
+  locationText,
   locationData,
 } from './explain-text.js';
 import { describePlay } from '../../../ansible/playbooks/model.js';
@@ -33,9 +35,25 @@ export function describeLeaves<Leaf>(
       ? undefined
       : own.flatMap(({ notes }) => notes).find(isOldCoreNote)?.text;
     isNoted ||= note !== undefined;
-    additions.set(leaf, { lines: note === undefined ? lines : [...lines, noteLine(note)], data });
+    additions.set(leaf, {
+      lines: note === undefined ? lines : [...lines, noteLine(note)],
+      data,
+      results: own.map((result) => ({ ...toBrief(result), play: result.play })),
+    });
   }
   return additions;
+}
+
+export function toBrief(result: ExplainedResult): BriefResult {
+  const describe = (explained: ExplainedRead): readonly [string, string] => {
+    const { read, result: own, origins } = explained;
+    if (read.kind !== 'variable') return [`${nameOf(explained)} ${describeRead(explained)}`, ''];
+    const value = own ? resultText(own) : nodeText(read.node, true);
+    return [`${nameOf(explained)} = ${value}`, origins.map(locationText).join(' and ')];
+  };
+  const { obstacles, notes, reads = [] } = result;
+  const isKnown = obstacles.length === 0;
+  return { text: resultText(result), isKnown, notes, reads: reads.map(describe) };
 }
 
 function noteLine(note: string): string {
@@ -43,7 +61,7 @@ function noteLine(note: string): string {
 }
 
 /** There are several results if the named plays disagree. */
-function describeResults(results: readonly TaskResult[]): LeafAddition {
+function describeResults(results: readonly TaskResult[]): Omit<LeafAddition, 'results'> {
   const data = results.map(({ play, ...result }) => ({
     play: play ? { name: play.play.name ?? null, place: locationData(play.play.node) } : null,
     ...resultData(result),

@@ -18,6 +18,8 @@ import { isTemplate } from '../../../ansible/templates/convert-value.js';
 export interface NoValue {
   readonly message: string;
   readonly help: string | undefined;
+  /** True if the host lacks the whole variable. */
+  readonly isMissing?: boolean;
 }
 
 export interface Evaluating {
@@ -52,6 +54,7 @@ export function lookUpValue(
       return fail({
         message: `host \`${host.host.name}\` has no variable \`${path}\``,
         help: similar && didYouMean(pathText([...keys.slice(0, depth), similar])),
+        isMissing: depth === 0,
       });
     }
     if (evaluate !== undefined && (isTemplate(value) || depth === keys.length - 1)) {

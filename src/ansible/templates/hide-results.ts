@@ -1,5 +1,5 @@
 /** A result that was computed from a hidden value is hidden too. */
-import type { Evaluator } from '../../ansible/templates/evaluator.js';
+import type { Evaluator } from './evaluator.js';
 
 export function hidingResults(evaluator: Evaluator): Evaluator {
   return {

@@ -1,0 +1,303 @@
+/**
+ * `explain HOST [PATH]`. A host with conflicting tags is still explained, but the errors are printed too.
+ * The exit code is 1 then, and if only plays give the variable a value.
+ */
+import { resolve } from 'node:path';
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { describeTemplates, type Subject } from '../inventory/evaluate-templates.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { safeName } from '../../inventory/model/safe-name.js';
+import { explainLeaves, spelledKeys, type Leaf } from '../../ansible/layers/fold.js';
+import {
+  explainText,
+  nodeText,
+  type CarrierOf,
+  explanationToJson,
+  explainData,
+  type ExplainContext,
+} from '../../tools/query/explain/explain-text.js';
+import {
+  membershipJson,
+  membershipText,
+  type MembershipKind,
+} from '../../tools/query/explain/membership.js';
+import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
+import { parsePath, pathText } from '../../base/text/path-text.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { System } from '../../base/platform/system.js';
+import { nowhere } from '../../base/source/source.js';
+import { suggestion } from '../../base/text/suggest.js';
+import type { CommandRequest } from '../arguments/context.js';
+import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
+import { failure } from '../terminal/report-failure.js';
+import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
+import type { CommandResult } from '../terminal/output.js';
+import { recordOriginFinder } from '../../tools/query/explain/record-origins.js';
+import {
+  findOrigins,
+  sortDiagnostics,
+  type OpenInventory,
+} from '../../ansible/layers/open-inventory.js';
+import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
+import { withImplicitLocalhost } from '../../ansible/unconverted/implicit-localhost.js';
+import { isVerbose } from '../../base/platform/verbosity.js';
+import { answerText, explainInPlays, type PlayAddition } from './explain-in-plays.js';
+
+/** The request of `explain HOST [PATH]`. */
+interface ExplainRequest extends CommandRequest {
+  readonly host: string | undefined;
+  readonly path: string | undefined;
+  readonly json: boolean;
+  readonly play: PlaybookOptions;
+}
+
+export async function runExplain(
+  system: System,
+  request: ExplainRequest,
+  { value: listed, diagnostics: early }: Outcome<OpenInventory>,
+): Promise<CommandResult> {
+  const { host = '', path, play } = request;
+  const inventory = addIfImplicit(listed, host);
+  const isKnown = inventory !== listed || inventory.listHosts().includes(host);
+  if (!isKnown) rejectPath(system, request);
+  const { value: withoutFiles, diagnostics } = inventory.select({ ...everything, hosts: [host] });
+  const inPlays = await explainInPlays(
+    inventory,
+    withoutFiles,
+    findAskedKeys(withoutFiles, path),
+    play,
+  );
+  const { view } = inPlays;
+  const resolved = inPlays.leaves === undefined ? await view() : withoutFiles;
+  if (!isKnown) rejectVariable(host, resolved.names);
+  const [resolvedHost] = resolved.hosts;
+  const faults = sortDiagnostics(inventory, [...early, ...diagnostics]).filter(
+    (fault) => fault.severity === 'error',
+  );
+  if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
+  const layers = layersOf(resolvedHost, resolved.inventory);
+  const kind = findMembershipKind(request, layers);
+  const conclude = (stdout: string, warnings: readonly Diagnostic[]): CommandResult => {
+    const stderr = notAppliedText(system, [...early, ...warnings], request.colour);
+    return faults.length === inventory.unreadSources.length
+      ? { exitCode: exitCodeOf(faults), stdout, stderr }
+      : { ...failure(system, faults, request.colour), stdout };
+  };
+  if (kind !== undefined)
+    return conclude(
+      (request.json ? membershipJson : membershipText)(kind, resolvedHost, resolved),
+      [],
+    );
+  const leaves = findLeaves(layers, path, inPlays);
+  const context = {
+    originsAt: findOrigins(inventory),
+    recordsAt: recordOriginFinder(resolvedHost.host.definition),
+    carrierOf: carrierFinder(inventory.findCarried(host)),
+    additions: await explainTemplates({ inventory, view, play }, leaves, path),
+  };
+  const rendered = render(system, request, { leaves, layers, context, inPlays });
+  if (path === undefined || leaves.length > 0 || inPlays.report?.isDisputed === true)
+    return conclude(rendered.text, rendered.warnings);
+  const warnings = [...faults, ...rendered.warnings];
+  const error = unknownPath(host, path, layers);
+  return withoutValue(system, request, inPlays, { ...rendered, warnings, error });
+}
+
+function addIfImplicit(inventory: OpenInventory, host: string): OpenInventory {
+  const isImplicit = host === 'localhost' && !inventory.listHosts().includes(host);
+  return isImplicit ? withImplicitLocalhost(inventory) : inventory;
+}
+
+/** A variable of that name wins. */
+function findMembershipKind(
+  { unconverted, path }: ExplainRequest,
+  layers: readonly Layer[],
+): MembershipKind | undefined {
+  const asked = unconverted && path === 'group_names' ? 'tags' : path;
+  return membershipKinds.find(
+    (kind) => kind === asked && !spelledKeys(layers, []).includes(path ?? ''),
+  );
+}
+
+interface Rendered {
+  readonly text: string;
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** If a play has a value, that is the answer, and no error denies it. The exit code is about the inventory. */
+function withoutValue(
+  system: System,
+  { json, colour }: ExplainRequest,
+  { report, hasNews, text: notes }: PlayAddition,
+  { text, warnings, error }: Rendered & { readonly error: Diagnostic },
+): CommandResult {
+  if (!json && report?.results.some(({ leaves, possible }) => leaves.length + possible.size > 0))
+    return { exitCode: 1, stdout: text, stderr: besideValuesText(system, warnings, colour) };
+  const stderr = besideValuesText(system, [...warnings, error], colour);
+  return json
+    ? { exitCode: 1, stdout: hasNews === true || notes !== '' ? text : '', stderr }
+    : { exitCode: 1, stdout: '', stderr: stderr + text.replace(/^.*\n/, '') };
+}
+
+interface Findings {
+  readonly leaves: readonly Leaf[];
+  readonly layers: readonly Layer[];
+  readonly context: ExplainContext;
+  readonly inPlays: PlayAddition;
+}
+
+/** A short answer counts the unread files that can affect it, so it needs no warning about any. */
+function render(
+  system: System,
+  { host = '', path, json }: ExplainRequest,
+  { leaves, layers, context, inPlays }: Findings,
+): Rendered {
+  const { warnings, report } = inPlays;
+  if (json) {
+    const all = { ...explainData(host, leaves, path !== undefined, context), ...inPlays.data };
+    return { text: explanationToJson(all), warnings };
+  }
+  const keys = path === undefined ? [] : (keysOf(layers, path) ?? [path]);
+  if (keys.length === 0)
+    return {
+      text: explainText(leaves, path !== undefined, context) + inPlays.text,
+      warnings,
+    };
+  const isOfFile = ({ code, help }: Diagnostic): boolean =>
+    code === 'ansible/unread-vars-file' && help === passwordHelp;
+  const unreadFiles = warnings
+    .filter(isOfFile)
+    .map(({ span }) => ({ kind: 'encrypted' as const, name: span.source.name }));
+  return {
+    text:
+      answerText({ keys, leaves, context, unreadFiles, report }, isVerbose(system)) + inPlays.text,
+    warnings: isVerbose(system) ? warnings : warnings.filter((one) => !isOfFile(one)),
+  };
+}
+
+function findLeaves(
+  layers: readonly Layer[],
+  path: string | undefined,
+  { report, leaves }: PlayAddition,
+): readonly Leaf[] {
+  const keys = path === undefined ? [] : keysOf(layers, path);
+  return keys === undefined || report?.isDisputed ? [] : (leaves ?? explainLeaves(layers, keys));
+}
+
+function exitCodeOf(faults: readonly Diagnostic[]): 0 | 1 {
+  return faults.length === 0 ? 0 : 1;
+}
+
+/** Loads the evaluator only if there is a template. */
+async function explainTemplates(
+  { inventory, view, play }: Pick<Subject, 'inventory' | 'play'> & Pick<PlayAddition, 'view'>,
+  leaves: readonly Leaf[],
+  path: string | undefined,
+): Promise<ExplainContext['additions']> {
+  return leaves.some(({ value }) => value !== undefined && holdsTemplate(nodeText(value)))
+    ? await describeTemplates({ inventory, shown: await view(), play }, leaves, path !== undefined)
+    : undefined;
+}
+
+/** Throws if the HOST operand is actually the path of an inventory. */
+function rejectPath(system: System, { file, host = '' }: ExplainRequest): void {
+  if (file === undefined && system.kindOf(resolve(system.cwd, host)) !== undefined)
+    throw new MisplacedInventory(host);
+}
+
+/** Undefined unless the path is missing, or names a variable. */
+function findAskedKeys(
+  { hosts, inventory }: ResolvedInventory,
+  path: string | undefined,
+): readonly string[] | undefined {
+  if (path === undefined) return [];
+  const isMembership = ['tags', 'services', 'group_names'].includes(path);
+  return isMembership
+    ? undefined
+    : keysOf(
+        hosts.flatMap((host) => layersOf(host, inventory)),
+        path,
+      );
+}
+
+/** Throws a `Misuse` if the HOST operand is actually a variable path. */
+function rejectVariable(word: string, variables: readonly string[]): void {
+  if (variables.includes(parsePath(word)?.[0] ?? ''))
+    throw new Misuse(`expected a host, got the variable ${word}; put a host before it`);
+}
+
+/**
+ * Returns a lookup of the group that carries each variable of a host. This requires resolving all
+ * hosts.
+ */
+function carrierFinder(carried: ReadonlyMap<string, string>): CarrierOf {
+  return (variable) => carried.get(variable) ?? carried.get(safeName(variable));
+}
+
+const membershipKinds: readonly MembershipKind[] = ['tags', 'services'];
+
+/**
+ * Splits a variable path into keys, dropping a leading `vars`. Returns undefined if the path is
+ * invalid.
+ */
+function keysOf(layers: readonly Layer[], path: string): readonly string[] | undefined {
+  const keys = parsePath(path);
+  const isPrefixed = keys?.[0] === 'vars' && !spelledKeys(layers, []).includes('vars');
+  return isPrefixed ? keys.slice(1) : keys;
+}
+
+function unknownPath(host: string, path: string, layers: readonly Layer[]): Diagnostic {
+  const keys = keysOf(layers, path);
+  const alternatives = findMissingKey(layers, keys ?? []);
+  return diagnostic(
+    'resolve/unknown-selection',
+    nowhere,
+    `host \`${host}\` has no variable \`${path}\``,
+    {
+      help:
+        helpForPath(layers, path, keys) ?? suggestion(alternatives.missingPath, alternatives.paths),
+    },
+  );
+}
+
+/** Help for a path that does not lead to a variable. */
+function helpForPath(
+  layers: readonly Layer[],
+  path: string,
+  keys: readonly string[] | undefined,
+): string | undefined {
+  const list = keysOf(layers, path.replace(/(?:\[\d+\]|\.\d+)$/, ''));
+  if (
+    list !== undefined &&
+    /(?:\[\d+\]|\.\d+)$/.test(path) &&
+    explainLeaves(layers, list).some((leaf) => leaf.winners.at(-1)?.node.kind === 'list')
+  ) {
+    return `a list can only be explained as a whole: use \`${pathText(list)}\``;
+  }
+  if (keys === undefined) return 'join keys with dots, and put keys that contain dots in `["…"]`';
+  const [first] = keys;
+  if (first !== 'transport') return undefined;
+  const names =
+    layers.find(({ kind }) => kind === 'transport')?.vars.entries.map(({ key }) => `\`${key}\``) ??
+    [];
+  return names.length === 0
+    ? 'the host does not have a transport'
+    : `a transport is converted to variables: use ${names.join(', ')}`;
+}
+
+/** The path to the first missing key, and the paths of its siblings. */
+function findMissingKey(
+  layers: readonly Layer[],
+  keys: readonly string[],
+): { readonly missingPath: string; readonly paths: readonly string[] } {
+  for (let depth = 0; depth < keys.length; depth++) {
+    const parentKeys = keys.slice(0, depth);
+    const children = spelledKeys(layers, parentKeys);
+    const missingPath = pathText(keys.slice(0, depth + 1));
+    if (!children.includes(keys[depth] ?? ''))
+      return { missingPath, paths: children.map((key) => pathText([...parentKeys, key])) };
+  }
+  return { missingPath: pathText(keys), paths: [] };
+}

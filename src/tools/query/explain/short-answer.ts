@@ -1,0 +1,274 @@
+/**
+ * The text of `explain HOST VARIABLE`. Its first line is the answer. Then come the places that set the
+ * value, a task that reads it, and the doubts that can affect it.
+ */
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
+import type { Leaf } from '../../../ansible/layers/fold.js';
+import type { Unread } from '../../../ansible/playbooks/gap-messages.js';
+import { lineOf } from '../../../ansible/playbooks/model.js';
+import { counted } from '../../../base/text/counted.js';
+import { pathText } from '../../../base/text/path-text.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { escapeControls } from '../../../base/text/terminal.js';
+import { findEntry } from '../../../formats/yaml/node.js';
+import { doubtLines } from './doubt-rows.js';
+import { focus, listSome, partAt, type PlaysReport } from './explain-plays-text.js';
+import { haveSameValue, keyOfWinners, placeOf } from './explain-plays.js';
+import {
+  carrierIn,
+  listRows,
+  originText,
+  rowText,
+  type ExplainContext,
+  type Row,
+} from './explain-text.js';
+import {
+  describeValue,
+  findSingle,
+  hasValue,
+  listSeenValues,
+  type SeenValue,
+  type Sight,
+} from './seen-values.js';
+import { describeOnlyLayer, fitRow, lineWidth, mapLines, rowLines } from './short-rows.js';
+
+export interface Explanation {
+  readonly keys: readonly string[];
+  /** The answer of the inventory, or of the named playbooks outside their roles. */
+  readonly leaves: readonly Leaf[];
+  readonly context: ExplainContext;
+  readonly unreadFiles: readonly Unread[];
+  readonly report: PlaysReport | undefined;
+}
+
+const [maxOtherValues, maxReads] = [2, 3];
+
+export function shortAnswer(whole: Explanation): string {
+  const explanation = { ...whole, report: whole.report && focus(whole.report) };
+  const { keys, leaves, context, report } = explanation;
+  const values = listSeenValues(leaves, keys, context, report);
+  const [first, ...others] = values;
+  const rest = others.length - maxOtherValues;
+  const lines = [
+    headline(explanation, values),
+    ...(first ? [...placeLines(explanation, first), ...readLines(first)] : []),
+    ...others
+      .slice(0, maxOtherValues)
+      .flatMap((value) => [
+        otherLine('or', value[0], listScopes(value), keys),
+        ...readLines(value),
+      ]),
+    ...(rest > 0 ? [rowText('or', `${counted(rest, 'more value')}; --verbose lists all`)] : []),
+    ...unreadLines(explanation),
+    ...doubtLines({ ...explanation, notes: values.flatMap(listNotes) }, keys),
+  ];
+  return lines.map((line) => `${escapeControls(line)}\n`).join('');
+}
+
+/** The first line alone. */
+export function headlineOf(whole: Explanation): string {
+  return shortAnswer(whole).replace(/\n[^]*/, '\n');
+}
+
+/** A task that reads the value knows better than the inventory whether a play sets what its template needs. */
+function listNotes(value: SeenValue): NonNullable<Sight['result']>['notes'] {
+  const ofReaders = value.flatMap(({ reads }) =>
+    reads.flatMap(({ result }) => result?.brief ?? []),
+  );
+  const own = value.flatMap(({ result }) => result?.notes ?? []);
+  return [
+    ...own.filter(({ kind }) => ofReaders.length === 0 || kind !== 'setter'),
+    ...ofReaders.flatMap(({ notes }) => notes),
+  ];
+}
+
+function headline(
+  { keys, leaves, context, report }: Explanation,
+  values: readonly SeenValue[],
+): string {
+  const [first, second] = values;
+  const name = pathText(findSingle(first?.[0].leaves ?? [], keys)?.keys ?? keys);
+  if (first === undefined || !hasValue(first[0].leaves)) {
+    const isOpen = report?.results.some(({ possible }) => possible.size > 0) === true;
+    return `${name} is not set${isOpen ? ', unless a run sets it' : ''}`;
+  }
+  const [sight] = first;
+  const single = findSingle(sight.leaves, keys);
+  const carrier = single && context.carrierOf && carrierIn(single, context.carrierOf);
+  const text = describeValue(sight, keys);
+  const isNamed = report?.project.isNamed === true;
+  if (second === undefined && sight.inPlays === undefined)
+    return [
+      `${name} = ${text}`,
+      single ? '' : describeOnlyLayer(leaves),
+      carrier ? `on the group ${carrier}` : '',
+    ]
+      .filter(Boolean)
+      .join('  ');
+  const where = (value: SeenValue, isLong: boolean): string =>
+    describePlace(value, value === first ? second : first, isNamed, isLong);
+  const compose = (isLong: boolean, maxLength: number): string =>
+    [
+      `${name} = ${shorten(text, second ? maxLength : Infinity)}  ${where(first, isLong)}`,
+      second
+        ? `, but ${shorten(describeOther(second[0], sight, keys), maxLength)} ${where(second, isLong)}`
+        : '',
+      leaves.length > 0 || isNamed ? '' : '; the inventory does not set it',
+    ].join('');
+  return (
+    [compose(true, Infinity), compose(false, Infinity)].find(({ length }) => length <= lineWidth) ??
+    compose(false, 40)
+  );
+}
+
+/** Where a value holds, in words that tell it from the other one. */
+function describePlace(
+  value: SeenValue,
+  other: SeenValue | undefined,
+  isNamed: boolean,
+  isLong: boolean,
+): string {
+  const [scopes, others] = [listScopes(value), other ? listScopes(other) : []];
+  if (value[0].inPlays === undefined && value[0].scopes.length === 0) {
+    if (!isNamed) return 'in the inventory';
+    return others.every(({ use }) => use) ? 'outside roles' : 'at the first task';
+  }
+  const text = describeScopes(scopes, isLong);
+  const isAlike =
+    others.length > 0 && describeScopes(others, true) === describeScopes(scopes, true);
+  const [read] = value.flatMap(({ reads }) => reads);
+  if (read && (isAlike || !hasValue(value[0].leaves))) return `at ${lineOf(read.span)}`;
+  return isAlike ? `elsewhere in ${text}` : `in ${text}`;
+}
+
+function describeOther(other: Sight, first: Sight, keys: readonly string[]): string {
+  if (other.result?.isKnown === false && haveSameValue(other.leaves, first.leaves))
+    return 'not known';
+  const text = describeValue(other, keys);
+  return text === describeValue(first, keys) ? 'another value' : text;
+}
+
+function listScopes(value: SeenValue): readonly Step[] {
+  return value.flatMap(({ scopes }) => scopes);
+}
+
+/** The short form has files in place of names. */
+function describeScopes(scopes: readonly Step[], isLong: boolean): string {
+  const plays = [...new Set(scopes.map(({ play }) => play))];
+  const [first] = scopes;
+  if (first === undefined) return 'a play';
+  const roles = new Set(scopes.map(({ use }) => use?.role.name));
+  if (roles.size === 1 && first.use !== undefined) return `the role ${first.use.role.name}`;
+  const { name, node, service } = first.play;
+  if (!isLong) return plays.length > 1 ? `${plays.length} plays` : lineOf(node);
+  const play =
+    name === undefined ? `the play at ${lineOf(node)}` : `the play ${JSON.stringify(name)}`;
+  return (
+    (service ? `the service ${name ?? ''}` : play) +
+    (plays.length > 1 ? ` and ${plays.length - 1} more` : '')
+  );
+}
+
+function placeLines({ keys, context }: Explanation, value: SeenValue): readonly string[] {
+  const [{ leaves, result }] = value;
+  const single = findSingle(leaves, keys);
+  // Other plays may get the same value from another place.
+  const others = value
+    .filter(
+      (one, index) =>
+        value.findIndex((other) => keyOfWinners(other.leaves) === keyOfWinners(one.leaves)) ===
+        index,
+    )
+    .slice(1, 2);
+  const rows = leaves.flatMap((leaf) => listRows(leaf, context));
+  const winning = new Set(
+    others
+      .flatMap((one) => one.leaves.flatMap(({ winners }) => winners))
+      .map(({ span }) => placeOf(span)),
+  );
+  const isShown = ({ label, writer }: Row): boolean =>
+    label !== 'replaced' || !winning.has(placeOf(writer.span));
+  const lost = listLostInPlays(value, rows, keys).filter(isShown);
+  const { reads = [] } = result ?? {};
+  const more = reads.length > maxReads ? `and ${reads.length - maxReads} more` : '';
+  return [
+    ...(single
+      ? rowLines([...rows.filter(isShown), ...lost])
+      : [...mapLines(leaves, keys, context), ...rowLines(lost)]),
+    ...others.map((one) => otherLine('also', one, one.scopes, keys)),
+    ...(result?.isKnown === false ? [fitRow('evaluated', result.text)] : []),
+    ...reads
+      .slice(0, maxReads)
+      .map(([text, place], index) =>
+        fitRow('reads', text, place, index === maxReads - 1 ? more : ''),
+      ),
+  ];
+}
+
+/** The values of plays and roles that lose, such as defaults, and that `rows` do not have. */
+function listLostInPlays(
+  value: SeenValue,
+  rows: readonly Row[],
+  keys: readonly string[],
+): readonly Row[] {
+  const listed = new Set(rows.map(({ writer }) => placeOf(writer.layer.vars)));
+  return value
+    .filter(({ leaves }) => keyOfWinners(leaves) === keyOfWinners(value[0].leaves))
+    .flatMap(({ inPlays }) => [...(inPlays?.layers ?? [])].reverse())
+    .flatMap((layer) => {
+      const whole = findEntry(layer.vars, keys[0] ?? '')?.value;
+      if (whole === undefined || listed.size === listed.add(placeOf(layer.vars)).size) return [];
+      const node = partAt(whole, keys);
+      return {
+        label: 'replaced',
+        writer: { layer, node, span: node, isSpelled: true },
+        remarks: [],
+      };
+    });
+}
+
+function otherLine(
+  label: string,
+  sight: Sight,
+  scopes: readonly Step[],
+  keys: readonly string[],
+): string {
+  const text = sight.result?.isKnown === false ? sight.result.text : describeValue(sight, keys);
+  const origin = originText(sight.leaves.flatMap(({ winners }) => winners).slice(0, 1));
+  const compose = (isLong: boolean): string =>
+    fitRow(
+      label,
+      text,
+      `${origin}${origin === '' ? '' : ', '}in ${describeScopes(scopes, isLong)}`,
+    );
+  return compose(compose(true).length <= lineWidth);
+}
+
+function readLines(value: SeenValue): readonly string[] {
+  const reads = value.flatMap((sight) => sight.reads);
+  const first = reads.find(({ through }) => through === undefined) ?? reads[0];
+  if (first === undefined) return [];
+  const rest = new Set(reads.map(({ span }) => span.source.path)).size - 1;
+  const remarks = [
+    first.through ? ` through ${first.through}` : '',
+    first.step.isLoading ? ', where Ansible has no host' : '',
+    rest > 0 ? ` and ${rest} more` : '',
+  ];
+  return [rowText('read in', lineOf(first.span) + remarks.join(''))];
+}
+
+/** For a variable that no play visibly reads. */
+function unreadLines({ leaves, report }: Explanation): readonly string[] {
+  const { results = [], others = [], elsewhere = [], host = '' } = report ?? {};
+  if (elsewhere.length > 0 && !results.some((result) => hasValue(result.leaves)))
+    return [
+      rowText('set in', `${listSome(elsewhere.map(lineOf), 1)}, which nothing reads for ${host}`),
+    ];
+  if (results.length > 0 || others.length === 0 || leaves.length === 0) return [];
+  const scopes = others.flatMap((other) =>
+    hasValue(other.leaves) && !haveSameValue(other.leaves, leaves) ? other.scopes : [],
+  );
+  const more =
+    scopes.length === 0 ? '' : `; ${describeScopes(scopes, true)} would see another value`;
+  return [rowText('read in', `no play, as far as can be seen${more}`)];
+}
