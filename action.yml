@@ -12,6 +12,9 @@ inputs:
   all-playbooks:
     description: set to true to compare the variables of all playbooks in the comment, without listing them
     default: "false"
+  files:
+    description: set to true to show in the comment how the files that the plays write change on each host
+    default: "false"
   extra-vars:
     description: the values of -e for lint and the comment, one on each line, as KEY=VALUE, JSON, YAML or @FILE
     default: ""
@@ -66,6 +69,7 @@ runs:
         INPUT_FILE: ${{ inputs.file }}
         INPUT_PLAYBOOK: ${{ inputs.playbook }}
         INPUT_ALL_PLAYBOOKS: ${{ inputs.all-playbooks }}
+        INPUT_FILES: ${{ inputs.files }}
         INPUT_EXTRA_VARS: ${{ inputs.extra-vars }}
         INPUT_CHECKS: ${{ inputs.checks }}
         INPUT_STRICT: ${{ inputs.strict }}

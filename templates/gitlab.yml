@@ -21,6 +21,9 @@ spec:
     all-playbooks:
       description: set to "true" to compare the variables of all playbooks in the comment, without listing them
       default: "false"
+    files:
+      description: set to "true" to show in the comment how the files that the plays write change on each host
+      default: "false"
     extra-vars:
       description: the values of -e for lint and the comment, one on each line, as KEY=VALUE, JSON, YAML or @FILE
       default: ""
@@ -44,6 +47,7 @@ inventory-script:
     INPUT_FILE: $[[ inputs.file ]]
     INPUT_PLAYBOOK: $[[ inputs.playbook ]]
     INPUT_ALL_PLAYBOOKS: $[[ inputs.all-playbooks ]]
+    INPUT_FILES: $[[ inputs.files ]]
     INPUT_EXTRA_VARS: $[[ inputs.extra-vars ]]
     INPUT_CHECKS: $[[ inputs.checks ]]
     INPUT_STRICT: $[[ inputs.strict ]]

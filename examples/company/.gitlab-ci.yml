@@ -14,3 +14,4 @@ include:
       checks: validate lint
       strict: "true"
       comment: "true"
+      files: "true"

@@ -23,11 +23,16 @@ const flagsOf = (name, flag) =>
     .map((value) => `${flag}=${value}`);
 const playbooks = flagsOf('PLAYBOOK', '--playbook');
 const extraVars = flagsOf('EXTRA_VARS', '--extra-vars');
+const hostFiles = input('FILES') === 'true' ? ['--files'] : [];
 const playFlags = new Map([
   ['lint', [...playbooks, ...extraVars]],
   [
     'diff',
-    [...(input('ALL_PLAYBOOKS') === 'true' ? ['--all-playbooks'] : playbooks), ...extraVars],
+    [
+      ...(input('ALL_PLAYBOOKS') === 'true' ? ['--all-playbooks'] : playbooks),
+      ...extraVars,
+      ...hostFiles,
+    ],
   ],
 ]);
 /** For an inventory in Ansible's own formats, `lint` reports all that `validate` does, and its unused files. */
@@ -41,6 +46,8 @@ const flagsByCheck = new Map([
   ['doctor', strict],
 ]);
 
+if (!['', 'true', 'false'].includes(input('FILES')))
+  log('warning', '`files` must be true or false; to name inventories, use `file`');
 const range = rangeOfChange();
 const checks = input('CHECKS')
   .split(/[\s,]+/)

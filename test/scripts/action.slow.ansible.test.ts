@@ -262,6 +262,33 @@ describe('in the CI of examples/company,', function () {
     expect(server.comments[0]?.body).to.include('workers  2 → 3').and.not.include('Not compared');
   });
 
+  it('GitHub shows the files on hosts on request, even if no variable changes', async () => {
+    repository.git('rm', '-rq', '.');
+    repository.commit({
+      'inventory.yaml': 'hosts: [{name: web1}]\n',
+      'site.yml': '- {hosts: all, tasks: [{template: {src: app.j2, dest: /etc/app.conf}}]}\n',
+      'templates/app.j2': 'workers 2\n',
+    });
+    repository.commit({ 'templates/app.j2': 'workers 3\n' });
+    const inputs = { base: 'HEAD~1', checks: '', comment: 'true' };
+    await runAction(inputs);
+    expect(server.comments[0]?.body).to.include('templates/app.j2').and.not.include('workers 3');
+
+    server.comments.length = 0;
+    writeFiles(runner, { summary: '' });
+    const { exitCode, log } = await runAction({ ...inputs, files: 'true' });
+    expect(exitCode, log).to.equal(0);
+    expect(log).to.not.include('::warning::');
+    for (const text of [server.comments[0]?.body, textOf(runner, 'summary')])
+      expect(text).to.include('/etc/app.conf').and.include('+workers 3');
+  });
+
+  it('GitHub warns if `files` is mistaken for `file`', async () => {
+    const { exitCode, log } = await runAction({ checks: '', files: 'web' });
+    expect(exitCode, log).to.equal(0);
+    expect(log).to.match(/^::warning::`files` must be true or false/);
+  });
+
   it('GitHub reports a SARIF file that cannot be written', async () => {
     const { exitCode, log } = await runAction({ checks: '', sarif: 'web' });
     expect(exitCode).to.equal(2);
@@ -312,6 +339,7 @@ describe('in the CI of examples/company,', function () {
       CI_MERGE_REQUEST_PROJECT_ID: '3',
       INVENTORY_SCRIPT_TOKEN: 'secret',
     };
+    expect(variables).to.include({ INPUT_FILES: 'true' });
     const { exitCode, log } = await shell(job.script.join('\n'), variables);
     expect(exitCode, log).to.equal(0);
     expect(log).to.include('6 inventories: 2 passed, 4 not affected');

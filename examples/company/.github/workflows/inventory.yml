@@ -16,6 +16,7 @@ jobs:
           checks: validate lint
           strict: true
           comment: true
+          files: true
           report: inventory-report
       - uses: actions/upload-artifact@v6
         if: always()
