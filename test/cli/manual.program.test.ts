@@ -160,7 +160,7 @@ describe('incorrect usage', () => {
     ['-chdir=web validate', 'unknown flag -chdir; did you mean --inventory?'],
     ['lint --max-warnings 0', 'unknown flag --max-warnings; did you mean --strict?'],
     ['-list', 'unknown flag -list; did you mean --list? (see inventory-script --help)'],
-    ['-v', 'unknown flag -v; did you mean --version? (see inventory-script --help)'],
+    ['-v', '-v is --verbose, which needs a command; did you mean --version?'],
     [
       'validate -',
       'cannot read an inventory from standard input; specify a file (included paths are relative to it) (see inventory-script validate --help)',

@@ -137,7 +137,6 @@ function explain(
 const flagEquivalents: ReadonlyMap<string, string> = new Map([
   ['-chdir', 'inventory'],
   ['-f', 'format'],
-  ['-v', 'version'],
   ['--max-warnings', 'strict'],
 ]);
 

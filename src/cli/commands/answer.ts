@@ -7,6 +7,7 @@ import { chooseCacheFlag, readPluginFlags, type HotRequest } from '../ansible/ho
 import { answerFromCache } from '../ansible/stored.js';
 import type { Context } from '../arguments/context.js';
 import { defineCommand } from '../arguments/define-command.js';
+import { isVerbose } from '../../base/platform/verbosity.js';
 import { Misuse } from '../arguments/misuse.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { shellWord } from '../../base/text/shell-word.js';
@@ -65,6 +66,8 @@ export const answerCommand = defineCommand({
       return answer(context, { kind: 'list', ...common, tags, services, plugin: plugin.value });
     }
     const [host] = hosts;
+    if (host === undefined && file === undefined && isVerbose(context.system))
+      throw new Misuse('-v is --verbose, which needs a command; did you mean --version?');
     if (host === undefined)
       throw new Misuse(
         file === undefined

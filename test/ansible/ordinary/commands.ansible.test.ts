@@ -257,7 +257,7 @@ describe('an ordinary inventory', function () {
       }),
     );
     const closed = await run(secret, 'explain web1 token -i plain');
-    expect(closed.stdout).to.include('may win    (cannot be read)  host_vars/web1.yml');
+    expect(closed.stdout).to.include('unless     set in the encrypted file `host_vars/web1.yml`');
     expect((await run(secret, 'hosts -i hosts')).stderr).to.include('--vault-password-file');
     for (const line of ['explain web1', 'graph --vars', 'report -o -']) {
       const open = await run(secret, `${line} -i hosts --vault-password-file password`);

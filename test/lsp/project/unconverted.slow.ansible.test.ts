@@ -163,7 +163,7 @@ describe('the editor in an unconverted project', function () {
         `[defaults]\ninventory = hosts, cloud.sh\nvault_password_file = ${name}\n`,
       );
       expect(await editor.hover(template, '{{ |>http'))
-        .to.include('could not be read: `host_vars/web1.yml`')
+        .to.include('may be set in the encrypted file `host_vars/web1.yml`')
         .and.include('`cloud.sh` was not read')
         .and.not.include('hunter');
       await editor.finding(mistake);

@@ -99,7 +99,7 @@ const rows: readonly Row[] = [
       'ansible.cfg': undefined,
     },
     exitCode: 1,
-    lines: [/prod\/hosts: removed with 1 host/, /staging\/hosts: 1 of 2 hosts touched \(1 added\)/],
+    lines: [/prod\/hosts: removed with 1 host/, /staging\/hosts: 1 host added, /],
   },
   {
     title: 'names an environment with a plugin, and compares the others',

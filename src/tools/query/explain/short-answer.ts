@@ -6,6 +6,7 @@ import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Leaf } from '../../../ansible/layers/fold.js';
 import type { Unread } from '../../../ansible/playbooks/gap-messages.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
+import type { ResultNote } from '../../../ansible/templates/notes.js';
 import { counted } from '../../../base/text/counted.js';
 import { pathText } from '../../../base/text/path-text.js';
 import { shorten } from '../../../base/text/shorten.js';
@@ -49,6 +50,7 @@ export function shortAnswer(whole: Explanation): string {
   const values = listSeenValues(leaves, keys, context, report);
   const [first, ...others] = values;
   const rest = others.length - maxOtherValues;
+  const notes = values.flatMap((value) => listNotes(value, context));
   const lines = [
     headline(explanation, values),
     ...(first ? [...placeLines(explanation, first), ...readLines(first)] : []),
@@ -60,7 +62,7 @@ export function shortAnswer(whole: Explanation): string {
       ]),
     ...(rest > 0 ? [rowText('or', `${counted(rest, 'more value')}; --verbose lists all`)] : []),
     ...unreadLines(explanation),
-    ...doubtLines({ ...explanation, notes: values.flatMap(listNotes) }, keys),
+    ...doubtLines({ ...explanation, notes }, keys),
   ];
   return lines.map((line) => `${escapeControls(line)}\n`).join('');
 }
@@ -71,11 +73,17 @@ export function headlineOf(whole: Explanation): string {
 }
 
 /** A task that reads the value knows better than the inventory whether a play sets what its template needs. */
-function listNotes(value: SeenValue): NonNullable<Sight['result']>['notes'] {
+function listNotes(value: SeenValue, { additions }: ExplainContext): readonly ResultNote[] {
   const ofReaders = value.flatMap(({ reads }) =>
     reads.flatMap(({ result }) => result?.brief ?? []),
   );
-  const own = value.flatMap(({ result }) => result?.notes ?? []);
+  // Each value in a map has a result of its own.
+  const own = value
+    .flatMap(
+      ({ result, leaves }) =>
+        result ?? leaves.flatMap((leaf) => additions?.get(leaf)?.results ?? []),
+    )
+    .flatMap(({ notes }) => notes);
   return [
     ...own.filter(({ kind }) => ofReaders.length === 0 || kind !== 'setter'),
     ...ofReaders.flatMap(({ notes }) => notes),
