@@ -5,6 +5,7 @@ import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { toUnread, type Unread } from '../../ansible/playbooks/gap-messages.js';
 import { describePlay, lineOf } from '../../ansible/playbooks/model.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
+import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
@@ -60,7 +61,8 @@ function resultText({ result, obstacle, origin, step }: Sighting, keys: readonly
   if (obstacle === undefined)
     return written?.kind === 'string' && keys.length === 1 ? 'omitted' : notSet;
   if (written === undefined && obstacle.kind === 'undefined') return notSet;
-  return `not known (${prose(obstacle.message)})`;
+  // The editor takes no password.
+  return `not known (${prose(obstacle.message.replace(`; ${passwordHelp}`, ''))})`;
 }
 
 /** The places that win on most hosts come first. The `host_vars` of many hosts share a line. */
@@ -121,8 +123,18 @@ function listOthers(own: Sightings, keys: readonly string[], max: number): reado
       return `may be ${isShown ? `${show(value, origin, keys)} from` : 'set in'} ${code(lineOf(span))} (${prose(how)})`;
     }),
   );
-  const notes = [...new Set(own.flatMap((sighting) => sighting.notes))];
+  const notes = [...new Set(own.flatMap(listNotes))];
   return [...limited(losers, max), ...limited(possible, max), ...limited(notes.map(prose), 1)];
+}
+
+/** The last line of the hover counts the unread files, and an obstacle may have said that one can set a name. */
+function listNotes({ notes, obstacle }: Sighting): readonly string[] {
+  return notes.flatMap((note) => {
+    const isSaid =
+      note.kind === 'setter' &&
+      obstacle?.message.includes(`${note.subject}\` is not defined, unless`);
+    return isSaid || note.kind === 'unread-file' ? [] : note.text;
+  });
 }
 
 /** Names the plays if a host has several values here, or if the plays only may run. */
@@ -150,20 +162,28 @@ function describeRest(rest: Results): readonly string[] {
 }
 
 export function describeValues(sightings: Sightings, { keys, room }: Wording): string {
-  const results = groupResults(sightings, keys);
+  const all = groupResults(sightings, keys);
+  // Hosts without a value often skip the task, so they come last, but are never left out.
+  const unset = all.filter(([text]) => text.startsWith('not set'));
+  const results = all.filter((result) => !unset.includes(result));
   const isAmbiguous =
-    results.reduce((sum, [, own]) => sum + countHosts(own), 0) > countHosts(sightings);
-  const max = results.length > 2 ? 1 : 2;
+    all.reduce((sum, [, own]) => sum + countHosts(own), 0) > countHosts(sightings);
+  const max = all.length > 2 ? 1 : 2;
   let previous = '';
-  const blocks = results.slice(0, room).map(([text, own]) => {
+  const describe = ([text, own]: Results[number]): string => {
     const parts = [limited(listWinners(own, keys), max + 1), listOthers(own, keys, max)];
     const lines = (own.every(({ origin }) => isLeftToRun(origin)) ? parts.reverse() : parts).flat();
     const isRepeated = lines.length > 0 && previous === lines.join();
     previous = lines.join();
     const head = `${text} on ${hostsText(own)}${scopeText(own, isAmbiguous)}`;
     return isRepeated ? `${head}, from the same place` : withBullets(head, lines);
-  });
-  return [...blocks, ...describeRest(results.slice(room))].join('\n\n');
+  };
+  return [
+    ...(results.length > room ? [`It has ${results.length} different results.`] : []),
+    ...results.slice(0, room).map(describe),
+    ...describeRest(results.slice(room)),
+    ...unset.map(describe),
+  ].join('\n\n');
 }
 
 /** On which hosts a definition wins, and where it loses. `isHere` says whether a value is that of the definition. */
@@ -235,14 +255,21 @@ function describeLosses(
     : [withBullets(`**Loses** on ${hostsText(lost)}`, limited(lines, room))];
 }
 
-/** The files and roles that could not be read, and may set the variable. */
+/** The files and roles that could not be read, and may set the variable or what its templates read. */
 export function listUnread(sightings: Sightings): readonly Unread[] {
-  return [...new Set(sightings.map(({ origin }) => origin))].flatMap(({ rivals, gaps }) => [
+  const own = [...new Set(sightings.map(({ origin }) => origin))].flatMap(({ rivals, gaps }) => [
     ...rivals
       .filter(({ vars }) => !gaps.some(({ name }) => name === vars.source.name))
       .map(toUnread),
     ...gaps,
   ]);
+  const names = new Set(own.map(({ name }) => name));
+  const others = [...new Set(sightings.flatMap(({ notes }) => notes))].flatMap((note): Unread[] =>
+    note.kind === 'unread-file' && !names.has(note.subject)
+      ? [{ kind: note.text.endsWith(passwordHelp) ? 'encrypted' : 'invalid', name: note.subject }]
+      : [],
+  );
+  return [...own, ...others];
 }
 
 /** For a variable of which no host is known to have a value here. */

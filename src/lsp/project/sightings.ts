@@ -22,6 +22,7 @@ import { viewHost } from '../../ansible/analysis/plays/values.js';
 import { withTasks, type Task } from '../../ansible/analysis/plays/with-tasks.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { evaluateValue } from '../../ansible/templates/evaluate-value.js';
+import type { ResultNote } from '../../ansible/templates/notes.js';
 import { findRunTimeObstacle } from '../../ansible/templates/run-time-names.js';
 import type { Obstacle } from '../../ansible/templates/template-inventory.js';
 import { memo } from '../../base/data/memo.js';
@@ -61,7 +62,7 @@ export interface Sighting {
   /** Why the result, or a part of it, is not known. */
   readonly obstacle?: Obstacle | undefined;
   /** What could make a run see another result. */
-  readonly notes: readonly string[];
+  readonly notes: readonly ResultNote[];
 }
 
 export interface Seen extends Pick<Places, 'reach'> {
@@ -220,6 +221,6 @@ function evaluate(
   return {
     result: value && (part ? value : descend(value, below)),
     obstacle: obstacles[0],
-    notes: notes.flatMap(({ kind, text }) => (kind === 'gap' ? [] : text)),
+    notes: notes.filter(({ kind }) => kind !== 'gap'),
   };
 }

@@ -250,6 +250,34 @@ describe('a hover in a project', () => {
     expect(hover.split('\n').length).to.be.below(20);
   }).timeout(60_000);
 
+  it('counts many results first, and puts the hosts without a value last', async () => {
+    const values = [1, 2, 3, 4, 5, 6].map((n) => `{name: h${n}, vars: {mask: ${n}}}`);
+    const editor = await start({
+      'inventory.yaml': `hosts: [{name: "dhcp[1:9]"}, ${values.join(', ')}]\n`,
+      'site.yml': '- {hosts: all, tasks: [debug: {msg: "{{ mask }}"}]}\n',
+    });
+    const heads = headsOf(await editor.hover('site.yml', 'm|>ask'));
+    expect([heads[0], heads.at(-1)]).to.deep.equal([
+      'It has 6 different results.',
+      'not set on 9 hosts: `dhcp[1:9]`',
+    ]);
+  });
+
+  it('names an encrypted file once, and no flag of the command line', async () => {
+    const vault = '$ANSIBLE_VAULT;1.1;AES256';
+    const editor = await start({
+      'inventory.yaml': 'hosts: [{name: a}]\n',
+      'group_vars/all/secret.yml': `${vault}\n6162\n`,
+      'group_vars/all/plain.yml': 'path: x\n',
+      'host_vars/a.yml': `url: "{{ hostvars.a.path }}"\nlogin: "{{ key }}"\nkey: !vault "${vault}\\n6162"\n`,
+      'site.yml': '- {hosts: all, tasks: [debug: {msg: "{{ url }} {{ login }}"}]}\n',
+    });
+    expect((await editor.hover('site.yml', 'u|>rl'))?.match(/secret\.yml/g)).to.have.length(1);
+    expect(await editor.hover('site.yml', 'l|>ogin'))
+      .to.include('encrypted with ansible-vault')
+      .and.not.include('--vault');
+  });
+
   it("makes no link or image of other people's text", async () => {
     const editor = await start({
       ...shop,
