@@ -233,7 +233,7 @@ describe('locateInventory', () => {
       },
       expectedMessage:
         'no inventory given, and no `inventory.yaml` or `inventory.yml` found in `/fleet` (next to the script)',
-      help: 'specify one of these inventories: `-i site1`, `-i site2`, `-i site3`, `-i site4`, `-i site5`, `-i site6` and 2 more',
+      help: 'specify one of these inventories: `-i site1`, `-i site2`, `-i site3`, `-i site4`; --verbose lists 4 more',
     },
     {
       title: 'a folder with both file names',

@@ -23,6 +23,8 @@ export interface CommandRequest {
   readonly acceptsGaps?: boolean;
   /** True if the command also reads Ansible's own formats. */
   readonly takesUnconverted?: boolean;
+  /** Set by `detectUnconverted` if it has found no inventory. */
+  readonly isSearched?: boolean;
   /** Set by `detectUnconverted`, unless there is none or the command searches for several. */
   readonly environment?: Environment | undefined;
   /** Set by `detectUnconverted` if `environment` has a typed inventory and maybe other sources: how to read those. */

@@ -82,15 +82,14 @@ export function explainNotFound(
   request: FindRequest,
 ): Diagnostic {
   const error = describe(system, located, request);
-  const mayBeHost =
-    request.takesHosts === true &&
-    error.help === undefined &&
-    located.cause === 'missing' &&
-    located.namedBy === undefined &&
-    !/\/|\.ya?ml$/.test(located.argument);
-  return mayBeHost
-    ? { ...error, help: `for a host, use \`--host ${shellWord(located.argument)}\`` }
-    : error;
+  if (error.help !== undefined || located.cause !== 'missing' || located.namedBy !== undefined)
+    return error;
+  const { scriptPath, takesUnconverted = false, takesHosts = false, commandLine = '' } = request;
+  const mayBeHost = takesHosts && !/\/|\.ya?ml$/.test(located.argument);
+  const help = /(?:^| )(?:-i|--inventory)/.test(commandLine)
+    ? suggestEnvironments(system, system.cwd, { scriptPath, takesUnconverted })
+    : mayBeHost && `for a host, use \`--host ${shellWord(located.argument)}\``;
+  return help ? { ...error, help } : error;
 }
 
 function refuseCycle(system: System, path: string): Result<string, Diagnostic> {
@@ -111,7 +110,7 @@ function describe(system: System, notFound: NotFound, request: FindRequest): Dia
       return severalConfigured(system, notFound.paths);
     case 'nothing-named':
       return (
-        missingSource(system) ??
+        missingSource(system, request) ??
         unconvertedSetting(system) ??
         nothingNamed(system, notFound.folders, request)
       );
@@ -179,17 +178,20 @@ function severalConfigured(system: System, paths: readonly string[]): Diagnostic
   );
 }
 
-function missingSource(system: System): Diagnostic | undefined {
+function missingSource(system: System, request: FindRequest): Diagnostic | undefined {
   const setting = findMissingSource(system);
   if (setting === undefined) return undefined;
   const [name = '', origin] = [setting.value, setting.origin].map((path) =>
     isAbsolute(path) ? displayName(system.cwd, path) : path,
   );
   const message = `no inventory given, and \`${name}\` (from \`${origin ?? ''}\`) does not exist`;
+  const other = request.takesUnconverted
+    ? suggestEnvironments(system, system.cwd, { ...request, canRecurse: false })
+    : undefined;
   return diagnostic('load/not-found', nowhere, message, {
     help: name.includes('#')
       ? 'move the comment to a line of its own: after a value, `#` is part of the value'
-      : "correct Ansible's `inventory` setting, or specify an inventory with `-i FILE`",
+      : `correct Ansible's \`inventory\` setting, or ${other ?? 'specify an inventory with `-i FILE`'}`,
   });
 }
 
@@ -208,13 +210,17 @@ function nothingNamed(
   folders: ReadonlyMap<string, string>,
   request: FindRequest,
 ): Diagnostic {
+  const help = suggestEnvironments(system, system.cwd, request);
+  // The names of our own format mean nothing to someone who has other inventories.
+  if (help !== undefined && request.takesUnconverted === true)
+    return diagnostic('load/not-found', nowhere, 'no inventory given', { help });
   const folderList = [...folders]
     .map(([folder, description]) => `\`${folder}\` (${description})`)
     .join(', ');
   const message = `no inventory given, and no \`${firstName}\` or \`${secondName}\` found in ${folderList}`;
   return diagnostic('load/not-found', nowhere, message, {
     help:
-      suggestEnvironments(system, system.cwd, request) ??
+      help ??
       `specify one with \`-i FILE\` or \`${fileVariable}\`, or create one with \`inventory-script init\``,
   });
 }

@@ -3,6 +3,7 @@ import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import { dirname } from 'node:path';
 import { notify } from '../../base/platform/notices.js';
 import { displayName } from '../../base/source/display-name.js';
+import { counted } from '../../base/text/counted.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { findOnlyEnvironment } from '../../tools/discover/environments-below.js';
@@ -77,7 +78,13 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   };
   const isMixed = environment?.sources.some((source) => source !== environment.typed[0]) === true;
   const mixed = isMixed ? readOpenOptions(system, options) : undefined;
-  return { ...context, environment, mixed, system: overlay(system, { readFile }) };
+  return {
+    ...context,
+    environment,
+    mixed,
+    isSearched: isOpen,
+    system: overlay(system, { readFile }),
+  };
 }
 
 function mayGuess({ guesses, 'run-sources': runsSources }: UnconvertedFlagValues): boolean {
@@ -93,7 +100,9 @@ function withOnlyEnvironment(context: Context): Context | undefined {
   const { sources, origin, config } = only;
   const isOwn = config === undefined || dirname(config) === system.cwd;
   if (!isOwn && system.env.ANSIBLE_CONFIG !== undefined) return undefined;
-  notify(system, `using \`${describeEnvironment(system.cwd, only)}\`, the only inventory here`);
+  const name = describeEnvironment(system.cwd, { sources: sources.slice(0, 1) });
+  const more = sources.length > 1 ? ` with ${counted(sources.length - 1, 'more source')}` : '';
+  notify(system, `using \`${name}\`${more}, the only inventory here`);
   const files = origin === 'configured' ? [] : sources.map((path) => displayName(system.cwd, path));
   const own = isOwn ? system : overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: config } });
   return { ...context, system: own, files, file: files[0] };

@@ -2,13 +2,14 @@
  * Finds the environments below a folder that has no inventory of its own, to use or suggest them.
  * Loads late: only a command that is given no inventory needs it.
  */
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { describeSetting } from '../../ansible/environments/inventory-setting.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { findEnvironments } from '../../ansible/environments/find-environments.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import { openFiles } from '../../ansible/files/files.js';
 import type { System } from '../../base/platform/system.js';
+import { isVerbose } from '../../base/platform/verbosity.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
@@ -20,19 +21,23 @@ import type { FindRequest } from './find-inventory.js';
 /** A hint is not worth a long search. */
 const maxSuggested = 2000;
 const maxSearched = 50_000;
-const maxShown = 6;
+const maxShown = 4;
 
 /** Nearer ones come first. */
 export function listEnvironmentsBelow(system: System, folder: string): readonly Environment[] {
-  return search(system, folder, maxSuggested).environments;
+  return search(system, folder, isVerbose(system) ? maxSearched : maxSuggested).environments;
 }
 
 /** The one environment below the working directory. Undefined if there may be another. */
 export function findOnlyEnvironment(system: System): Environment | undefined {
   const { environments, isComplete } = search(system, system.cwd, maxSearched);
   const [only, other] = environments;
-  const exists = only?.sources.every((source) => system.kindOf(source) !== undefined);
-  return isComplete && other === undefined && exists && !only?.isOnlyDynamic ? only : undefined;
+  const isUsable = only !== undefined && exists(system, only) && !only.isOnlyDynamic;
+  return isComplete && other === undefined && isUsable ? only : undefined;
+}
+
+function exists(system: System, { sources }: Environment): boolean {
+  return sources.every((source) => system.kindOf(source) !== undefined);
 }
 
 function search(
@@ -58,13 +63,21 @@ export function suggestEnvironments(
   folder: string,
   { canRecurse = false, takesUnconverted = false, commandLine }: FindRequest,
 ): string | undefined {
-  const all = listEnvironmentsBelow(system, folder);
+  const below = listEnvironmentsBelow(system, folder).filter((one) => exists(system, one));
+  // The search takes a file only in a place for inventories, but its name is enough for a hint.
+  const named = ['hosts', 'hosts.ini', 'hosts.yml', 'hosts.yaml'].map((name) => join(folder, name));
+  const byName = named
+    .filter((path) => system.kindOf(path) === 'file')
+    .map((path) => ({ sources: [path], typed: [], origin: 'found' as const, config: undefined }));
+  const all = below.length === 0 && takesUnconverted ? byName : below;
   const usable = takesUnconverted ? all : all.filter(({ typed }) => typed.length > 0);
-  if (usable.length > 0)
-    return `${commandLine ? 'run one of these' : 'specify one of these inventories'}: ${listChoices(system, usable, commandLine)}${canRecurse ? '; or use `--recursive` for all of them' : ''}`;
-  return all.length === 0
-    ? undefined
-    : `this command needs an inventory in inventory-script's format; convert one of these with \`inventory-script import\`: ${listChoices(system, all)}`;
+  if (all.length === 0) return undefined;
+  if (usable.length === 0)
+    return `this command needs an inventory in inventory-script's format; convert ${all.length > 1 ? 'one of these' : 'this one'} with \`inventory-script import\`: ${listChoices(system, all)}`;
+  const choices = listChoices(system, usable, commandLine);
+  const isOne = usable.length === 1 && (usable[0]?.typed.length ?? 0) < 2;
+  const lead = isOne ? 'specify' : 'specify one of these inventories:';
+  return `${commandLine ? 'run' : lead} ${choices}${canRecurse && !isOne ? '; or use `--recursive` for all of them' : ''}`;
 }
 
 /** How to choose one of the unconverted environments below the working directory; undefined if there are none. */
@@ -75,48 +88,61 @@ export function suggestImports(system: System): string | undefined {
   return unconverted.length === 0 ? undefined : listChoices(system, unconverted);
 }
 
+/** A command that differs from the one before only in `-i` is not repeated. Scripts come last. */
 function listChoices(
   system: System,
   environments: readonly Environment[],
-  commandLine?: string,
+  commandLine = '',
 ): string {
-  const choices = [
-    ...new Set(environments.flatMap((each) => describeChoices(system, each, commandLine))),
-  ];
-  const rest = choices.length - maxShown;
-  return choices.slice(0, maxShown).join(', ') + (rest > 0 ? ` and ${String(rest)} more` : '');
+  const choices = environments
+    .toSorted((a, b) => Number(a.isOnlyDynamic ?? false) - Number(b.isOnlyDynamic ?? false))
+    .flatMap((each) => describeChoices(system, each));
+  const distinct = [...new Map(choices.map((one) => [one.folder + one.flags, one])).values()];
+  const shown = distinct.slice(0, isVerbose(system) ? undefined : maxShown);
+  const texts = shown.map(({ folder, flags, text }, index) => {
+    if (commandLine === '') return text;
+    const before = shown[index - 1];
+    if (before?.folder === folder && before.flags && flags) return `with \`${flags}\``;
+    const words = [folder && `cd ${folder} &&`, 'inventory-script', flags, commandLine];
+    return `\`${words.filter(Boolean).join(' ')}\``;
+  });
+  const rest = distinct.length - shown.length;
+  const more = rest > 0 ? `; --verbose lists ${rest} more` : '';
+  return texts.join(commandLine ? ', or ' : ', ') + more;
 }
 
-function describeChoices(
-  system: System,
-  environment: Environment,
-  commandLine = '',
-): readonly string[] {
+interface Choice {
+  /** Where to run a command, as a word of the shell. Empty for the working directory. */
+  readonly folder: string;
+  readonly flags: string;
+  /** For a message without a command. */
+  readonly text: string;
+}
+
+function describeChoices(system: System, environment: Environment): readonly Choice[] {
   const { sources, typed, origin, config } = environment;
   const show = (path: string): string => displayName(system.cwd, path);
   // The other settings of that file matter too.
   const home = config === undefined ? system.cwd : dirname(config);
   const isElsewhere = home !== system.cwd && isWithin(system.cwd, home);
-  const move = isElsewhere && commandLine !== '' ? `cd ${fileWord(show(home))} && ` : '';
-  const toFlags = (paths: readonly string[]): string => {
-    const flags = paths.map(
-      (path) => `-i ${shellWord(displayName(move ? home : system.cwd, path))}`,
-    );
-    const words = commandLine === '' ? flags : [`${move}inventory-script`, ...flags, commandLine];
-    return `\`${words.join(' ')}\``;
+  const folder = fileWord(show(home));
+  const flagFor = (start: string, path: string): string =>
+    `-i ${path === start ? '.' : shellWord(displayName(start, path))}`;
+  const choose = (paths: readonly string[]): Choice => {
+    const from = (start: string): string => paths.map((path) => flagFor(start, path)).join(' ');
+    const text = `\`${from(system.cwd)}\``;
+    return isElsewhere
+      ? { folder, flags: from(home), text }
+      : { folder: '', flags: from(system.cwd), text };
   };
   if (typed.length > 0)
-    return typed.map((path) => toFlags([isInventoryName(basename(path)) ? dirname(path) : path]));
-  if (origin === 'configured' && config !== undefined && home !== system.cwd)
-    return [
-      move
-        ? toFlags([])
-        : `the one of \`${show(config)}\` (after \`cd ${fileWord(show(dirname(config)))}\`)`,
-    ];
+    return typed.map((path) => choose([isInventoryName(basename(path)) ? dirname(path) : path]));
+  const text = `the one of \`${show(config ?? home)}\` (after \`cd ${folder}\`)`;
+  if (origin === 'configured' && home !== system.cwd) return [{ folder, flags: '', text }];
   // ansible-core 2.14 skips `hosts.ini` in a folder.
   const isFolder =
     origin === 'found' && sources.length > 1 && !sources.some((path) => path.endsWith('.ini'));
-  return [toFlags(isFolder ? [dirname(sources[0] ?? '')] : sources)];
+  return [choose(isFolder ? [dirname(sources[0] ?? '')] : sources)];
 }
 
 /** What Ansible's `inventory` setting names, if that is in Ansible's own formats. */

@@ -76,6 +76,7 @@ export function findEnvironment(
 export function findTypedInventory(system: System, request: FindRequest): Found | NotFound {
   // Without another candidate, the file need not be read before it is loaded.
   const hasRival = (path: string): boolean =>
+    request.isSearched === true ||
     inventoryNames.every((name) => system.kindOf(join(dirname(path), name)) !== undefined) ||
     findReplacingSetting(system, readAnsibleConfig(system), path) !== undefined;
   return findInventory(system, request, (path) => hasRival(path) && yieldsToSetting(system, path));

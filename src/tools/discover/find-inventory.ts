@@ -21,6 +21,8 @@ export interface FindRequest {
   readonly takesUnconverted?: boolean;
   /** True if the command has `--host`. A FILE that does not exist may then be a host name. */
   readonly takesHosts?: boolean;
+  /** True if a search has found none. A file with the usual name may then be a playbook. */
+  readonly isSearched?: boolean;
   /** The arguments of the command, which a message can suggest with an inventory. */
   readonly commandLine?: string;
   /** Words to suggest if a file does not exist. */

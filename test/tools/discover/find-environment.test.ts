@@ -181,7 +181,33 @@ describe('without an inventory, the message', () => {
     const { exitCode, stderr } = await run(project, 'hosts');
     expect(exitCode).to.equal(1);
     expect(stderr).to.contain(
-      'run one of these: `cd other && inventory-script hosts`, `inventory-script -i site hosts`, `inventory-script -i inventories/lab/hosts.ini hosts`',
+      'no inventory given (run `cd other && inventory-script hosts`, or `inventory-script -i site hosts`, or with `-i inventories/lab/hosts.ini`, or with `-i inventories/prod/hosts`)',
+    );
+  });
+
+  it('puts scripts last, and leaves the rest to --verbose', async () => {
+    const more = { ...project, 'inventory/a.py': '#!/usr/bin/env python\n# --list --host\n' };
+    expect((await run(more, 'hosts')).stderr).to.contain('prod/hosts`; --verbose lists 1 more)');
+    expect((await run(more, 'hosts', '-v')).stderr).to.contain('or with `-i inventory/a.py`)');
+  });
+
+  it('offers --recursive only where it works', async () => {
+    expect((await run(project, 'lint')).stderr).to.contain('`--recursive`');
+    expect((await run(project, 'report', '-o', 'a.html')).stderr).to.not.contain('--recursive');
+  });
+
+  it('does not take a playbook called inventory.yml for one', async () => {
+    const more = { ...project, 'inventory.yml': '- {hosts: all, tasks: []}\n' };
+    expect((await run(more, 'hosts')).stderr).to.contain('no inventory given (run ');
+  });
+
+  it('offers the one that exists if the named one is missing', async () => {
+    const other = { ...naming('gone'), 'hosts.ini': ini };
+    expect((await run(other, 'hosts')).stderr).to.contain(
+      'setting, or run `inventory-script -i hosts.ini hosts`)',
+    );
+    expect((await run({ 'hosts.ini': ini }, 'hosts', '-i', 'nope')).stderr).to.contain(
+      '(specify `-i hosts.ini`)',
     );
   });
 
