@@ -51,7 +51,7 @@ export async function ask(
   if (command === 'explain --all') {
     const whole = await viewAsNamed(inventory, inventory.select(everything).value, play);
     const { text, data } = await explainInProject(inventory, whole.value, [name], play);
-    return { text: text(true, true), data: JSON.stringify(data) };
+    return { text: text(true, true, new Set()), data: JSON.stringify(data) };
   }
   if (command === 'names') {
     const project = openExplainedProject(inventory, play);

@@ -12,8 +12,14 @@ import { createLoneSelector } from './members.js';
 
 const name = 'localhost';
 
+/** Returns the inventory itself unless `host` is that host. */
+export function addIfImplicit(inventory: OpenInventory, host: string): OpenInventory {
+  const isImplicit = host === name && !inventory.listHosts().includes(host);
+  return isImplicit ? withImplicitLocalhost(inventory) : inventory;
+}
+
 /** Selecting that host alone gives it. Any other selection is as before. */
-export function withImplicitLocalhost(listed: OpenInventory): OpenInventory {
+function withImplicitLocalhost(listed: OpenInventory): OpenInventory {
   const span = startOf({ path: '', name: 'the implicit localhost', text: '' });
   const value = { ...span, kind: 'string', value: 'local' } as const;
   const entries = [{ ...span, key: 'ansible_connection', value }];

@@ -164,8 +164,8 @@ function editsBetween(first: string, second: string): number {
 }
 
 /** Whether the strings differ only by a swap of adjacent characters. */
-function isSwap(first: string, second: string): boolean {
-  if (first.length !== second.length) return false;
+export function isSwap(first: string, second: string): boolean {
+  if (first.length !== second.length || first === second) return false;
   let start = 0;
   while (first[start] === second[start]) start++;
   return (

@@ -5,7 +5,7 @@
 import { resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { plural } from '../../base/text/counted.js';
-import { nearest } from '../../base/text/suggest.js';
+import { isSwap, nearest } from '../../base/text/suggest.js';
 import { fileWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { CommandResult } from '../terminal/output.js';
@@ -23,7 +23,9 @@ export class Misuse extends Error {
 /** An inventory in the position of another operand. */
 export class MisplacedInventory extends Misuse {
   constructor(readonly operand: string) {
-    super(`${operand} is a file or folder`);
+    super(
+      operand === '' ? 'expected a name, got an empty string' : `${operand} is a file or folder`,
+    );
   }
 }
 
@@ -99,7 +101,7 @@ function explainTypedError(
   command: CommandUsage,
   commands: readonly CommandUsage[],
 ): UsageExplanation | undefined {
-  if (error instanceof MisplacedInventory)
+  if (error instanceof MisplacedInventory && error.operand !== '')
     return { fault: misplacedInventory(command, error.operand), help: undefined };
   return error instanceof UnknownCommand
     ? { fault: error.message, help: suggestCommand(error.word, commands) }
@@ -275,7 +277,7 @@ function suggestCommand(word: string, commands: readonly CommandUsage[]): string
   if (ansibleFlagNames.has(word)) return `did you mean \`--${word}\`?`;
   const names = commands.map(({ name }) => name).filter((name) => name !== '');
   const equivalent = Object.hasOwn(commandEquivalents, word) ? commandEquivalents[word] : undefined;
-  const suggestion = equivalent ?? nearest(word, names);
+  const suggestion = equivalent ?? names.find((name) => isSwap(word, name)) ?? nearest(word, names);
   if (suggestion === undefined) return undefined;
   const apply = commands.find(({ name }) => name === 'apply');
   const isAboutState = equivalent === 'diff' && Object.hasOwn(apply?.flags ?? {}, 'dry-run');

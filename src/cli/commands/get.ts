@@ -13,7 +13,13 @@ import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
 import { besideValuesText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
-import { withResolvedInventory, type OpenResolution } from '../inventory/with-inventory.js';
+import { addIfImplicit } from '../../ansible/unconverted/implicit-localhost.js';
+import { withHostHelp } from '../inventory/suggest-host.js';
+import {
+  resolveUnconverted,
+  withResolvedInventory,
+  type OpenResolution,
+} from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import {
@@ -65,10 +71,12 @@ export const getCommand = defineCommand({
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);
     const play = readPlayFlags(system, options);
     const selection = { ...everything, hosts: [name] };
-    return await withResolvedInventory(system, context, selection, async (resolution) => {
-      if (!resolution.valid) return failure(system, resolution.diagnostics, colour);
-      const [withoutFiles] = resolution.resolved.hosts;
-      if (withoutFiles === undefined) return failure(system, resolution.diagnostics, colour);
+    return await withResolvedInventory(system, context, selection, async (listed) => {
+      const resolution = selectIfImplicit(listed, name);
+      const { valid, diagnostics, inventory, resolved } = resolution;
+      const [withoutFiles] = resolved.hosts;
+      if (!valid || withoutFiles === undefined)
+        return failure(system, withHostHelp(diagnostics, inventory, name), colour);
       const {
         value,
         warnings,
@@ -79,7 +87,7 @@ export const getCommand = defineCommand({
         reveal,
       });
       if (value.ok) {
-        const hint = !options.evaluate && holdsVault(value.value) ? ciphertextHint : '';
+        const hint = !options.evaluate && holdsVault(value.value) ? vaultHint(reveal, play) : '';
         const stderr = besideValuesText(system, warnings, colour) + notes + hint;
         return { exitCode: 0, stdout: plainText(value.value, json), stderr };
       }
@@ -100,8 +108,18 @@ export const getCommand = defineCommand({
   },
 });
 
-const ciphertextHint =
-  'inventory-script: this is ciphertext; add --evaluate and the vault password for the plain text\n';
+function selectIfImplicit(listed: OpenResolution, host: string): OpenResolution {
+  const value = listed.valid ? listed.inventory : addIfImplicit(listed.inventory, host);
+  if (value === listed.inventory) return listed;
+  const diagnostics = listed.diagnostics.filter(({ code }) => code !== 'resolve/unknown-selection');
+  return resolveUnconverted({ value, diagnostics }, { ...everything, hosts: [host] });
+}
+
+/** Names the flags that are still missing. */
+function vaultHint(reveal: boolean, { openKeyring }: PlaybookOptions): string {
+  const password = openKeyring().isConfigured ? '' : ' --vault-password-file FILE';
+  return `inventory-script: this is ciphertext; for the plain text, add --evaluate${reveal ? '' : ' --reveal'}${password}\n`;
+}
 
 function holdsVault(node: Node): boolean {
   return collectFromNodes([node], ({ kind }) => kind).includes('vault');

@@ -22,7 +22,7 @@ import { nearest, didYouMean, suggestion } from '../../base/text/suggest.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
-import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
+import { notAppliedText, besideValuesText, lacksPassword } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
 import {
   listUnmerged,
@@ -47,18 +47,24 @@ export function runExplainAll(
     throw new Misuse(`--all expects a variable such as nginx.workers, got ${JSON.stringify(path)}`);
   const isUsed = (name: string): boolean => pathKeys.slice(0, 2).includes(name);
   const verbose = isVerbose(context.system);
+  const isBrief = !verbose && !json;
   const named = pathKeys[0] === 'vars' ? pathKeys.slice(1, 2) : pathKeys.slice(0, 1);
   return withResolvedInventory(context.system, context, everything, async (resolution) => {
     const { inventory, valid } = resolution;
     const view = await viewAsNamed(inventory, resolution.resolved, play, { isUsed, named });
-    const { value: resolved, diagnostics: unread } = view;
+    const resolved = view.value;
     const keys =
       pathKeys[0] === 'vars' && !resolved.names.includes('vars') ? pathKeys.slice(1) : pathKeys;
     const sets = explainHosts(resolved, keys);
     const hasHosts = sets.some(({ leaves }) => leaves.length > 0);
     const inProject =
       keys.length === 0 ? undefined : await explainInProject(inventory, resolved, keys, play);
-    const below = inProject?.text(hasHosts, verbose) ?? '';
+    const rivals = sets.flatMap(({ leaves }) => leaves).flatMap((leaf) => leaf.rivals ?? []);
+    const names = new Set(rivals.map(({ vars }) => vars.source.name));
+    const below = inProject?.text(hasHosts, verbose, names) ?? '';
+    const unread = view.diagnostics.filter(
+      (one) => !(isBrief && lacksPassword(one) && inProject?.unread.has(one.span.source.name)),
+    );
     const origins = { originsAt: findOrigins(inventory) };
     const toJson = (): string => alikeHostsJson(sets, keys, origins, inProject?.data);
     if (!hasHosts && inProject?.isSet !== true) {

@@ -28,7 +28,12 @@ import type { System } from '../../base/platform/system.js';
 import { nowhere } from '../../base/source/source.js';
 import { suggestion } from '../../base/text/suggest.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
+import {
+  notAppliedText,
+  besideValuesText,
+  lacksPassword,
+  isOfEncryptedFile,
+} from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
@@ -40,8 +45,8 @@ import {
 } from '../../ansible/layers/open-inventory.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
-import { withImplicitLocalhost } from '../../ansible/unconverted/implicit-localhost.js';
+import { withHostHelp } from '../inventory/suggest-host.js';
+import { addIfImplicit } from '../../ansible/unconverted/implicit-localhost.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { answerText, explainInPlays, type PlayAddition } from './explain-in-plays.js';
 
@@ -76,7 +81,10 @@ export async function runExplain(
   const faults = sortDiagnostics(inventory, [...early, ...diagnostics]).filter(
     (fault) => fault.severity === 'error',
   );
-  if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
+  if (!isKnown || resolvedHost === undefined) {
+    const variables = path === undefined ? listed.select(everything).value.names : [];
+    return failure(system, withHostHelp(faults, listed, host, variables), request.colour);
+  }
   const layers = layersOf(resolvedHost, resolved.inventory);
   const kind = findMembershipKind(request, layers);
   const conclude = (stdout: string, warnings: readonly Diagnostic[]): CommandResult => {
@@ -103,11 +111,6 @@ export async function runExplain(
   const warnings = [...faults, ...rendered.warnings];
   const error = unknownPath(host, path, layers);
   return withoutValue(system, request, inPlays, { ...rendered, warnings, error });
-}
-
-function addIfImplicit(inventory: OpenInventory, host: string): OpenInventory {
-  const isImplicit = host === 'localhost' && !inventory.listHosts().includes(host);
-  return isImplicit ? withImplicitLocalhost(inventory) : inventory;
 }
 
 /** A variable of that name wins. */
@@ -165,15 +168,13 @@ function render(
       text: explainText(leaves, path !== undefined, context) + inPlays.text,
       warnings,
     };
-  const isOfFile = ({ code, help }: Diagnostic): boolean =>
-    code === 'ansible/unread-vars-file' && help === passwordHelp;
   const unreadFiles = warnings
-    .filter(isOfFile)
+    .filter(isOfEncryptedFile)
     .map(({ span }) => ({ kind: 'encrypted' as const, name: span.source.name }));
   return {
     text:
       answerText({ keys, leaves, context, unreadFiles, report }, isVerbose(system)) + inPlays.text,
-    warnings: isVerbose(system) ? warnings : warnings.filter((one) => !isOfFile(one)),
+    warnings: isVerbose(system) ? warnings : warnings.filter((one) => !lacksPassword(one)),
   };
 }
 

@@ -162,6 +162,7 @@ async function explainVariable(
         })
       : listed.results,
     host: host.host.name,
+    groups: plays.listGroups(host.host.name),
     keys,
     shown,
     isDisputed,

@@ -21,7 +21,9 @@ export interface ProjectAddition {
   readonly isSet: boolean;
   /** Such as `= 80`, or `is set in 3 places`. */
   readonly answer: string;
-  readonly text: (hasHosts: boolean, isVerbose: boolean) => string;
+  readonly text: (hasHosts: boolean, isVerbose: boolean, rivals: ReadonlySet<string>) => string;
+  /** The names of the unread files that the text counts. */
+  readonly unread: ReadonlySet<string>;
   readonly data: object;
 }
 
@@ -40,7 +42,8 @@ export async function explainInProject(
   return {
     isSet: result.isSet,
     answer: summarizeDefinitions(result),
-    text: (hasHosts, isVerbose) => projectText(result, hasHosts, isVerbose) + note.text,
+    text: (...form) => projectText(result, ...form) + note.text,
+    unread: new Set(result.gaps.map(({ name }) => name)),
     data: { ...projectData(result), ...note.data },
   };
 }

@@ -4,7 +4,10 @@
  */
 import { findDefinitions } from '../../ansible/analysis/definitions.js';
 import { openNamedPlays, type PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
+import type { Step } from '../../ansible/analysis/plays/steps.js';
 import { askPlays } from '../../ansible/analysis/plays/variable-in-plays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { fileWord } from '../../base/text/shell-word.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -39,10 +42,16 @@ export function suggestPlaybook(
   };
   const withValue =
     play.playbooks.length > 0 ? [] : starts.filter((start) => see(start).leaves.length > 0);
-  const playbook = [...new Set(withValue.map(({ run }) => run.playbook))]
-    .filter((own) => own !== '')
+  // The playbook in which most files read the variable is likely the one that it is meant for.
+  const runs = groupedBy(withValue, ({ run }) => run.playbook);
+  const readersIn = ({ run }: Step): readonly unknown[] =>
+    findReaders(run, host.host.name, name).map(({ spans }) => spans[0]?.source);
+  const countReaders = (own: readonly Step[]): number => new Set(own.flatMap(readersIn)).size;
+  const playbook = Array.from(runs, ([file, own]) => ({ file, weight: countReaders(own) }))
+    .filter(({ file }) => file !== '')
+    .sort((a, b) => b.weight - a.weight || byCodePoint(a.file, b.file))
     .slice(0, maxTried)
-    .find(gives);
+    .find(({ file }) => gives(file))?.file;
   if (playbook !== undefined)
     return `a play has it: \`${retry(`--playbook ${fileWord(displayName(inventory.files.system.cwd, playbook))}`)}\``;
   const isSeen = starts.some(({ run }) =>

@@ -35,6 +35,16 @@ function isMissingValue({ code }: Diagnostic): boolean {
   return missingValueCodes.has(code);
 }
 
+/** Whether a warning is about a variables file for which no password was given. One that does not fit is news. */
+export function lacksPassword(warning: Diagnostic): boolean {
+  return isOfEncryptedFile(warning) && warning.message.includes('` is encrypted, and ');
+}
+
+/** Of the unread files, only the encrypted ones have help, which says what is wrong with the password. */
+export function isOfEncryptedFile({ code, help }: Diagnostic): boolean {
+  return code === 'ansible/unread-vars-file' && help !== undefined;
+}
+
 /** Like `diagnosticsText`, for the messages of a command that prints values. */
 export function besideValuesText(
   system: System,
@@ -49,17 +59,14 @@ export function besideValuesText(
 
 /** Folds them if there are more than `max`. */
 function foldEncryptedFiles(warnings: readonly Diagnostic[], max: number): readonly Diagnostic[] {
-  // Of the unread files, only the encrypted ones have help, which says what is wrong with the password.
-  const isEncrypted = ({ code, help }: Diagnostic): boolean =>
-    code === 'ansible/unread-vars-file' && help !== undefined;
-  if (warnings.filter(isEncrypted).length <= max) return warnings;
+  if (warnings.filter(isOfEncryptedFile).length <= max) return warnings;
   const describe = (names: readonly string[]): string =>
     `${names.length} encrypted files were not read, and may override values${max > 1 ? `: ${someNames(names)}` : ''}`;
   return foldFindings(
     warnings.map((diagnostic) => {
       const { help = '', span } = diagnostic;
       const fold = { key: help, name: span.source.name, isBrief: true, describe };
-      return isEncrypted(diagnostic) ? { diagnostic, fold } : { diagnostic };
+      return isOfEncryptedFile(diagnostic) ? { diagnostic, fold } : { diagnostic };
     }),
   );
 }

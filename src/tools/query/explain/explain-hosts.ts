@@ -5,7 +5,7 @@ import { namesText } from '../../../base/text/fold-ranges.js';
 import { memo } from '../../../base/data/memo.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { pathText } from '../../../base/text/path-text.js';
-import { summarizeUnread, toUnread } from '../../../ansible/playbooks/gap-messages.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import {
   explainData,
   explainText,
@@ -13,11 +13,10 @@ import {
   type ExplainContext,
   listRows,
   originText,
-  rowText,
   valueText,
 } from './explain-text.js';
 import { describeValue, findSingle, hasValue } from './seen-values.js';
-import { mapLines, rowLines } from './short-rows.js';
+import { lineWidth, mapLines, rowLines } from './short-rows.js';
 import { explainLeaves, type Leaf } from '../../../ansible/layers/fold.js';
 import { layersOf } from '../../../ansible/layers/host-layers.js';
 import { escapeControls } from '../../../base/text/terminal.js';
@@ -67,47 +66,70 @@ export function alikeHostsText(
     const [first = '', second] = (explainText(set.leaves, false) || unset).trimEnd().split('\n');
     return `${head(set, 2)}  ${shorten(first, 160)}${second === undefined ? '' : ', …'}\n`;
   });
-  const rest = others.slice(maxSets.inShort).flatMap(({ hosts }) => hosts);
+  const rest = hostsOf(others.slice(maxSets.inShort));
   if (rest.length > 0) lines.push(`and ${counted(rest.length, 'more host')}; --json lists all\n`);
   return [...paragraphs, ...(lines.length === 0 ? [] : [lines.join('')])].join('\n');
 }
 
-/** The first line says how many values there are. Each of the most common then gets a line. */
+/** The first line says how many values there are. Each of the most common then gets a line, or each place of the only one. */
 export function alikeHostsBrief(
   sets: readonly AlikeHosts[],
   keys: readonly string[],
   context: ExplainContext,
 ): string {
   const set = sets.filter(({ leaves }) => hasValue(leaves));
-  const describe = ({ leaves }: AlikeHosts): string => describeValue({ leaves }, keys);
-  const values = new Set(
-    set.map(({ leaves }) => leaves.map((leaf) => pathText(leaf.keys) + valueText(leaf)).join()),
+  const values = groupedBy(set, ({ leaves }) =>
+    leaves
+      .flatMap((leaf) => (leaf.outcome === 'nothing' ? [] : pathText(leaf.keys) + valueText(leaf)))
+      .join(),
   );
-  const [count, total] = [set, sets].map((own) => own.flatMap(({ hosts }) => hosts).length);
-  const where = `on ${count === total ? '' : `${count} of `}${counted(total ?? 0, 'host')}`;
-  const [first, second] = set;
+  const [count, total] = [hostsOf(set).length, hostsOf(sets).length];
+  const where = `on ${count === total ? '' : `${count} of `}${counted(total, 'host')}`;
+  const leaves = set[0]?.leaves ?? [];
   const answer =
-    first && values.size === 1 ? `= ${describe(first)} ` : `has ${counted(values.size, 'value')}`;
-  const single = first && findSingle(first.leaves, keys);
-  const rows = set.slice(0, maxSets.inShort).map((own) => {
-    const origin = originText(own.leaves.flatMap(({ winners }) => winners).slice(-1));
-    return `  ${shorten(describe(own), 40)}  ${origin}  on ${namesText(own.hosts, 2)}`;
-  });
-  const rest = set.slice(maxSets.inShort).flatMap(({ hosts }) => hosts).length;
-  const own = single
-    ? rowLines(listRows(single, context))
-    : mapLines(first?.leaves ?? [], keys, context);
-  const unread = set.flatMap(({ leaves }) =>
-    leaves.flatMap(({ rivals = [] }) => rivals.map(toUnread)),
-  );
-  return [
-    `${pathText(keys)} ${answer} ${where}`,
-    ...(second ? rows : own),
-    ...(rest === 0 ? [] : [`  and on ${counted(rest, 'more host')}; --verbose shows more`]),
-    ...(unread.length === 0 ? [] : [rowText('unless', `set in ${summarizeUnread(unread)}`)]),
-  ]
+    values.size === 1
+      ? `= ${describeValue({ leaves }, keys)} `
+      : `has ${counted(values.size, 'value')}`;
+  const explain = ({ leaves: own }: AlikeHosts): readonly string[] => {
+    const single = findSingle(own, keys);
+    return single ? rowLines(listRows(single, context)) : mapLines(own, keys, context);
+  };
+  const [lines = [], ...others] = values.size === 1 ? set.map(explain) : [];
+  const isAlike = values.size === 1 && others.every((other) => other.join() === lines.join());
+  const rows = values.size === 1 ? groupedBy(set, (one) => isOfHost(one) || originOf(one)) : values;
+  return [`${pathText(keys)} ${answer} ${where}`, ...(isAlike ? lines : briefRows(rows, keys))]
     .map((line) => `${escapeControls(line)}\n`)
     .join('');
+}
+
+type Groups = ReadonlyMap<unknown, readonly [AlikeHosts, ...AlikeHosts[]]>;
+
+function briefRows(groups: Groups, keys: readonly string[]): readonly string[] {
+  const all = Array.from(groups.values(), (own) => ({ own, hosts: hostsOf(own) })).sort(
+    (a, b) => b.hosts.length - a.hosts.length,
+  );
+  const rows = all.slice(0, maxSets.inShort).map(({ own, hosts }) => {
+    const { size } = new Set(own.map(originOf));
+    const places = own.every(isOfHost) ? 'host_vars files' : 'places';
+    const origin = size === 1 ? originOf(own[0]) : `${size} ${places}`;
+    const start = `  ${shorten(describeValue(own[0], keys), 40)}  ${origin}  on `;
+    return start + namesText(hosts, (start + namesText(hosts, 2)).length > lineWidth ? 1 : 2);
+  });
+  const rest = all.slice(maxSets.inShort).flatMap(({ hosts }) => hosts).length;
+  if (rest > 0) rows.push(`  and on ${counted(rest, 'more host')}; --verbose shows more`);
+  return rows;
+}
+
+function hostsOf(sets: readonly AlikeHosts[]): readonly string[] {
+  return sets.flatMap(({ hosts }) => hosts);
+}
+
+function originOf({ leaves }: AlikeHosts): string {
+  return originText(leaves.flatMap(({ winners }) => winners).slice(-1));
+}
+
+function isOfHost({ leaves }: AlikeHosts): boolean {
+  return leaves.flatMap(({ winners }) => winners).at(-1)?.layer.kind === 'host_vars';
 }
 
 /** Prints `{path, sets: [{hosts, leaves}]}` and the fields of `more`; `leaves` has the same form as for a single host. */

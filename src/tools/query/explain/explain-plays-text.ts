@@ -36,6 +36,8 @@ import {
 
 export interface PlaysReport extends PlaysExplanation {
   readonly host: string;
+  /** Its groups in the inventory, without `all`. */
+  readonly groups: readonly string[];
   readonly keys: readonly string[];
   /** The explanation above the plays. */
   readonly shown: readonly Leaf[];
@@ -104,7 +106,7 @@ function sameLines(report: PlaysReport, result: PlayResult): readonly string[] {
   return [
     result.leaves.length === 0
       ? `${subject} ${s === '' ? 'have' : 'has'} no value for it either${condition}`
-      : `seen by ${subject.replace(/,$/, '')}${condition}`,
+      : `seen by ${subject}${condition}`,
     ...rows,
   ];
 }
@@ -171,7 +173,7 @@ function describeRun({ results }: PlaysReport, { play, run }: Pick<Step, 'play' 
   if (others.length === 0) return '';
   const isRepeated = others.some(({ playbook }) => playbook === run.playbook);
   const name = displayName(run.interpreter.project.files.system.cwd, run.playbook);
-  return isRepeated ? `, as play ${run.index + 1} of ${name},` : `, in a run of ${name},`;
+  return isRepeated ? ` as play ${run.index + 1} of ${name}` : ` in a run of ${name}`;
 }
 
 export function listSome(texts: readonly string[], count = maxListed): string {

@@ -16,29 +16,30 @@ import type { ProjectExplanation } from './explain-project.js';
 import { dataOf, locationData, nodeText, rawJson } from './explain-text.js';
 
 const maxRows = { brief: 3, verbose: 8 };
-const maxPossibleRows = 3;
 const maxLineNumbers = 5;
 const maxValueLength = 50;
 const maxGapLength = 160;
 
-/** `hasHosts` is true if the values of hosts are printed above. */
+/** `hasHosts` is true if the values of hosts are printed above. `rivals` names the unread files that would replace them. */
 export function projectText(
   explanation: ProjectExplanation,
   hasHosts: boolean,
   isVerbose: boolean,
+  rivals: ReadonlySet<string>,
 ): string {
   const { definitions, gaps } = explanation;
   const limit = maxRows[isVerbose ? 'verbose' : 'brief'];
   const certain = definitions.filter(({ isComputed }) => isComputed !== true);
   const possible = definitions.filter(({ isComputed }) => isComputed === true);
+  const winning = new Set(gaps.map(({ name }) => name).filter((name) => rivals.has(name))).size;
+  const share = winning === 0 ? '' : `, ${gaps.length > 1 ? `${winning} of ` : ''}which would win`;
+  const unread = isVerbose ? 'what could not be read:' : summarizeUnread(gaps) + share;
   return [
     // Without hosts, the first line of the answer has the heading.
     ...definitionLines('also set', certain, limit).slice(hasHosts ? 0 : 1),
-    ...definitionLines('may be set', possible, maxPossibleRows),
+    ...definitionLines('may be set', possible, limit),
     ...useLines(explanation, hasHosts || certain.length > 0, limit),
-    ...(gaps.length === 0
-      ? []
-      : [`may be set or read in ${isVerbose ? 'what could not be read:' : summarizeUnread(gaps)}`]),
+    ...(gaps.length === 0 ? [] : [`may be set or read in ${unread}`]),
     ...describeGaps(isVerbose ? gaps : [], 3).map(({ text }) => `  ${shorten(text, maxGapLength)}`),
   ]
     .map((line) => `${escapeControls(line)}\n`)
@@ -72,11 +73,16 @@ function definitionLines(lead: string, all: readonly Definition[], limit: number
       const text = value === undefined ? [] : [shorten(nodeText(value, true), maxValueLength)];
       return `  ${[formatLocation(span), ...text, describeDefinition(definition)].join('  ')}`;
     });
-  return [`${lead} in ${counted(all.length, 'place')}:`, ...rows, ...restLine(all.length - limit)];
+  return [
+    `${lead} in ${counted(all.length, 'place')}:`,
+    ...rows,
+    ...restLine(all.length - limit, limit),
+  ];
 }
 
-function restLine(count: number): readonly string[] {
-  return count > 0 ? [`  and ${count} more; --json lists all`] : [];
+function restLine(count: number, limit: number): readonly string[] {
+  const help = limit === maxRows.brief ? '--verbose shows more' : '--json lists all';
+  return count > 0 ? [`  and ${count} more; ${help}`] : [];
 }
 
 function testsLast<T extends Pick<Use, 'span'>>(items: readonly T[]): readonly T[] {
@@ -118,10 +124,7 @@ function useLines(
     ({ how }) => how === 'computed' || (how === 'word' && certain.length === 0),
   );
   if (uses.length > 0)
-    return [
-      ...placeLines('read', certain, limit),
-      ...placeLines('may be read', possible, maxPossibleRows),
-    ];
+    return [...placeLines('read', certain, limit), ...placeLines('may be read', possible, limit)];
   // Ansible reads its own settings, and the roles of this program those of services.
   if (!isSet || !hasPlays || /^(?:ansible|inventory)_/.test(name)) return [];
   return [gaps.length === 0 ? 'nothing in the project reads it' : 'nothing visibly reads it'];
@@ -153,7 +156,7 @@ function placeLines(lead: string, uses: readonly Use[], limit: number): readonly
     return `  ${file}:${numbers.slice(0, maxLineNumbers).join(', ')}${rest}${remark}${more}`;
   });
   const hidden = rows.slice(limit).flatMap(([, files]) => files).length;
-  return [`${lead} in ${counted(byFile.length, 'file')}:`, ...lines, ...restLine(hidden)];
+  return [`${lead} in ${counted(byFile.length, 'file')}:`, ...lines, ...restLine(hidden, limit)];
 }
 
 export function projectData({ definitions, ofHosts, uses, gaps }: ProjectExplanation): object {

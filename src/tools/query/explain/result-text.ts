@@ -3,6 +3,7 @@ import { counted } from '../../../base/text/counted.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
 import { isOldCoreNote, type ResultNote } from '../../../ansible/templates/notes.js';
 import type { Read } from '../../../ansible/templates/reads.js';
+import { passwordHelp } from '../../../ansible/vars-files/read-vars-file.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { pathText } from '../../../base/text/path-text.js';
 import { shorten } from '../../../base/text/shorten.js';
@@ -51,9 +52,12 @@ export function toBrief(result: ExplainedResult): BriefResult {
     const value = own ? resultText(own) : nodeText(read.node, true);
     return [`${nameOf(explained)} = ${value}`, origins.map(locationText).join(' and ')];
   };
-  const { obstacles, notes, reads = [] } = result;
-  const isKnown = obstacles.length === 0;
-  return { text: resultText(result), isKnown, notes, reads: reads.map(describe) };
+  const { obstacles, reads = [] } = result;
+  // The advice would be cut off with the end of a long line, and repeated for each value of a map.
+  const text = resultText(result).replaceAll(`; ${passwordHelp}`, '');
+  const advice = { kind: 'run-time', text: `to evaluate it, ${passwordHelp}` } as const;
+  const notes = text === resultText(result) ? result.notes : [advice, ...result.notes];
+  return { text, isKnown: obstacles.length === 0, notes, reads: reads.map(describe) };
 }
 
 function noteLine(note: string): string {

@@ -121,12 +121,21 @@ function headline(
       second
         ? `, but ${shorten(describeOther(second[0], sight, keys), maxLength)} ${where(second, isLong)}`
         : '',
-      leaves.length > 0 || isNamed ? '' : '; the inventory does not set it',
+      leaves.length > 0 || isNamed ? '' : describeAbsence(sight, report),
     ].join('');
   return (
     [compose(true, Infinity), compose(false, Infinity)].find(({ length }) => length <= lineWidth) ??
     compose(false, 40)
   );
+}
+
+/** The inventory may well set the value, for a group that the host joins in a play. */
+function describeAbsence({ leaves }: Sight, report: PlaysReport | undefined): string {
+  const { kind, name = 'all' } = leaves.flatMap(({ winners }) => winners)[0]?.layer ?? {};
+  const isOfGroup = (kind === 'group' || kind === 'group_vars') && name !== 'all';
+  return isOfGroup && report?.groups.includes(name) === false
+    ? `; ${report.host} joins ${name} in a play`
+    : '; the inventory does not set it';
 }
 
 /** Where a value holds, in words that tell it from the other one. */
