@@ -23,6 +23,8 @@ export interface Leaf {
   readonly isConflict: boolean;
   /** True if `value` is the result of the templates that the winners have. */
   readonly isEvaluated: boolean;
+  /** True if `value` has templates whose result is not known. */
+  readonly isUnevaluated: boolean;
   /** JSON, or a description if the value is not known. */
   readonly value: string | undefined;
   readonly winners: readonly Part[];
@@ -147,6 +149,7 @@ function createLookups(data: PageData) {
       isUnknown: (flags & 8) !== 0,
       isConflict: (flags & 16) !== 0,
       isEvaluated: (flags & 32) !== 0,
+      isUnevaluated: (flags & 64) !== 0,
       value: value < 0 ? undefined : text(value),
       winners: rest.slice(0, count).map(part),
       remover: remover < 0 ? undefined : part(remover),

@@ -53,7 +53,12 @@ export function Prose({ text }: { readonly text: string }): JSX.Element {
 }
 
 export function SourceLocation({ location }: { readonly location: string }): JSX.Element {
-  return <span class="place">{location}</span>;
+  const pieces = location.split(/(?<=\/)/);
+  return (
+    <span class="place">
+      {pieces.map((piece, index) => (index === 0 ? piece : [<wbr />, piece]))}
+    </span>
+  );
 }
 
 /** Describes the layer that a part comes from. */

@@ -101,7 +101,8 @@ export type LeafFlag =
   | 'secret'
   | 'unknown'
   | 'conflict'
-  | 'evaluated';
+  | 'evaluated'
+  | 'unevaluated';
 
 /** Hosts that list the same tags. */
 export interface PageKind {

@@ -10,6 +10,8 @@ interface RowProps {
   readonly tabIndex: 0 | -1;
   /** Whether the row combines hosts whose overridden values differ. */
   readonly isMixed?: boolean;
+  /** In how many places these hosts get the value. Only a single one is explained. */
+  readonly places?: number;
   readonly isOpen: boolean;
   readonly toggle: (isOpen: boolean) => void;
   /** The start of the row: a path, or the hosts that have the value. */
@@ -22,6 +24,7 @@ export function ValueRow({
   leaf,
   tabIndex,
   isMixed = false,
+  places = 1,
   isOpen,
   toggle,
   head,
@@ -29,6 +32,7 @@ export function ValueRow({
 }: RowProps): JSX.Element {
   const isPrinting = useContext(Printing);
   const [source] = leaf.remover === undefined ? leaf.winners.slice(-1) : [leaf.remover];
+  const shown = { ...leaf, ...(isMixed && { losers: [] }), ...(places > 1 && { winners: [] }) };
   return (
     <details
       class={leaf.isConflict ? 'row conflict' : 'row'}
@@ -43,27 +47,39 @@ export function ValueRow({
           <Outcome leaf={leaf} />
         </span>
         <span class="from">
-          {source !== undefined && (
+          {places > 1 && `set in ${places.toLocaleString('en')} places`}
+          {source !== undefined && places === 1 && (
             <>
               <Layer part={source} /> <SourceLocation location={source.location} />
             </>
           )}
-          {leaf.isEvaluated && <span class="badge">template</span>}
-          {leaf.isConflict && <span class="badge bad">conflict</span>}
-          {leaf.winners.length > 1 && <span class="badge">{leaf.winners.length} merged</span>}
-          {leaf.losers.length > 0 && !leaf.isConflict && !isMixed && (
-            <span class="badge">overrides {leaf.losers.length}</span>
-          )}
+          <Badges leaf={shown} />
         </span>
       </summary>
       {(isOpen || isPrinting) && (
         <div class="why">
-          <Explanation leaf={isMixed ? { ...leaf, losers: [] } : leaf} />
-          {isMixed && <p class="note">The overridden values differ between hosts.</p>}
+          <Explanation leaf={shown} />
+          {isMixed && places === 1 && (
+            <p class="note">The overridden values differ between hosts.</p>
+          )}
           {children}
         </div>
       )}
     </details>
+  );
+}
+
+function Badges({ leaf }: { readonly leaf: Leaf }): JSX.Element {
+  return (
+    <>
+      {leaf.isEvaluated && <span class="badge">template</span>}
+      {leaf.isUnevaluated && <span class="badge">not evaluated</span>}
+      {leaf.isConflict && <span class="badge bad">conflict</span>}
+      {leaf.winners.length > 1 && <span class="badge">{leaf.winners.length} merged</span>}
+      {leaf.losers.length > 0 && !leaf.isConflict && (
+        <span class="badge">overrides {leaf.losers.length}</span>
+      )}
+    </>
   );
 }
 
@@ -103,7 +119,14 @@ function Explanation({ leaf }: { readonly leaf: Leaf }): JSX.Element {
           <PartLine key={index} verdict={loser.reason} part={loser} isSecret />
         ))}
       </ol>
-      {leaf.isEvaluated && <p class="note">The template was evaluated with the values of the inventory.</p>}
+      {leaf.isEvaluated && (
+        <p class="note">The template was evaluated with the values of the inventory.</p>
+      )}
+      {leaf.isUnevaluated && (
+        <p class="note">
+          The result of the template is not known here. <code>explain</code> tells more.
+        </p>
+      )}
     </>
   );
 }

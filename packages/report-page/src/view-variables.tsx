@@ -5,7 +5,7 @@ import { Filter, queryProps } from './filter.js';
 import { List } from './list.js';
 import { groupAt, type Leaf, type Model } from './model.js';
 import { useOpenRows } from './open-rows.js';
-import { counted, Empty, Section, Value } from './parts.js';
+import { counted, Empty, Section, SourceLocation, Value } from './parts.js';
 import { linkTo } from './route.js';
 import { PathText, ValueRow } from './value-row.js';
 import type { ViewProps } from './view.js';
@@ -134,29 +134,48 @@ export function VariableView({ model, route }: ViewProps): JSX.Element {
   );
 }
 
-/** Hosts that get the same value from the same source, regardless of the values that it overrides. */
+/** Hosts that get the same value. Hidden values may differ, so those also need the same source. */
 interface SharedOutcome {
   readonly leaf: Leaf;
   readonly hosts: readonly number[];
   /** Whether the overridden values differ between these hosts. */
   readonly isMixed: boolean;
+  /** Where each host gets the value. */
+  readonly places: ReadonlyMap<number, string>;
+  readonly placeCount: number;
+  /** The tags and groups that give it. */
+  readonly owners: string;
 }
 
 function grouped(outcomes: ReturnType<Model['outcomesAt']>): readonly SharedOutcome[] {
-  const groups = new Map<string, { leaf: Leaf; hosts: number[]; isMixed: boolean }>();
-  for (const { leaf, hosts } of outcomes) {
-    const locations = leaf.winners.map((part) => part.location).join(' ');
+  const placeOf = ({ winners }: Leaf): string => winners.map((part) => part.location).join(' ');
+  const groups = new Map<string, [(typeof outcomes)[number], ...typeof outcomes]>();
+  for (const outcome of outcomes) {
+    const { leaf } = outcome;
+    const isShown = leaf.outcome === 'value' && !leaf.isSecret && !leaf.isUnknown;
     const key = leaf.isConflict
       ? String(leaf.number)
-      : `${leaf.outcome} ${locations} ${leaf.value ?? ''}`;
+      : `${leaf.outcome} ${isShown ? '' : placeOf(leaf)} ${leaf.value ?? ''}`;
     const group = groups.get(key);
-    if (group === undefined) groups.set(key, { leaf, hosts: [...hosts], isMixed: false });
-    else {
-      for (const host of hosts) group.hosts.push(host);
-      group.isMixed = true;
-    }
+    if (group === undefined) groups.set(key, [outcome]);
+    else group.push(outcome);
   }
-  return [...groups.values()].sort((a, b) => b.hosts.length - a.hosts.length);
+  return Array.from(groups.values(), (own): SharedOutcome => {
+    const places = new Map(
+      own.flatMap(({ leaf, hosts }) => {
+        const place = placeOf(leaf);
+        return hosts.map((host) => [host, place] as const);
+      }),
+    );
+    return {
+      leaf: { ...own[0].leaf, isEvaluated: own.every(({ leaf }) => leaf.isEvaluated) },
+      hosts: [...places.keys()],
+      isMixed: own.length > 1,
+      places,
+      placeCount: new Set(places.values()).size,
+      owners: own.flatMap(({ leaf }) => leaf.winners.map((part) => part.name ?? '')).join(' '),
+    };
+  }).sort((a, b) => b.hosts.length - a.hosts.length);
 }
 
 interface OutcomesProps {
@@ -176,8 +195,8 @@ function Outcomes({ model, path, outcomes, query, setQuery }: OutcomesProps): JS
   return (
     <Filter
       items={outcomes}
-      labelOf={({ leaf, hosts }) =>
-        `${(leaf.value ?? '').slice(0, 300)} ${leaf.winners.map((part) => part.name ?? '').join(' ')} ${hosts.map(nameOf).join(' ')}`
+      labelOf={({ leaf, hosts, owners }) =>
+        `${(leaf.value ?? '').slice(0, 300)} ${owners} ${hosts.map(nameOf).join(' ')}`
       }
       query={query}
       setQuery={setQuery}
@@ -190,10 +209,11 @@ function Outcomes({ model, path, outcomes, query, setQuery }: OutcomesProps): JS
           label={`Values of ${path}`}
           height={37}
           empty="No value matches."
-          row={({ leaf, hosts, isMixed }, tabIndex) => (
+          row={({ leaf, hosts, isMixed, places, placeCount }, tabIndex) => (
             <ValueRow
               leaf={leaf}
               isMixed={isMixed}
+              places={placeCount}
               tabIndex={tabIndex}
               isOpen={rows.isOpen(leaf.number)}
               toggle={(isOpen) => {
@@ -201,10 +221,11 @@ function Outcomes({ model, path, outcomes, query, setQuery }: OutcomesProps): JS
               }}
               head={hosts.length === 1 ? nameOf(hosts[0]) : counted(hosts.length, 'host')}
             >
-              <ul class="names">
+              <ul class={placeCount > 1 ? 'names placed' : 'names'}>
                 {hosts.slice(0, maxHosts).map((host) => (
                   <li key={host}>
-                    <a href={linkTo('host', nameOf(host), path)}>{nameOf(host)}</a>
+                    <a href={linkTo('host', nameOf(host), path)}>{nameOf(host)}</a>{' '}
+                    {placeCount > 1 && <SourceLocation location={places.get(host) ?? ''} />}
                   </li>
                 ))}
                 {hosts.length > maxHosts && (

@@ -23,6 +23,7 @@ import type { CommandRequest, Context } from '../arguments/context.js';
 import { findStalePages, removePages } from '../files/stale-pages.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
+import { isOfEncryptedFile, lacksPassword } from '../terminal/beside-values.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { version } from '../../base/platform/version.js';
 import { notWritten, writeText } from '../files/write-output.js';
@@ -83,11 +84,8 @@ export const reportCommand = defineCommand({
     if (index === undefined) {
       if (context.unconverted === undefined && targetsOf(context, options) !== undefined)
         throw new Misuse('a report of several inventories requires --index DIR');
-      return runReport(
-        context.system,
-        { ...context, ...selected(options) },
-        { output, force, play },
-      );
+      const request = { ...context, ...selected(options), canRecurse: false };
+      return runReport(context.system, request, { output, force, play });
     }
     if (output !== undefined || [...host, ...tag, ...service].length > 0)
       throw new Misuse('--index cannot be combined with --output, --host, --tag or --service');
@@ -248,7 +246,10 @@ async function withFiles(
   const { diagnostics } = loaded
     ? withFileWarnings(system, { ...validated, loaded }, play.playbookDir)
     : validated;
-  const findings = validated.findings && [...validated.findings, ...unread];
+  // `lint` has its own finding about the files that it has no password for.
+  const isSaid = validated.findings?.some(isOfEncryptedFile) === true;
+  const others = isSaid ? unread.filter((one) => !lacksPassword(one)) : unread;
+  const findings = validated.findings && [...validated.findings, ...others];
   return { ...validated, resolved, findings, diagnostics: [...diagnostics, ...unread] };
 }
 

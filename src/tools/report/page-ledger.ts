@@ -2,7 +2,8 @@
  * The tables of the page's data. Values that occur often are stored once and referred to by index. Indexes are assigned in
  * order of occurrence, so equal inventories produce equal tables.
  */
-import { holdsRedacted } from '../../base/secrecy/secrecy.js';
+import { containsTemplate } from '../../ansible/templates/convert-value.js';
+import { holdsRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
 import { positionAt } from '../../base/source/position.js';
@@ -151,10 +152,14 @@ function leafRow(
   { text, part, value }: LeafNumbers,
 ): readonly number[] {
   const winners = leaf.winners.map(part);
+  const isTemplate = leaf.value && !isSensitive(leaf.value) && containsTemplate(leaf.value);
   return [
     text(pathText(leaf.keys)),
     ...(result === undefined
-      ? [flagsOf(leaf), leaf.outcome === 'value' ? value(leaf, winners) : -1]
+      ? [
+          flagsOf(leaf) | (isTemplate ? 64 : 0),
+          leaf.outcome === 'value' ? value(leaf, winners) : -1,
+        ]
       : [flagsOf(leaf) | 32 | (holdsRedacted(result) ? 4 : 0), text(nodeText(result, true))]),
     winners.length,
     ...winners,

@@ -45,6 +45,14 @@ describe('the report of an unconverted project', function () {
       expect(listCodes(dataOf((await run(line)).stdout)), line).to.deep.equal(linted);
   });
 
+  it('counts encrypted files as `lint` does', async () => {
+    const secret = vaultText('pin: 1\n', 'pw');
+    const { run } = openProject({ 'group_vars/db.yml': secret, 'group_vars/web.yml': secret });
+    const linted = listCodes(JSON.parse((await run('lint --json')).stdout) as PageData);
+    expect(linted).to.include('hint ansible/unread-vars-file');
+    expect(listCodes(dataOf((await run('report -o -')).stdout))).to.deep.equal(linted);
+  });
+
   it('succeeds even if a finding has the level `error`', async () => {
     const levels =
       '[inventory_script_lint]\nimport/unused-vars-file = error\nlint/duplicate-host = hint\n';

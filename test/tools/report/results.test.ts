@@ -49,10 +49,12 @@ describe('in the report,', () => {
     expect(page).to.not.include('hunter2');
   });
 
-  it('a template that needs a run stays as it is written', () => {
+  it('a template that needs a run stays as it is written, and is marked', () => {
     expect(valuesOf('memory')[0]).to.include({
       value: '"{{ ansible_memtotal_mb }}"',
       isEvaluated: false,
+      isUnevaluated: true,
     });
+    for (const name of ['port', 'url']) expect(valuesOf(name)[0]?.isUnevaluated).to.equal(false);
   });
 });
