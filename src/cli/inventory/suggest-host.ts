@@ -19,8 +19,7 @@ export function withHostHelp(
     const near = nearest(word, inventory.listHosts()) ? undefined : nearest(word, variables);
     return near && `did you mean the variable \`${near}\`?`;
   };
-  return diagnostics.map((one) => {
-    const help = one.code === 'resolve/unknown-selection' ? findHelp() : undefined;
-    return help === undefined ? one : { ...one, help };
-  });
+  const isUnknown = ({ code }: Diagnostic): boolean => code === 'resolve/unknown-selection';
+  const help = diagnostics.some(isUnknown) ? findHelp() : undefined;
+  return diagnostics.map((one) => (help && isUnknown(one) ? { ...one, help } : one));
 }

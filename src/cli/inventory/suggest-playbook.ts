@@ -42,12 +42,13 @@ export function suggestPlaybook(
   };
   const withValue =
     play.playbooks.length > 0 ? [] : starts.filter((start) => see(start).leaves.length > 0);
-  // The playbook in which most files read the variable is likely the one that it is meant for.
-  const runs = groupedBy(withValue, ({ run }) => run.playbook);
+  // `site.yml` comes first, then the playbook in which most files read the variable.
   const readersIn = ({ run }: Step): readonly unknown[] =>
     findReaders(run, host.host.name, name).map(({ spans }) => spans[0]?.source);
-  const countReaders = (own: readonly Step[]): number => new Set(own.flatMap(readersIn)).size;
-  const playbook = Array.from(runs, ([file, own]) => ({ file, weight: countReaders(own) }))
+  const weigh = (file: string, own: readonly Step[]): number =>
+    /\/site\.ya?ml$/.test(file) ? Infinity : new Set(own.flatMap(readersIn)).size;
+  const playbook = [...groupedBy(withValue, ({ run }) => run.playbook)]
+    .map(([file, own]) => ({ file, weight: weigh(file, own) }))
     .filter(({ file }) => file !== '')
     .sort((a, b) => b.weight - a.weight || byCodePoint(a.file, b.file))
     .slice(0, maxTried)

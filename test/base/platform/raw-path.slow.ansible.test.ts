@@ -94,7 +94,7 @@ describe('in a working directory whose name is not UTF-8,', () => {
   });
 
   it('the name is escaped for people, and encoded for programs as Ansible does', () => {
-    expect(shell('cd sub && "$TOOL" validate').stderr).to.include('/w\\udce9rk/sub`');
+    expect(shell('cd sub && "$TOOL" show').stderr).to.include('/w\\udce9rk/sub`');
     expect(shell('"$TOOL" validate --format sarif -i ./inventory.yaml').code).to.equal(0);
   });
 

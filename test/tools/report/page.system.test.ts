@@ -163,6 +163,9 @@ describe('the report page', function () {
     await until('document.activeElement.parentElement.open');
     await open('fleet', 'variable/zone_copy');
     expect(await page.locator('summary').first().innerText()).to.match(/^7 hosts/);
+    await open('fleet', 'variable/timezone');
+    const values = await page.locator('summary .what').allInnerTexts();
+    expect(values).to.have.members([...new Set(values)]);
     await open('fleet', 'hosts?q=site-b');
     expect(await page.locator('.filter .count').innerText()).to.equal('4 of 12 hosts');
     await page.getByRole('searchbox').fill('db');

@@ -129,13 +129,13 @@ function headline(
   );
 }
 
-/** The inventory may well set the value, for a group that the host joins in a play. */
+/** Why the inventory lacks a value. It may well set it, for a group that the host joins in a play. */
 function describeAbsence({ leaves }: Sight, report: PlaysReport | undefined): string {
-  const { kind, name = 'all' } = leaves.flatMap(({ winners }) => winners)[0]?.layer ?? {};
-  const isOfGroup = (kind === 'group' || kind === 'group_vars') && name !== 'all';
-  return isOfGroup && report?.groups.includes(name) === false
-    ? `; ${report.host} joins ${name} in a play`
-    : '; the inventory does not set it';
+  const { kind = '', name = 'all' } = leaves.flatMap(({ winners }) => winners)[0]?.layer ?? {};
+  if (/^group(?:_vars)?$/.test(kind) && name !== 'all' && report?.groups.includes(name) === false)
+    return `; ${report.host} joins ${name} in a play`;
+  const isBeside = kind === 'group_vars' || kind === 'host_vars';
+  return isBeside ? '; set beside the playbook' : '; the inventory does not set it';
 }
 
 /** Where a value holds, in words that tell it from the other one. */
