@@ -36,6 +36,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'inventory/expr',
     'inventory/upstream/template-danger.ts',
   ],
+  '@inventory-script/jinja/files': ['inventory/expr'],
   '@inventory-script/jinja/values': ['inventory/expr'],
   ajv: ['inventory/schema'],
   yargs: ['cli/arguments/yargs-parse.ts'],
@@ -154,7 +155,9 @@ describe('in the sources,', () => {
       )
       .map(({ from }) => dirname(from))
       .filter((folder) => !folder.startsWith('ansible/plays'));
-    expect(new Set(importers)).to.deep.equal(new Set(['ansible/analysis/plays']));
+    expect(new Set(importers)).to.deep.equal(
+      new Set(['ansible/analysis/plays', 'ansible/analysis/host-files']),
+    );
   });
 
   it('there are no import cycles, not even between types', () => {

@@ -22,6 +22,7 @@ import { initCommand } from './commands/init.js';
 import { lintCommand } from './commands/lint.js';
 import { lspCommand } from './commands/lsp.js';
 import { refreshCommand } from './commands/refresh.js';
+import { renderCommand } from './commands/render.js';
 import { reportCommand } from './commands/report.js';
 import { schemaCommand } from './commands/schema.js';
 import { showCommand } from './commands/show.js';
@@ -39,6 +40,7 @@ export const commands: readonly Command[] = [
     showCommand,
     getCommand,
     explainCommand,
+    renderCommand,
     graphCommand,
     reportCommand,
   ]),

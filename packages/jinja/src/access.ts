@@ -80,6 +80,10 @@ function describeKey(key: Value): string {
 
 /** Looks up an attribute that Python defines for the object's type, such as a method or `year`. */
 export function attribute(object: Value, name: string): Value | undefined {
+  return isDict(object) && object.isNamespace ? undefined : attributeOfType(object, name);
+}
+
+function attributeOfType(object: Value, name: string): Value | undefined {
   if (isObject(object)) {
     if (object.kind === 'tuple') {
       const index = object.names?.indexOf(name) ?? -1;

@@ -38,7 +38,7 @@ import { fillTerms } from './vars-lookup.js';
 /** Resolves names: first a template's loop and `set` variables, then the caller's variables. */
 export interface Names {
   readonly run: Run;
-  readonly locals: ReadonlyMap<string, Value>;
+  readonly locals: ReadonlyMap<string, Raw>;
   readonly lookup: (name: string) => Raw | undefined;
 }
 
@@ -236,6 +236,9 @@ function evaluateArguments(names: Names, args: CallArguments): Arguments {
 export function callValue(run: Run, callee: Value, args: Arguments): Value {
   if (isUndefined(callee)) return callee;
   if (isBlank(callee)) return failBlank(callee);
+  const own =
+    isObject(callee) && callee.kind === 'callable' ? run.callOwn?.(callee, args) : undefined;
+  if (own !== undefined) return own;
   const missing = firstUndefined(args);
   if (missing !== undefined) return missing;
   if (!isObject(callee) || callee.kind !== 'callable')

@@ -36,7 +36,11 @@ export interface Interpreter {
 const noLocals: ReadonlyMap<string, Value> = new Map();
 
 export function createInterpreter(): Interpreter {
-  const run: Run = {
+  return interpret(createRun());
+}
+
+export function createRun(): Run {
+  return {
     plugins: {
       call: (own, call) => {
         requirePlugin(call.kind, call.name);
@@ -49,6 +53,9 @@ export function createInterpreter(): Interpreter {
     depth: 0,
     resolve: (template) => template.resolve?.() ?? null,
   };
+}
+
+export function interpret(run: Run): Interpreter {
   const lookup = (): undefined => undefined;
   const scope: Scope = { lookup, work: pooledWork(), session: { run, locals: noLocals, lookup } };
   return {

@@ -100,7 +100,10 @@ export function render(template: TemplateText, scope: Scope): EvalResult {
   );
 }
 
-function tryParse<T>(text: string, action: () => T): T | { readonly error: ExpressionError } {
+export function tryParse<T>(
+  text: string,
+  action: () => T,
+): T | { readonly error: ExpressionError } {
   try {
     if (text.length > limits.source)
       throw new JinjaError('limit', `the text has more than ${limits.source} characters`);

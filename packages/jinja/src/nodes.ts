@@ -89,7 +89,31 @@ export type Statement =
       readonly otherwise: readonly Statement[] | undefined;
     }
   | { readonly type: 'set'; readonly targets: Target; readonly value: Node }
-  | { readonly type: 'set block'; readonly name: string; readonly body: readonly Statement[] };
+  | { readonly type: 'set block'; readonly name: string; readonly body: readonly Statement[] }
+  | { readonly type: 'of file'; readonly statement: FileStatement };
+
+/** The statements that only a template file may have. */
+export type FileStatement =
+  | {
+      readonly type: 'set attribute';
+      readonly object: Node;
+      readonly name: string;
+      readonly value: Node;
+    }
+  | {
+      readonly type: 'macro' | 'block';
+      readonly name: string;
+      readonly parameters: readonly { readonly name: string; readonly fallback?: Node }[];
+      readonly body: readonly Statement[];
+    }
+  | { readonly type: 'include'; readonly file: Node; readonly ignoresMissing: boolean }
+  | { readonly type: 'extends'; readonly file: Node }
+  | {
+      readonly type: 'import';
+      readonly file: Node;
+      /** Without a `name`, the alias stands for the whole file. */
+      readonly names: readonly { readonly name?: string; readonly alias: string }[];
+    };
 
 /** The target of a `for` or `set`: a single name, or several names that unpack a sequence. */
 export interface Target extends Span {

@@ -7,7 +7,7 @@ import { JinjaError, type Span } from './error.js';
 import { limits } from './limits.js';
 import type { Branch, Node, Statement, Target } from './nodes.js';
 import { cursor, parseBlockFilters, parseExpressionAt } from './parser.js';
-import { splitTemplate, type Piece } from './split-template.js';
+import { splitTemplate, type Layout, type Piece } from './split-template.js';
 import type { Token } from './tokens.js';
 
 export function parseTemplateText(text: string): readonly Statement[] {
@@ -17,8 +17,21 @@ export function parseTemplateText(text: string): readonly Statement[] {
       end: 8,
     });
   }
+  return parseInDialect(text, ofVariables);
+}
+
+/** How the text of a template is read. */
+export interface Dialect extends Layout {
+  /** Gives undefined, and leaves the cursor alone, for a statement that it does not know. */
+  readonly parseOwn?: (source: Source, cursor: Cursor, word: Token) => Statement | undefined;
+}
+
+const ofVariables: Dialect = { backslashes: 'literal', trimsBlocks: true, stripsBlocks: false };
+
+export function parseInDialect(text: string, dialect: Dialect): readonly Statement[] {
   const source: Source = {
-    pieces: splitTemplate(text.replace(/\r?\n$|\r$/, '')),
+    dialect,
+    pieces: splitTemplate(text.replace(/\r?\n$|\r$/, ''), dialect),
     index: 0,
     depth: 0,
     fullSpan: { start: 0, end: text.length },
@@ -27,7 +40,8 @@ export function parseTemplateText(text: string): readonly Statement[] {
   return body.statements;
 }
 
-interface Source {
+export interface Source {
+  readonly dialect: Dialect;
   readonly pieces: readonly Piece[];
   index: number;
   depth: number;
@@ -37,7 +51,7 @@ interface Source {
 /**
  * Parses statements up to a block whose first word is one of `ends`. Returns the cursor of that block, after the word.
  */
-function parseBody(
+export function parseBody(
   source: Source,
   ends: readonly string[],
   opener: Span = source.fullSpan,
@@ -108,6 +122,8 @@ const unsupportedStatements: ReadonlySet<string> = new Set([
 ]);
 
 function parseStatement(source: Source, cursor: Cursor, word: Token): readonly Statement[] {
+  const own = source.dialect.parseOwn?.(source, cursor, word);
+  if (own !== undefined) return [own];
   switch (word.text) {
     case 'if':
       return [parseIf(source, cursor, word)];
@@ -253,7 +269,7 @@ export function completeNode(cursor: Cursor, node: Node): Node {
   return node;
 }
 
-function expectEnd(cursor: Cursor): void {
+export function expectEnd(cursor: Cursor): void {
   if (peek(cursor).kind !== 'end')
     throw new JinjaError('syntax', `unexpected ${describe(peek(cursor))}`, peek(cursor));
 }

@@ -59,6 +59,7 @@ export function expressionsOf(statement: Statement): readonly Node[] {
   switch (statement.type) {
     case 'text':
     case 'set block':
+    case 'of file':
       return [];
     case 'output':
     case 'set':
@@ -76,6 +77,7 @@ export function bodiesOf(statement: Statement): readonly Statement[] {
     case 'text':
     case 'output':
     case 'set':
+    case 'of file':
       return [];
     case 'set block':
       return statement.body;

@@ -37,13 +37,13 @@ export function renderStatements(
   return typeof value === 'string' ? withNewlines(value, text) : value;
 }
 
-const noLocals = new Map<string, Value>();
+const noLocals = new Map<string, Raw>();
 
 function isOutput({ type }: Statement): boolean {
   return type === 'text' || type === 'output';
 }
 
-function joinOutput(run: Run, output: readonly Value[]): Value {
+export function joinOutput(run: Run, output: readonly Value[]): Value {
   const parts = output.includes(null) ? output.filter((part) => part !== null) : output;
   const [only] = parts;
   if (only === undefined) return null;
@@ -52,7 +52,7 @@ function joinOutput(run: Run, output: readonly Value[]): Value {
 }
 
 /** Before Ansible joins the outputs, it drops `omit` and turns tuples into lists, at every depth. */
-function asOutputs(run: Run, raws: readonly Raw[]): readonly Value[] {
+export function asOutputs(run: Run, raws: readonly Raw[]): readonly Value[] {
   return raws.flatMap((raw) => {
     const value = force(run, raw);
     return isOmit(value) ? [] : [asOutput(run, value)];
@@ -74,14 +74,14 @@ function withNewlines(value: string, text: string): string {
   return missing > 0 ? value + '\n'.repeat(missing) : value;
 }
 
-function countTrailingNewlines(text: string): number {
+export function countTrailingNewlines(text: string): number {
   let count = 0;
   while (text[text.length - count - 1] === '\n') count++;
   return count;
 }
 
 interface Frame extends Names {
-  readonly locals: Map<string, Value>;
+  readonly locals: Map<string, Raw>;
   readonly output: Value[];
 }
 
@@ -104,6 +104,8 @@ function renderBody(frame: Frame, statements: readonly Statement[]): void {
       case 'set':
         assign(frame, statement.targets, evaluateNode(frame, statement.value));
         break;
+      case 'of file':
+        throw new Error('a variable has a statement of files');
       case 'set block': {
         const inner: Frame = { ...frame, output: [] };
         renderBody(inner, statement.body);
@@ -153,7 +155,7 @@ function frameOfItem(frame: Frame, targets: Target, item: Value): Frame {
   return inner;
 }
 
-function loopValue(loopItems: readonly Value[], index: number): Value {
+export function loopValue(loopItems: readonly Raw[], index: number): Value {
   const { length } = loopItems;
   return dictOf([
     ['index', BigInt(index + 1)],
@@ -173,7 +175,7 @@ function loopValue(loopItems: readonly Value[], index: number): Value {
   ]);
 }
 
-function itemAt(loopItems: readonly Value[], index: number, label: string): Value {
+function itemAt(loopItems: readonly Raw[], index: number, label: string): Raw {
   const item = loopItems[index];
   return item === undefined
     ? undefinedValue(`there is no ${label} item`, { isSafeToShow: true })

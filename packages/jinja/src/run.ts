@@ -17,6 +17,7 @@ import {
   tuple,
   typeName,
   type Blank,
+  type Callable,
   type Dict,
   type List,
   type Range,
@@ -35,6 +36,10 @@ export interface Run {
   readonly access: Access;
   /** The variables of the template that is being evaluated. Without it, `lookup('vars', …)` is refused. */
   readVariable?: ReadVariable | undefined;
+  /** Only in template files: makes a call that variables cannot make, or gives undefined. */
+  readonly callOwn?: (callee: Callable, args: Arguments) => Value | undefined;
+  /** Only in template files: the lists and dicts that methods have changed, with what they are now. */
+  changed?: ReadonlyMap<object, { readonly read: () => Value }> | undefined;
 }
 
 /** `hasDefault` is true if the lookup has a value for a variable that does not exist. */
@@ -74,7 +79,7 @@ export function force(run: Run, raw: Raw): Value {
   if (!isObject(raw)) return raw;
   if (raw.kind === 'template') return force(run, run.resolve(raw));
   if (raw.kind === 'unknown') throw new UnknownSignal(raw);
-  return raw;
+  return run.changed?.get(raw)?.read() ?? raw;
 }
 
 /** Fails for an undefined value, with a message that names what is missing. */
@@ -135,7 +140,8 @@ export function items(run: Run, iterable: Value, allowUndefined = false): readon
   return raws.map((raw) => (allowUndefined ? force(run, raw) : requireDefined(force(run, raw))));
 }
 
-function rawItems(run: Run, value: Value): readonly Raw[] {
+/** The items, without evaluating them. */
+export function rawItems(run: Run, value: Value): readonly Raw[] {
   if (typeof value === 'string') return characters(value);
   if (isObject(value)) {
     switch (value.kind) {

@@ -3,11 +3,19 @@
  * Ansible, a newline after a block is removed. Throws `JinjaError`.
  */
 import { JinjaError } from './error.js';
-import { tokenize, type Token } from './tokens.js';
+import { tokenize, type Backslashes, type Token } from './tokens.js';
 
 export type Piece =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'output' | 'block'; readonly tokens: readonly Token[] };
+
+export interface Layout {
+  /** What a backslash means in the strings of `{{ }}`. */
+  readonly backslashes: Backslashes;
+  /** `trim_blocks` removes the newline after a block or comment, and `lstrip_blocks` the indentation before it. */
+  readonly trimsBlocks: boolean;
+  readonly stripsBlocks: boolean;
+}
 
 /** The whitespace to remove after a tag: all of it (`-`), one newline, or none. */
 type Trim = '' | '-' | '\n';
@@ -22,14 +30,14 @@ const opening = /\{\{|\{%|\{#/g;
 const raw = /\{%[-+]?\s*raw\s*([-+]?)%\}/y;
 const endraw = /\{%([-+]?)\s*endraw\s*([-+]?)%\}/g;
 
-export function splitTemplate(text: string): Piece[] {
+export function splitTemplate(text: string, layout: Layout): Piece[] {
   const result: Piece[] = [];
   let position = 0;
   let trim: Trim = '';
   const addText = (part: string, end: boolean): void => {
     let content = part;
     if (trim === '-') content = content.trimStart();
-    if (trim === '\n') content = content.replace(/^\r?\n/, '');
+    if (trim === '\n' && layout.trimsBlocks) content = content.replace(/^\r?\n/, '');
     if (end) content = content.trimEnd();
     if (content !== '') result.push({ kind: 'text', text: content.replace(/\r\n?/g, '\n') });
   };
@@ -37,7 +45,8 @@ export function splitTemplate(text: string): Piece[] {
     opening.lastIndex = position;
     const start = opening.exec(text)?.index ?? text.length;
     const sign = text[start + 2] ?? '';
-    addText(text.slice(position, start), sign === '-');
+    const strips = layout.stripsBlocks && sign !== '+' && /[%#]/.test(text[start + 1] ?? '');
+    addText(text.slice(position, strips ? startOfIndent(text, start) : start), sign === '-');
     if (start === text.length) return result;
     const from = start + (sign === '-' || sign === '+' ? 3 : 2);
     if (text[start + 1] === '#') {
@@ -54,11 +63,23 @@ export function splitTemplate(text: string): Piece[] {
       continue;
     }
     const output = text[start + 1] === '{';
-    const lexed = tokenize(text, from, output ? 'literal' : 'escape', output ? '}}' : '%}');
+    const lexed = tokenize(
+      text,
+      from,
+      output ? layout.backslashes : 'escape',
+      output ? '}}' : '%}',
+    );
     result.push({ kind: output ? 'output' : 'block', tokens: lexed.tokens });
     position = lexed.next;
     trim = output && lexed.trim !== '-' ? '' : trimOf(lexed.trim);
   }
+}
+
+/** Where the line of a tag starts, if only blanks come before the tag. */
+function startOfIndent(text: string, tag: number): number {
+  let start = tag;
+  while (text[start - 1] === ' ' || text[start - 1] === '\t') start--;
+  return start === 0 || text[start - 1] === '\n' ? start : tag;
 }
 
 function comment(text: string, start: number): { position: number; trim: Trim } {

@@ -20,6 +20,8 @@ export interface Tuple {
 export interface Dict {
   readonly kind: 'dict';
   readonly entries: ReadonlyMap<Key, Entry>;
+  /** True for a `namespace` or an imported file, which have no methods. */
+  readonly isNamespace?: true;
 }
 export interface Range {
   readonly kind: 'range';

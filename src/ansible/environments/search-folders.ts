@@ -31,11 +31,19 @@ export function searchFolders(
 }
 
 /** The files that a command checks: not those that Git ignores, nor those in linked folders. */
-export function listUnignored(files: Files, folder: string): Promise<readonly string[]> {
-  return files.keep(walkUnignored, folder, () => walkUnignored(files, folder));
+export async function listUnignored(files: Files, folder: string): Promise<readonly string[]> {
+  return (await files.keep(walkUnignored, folder, () => walkUnignored(files, folder))).files;
 }
 
-async function walkUnignored(files: Files, folder: string): Promise<readonly string[]> {
+/** The files and folders below a folder that Git ignores, also in the repositories inside it. */
+export async function listIgnored(files: Files, folder: string): Promise<ReadonlySet<string>> {
+  return (await files.keep(walkUnignored, folder, () => walkUnignored(files, folder))).ignored;
+}
+
+async function walkUnignored(
+  files: Files,
+  folder: string,
+): Promise<{ readonly files: readonly string[]; readonly ignored: ReadonlySet<string> }> {
   const ignored = new Set<string>();
   const asked = new Set<string>();
   // Each repository has its own rules, and may ignore the repositories inside it.
@@ -47,7 +55,7 @@ async function walkUnignored(files: Files, folder: string): Promise<readonly str
     }
     const walk = files.walk([folder], { ignored });
     const unasked = walk.repositories.filter((repository) => !asked.has(repository));
-    if (unasked.length === 0) return walk.files;
+    if (unasked.length === 0) return { files: walk.files, ignored };
     repositories = unasked;
   }
 }

@@ -52,9 +52,11 @@ export interface TemplateRunner {
 
 type Attempt = (evaluator: Evaluator, scope: TemplateScope) => Evaluation;
 
+/** With `takesVisible`, a condition on a variable that nothing sets is decided. */
 export function createTemplateRunner(
   readController?: () => Controller,
   parsed: ParsedTemplates = { trees: new Map(), paths: new Map() },
+  takesVisible = false,
 ): TemplateRunner {
   const inventory: TemplateInventory = {
     get controller() {
@@ -99,7 +101,7 @@ export function createTemplateRunner(
         : knownValue(node);
     },
     decide: (condition) =>
-      decide(condition, (attempt) => nodeOf(tryAll(lookups, condition, attempt, true))),
+      decide(condition, (attempt) => nodeOf(tryAll(lookups, condition, attempt, !takesVisible))),
     overlay: (read) => open({ ...lookups, read: (name) => read(name) ?? lookups.read(name) }),
   });
   return { open, countEvaluations: () => count };

@@ -11,7 +11,7 @@ import { keyOfValue, listAt, mapAt } from '../playbooks/nodes.js';
 import { knownValue, oneOf, unknownValue, type Value } from '../playbooks/value.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { addLinks, rankGroups } from '../vars-files/precedence.js';
-import type { FolderViews } from './host-views.js';
+import type { FolderViews, SeenHost } from './host-views.js';
 import { listJoinable, listJoinings, viewJoinable, type JoinableView } from './joinable-layers.js';
 import type { Joined, Membership } from './joins.js';
 import { openMatcher, type Matcher } from './match-hosts.js';
@@ -46,6 +46,8 @@ export interface HostView {
   readonly readGroupNames: () => Value;
   readonly viewJoinable: () => JoinableView | undefined;
   readonly hasInHostVars: (name: string) => boolean;
+  /** The paths of its variables files that cannot be read, each on a line. */
+  readonly listUnread: () => string;
 }
 
 const unknown = unknownValue('input', nowhere);
@@ -62,6 +64,7 @@ const unknownView: HostView = {
   readGroupNames: () => unknown,
   viewJoinable: () => undefined,
   hasInHostVars: () => false,
+  listUnread: () => '',
 };
 
 /** For a project without an inventory. Its plays run for the other host alone, which has no variables. */
@@ -77,10 +80,14 @@ export function openNoHosts(): Hosts {
   };
 }
 
-export function openHosts(inventory: OpenInventory, folders: FolderViews): Hosts {
+export function openHosts(
+  inventory: OpenInventory,
+  folders: FolderViews,
+  takesVisible: boolean,
+): Hosts {
   const read = once(() => readBack(inventory.select(everything).value));
   const groupsOf = once(() => rankGroups(inventory.listGroups()));
-  const toLayers = layerMaker(inventory.readSettings(undefined).mergesMaps ? 'merge' : 'replace');
+  const toLayers = layerMaker(inventory.readSettings(undefined).mergesMaps, takesVisible);
   const toValue = groupNameLister(inventory, (host) => hosts.listGroups(host));
   const views = oncePerObject((_folder: PlaybookFolder) =>
     oncePerObject((_membership: Membership) => new Map<string, HostView>()),
@@ -101,7 +108,7 @@ export function openHosts(inventory: OpenInventory, folders: FolderViews): Hosts
     const findLayers = (name: string): readonly PlayLayer[] => {
       const { get, hasUnreadFiles } = seen().variables;
       const value = get(name);
-      return value === undefined && hasUnreadFiles === true
+      return value === undefined && hasUnreadFiles === true && !takesVisible
         ? unknownLayers
         : toLayers(name, value, mayChange(name) ? joinable() : undefined);
     };
@@ -110,10 +117,8 @@ export function openHosts(inventory: OpenInventory, folders: FolderViews): Hosts
       get: (name) => seen().variables.get(name),
       listLayers: (name) => memo(layers, name, findLayers),
       readGroupNames: once(() => toValue(host, membership)),
-      hasInHostVars: (name) =>
-        seen()
-          .listLayers()
-          .some(({ kind, vars }) => kind === 'host_vars' && findEntry(vars, name)),
+      hasInHostVars: (name) => hasInHostVars(seen(), name),
+      listUnread: once(() => listUnread(seen(), joinable())),
     };
   };
   const hosts: Hosts = {
@@ -131,18 +136,29 @@ export function openHosts(inventory: OpenInventory, folders: FolderViews): Hosts
   return hosts;
 }
 
+function hasInHostVars({ listLayers }: SeenHost, name: string): boolean {
+  return listLayers().some(({ kind, vars }) => kind === 'host_vars' && findEntry(vars, name));
+}
+
+function listUnread({ listLayers }: SeenHost, joinable: JoinableView | undefined): string {
+  const layers = (joinable?.layers ?? listLayers()).filter(({ isUnread }) => isUnread);
+  return layers.map(({ vars }) => vars.source.path).join('\n');
+}
+
 function layerMaker(
-  combines: 'merge' | 'replace',
+  mergesMaps: boolean,
+  takesVisible: boolean,
 ): (name: string, value: Node | undefined, joinable?: JoinableView) => readonly PlayLayer[] {
+  const combines = mergesMaps ? 'merge' : 'replace';
   const [lists, numbers] = [new Map<string, Map<unknown, PlayLayer[]>>(), new Map<Node, number>()];
   const identify = (node: Node): unknown =>
     /^(?:string|int|bool)$/.test(node.kind) && !containsTemplate(node) && !('pythonType' in node)
       ? keyOfValue(node)
       : node;
   return (name, value, joinable) => {
-    const isMerged = combines === 'merge' && value?.kind === 'map';
+    const isMerged = mergesMaps && value?.kind === 'map';
     const rivals = joinable ? listJoinable(joinable, isMerged ? undefined : name) : [];
-    if (rivals.some(({ isUnread }) => isUnread)) return unknownLayers;
+    if (!takesVisible && rivals.some(({ isUnread }) => isUnread)) return unknownLayers;
     const others = rivals.flatMap(({ vars }) => findEntry(vars, name)?.value ?? []);
     if (value === undefined && others.length === 0) return noLayers;
     const key =

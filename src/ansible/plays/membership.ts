@@ -82,7 +82,18 @@ export function toMembership(
 }
 
 /** An entry of `groups`. The hosts of a group that an earlier task may have filled are unknown. */
-export function readGroup({ run, scope, time }: Step, group: string): Value {
+export function readGroup(step: Step, group: string): Value {
+  const { keep, hosts } = step.run.interpreter;
+  const read = hosts.read();
+  if (mayHaveGained(step, group)) return unknownValue('order', nowhere);
+  return keep(read, `members ${group}`, () => {
+    if (!hasFixedOrder(read, group)) return unknownValue('order', nowhere);
+    return read.groups.has(group) ? knownValue(listAt(nowhere, read.membersOf(group))) : notSet;
+  });
+}
+
+/** Whether an earlier task may have changed the hosts of a group. */
+export function mayHaveGained({ run, scope, time }: Step, group: string): boolean {
   const { keep, hosts } = run.interpreter;
   const { joins } = run.state;
   const read = hosts.read();
@@ -100,14 +111,10 @@ export function readGroup({ run, scope, time }: Step, group: string): Value {
         (created.isOpen || below.some((name) => canCreate(created, name))))
     );
   };
-  const mayHaveChanged =
+  return (
     early.some(({ written }) => written.some(changes)) ||
     keep(run.state, `changed ${count} ${group}`, () =>
       joins.slice(0, count).some(({ listCreated }) => listCreated().some(changes)),
-    );
-  if (mayHaveChanged) return unknownValue('order', nowhere);
-  return keep(read, `members ${group}`, () => {
-    if (!hasFixedOrder(read, group)) return unknownValue('order', nowhere);
-    return read.groups.has(group) ? knownValue(listAt(nowhere, read.membersOf(group))) : notSet;
-  });
+    )
+  );
 }

@@ -20,10 +20,15 @@ import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
 
 const allRanks = [listUnread, ...belowInventory, askInventory, ...aboveInventory];
 
+const visibleRanks = allRanks.map(
+  (rank) => (question: Question) => rank(question).filter(({ isUnread }) => isUnread !== true),
+);
+
 /** The value as it is written, so it may be a template. Those of `set_fact` are evaluated. */
 export function read({ step, host, isTesting = false }: Viewpoint, name: string): Value {
   step.run.namesRead.add(name);
-  return chooseValue(allRanks, { step, host, isTesting, names: [name], wants: 'value' }, name);
+  const ranks = step.run.interpreter.takesVisible ? visibleRanks : allRanks;
+  return chooseValue(ranks, { step, host, isTesting, names: [name], wants: 'value' }, name);
 }
 
 /** Use it within one computation for one host, since it remembers what it has read. */

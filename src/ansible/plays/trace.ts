@@ -20,6 +20,8 @@ export interface Interpreter {
   readonly layers: WrittenLayers;
   readonly templates: TemplateRunner;
   readonly sharing: Sharing;
+  /** True if neither a file that cannot be read nor an unknown `-e` is taken to set anything. */
+  readonly takesVisible: boolean;
   /** Computes something that depends on no host and no step, once for each key. */
   readonly keep: <T>(owner: object, key: unknown, compute: () => T) => T;
 }

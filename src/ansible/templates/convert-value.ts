@@ -30,6 +30,8 @@ export interface Placeholders {
   readonly mark: (flag: Flag) => void;
   readonly decrypt: (ciphertext: string) => Value;
   readonly isPasswordName: (path: Path) => boolean;
+  /** Called whenever an expression reads a value that is a secret, or neither a list nor a map. */
+  readonly noteRead?: ((node: Node, path: Path) => void) | undefined;
 }
 
 /** The templates in the scope of one host. */
@@ -91,8 +93,9 @@ export function createPasswordTest(): (path: Path) => boolean {
 }
 
 /** Lists and maps without templates are converted once for all hosts. */
-export function createConverter({ mark, decrypt, isPasswordName }: Placeholders): Converter {
-  const shared = new WeakMap<Node, Raw>();
+export function createConverter(placeholders: Placeholders): Converter {
+  const { mark, decrypt, isPasswordName, noteRead } = placeholders;
+  const keep = createKeeper(noteRead !== undefined);
   const convertPublic: PartConverter = (node, shown, path, templates) => {
     if (node.kind !== 'unset' && node.pythonType !== undefined)
       return convertPythonValue(node, node.pythonType);
@@ -126,27 +129,42 @@ export function createConverter({ mark, decrypt, isPasswordName }: Placeholders)
         return rawOfNode(node);
     }
   };
-  const findFlag = (node: Node, shown: Node, path: Path): Flag | undefined => {
-    if (isSensitive(node)) return node.kind === 'unknown' ? undefined : 'isSecret';
-    if (shown === node || node.kind === 'map' || node.kind === 'list') return undefined;
-    const isPassword = isPasswordName(path) && isPlainSecret(String(path.at(-1)), node);
-    return isPassword ? 'hasPassword' : 'readsHidden';
-  };
   const convertAny: PartConverter = (node, shown, path, templates) => {
     const raw = convertPublic(node, shown, path, templates);
-    const flag = findFlag(node, shown, path);
-    if (flag === undefined) return raw;
+    const flag = findFlag(node, shown, path, isPasswordName);
+    const note = flag || (node.kind !== 'map' && node.kind !== 'list') ? noteRead : undefined;
+    if (flag === undefined && note === undefined) return raw;
     return deferred(() => {
-      mark(flag);
+      note?.(node, path);
+      if (flag !== undefined) mark(flag);
       // The engine resolves a placeholder that a placeholder returns.
       return raw as Value;
     });
   };
   const convert: PartConverter = (node, shown, path, templates) =>
     (node.kind === 'map' || node.kind === 'list') && !containsTemplate(node)
-      ? memo(shared, node, () => convertAny(node, shown, path, templates))
+      ? keep(node, path, () => convertAny(node, shown, path, templates))
       : convertAny(node, shown, path, templates);
   return (node, path, templates) => convert(node, hidePlainSecrets(node, path), path, templates);
+}
+
+/** With `byPath`, a value is converted again under another name. */
+function createKeeper(byPath: boolean): (node: Node, path: Path, convert: () => Raw) => Raw {
+  const [shared, named] = [new WeakMap<Node, Raw>(), oncePerObject(() => new Map<string, Raw>())];
+  return (node, path, convert) =>
+    byPath ? memo(named(node), path.join('\n'), convert) : memo(shared, node, convert);
+}
+
+function findFlag(
+  node: Node,
+  shown: Node,
+  path: Path,
+  isPasswordName: Placeholders['isPasswordName'],
+): Flag | undefined {
+  if (isSensitive(node)) return node.kind === 'unknown' ? undefined : 'isSecret';
+  if (shown === node || node.kind === 'map' || node.kind === 'list') return undefined;
+  const isPassword = isPasswordName(path) && isPlainSecret(String(path.at(-1)), node);
+  return isPassword ? 'hasPassword' : 'readsHidden';
 }
 
 function partAt(node: Node, index: number): Node | undefined {

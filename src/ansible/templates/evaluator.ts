@@ -19,6 +19,7 @@ import {
   deferred,
   isTemplate,
   unknownBecause,
+  type Converter,
   type Path,
   createPasswordTest,
 } from './convert-value.js';
@@ -35,7 +36,7 @@ import {
   tooDeep,
   allowForUnread,
 } from './obstacles.js';
-import type { Span } from '../../base/source/source.js';
+import { nowhere, type Span } from '../../base/source/source.js';
 import { createSecretReader, type SecretOptions } from './read-secret.js';
 import { createScopes, findHidden, type TemplateScope, type Scopes, type Trial } from './scopes.js';
 import {
@@ -66,6 +67,14 @@ export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'>
   readonly listPaths: (text: string) => NamedPaths;
   /** Whether a name is written in a template that was evaluated, and so not computed from a value. */
   readonly isWritten: (name: string) => boolean;
+  readonly parts: EvaluatorParts;
+}
+
+/** For a caller that drives the interpreter itself, as the renderer of files does. */
+export interface EvaluatorParts extends Pick<State, 'stack' | 'parse'>, Pick<Scopes, 'lookUp'> {
+  readonly convert: Converter;
+  /** Runs the action as one evaluation. The others work only during it. */
+  readonly evaluate: (action: () => void) => Evaluation;
 }
 
 export interface EvaluatorOptions extends SecretOptions {
@@ -75,6 +84,8 @@ export interface EvaluatorOptions extends SecretOptions {
   readonly parsed?: ParsedTemplates | undefined;
   /** True if only results matter, and not whether an old core fails on a part of a variable that is not read. */
   readonly isForNames?: boolean;
+  /** Learns of each value and template that is read. With it, no result is reused for another scope. */
+  readonly noteRead?: (node: Node, path: Path, scope?: TemplateScope) => void;
 }
 
 interface State {
@@ -89,7 +100,7 @@ interface State {
   /** The first frame stands for the caller. */
   readonly stack: Frame[];
   /** The last evaluation of each template, on any host. */
-  readonly latest: Map<Node, Frame>;
+  readonly latest: Map<Node, Frame> | undefined;
 }
 
 export function createEvaluator(
@@ -107,6 +118,7 @@ function openEvaluator(
   {
     interpreter = createInterpreter(),
     parsed,
+    noteRead,
     ...options
   }: EvaluatorOptions & { readonly parsed: ParsedTemplates },
   trial: Trial | undefined,
@@ -115,13 +127,16 @@ function openEvaluator(
   const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
   const isPasswordName = createPasswordTest();
   const { readSecret, ...marks } = createSecretReader(current, options);
-  const convert = createConverter({ isPasswordName, ...marks });
+  const convert = createConverter({ isPasswordName, ...marks, noteRead });
   const scopes = createScopes(inventory, {
     current,
     convert,
     trial,
     spend: interpreter.spend,
-    resolve: (scope, node, path) => readResult(state, scope, node, path),
+    resolve: (scope, node, path) => {
+      noteRead?.(node, path, scope);
+      return readResult(state, scope, node, path);
+    },
   });
   const { parse, listPaths, noteWritten, isWritten } = createTemplateReader(parsed);
   const state: State = {
@@ -134,14 +149,39 @@ function openEvaluator(
     oldCore: inventory.controller?.oldCore,
     trial,
     stack,
-    latest: new Map(),
+    latest: noteRead ? undefined : new Map(),
   };
+  const evaluate = (action: () => void): Evaluation =>
+    finish(state, nowhere, () => {
+      action();
+      return null;
+    });
+  return present(
+    inventory,
+    state,
+    { stack, parse, convert, evaluate, lookUp: scopes.lookUp },
+    { listPaths, noteWritten },
+  );
+}
+
+function present(
+  inventory: TemplateInventory,
+  state: State,
+  parts: EvaluatorParts,
+  {
+    listPaths,
+    noteWritten,
+  }: Pick<ReturnType<typeof createTemplateReader>, 'listPaths' | 'noteWritten'>,
+): Evaluator {
+  const { scopes, isWritten, interpreter } = state;
+  const { convert } = parts;
   return {
     inventory,
     openScope: scopes.openScope,
     scopeInHostvars: scopes.scopeInHostvars,
     listPaths,
     isWritten,
+    parts,
     listLookups: (scope, node) => {
       const { lookups = [], indirect = [] } = scope.frames.get(node) ?? {};
       return [...lookups, ...indirect];
@@ -272,7 +312,7 @@ function evaluateFrame(
   const depth = stack.push(frame) - 1;
   try {
     if (isSensitive(node)) state.readSecret();
-    const earlier = latest.get(node);
+    const earlier = latest?.get(node);
     if (earlier !== undefined && hasSameInput(state, scope, frame, earlier)) {
       scope.frames.set(node, earlier);
       return earlier;
@@ -280,7 +320,7 @@ function evaluateFrame(
     frame.lookups = [];
     frame.indirect = undefined;
     frame.value = render(state, scope, node, frame);
-    if (!frame.isSecret) latest.set(node, frame);
+    if (!frame.isSecret) latest?.set(node, frame);
   } catch (error) {
     frame.unknown = interpreter.unknownOf(error);
     inherit(reader, frame);

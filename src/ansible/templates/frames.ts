@@ -2,7 +2,7 @@
  * The templates that are being evaluated, innermost last. Each frame collects what its template
  * reads, and passes its secrecy and its notes on to the template that reads it.
  */
-import type { Raw, Unknown, Value } from '../../inventory/expr/expressions.js';
+import type { Input, Inputs, Raw, Unknown, Value } from '../../inventory/expr/expressions.js';
 import type { Path } from './convert-value.js';
 import type { Evaluation, Lookup } from './template-inventory.js';
 import { distinctNotes, includesNote, type ResultNote } from './notes.js';
@@ -16,6 +16,8 @@ export interface Frame {
   lookups: { readonly name: string; readonly value: Raw | undefined }[];
   /** What it has read from `hostvars`, `groups` and `vars`. */
   indirect: Lookup[] | undefined;
+  /** Only for template files: all that it has read, also through other templates. */
+  inputs: (Input | Inputs)[] | undefined;
   isSecret: boolean;
   hasPassword: boolean;
   readsHidden: boolean;
@@ -50,6 +52,7 @@ export function createFrame(path: Path, host: string | undefined): Frame {
     host,
     lookups: [],
     indirect: undefined,
+    inputs: undefined,
     isSecret: false,
     hasPassword: false,
     readsHidden: false,
@@ -83,4 +86,5 @@ export function inherit(reader: Frame, read: Frame): void {
   reader.readsEscaped ||= read.isEscaped;
   reader.readsDiffering ||= read.readsDiffering || read.differs;
   addNotes(reader, read.notes);
+  if (read.inputs !== undefined) (reader.inputs ??= []).push(read.inputs);
 }

@@ -23,10 +23,15 @@ export type NamedPaths = ReadonlyMap<string, readonly (readonly string[])[]>;
 export interface ParsedTemplates {
   readonly trees: Map<string, ParsedTemplate>;
   readonly paths: Map<string, NamedPaths>;
+  readonly parseText?: typeof parseTemplate;
 }
 
 /** Returns functions that read each text once. */
-export function createTemplateReader({ trees, paths }: ParsedTemplates): {
+export function createTemplateReader({
+  trees,
+  paths,
+  parseText = parseTemplate,
+}: ParsedTemplates): {
   readonly parse: (text: string) => ParsedTemplate;
   readonly listPaths: (text: string) => NamedPaths;
   /** Adds a text that is not parsed here to those that `isWritten` knows. */
@@ -44,7 +49,7 @@ export function createTemplateReader({ trees, paths }: ParsedTemplates): {
   };
   const noteAndParse = (text: string): ParsedTemplate => {
     noteWritten(text);
-    return memo(trees, text, parse);
+    return memo(trees, text, () => parse(text, parseText));
   };
   return {
     noteWritten,
@@ -54,12 +59,12 @@ export function createTemplateReader({ trees, paths }: ParsedTemplates): {
   };
 }
 
-function parse(text: string): ParsedTemplate {
+function parse(text: string, parseText: typeof parseTemplate): ParsedTemplate {
   const traits = {
     usesSets: /[|.'"]\s*(?:union|intersect|(?:symmetric_)?difference)\b/.test(text),
     inspectsTypes: /\b(?:type_debug|vault_encrypted)\b/.test(text),
   };
-  const parsed = parseTemplate(text);
+  const parsed = parseText(text);
   if ('template' in parsed) return { ...traits, template: parsed.template };
   const { kind, message, unknownPlugin } = parsed.error;
   const isInvalid = kind === 'syntax' && unknownPlugin === undefined;

@@ -160,7 +160,8 @@ function find(
   name: string,
   isEager: boolean,
 ): Raw | undefined {
-  const magic = findMagic(context, scope, name);
+  const raw = scope.variables.getRaw?.(name);
+  const magic = raw === undefined ? findMagic(context, scope, name) : raw;
   if (magic !== undefined) return magic;
   const frame = context.current();
   const { get, listNotes } = scope.variables;

@@ -1,5 +1,6 @@
 /** What the evaluation of templates needs from an inventory, and what it answers. */
 import type { Node } from '../../formats/yaml/node.js';
+import type { Raw } from '../../inventory/expr/expressions.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ReadInventory } from '../output/read-back.js';
 import type { Controller } from './controller.js';
@@ -10,7 +11,9 @@ export interface HostVariables {
   readonly get: (name: string) => Node | undefined;
   /** Takes the place of Ansible's own variables, for a caller that knows what a run has made of them. */
   readonly getMagic?: ((name: string) => Node | undefined) | undefined;
-  /** Likewise for the entries of `groups`, whose keys are then not known. */
+  /** Takes the place of all else, for a value that is read lazily, such as the item of a loop. */
+  readonly getRaw?: ((name: string) => Raw | undefined) | undefined;
+  /** Gives the entries of `groups`, whose keys are then not known. */
   readonly getGroup?: ((name: string) => Node | undefined) | undefined;
   /** Sentences about what else may set a variable, such as an encrypted file. */
   readonly listNotes?: ((name: string) => readonly ResultNote[]) | undefined;

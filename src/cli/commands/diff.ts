@@ -50,6 +50,11 @@ export const diffCommand = defineCommand({
       kind: 'switch',
       description: 'like --playbook for every playbook of either side, each as a run of its own',
     },
+    files: {
+      kind: 'switch',
+      description:
+        'also show the files that change on each host, from the templates and copies of the plays and services',
+    },
     ...unconvertedFlags,
     format: formatFlag('text', 'json', 'markdown'),
     json: flags.json,
@@ -61,6 +66,7 @@ export const diffCommand = defineCommand({
   },
   examples: [
     'inventory-script diff main...HEAD',
+    'inventory-script diff main...HEAD --files',
     'inventory-script diff main...HEAD --playbook site.yml',
     'inventory-script diff --recursive main...HEAD --all-playbooks --markdown',
   ],
@@ -81,7 +87,7 @@ export const diffCommand = defineCommand({
       hasPassword: open.vault.length > 0 || open.runsSources,
       open,
       format,
-      play: { ...readPlayFlags(context.system, options), takesAll },
+      play: { ...readPlayFlags(context.system, options), takesAll, comparesFiles: options.files },
       consumers: consumers.length === 0 ? undefined : consumers,
     });
   },

@@ -14,6 +14,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import { hasDifferences } from '../../tools/diff/model.js';
 import { comparisonOf, type Comparison } from '../../tools/diff/operands.js';
 import {
   pairInventories,
@@ -136,7 +137,7 @@ async function runSingle(
   const ofOthers =
     onDisk && inGit.ok ? await noteOtherEnvironments(machine, onDisk, inGit.value) : '';
   return {
-    exitCode: diff.changes.length === 0 ? 0 : 1,
+    exitCode: hasDifferences(diff) ? 1 : 0,
     exitCodeOnWriteError: 2,
     stdout: render[options.format](),
     stderr: stderr + noteMissing(system, origins.value) + ofOthers,
@@ -198,6 +199,7 @@ function textCommandLine(options: DiffOptions): string {
     ...consumers.flatMap((folder) => ['--consumers', shellWord(folder)]),
     ...(options.open.runsSources ? ['--run-sources'] : []),
     ...(play.takesAll ? ['--all-playbooks'] : []),
+    ...(play.comparesFiles ? ['--files'] : []),
     ...play.playbooks.flatMap((playbook) => ['--playbook', shellWord(playbook)]),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];

@@ -13,6 +13,7 @@ export function painter(system: System, flag: boolean | undefined): DiffPaint {
     '+': ['green'],
     '-': ['red'],
     '~': ['yellow'],
+    '?': ['yellow'],
     '@': ['cyan'],
     ' ': ['dim'],
     title: ['bold'],

@@ -56,6 +56,7 @@ export {
   type TemplateText,
   type Unknown,
 } from '@inventory-script/jinja';
+export type { Input, Inputs } from '@inventory-script/jinja/files';
 export { openTemplates } from '@inventory-script/jinja/open-templates';
 import { fail, ok, type Result } from '../../base/data/result.js';
 

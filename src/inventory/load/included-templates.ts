@@ -25,18 +25,12 @@ export interface ProjectFolders {
 /** The result has every depth, by the name as it is written. */
 export function findIncludedTemplates(
   system: System,
-  { file, inline, source }: Template,
-  { inventoryFolder, playbookFolder }: ProjectFolders,
+  outer: Template,
+  project: ProjectFolders,
 ): ReadonlyMap<string, IncludedTemplate> {
+  const { file, inline } = outer;
   const path = file && pathFrom(file.span.source, file.value);
-  const folders = [
-    ...new Set([
-      ...(playbookFolder === undefined ? [] : [playbookFolder]),
-      ...(path === undefined ? [] : listFoldersAbove(path, inventoryFolder)),
-      dirname(source.path),
-      inventoryFolder,
-    ]),
-  ].flatMap((folder) => [join(folder, 'templates'), folder]);
+  const folders = listIncludeFolders(outer, project);
   const outermost =
     path === undefined ? Buffer.from(inline?.value ?? '') : findFirst(system, [path]).bytes;
   const names = new Set(outermost ? listNames(outermost) : []);
@@ -51,6 +45,21 @@ export function findIncludedTemplates(
     for (const inner of template.bytes ? listNames(template.bytes) : []) names.add(inner);
   }
   return included;
+}
+
+export function listIncludeFolders(
+  { file, source }: Pick<Template, 'file' | 'source'>,
+  { inventoryFolder, playbookFolder }: ProjectFolders,
+): readonly string[] {
+  const path = file && pathFrom(file.span.source, file.value);
+  return [
+    ...new Set([
+      ...(playbookFolder === undefined ? [] : [playbookFolder]),
+      ...(path === undefined ? [] : listFoldersAbove(path, inventoryFolder)),
+      dirname(source.path),
+      inventoryFolder,
+    ]),
+  ].flatMap((folder) => [join(folder, 'templates'), folder]);
 }
 
 /** The folders above a file, up to the first that holds the inventory too. */

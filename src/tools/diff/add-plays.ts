@@ -22,6 +22,8 @@ import { addReorderedFiles } from './account/reordered-files.js';
 import { findClaims, type ChangedFiles, type Claims } from './account/unclaimed-files.js';
 import { listUnreadable, withoutUnreadable } from './account/unreadable-files.js';
 import { mapBoth, type Both } from './both.js';
+import { addFiles, listReaders } from './files/add-files.js';
+import { chooseReadersOfHosts } from './files/find-sought.js';
 import type { Change, Diff } from './model.js';
 import { findChangedOwners } from './plays/changed-folders.js';
 import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
@@ -30,6 +32,8 @@ import { openPlaySides, type OpenSide, type PlaySide } from './plays/play-side.j
 export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--all-playbooks`. */
   readonly takesAll: boolean;
+  /** True for `--files`. */
+  readonly comparesFiles?: boolean;
 }
 
 export interface DiffWithPlays {
@@ -68,7 +72,21 @@ export async function addPlays(
     ownLookups: changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project),
   };
   const claims = findClaims(sides, changed, () => inPlays?.coverage());
-  return { value: { diff: complete, claims }, diagnostics: inPlays?.warnings ?? [] };
+  const onHosts = options.comparesFiles
+    ? await addFiles(sides, complete, { changed: differing, all })
+    : await addReaders(sides, complete, touched);
+  return { value: { diff: onHosts, claims }, diagnostics: inPlays?.warnings ?? [] };
+}
+
+/** `touched` has the hosts that the diff names anyway. */
+async function addReaders(
+  sides: Both<PlaySide>,
+  diff: Diff,
+  touched: ReadonlySet<string>,
+): Promise<Diff> {
+  const isNeeded = touched.size > 0 && diff.hosts.touched < diff.hosts.new;
+  const choices = isNeeded ? chooseReadersOfHosts(sides, diff) : undefined;
+  return choices ? { ...diff, readers: await listReaders(sides, choices, touched) } : diff;
 }
 
 async function compareWithPlays(

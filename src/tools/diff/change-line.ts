@@ -3,7 +3,7 @@ import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 
 export interface ChangeLine {
-  readonly sign: '+' | '-' | '~' | '@' | ' ';
+  readonly sign: '+' | '-' | '~' | '?' | '@' | ' ';
   readonly text: string;
 }
 

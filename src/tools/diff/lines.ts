@@ -18,6 +18,7 @@ import {
   type DiffSection,
 } from './change-line.js';
 import { derivedLines, movesConnection } from './derived/derived-lines.js';
+import { listHostFileSections } from './files/file-sections.js';
 import { causeText, reachText } from './cause-text.js';
 import { groupByHosts, joinHostFiles, withoutEchoes, type HostGroup } from './host-groups.js';
 import { maxShortChange } from './part-differences.js';
@@ -46,7 +47,7 @@ const titles: Readonly<Record<Subject, string>> = {
 
 /** Returns the sections that have changes, in the order of `titles`. */
 export function sectionsOf(diff: Diff): readonly DiffSection[] {
-  return [...listChangeSections(diff), ...listFileSections(diff)];
+  return [...listChangeSections(diff), ...listHostFileSections(diff), ...listFileSections(diff)];
 }
 
 function listChangeSections({

@@ -12,6 +12,7 @@ import type { Source, Span } from '../../base/source/source.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
+import type { FileChanges } from './files/model.js';
 import type { ResultNote } from '../../ansible/templates/notes.js';
 
 /** One of the two inventories. */
@@ -258,7 +259,7 @@ export interface UncomparedFile {
 export type OtherFile = Pick<UncomparedFile, 'file' | 'action'>;
 
 /** All changes, in the order in which they are displayed. */
-export interface Diff {
+export interface Diff extends FileChanges {
   readonly changes: readonly Change[];
   /** What a reviewer should know too, but does not count as a difference. */
   readonly notices?: readonly Change[];
@@ -282,4 +283,9 @@ export interface Diff {
 export function listPossibleHosts({ hosts = [], possibleHosts }: Change): readonly string[] {
   const possible = new Set(possibleHosts);
   return possible.size === 0 ? [] : hosts.filter((host) => possible.has(host));
+}
+
+/** Whether the command exits with 1. */
+export function hasDifferences({ changes, hostFiles = [] }: Diff): boolean {
+  return changes.length + hostFiles.length > 0;
 }

@@ -9,7 +9,9 @@ import { originData } from '../query/explain/explain-text.js';
 import { createAllowance } from './derived/allowance.js';
 import { derivedJson } from './derived/derived-json.js';
 import { hostSets } from './host-groups.js';
+import { listFileFields } from './files/file-sections.js';
 import {
+  hasDifferences,
   listPossibleHosts,
   type Aspect,
   type Cause,
@@ -36,10 +38,11 @@ export function renderDiffJson(
 
 /** The fields of the document, each with its JSON. */
 export function listDiffFields(
-  { changes, hosts, notices = [], notCompared, otherFiles, ownLookups = [] }: Diff,
+  diff: Diff,
   { old, new: current }: SideNames,
   allowance = createAllowance(),
 ): Pairs {
+  const { changes, hosts, notices = [], notCompared, otherFiles, ownLookups = [] } = diff;
   const setOf = hostSets();
   const sets: (readonly string[])[] = [];
   const numberOf = (names: readonly string[]): number => {
@@ -52,9 +55,20 @@ export function listDiffFields(
   const texts = changes.map((change) => changeJson(change, numberOf, allowance));
   const noticeTexts = notices.map((notice) => changeJson(notice, numberOf, allowance));
   const fileTexts = notCompared?.map((file) => uncomparedJson(file, numberOf));
+  const onHosts = listFileFields(diff, numberOf).map(
+    ([key, items]) =>
+      [
+        key,
+        jsonList(
+          items.map((item) => JSON.stringify(item)),
+          style,
+          '  ',
+        ),
+      ] as const,
+  );
   return [
     ['format', '1'],
-    ['equal', String(changes.length === 0)],
+    ['equal', String(!hasDifferences(diff))],
     ['old', sideJson(old)],
     ['new', sideJson(current)],
     [
@@ -67,6 +81,7 @@ export function listDiffFields(
     ],
     ['changes', jsonList(texts, style, '  ')],
     ...(notices.length === 0 ? [] : [['notices', jsonList(noticeTexts, style, '  ')] as const]),
+    ...onHosts,
     ...optional('not_compared', fileTexts, (items) => jsonList(items, style, '  ')),
     ...optional('other_files', otherFiles, otherFilesJson),
     ...(ownLookups.length === 0 ? [] : [['own_lookups', JSON.stringify(ownLookups)] as const]),

@@ -10,7 +10,7 @@ import { listClosingLines, listFileSections } from './account/account-lines.js';
 import type { Rest } from './account/other-files.js';
 import { sectionsOf } from './lines.js';
 import { hasNews, summaryOf } from './summary.js';
-import type { Diff, UncomparedFile } from './model.js';
+import { hasDifferences, type Diff, type UncomparedFile } from './model.js';
 import { createAllowance } from './derived/allowance.js';
 import { listDiffFields, otherFilesJson, renderDiffJson, uncomparedJson } from './render-json.js';
 import {
@@ -147,7 +147,7 @@ export function renderSeveralMarkdown(
       : causes.length > 0 || isReached,
   );
   const hasNotices =
-    rest.notCompared.length > 0 || changed.some(({ diff }) => diff.changes.length === 0);
+    rest.notCompared.length > 0 || changed.some(({ diff }) => !hasDifferences(diff));
   const markers = (hasNotices ? noticeMarker : '') + (isIncomplete ? incompleteMarker : '');
   const unread = inventories.flatMap(({ result }) => (isCompared(result) ? result.unread : []));
   const shared = [...listFileSections(rest), ...listUnreadSections([...new Set(unread)])].map(
@@ -196,7 +196,7 @@ type Status = 'unaffected' | 'errors' | 'not_compared' | 'equal' | 'changed';
 function statusOf({ result }: InventoryDiff): Status {
   if (result === undefined) return 'unaffected';
   if (!isCompared(result)) return result.isFailure ? 'errors' : 'not_compared';
-  return result.diff.changes.length === 0 ? 'equal' : 'changed';
+  return hasDifferences(result.diff) ? 'changed' : 'equal';
 }
 
 /** Those with differences come first, so that the others cannot take their room. */
@@ -204,7 +204,7 @@ function withNews(inventories: readonly InventoryDiff[]): readonly Compared[] {
   const all = inventories.flatMap(({ result }) =>
     isCompared(result) && hasNews(result.diff) ? [result] : [],
   );
-  return [...new Set([...all.filter(({ diff }) => diff.changes.length > 0), ...all])];
+  return [...new Set([...all.filter(({ diff }) => hasDifferences(diff)), ...all])];
 }
 
 /** The files that any inventory lists, and those that none is known to use, each once. */

@@ -2,7 +2,8 @@
 import { counted } from '../../base/text/counted.js';
 import { summarizeDerived } from './derived/derived-lines.js';
 import type { DiffSection } from './change-line.js';
-import type { Change, Diff } from './model.js';
+import { summarizeFiles } from './files/file-sections.js';
+import { hasDifferences, type Change, type Diff } from './model.js';
 
 /**
  * The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that
@@ -12,15 +13,16 @@ export function summaryOf(diff: Diff, sections: readonly DiffSection[]): string 
   const { changes, notCompared = [] } = diff;
   const files =
     notCompared.length === 0 ? [] : [`${counted(notCompared.length, 'changed file')} not compared`];
+  const onHosts = summarizeFiles(diff);
+  if (changes.length > 0) return [countChanges(diff, sections), ...onHosts, ...files].join('; ');
   const equal = hasNews(diff) ? 'the compared values are the same' : 'no differences';
-  return (changes.length === 0 ? [...files, equal] : [countChanges(diff, sections), ...files]).join(
-    '; ',
-  );
+  return [...onHosts, ...files, ...(onHosts.length === 0 ? [equal] : [])].join('; ');
 }
 
 /** Whether there is more to show than "no differences". */
-export function hasNews({ changes, notices = [], notCompared = [] }: Diff): boolean {
-  return changes.length + notices.length + notCompared.length > 0;
+export function hasNews(diff: Diff): boolean {
+  const { notices = [], notCompared = [], otherTasks = [] } = diff;
+  return hasDifferences(diff) || notices.length + notCompared.length + otherTasks.length > 0;
 }
 
 function countChanges(

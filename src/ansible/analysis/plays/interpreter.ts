@@ -10,7 +10,7 @@ import { readController } from '../../templates/controller.js';
 import type { ParsedTemplates } from '../../templates/parse-template.js';
 import { mergesMaps, type PlaySettings } from '../../vars-files/play-settings.js';
 
-export interface InterpreterOptions {
+export interface InterpreterOptions extends Partial<Pick<Interpreter, 'takesVisible'>> {
   readonly hosts: Hosts;
   readonly settings?: PlaySettings;
   /** False to compute everything for each host. The answers are the same. */
@@ -25,7 +25,7 @@ const parsedTemplates = oncePerObject((_texts: object): ParsedTemplates => ({
 
 export function openInterpreter(
   project: Project,
-  { hosts, settings, isShared }: InterpreterOptions,
+  { hosts, settings, isShared, takesVisible = false }: InterpreterOptions,
 ): Interpreter {
   const { files } = project;
   const merges = settings?.mergesMaps ?? mergesMaps(files.all.config());
@@ -33,10 +33,12 @@ export function openInterpreter(
   return {
     project,
     hosts,
+    takesVisible,
     layers: openWrittenLayers(files, merges ? 'merge' : 'replace'),
     templates: createTemplateRunner(
       settings && once(() => readController(files.all.system, settings)),
       parsedTemplates(files.all.texts),
+      takesVisible,
     ),
     sharing: createSharing(isShared),
     keep<T>(owner: object, key: unknown, compute: () => T): T {

@@ -36,6 +36,8 @@ export interface Plays {
   listGroups(host: string): readonly string[];
   /** Each place of a play in a playbook, or of all plays. Ask again after anything was decrypted. */
   listPlanned(play?: Play): readonly PlannedPlay[];
+  /** The plays in the order of their runs, if nothing but what is visible sets variables. Files on hosts come from these. */
+  takeVisible(): Pick<Runs, 'interpreter' | 'planned'>;
   /** For each run of a play that may apply to the host, the step that stands for its tasks outside roles. */
   listStarts(host: string): readonly Step[];
   /** It only may apply if that depends on the playbook that is run. */
@@ -89,6 +91,7 @@ interface Runs {
   readonly interpreter: Interpreter;
   readonly byPlay: ReadonlyMap<Play, readonly PlannedPlay[]>;
   readonly all: readonly PlannedPlay[];
+  readonly planned: readonly PlannedPlay[];
 }
 
 function planRuns(interpreter: Interpreter): Runs {
@@ -98,6 +101,7 @@ function planRuns(interpreter: Interpreter): Runs {
   return {
     interpreter,
     byPlay,
+    planned,
     all: isNamed ? planned : plays.flatMap((play) => byPlay.get(play) ?? []),
   };
 }
@@ -110,11 +114,13 @@ export function createPlays(
   isShared?: boolean,
 ): Plays {
   const folders = openFolderViews(inventory, resolved);
-  const open = (): Runs => {
-    const [hosts, settings] = [openHosts(inventory, folders), inventory.readSettings(undefined)];
-    return planRuns(openInterpreter(project, { hosts, settings, isShared }));
-  };
-  let runs = once(open);
+  const open = (takesVisible: boolean): (() => Runs) =>
+    once(() => {
+      const hosts = openHosts(inventory, folders, takesVisible);
+      const settings = inventory.readSettings(undefined);
+      return planRuns(openInterpreter(project, { hosts, settings, isShared, takesVisible }));
+    });
+  let [runs, visible] = [open(false), open(true)];
   const plays: Plays = {
     project,
     inventory,
@@ -122,6 +128,7 @@ export function createPlays(
     nameInAnsible: (key) => variableName(key, resolved.inventory.ansible),
     listGroups: (host) => runs().interpreter.hosts.listGroups(host),
     listPlanned: (play) => (play ? (runs().byPlay.get(play) ?? []) : runs().all),
+    takeVisible: () => visible(),
     listStarts: (host) =>
       runs().interpreter.keep(plays, host, () =>
         runs().all.flatMap((one) =>
@@ -154,7 +161,7 @@ export function createPlays(
           await project.files.decrypt(openKeyring),
         ];
         if (!attempts.includes(true)) return result;
-        runs = once(open);
+        [runs, visible] = [open(false), open(true)];
       }
     },
   };

@@ -131,7 +131,7 @@ function remarkOn({ action, reordered, isPartlyCompared, isStillNamed }: Uncompa
   return action === 'changed' ? '' : ` (${action})`;
 }
 
-function withinBound<Group extends readonly unknown[]>(
+export function withinBound<Group extends readonly unknown[]>(
   groups: readonly Group[],
   noun: string,
   toBlock: (group: Group) => Block,
@@ -142,7 +142,7 @@ function withinBound<Group extends readonly unknown[]>(
   return [...shown.map(toBlock), ...(rest === 0 ? [] : [[more]])];
 }
 
-function listSome(names: readonly string[], max = 2): string {
+export function listSome(names: readonly string[], max = 2): string {
   const rest = names.length > max ? ` and ${names.length - max} more` : '';
   return names.slice(0, max).join(', ') + rest;
 }

@@ -1,0 +1,81 @@
+/** The calls that only a template file can make: macros, `namespace`, changing a list, and lookups of the project's files. */
+import { truthy } from '../compare.js';
+import { fail, failWithSafeMessage } from '../error.js';
+import { stopAt } from '../interpreter.js';
+import { shortName } from '../registry.js';
+import { force, requireDefined, type Arguments } from '../run.js';
+import { holdsTemplate } from '../template-markers.js';
+import { dictOf, isDict, list, type Callable, type Raw, type Value } from '../values.js';
+import { noteValue } from './capture.js';
+import { joinSegments, type Frame } from './frame.js';
+import { listItems } from './list-items.js';
+import { findMacro, renderMacro, renderWhole } from './other-files.js';
+import { fileLayout } from './parse-file.js';
+import type { Segment } from './segments.js';
+
+export function callInFile(frame: Frame, callee: Callable, args: Arguments): Value | undefined {
+  const macro = findMacro(callee);
+  if (macro !== undefined) {
+    const output: Segment[] = [];
+    renderMacro(macro, args, output);
+    return joinSegments(frame, output);
+  }
+  if (callee.self !== undefined) return frame.mutations.call(callee, args);
+  if (callee.name === 'namespace' && args.positional.length === 0)
+    return { ...dictOf(args.named), isNamespace: true };
+  return /^(?:lookup|query|q)$/.test(callee.name) ? lookUp(frame, callee, args) : undefined;
+}
+
+function lookUp(frame: Frame, callee: Callable, args: Arguments): Value | undefined {
+  const [given, ...written] = args.positional;
+  const plugin = typeof given === 'string' ? shortName(given) : 'vars';
+  if (plugin === 'vars') return undefined;
+  const terms = written.map((term) => fillTerm(frame, requireDefined(term)));
+  const wantsList = callee.name !== 'lookup' || truthy(args.named.get('wantlist') ?? false);
+  const isText = plugin === 'file' || plugin === 'template';
+  const [term, ...others] = terms;
+  const results =
+    isText && typeof term === 'string' && others.length === 0
+      ? readFile(frame, plugin, term, args.named)
+      : listItems(frame, plugin, terms);
+  const [only = null, second] = results ?? [];
+  if (results !== undefined && wantsList) return list(results);
+  if (results !== undefined && (isText || (only !== null && second === undefined)))
+    return force(frame.run, only);
+  noteValue(frame, 'the terms of a lookup', list(terms));
+  return stopAt({ kind: 'unknown', reason: `the lookup \`${plugin}\` is not supported` });
+}
+
+/** Ansible evaluates a template in a term. */
+function fillTerm(frame: Frame, term: Value): Value {
+  if (typeof term !== 'string' || !holdsTemplate(term)) return term;
+  return joinSegments(frame, renderWhole(freshFrame(frame), { name: '', text: term }, 'argument'));
+}
+
+function freshFrame(frame: Frame): Frame {
+  return { ...frame, locals: new Map(), blocks: new Map(), output: [], layout: fileLayout };
+}
+
+function readFile(
+  frame: Frame,
+  plugin: 'file' | 'template',
+  name: string,
+  options: Arguments['named'],
+): readonly Raw[] | undefined {
+  const isKnown = (key: string): boolean =>
+    /^(?:errors|wantlist|rstrip|template_vars|convert_data)$/.test(key);
+  if (![...options.keys()].every(isKnown)) return undefined;
+  const file = frame.host.load(plugin, name);
+  if (file === undefined)
+    return (options.get('errors') ?? 'strict') === 'strict'
+      ? failWithSafeMessage('value', `the lookup \`${plugin}\` does not find its file`)
+      : [];
+  if (plugin === 'file')
+    return [truthy(options.get('rstrip') ?? true) ? file.text.trimEnd() : file.text];
+  const inner = freshFrame(frame);
+  const given = requireDefined(options.get('template_vars') ?? dictOf([]));
+  if (!isDict(given)) return fail('type', '`template_vars` must be a dict');
+  for (const { key, value } of given.entries.values())
+    if (typeof key === 'string') inner.locals.set(key, value);
+  return [joinSegments(frame, renderWhole(inner, file, 'lookup'))];
+}

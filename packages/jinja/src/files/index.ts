@@ -1,0 +1,186 @@
+/**
+ * Renders template files, as the action `template` does, with holes for what is not known. It reads no file
+ * itself: its host does. The variables that a file reads get the same statements, lookups and filters.
+ */
+import { bind, firstUndefined } from '../bind.js';
+import { fail, JinjaError, UnknownSignal, type ErrorKind } from '../error.js';
+import { createRun, interpret, type Interpreter } from '../interpreter.js';
+import { tryParse, type parseTemplate, type TemplateText } from '../jinja.js';
+import type { Node, Statement } from '../nodes.js';
+import { expressionsIn } from '../parts.js';
+import { shortName } from '../registry.js';
+import { force, requireDefined, type Run } from '../run.js';
+import type { Layout } from '../split-template.js';
+import { isSequence, isUndefined, type Raw, type Value } from '../values.js';
+import { callInFile } from './calls.js';
+import { capture, touch, withInputs, type Captured } from './capture.js';
+import { failedFiles, joinSegments, type Frame } from './frame.js';
+import { asItems, listItems } from './list-items.js';
+import { createMutations } from './mutations.js';
+import { renderWhole, type Use } from './other-files.js';
+import { fileLayout, parseFile, variableLayout, type FileText } from './parse-file.js';
+import { renderBody } from './render-body.js';
+import type { FileHost, LookUp, NamedText, Segment } from './segments.js';
+import { yamlFilters } from './to-yaml.js';
+
+export {
+  inputsOf,
+  listInputs,
+  type FileHost,
+  type Input,
+  type Inputs,
+  type LookUp,
+  type NamedText,
+  type Segment,
+} from './segments.js';
+export type { Captured, Use };
+
+export interface FileFailure {
+  readonly kind: ErrorKind;
+  readonly message: string;
+  /** Whether the message quotes no value. */
+  readonly isSafeToShow: boolean;
+  /** The variable that is not defined. */
+  readonly subject: string | undefined;
+  /** The file, and the offset in its text. */
+  readonly place: (NamedText & { readonly offset: number }) | undefined;
+}
+
+/** Call its own functions only during `finish`. */
+export interface FileInterpreter extends Interpreter {
+  readonly renderFile: (
+    file: NamedText,
+    use: Use,
+    lookUp: LookUp,
+  ) => readonly Segment[] | FileFailure;
+  /** The items of `with_PLUGIN`, or without a plugin those of `loop`. Each brings its inputs along. */
+  readonly listItems: (
+    plugin: string | undefined,
+    terms: Raw,
+  ) => Captured<readonly Raw[]> | FileFailure;
+}
+
+/** Syntax trees by layout and text. Interpreters may share them. */
+export type ParsedFiles = Map<string, Map<string, FileText>>;
+
+/** Like `parseTemplate`, but an unknown filter makes only its own expression unknown. */
+export function parseVariable(text: string): ReturnType<typeof parseTemplate> {
+  return tryParse(text, () => ({ template: parseFile(text, variableLayout) }));
+}
+
+const placeholder: Node = { type: 'name', name: '', start: 0, end: 0 };
+
+export function createFileInterpreter(host: FileHost, parsed: ParsedFiles): FileInterpreter {
+  let current: Frame | undefined;
+  const run: Run = withYaml({
+    ...createRun(),
+    callOwn: (callee, args) => current && callInFile(current, callee, args),
+  });
+  const base = interpret(run);
+  const parse = (file: NamedText, layout: Layout): FileText => parseOnce(parsed, file.text, layout);
+  const inFrame = <T>(text: string, lookup: LookUp, action: (frame: Frame) => T): T => {
+    const [outer, { readVariable }] = [current, run];
+    const mutations = createMutations(run, host);
+    const names = { locals: new Map(), blocks: new Map(), output: [], layout: fileLayout };
+    current = { ...names, run, host, lookup, text, name: '', mutations, parse, renderBody };
+    [run.changed, run.readVariable] = [mutations.changed, (name) => lookup(name)];
+    try {
+      return action(current);
+    } finally {
+      [current, run.changed, run.readVariable] = [outer, outer?.mutations.changed, readVariable];
+    }
+  };
+  return {
+    ...base,
+    render: (template, lookup) =>
+      inFrame(template.text, lookup, (frame) => renderVariable(base, frame, template)),
+    renderFile: (file, use, lookUp) =>
+      orFailure(run, () => inFrame('', lookUp, (frame) => renderWhole(frame, file, use))),
+    listItems: (plugin, terms) =>
+      orFailure(run, () =>
+        inFrame(
+          '',
+          () => terms,
+          (frame) => listLoop(frame, plugin),
+        ),
+      ),
+  };
+}
+
+function withYaml(run: Run): Run {
+  const { plugins } = run;
+  const call: Run['plugins']['call'] = (own, one) => {
+    const name = shortName(one.name);
+    const filter = one.kind === 'filter' && Object.hasOwn(yamlFilters, name) && yamlFilters[name];
+    if (!filter) return plugins.call(own, one);
+    const missing = isUndefined(one.value) ? one.value : firstUndefined(one.args);
+    return missing ?? filter.run(own, one.value, bind(own, name, filter.signature, one.args));
+  };
+  return { ...run, plugins: { ...plugins, call } };
+}
+
+function parseOnce(parsed: ParsedFiles, text: string, layout: Layout): FileText {
+  const key = Object.values(layout).join();
+  const byText = parsed.get(key) ?? new Map<string, FileText>();
+  const file = byText.get(text) ?? parseFile(text, layout);
+  parsed.set(key, byText.set(text, file));
+  return file;
+}
+
+function isOutput({ type }: Statement): boolean {
+  return type === 'text' || type === 'output';
+}
+
+/** If the result is not known, all that decides it becomes an input. */
+function renderVariable(base: Interpreter, frame: Frame, template: TemplateText): Value {
+  const { text, statements } = template;
+  if (!statements.every(isOutput)) {
+    const resolve = (): Value => {
+      renderBody(frame, statements);
+      return frame.mutations.settle(joinSegments(frame, frame.output)) as Value;
+    };
+    const output = { text, statements: [{ type: 'output', value: placeholder } as const] };
+    return base.render(output, () => ({ kind: 'template', text: '', resolve }), frame.lookup);
+  }
+  const { depth } = frame.run;
+  const touchAll = (): void => {
+    frame.run.depth = depth;
+    frame.host.inputs().push({ kind: 'decides', name: '', text });
+    for (const node of expressionsIn(statements)) touch(frame, node);
+  };
+  try {
+    const value = base.render(template, frame.lookup);
+    if (isUndefined(value)) touchAll();
+    return value;
+  } catch (error) {
+    if (error instanceof UnknownSignal) touchAll();
+    throw error;
+  }
+}
+
+function listLoop(frame: Frame, plugin: string | undefined): Captured<readonly Raw[]> {
+  const result = capture(frame, placeholder, (given) => {
+    const value = requireDefined(force(frame.run, given));
+    if (plugin === undefined && !isSequence(value)) fail('type', '`loop` needs a list');
+    return (
+      listItems(frame, plugin ?? 'list', asItems(value)) ??
+      fail('unsupported', `\`with_${plugin ?? ''}\` is not supported`)
+    );
+  });
+  if (result.unknown !== undefined) return result;
+  return { ...result, value: result.value.map((raw) => withInputs(frame, raw, result.inputs)) };
+}
+
+function orFailure<T>(run: Run, action: () => T): T | FileFailure {
+  const { depth } = run;
+  try {
+    return action();
+  } catch (error) {
+    if (!(error instanceof JinjaError)) throw error;
+    run.depth = depth;
+    const { kind, message, isSafeToShow, subject, span } = error;
+    const file = failedFiles.get(error);
+    const place = file && { ...file, offset: span?.start ?? 0 };
+    return { kind, message, isSafeToShow, subject, place };
+  }
+}

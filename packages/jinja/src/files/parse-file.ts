@@ -1,0 +1,137 @@
+/** Parses a template file: its `#jinja2:` header, and the statements that variables may not have. Throws `JinjaError`. */
+import { expect, expectName, is, peek, skip, take, type Cursor } from '../cursor.js';
+import { JinjaError } from '../error.js';
+import type { TemplateText } from '../jinja.js';
+import { checkText } from '../limits.js';
+import type { FileStatement, Statement } from '../nodes.js';
+import {
+  completeNode,
+  expectEnd,
+  parseBody,
+  parseInDialect,
+  parseTuple,
+  type Source,
+} from '../parse-template.js';
+import { parseExpressionAt } from '../parser.js';
+import type { Layout } from '../split-template.js';
+import type { Token } from '../tokens.js';
+
+export const fileLayout: Layout = {
+  backslashes: 'escape',
+  trimsBlocks: true,
+  stripsBlocks: false,
+};
+
+export const variableLayout: Layout = { ...fileLayout, backslashes: 'literal' };
+
+/** Its text is without the header. The files that it includes get its layout. */
+export interface FileText extends TemplateText {
+  readonly layout: Layout;
+}
+
+export function parseFile(whole: string, given: Layout): FileText {
+  checkText(whole.length);
+  const header = /^#jinja2:(.*)\r?\n/.exec(whole);
+  const layout = header ? readHeader(header[1] ?? '', given) : given;
+  const text = whole.slice(header?.[0].length ?? 0);
+  return { text, layout, statements: parseInDialect(text, { ...layout, parseOwn }) };
+}
+
+/** Only old versions of Ansible accept quotes, and for them every such text is true. */
+function readHeader(header: string, given: Layout): Layout {
+  let layout = given;
+  for (const setting of header.split(',').filter((text) => text.trim() !== '')) {
+    const [, key, value] =
+      /^\s*(trim|lstrip)_blocks\s*:\s*(True|False|["']\w+["'])\s*$/.exec(setting) ?? [];
+    if (key === undefined)
+      throw new JinjaError(
+        'unsupported',
+        'a `#jinja2:` header may only set `trim_blocks` and `lstrip_blocks`',
+      );
+    layout = { ...layout, [key === 'trim' ? 'trimsBlocks' : 'stripsBlocks']: value !== 'False' };
+  }
+  return layout;
+}
+
+function parseOwn(source: Source, cursor: Cursor, word: Token): Statement | undefined {
+  if (word.text === 'do') {
+    const targets = { names: ['_'], unpack: false, start: word.start, end: word.end };
+    return { type: 'set', targets, value: completeNode(cursor, parseTuple(cursor)) };
+  }
+  const statement = parseStatement(source, cursor, word);
+  if (statement !== undefined) expectEnd(cursor);
+  return statement && { type: 'of file', statement };
+}
+
+function parseStatement(source: Source, cursor: Cursor, word: Token): FileStatement | undefined {
+  switch (word.text) {
+    case 'set':
+      return is(cursor, 'operator', '.', 1) ? parseSetAttribute(cursor) : undefined;
+    case 'macro':
+    case 'block': {
+      const name = expectName(cursor).text;
+      const parameters = word.text === 'macro' ? parseParameters(cursor) : [];
+      const body = parseBody(source, [`end${word.text}`], word);
+      skip(body.cursor, 'name', name);
+      expectEnd(body.cursor);
+      return { type: word.text, name, parameters, body: body.statements };
+    }
+    case 'extends':
+      return { type: 'extends', file: parseExpressionAt(cursor) };
+    case 'include': {
+      const file = parseExpressionAt(cursor);
+      const ignoresMissing = skip(cursor, 'name', 'ignore') && skip(cursor, 'name', 'missing');
+      skipContext(cursor);
+      return { type: 'include', file, ignoresMissing };
+    }
+    case 'import':
+    case 'from':
+      return parseImport(cursor, word.text === 'from');
+    default:
+      return undefined;
+  }
+}
+
+function parseSetAttribute(cursor: Cursor): FileStatement {
+  const { text, start, end } = expectName(cursor);
+  take(cursor);
+  const name = expectName(cursor).text;
+  if (!skip(cursor, 'operator', '='))
+    throw new JinjaError('unsupported', 'a block cannot set an attribute', peek(cursor));
+  const object = { type: 'name', name: text, start, end } as const;
+  return { type: 'set attribute', object, name, value: parseTuple(cursor) };
+}
+
+type Parameters = Extract<FileStatement, { parameters: unknown }>['parameters'];
+
+function parseParameters(cursor: Cursor): Parameters {
+  const parameters: Parameters[number][] = [];
+  expect(cursor, '(');
+  while (!skip(cursor, 'operator', ')')) {
+    if (parameters.length > 0) expect(cursor, ',');
+    const name = expectName(cursor).text;
+    const hasFallback = skip(cursor, 'operator', '=');
+    parameters.push(hasFallback ? { name, fallback: parseExpressionAt(cursor) } : { name });
+  }
+  return parameters;
+}
+
+function parseImport(cursor: Cursor, hasNames: boolean): FileStatement {
+  const file = parseExpressionAt(cursor);
+  const names: { name?: string; alias: string }[] = [];
+  if (!skip(cursor, 'name', hasNames ? 'import' : 'as'))
+    throw new JinjaError('syntax', `expected \`${hasNames ? 'import' : 'as'}\``, peek(cursor));
+  do {
+    const name = expectName(cursor).text;
+    const alias = skip(cursor, 'name', 'as') ? expectName(cursor).text : name;
+    names.push(hasNames ? { name, alias } : { alias });
+  } while (hasNames && skip(cursor, 'operator', ','));
+  skipContext(cursor);
+  return { type: 'import', file, names };
+}
+
+function skipContext(cursor: Cursor): void {
+  if (is(cursor, 'name', 'without'))
+    throw new JinjaError('unsupported', '`without context` is not supported', peek(cursor));
+  if (skip(cursor, 'name', 'with')) skip(cursor, 'name', 'context');
+}

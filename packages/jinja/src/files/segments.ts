@@ -1,0 +1,97 @@
+/** What a template file gives if parts of it are not known, and what it needs from its caller. */
+import type { TemplateText } from '../jinja.js';
+import type { Raw, Unknown, Value } from '../values.js';
+
+/** Something that a part of a file has read. Its text may be a secret, and is only there to be compared. */
+export interface Input {
+  /**
+   * - `string`, `scalar`: a written value.
+   * - `decides`: a hole stays the same as long as all inputs of this kind do.
+   * - `secret`: a secret was read. `file`: the content of a file was read.
+   * - `variable`, `unset`: a name was looked up, and its text is the host that has or lacks it.
+   */
+  readonly kind: 'string' | 'scalar' | 'decides' | 'secret' | 'file' | 'variable' | 'unset';
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Lists are shared, not copied, and may contain each other. */
+export type Inputs = readonly (Input | Inputs)[];
+
+/** `written` is the code that gave a part, without its delimiters. */
+export type Segment =
+  | { readonly kind: 'text'; readonly text: string }
+  | {
+      readonly kind: 'value';
+      readonly text: string;
+      readonly value: Value;
+      readonly written: string;
+      readonly inputs: Inputs;
+    }
+  | Hole
+  /** An `if` of which any branch may be taken, or a `for` whose first branch runs any number of times. */
+  | {
+      readonly kind: 'open';
+      readonly statement: 'if' | 'for';
+      readonly unknown: Unknown;
+      readonly branches: readonly OpenBranch[];
+    };
+
+export interface Hole {
+  readonly kind: 'hole';
+  readonly written: string;
+  readonly unknown: Unknown;
+  readonly inputs: Inputs;
+}
+
+export interface OpenBranch {
+  /** Such as `if a > 1`, `else` or `for b in c`. */
+  readonly written: string;
+  readonly inputs: Inputs;
+  readonly segments: readonly Segment[];
+}
+
+export type LookUp = (name: string) => Raw | undefined;
+
+export interface NamedText {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Follows the variables and reads the files, so that this package does neither. */
+export interface FileHost {
+  /** Runs the action, and gives what it has read. That does not count for the surrounding action. */
+  readonly watch: (action: () => void) => Inputs;
+  /** What the innermost action or variable has read so far. */
+  readonly inputs: () => (Input | Inputs)[];
+  /** Set if a name that was just missed may be in a file that was not read. */
+  readonly excuse: (name: string) => Unknown | undefined;
+  /** The template of the variable that the innermost action has read last, unless it is a secret. */
+  readonly findLastTemplate: () => (TemplateText & { readonly lookUp: LookUp }) | undefined;
+  /** Undefined if there is no such file. It stops at an unknown value if the file may not be read. */
+  readonly load: (use: 'include' | 'template' | 'file', name: string) => NamedText | undefined;
+  /** The paths for `fileglob`. */
+  readonly glob: (pattern: string) => readonly string[];
+}
+
+/** Each input once. */
+export function listInputs(inputs: Inputs): readonly Input[] {
+  const lists = new Set([inputs]);
+  const distinct = new Set<Input>();
+  for (const list of lists)
+    for (const part of list)
+      if ('kind' in part) distinct.add(part);
+      else lists.add(part);
+  return [...distinct];
+}
+
+/** All that the segments have read. Their own text decides too. */
+export function inputsOf(segments: readonly Segment[]): Inputs {
+  const own = (text: string): Input => ({ kind: 'decides', name: '', text });
+  return segments.map((segment) => {
+    if (segment.kind === 'text') return own(segment.text);
+    if (segment.kind !== 'open')
+      return [own(segment.kind === 'value' ? segment.text : segment.written), segment.inputs];
+    return segment.branches.map((one) => [own(one.written), one.inputs, inputsOf(one.segments)]);
+  });
+}

@@ -1,0 +1,117 @@
+/** Picks from their text the tasks that may read something, also through other variables. Nothing is evaluated. */
+import { oncePerObject } from '../../../base/data/memo.js';
+import { pathAndParents } from '../../../base/source/path-and-parents.js';
+import { textAt } from '../../../base/source/source.js';
+import type { Entry, Node } from '../../../formats/yaml/node.js';
+import { listParts } from '../../../formats/yaml/walk.js';
+import type { Play, Project, TaskScope } from '../../playbooks/model.js';
+import { listFilesOfPlays } from '../../playbooks/reads.js';
+import { listDistinctScopes, listPlayFiles, listTaskFiles } from '../../playbooks/scope-files.js';
+import { wordSearcher } from '../../playbooks/word-search.js';
+import type { FileTest } from '../../plays/list-steps.js';
+import type { Step } from '../../plays/trace.js';
+import { listTemplates } from '../../templates/convert-value.js';
+import type { Plays } from '../plays/open-plays.js';
+
+export interface TaskChoice {
+  readonly hasPlay: (play: Play) => boolean;
+  readonly hasFile: FileTest;
+  readonly hasStep: (step: Step) => boolean;
+}
+
+export interface Sought {
+  /** Variables, and other words. */
+  readonly names: readonly string[];
+  /** Finds what no single word does. */
+  readonly isIn?: (text: string) => boolean;
+  /** The files of which every task counts. */
+  readonly paths?: readonly string[];
+}
+
+const isYaml = /(?:\.(?:ya?ml|json)|[/\\](?:main|(?:group|host)_vars[/\\].*))$/;
+
+/** Undefined if no file of the plays has any of it. */
+export function chooseTasks({ project, inventory }: Plays, sought: Sought): TaskChoice | undefined {
+  const { isIn = () => false, paths = [] } = sought;
+  const own = listFilesOfPlays(project);
+  const all = [...own, ...inventory.varsFiles.keys()];
+  const texts = all.map((path) => project.files.readIf(path, () => true)?.text ?? '');
+  const { search } = wordSearcher(texts);
+  const [names, hits] = [new Set(sought.names), new Set<number>()];
+  const mentions = (text: string): boolean =>
+    isIn(text) || (text.match(/\w+/g) ?? []).some((word) => names.has(word));
+  const follow = (index: number, name?: string): void => {
+    hits.add(index);
+    const path = all[index] ?? '';
+    const root = isYaml.test(path) ? project.files.parseIf(path).root : undefined;
+    const byWord = root && indexDefinitions(root);
+    const readers =
+      name === undefined ? byWord?.all.filter(({ text }) => isIn(text)) : byWord?.find(name);
+    for (const { key } of readers ?? []) names.add(key);
+  };
+  for (const [index, text] of texts.entries()) if (isIn(text)) follow(index);
+  // Iterating over a set includes the items that are added meanwhile.
+  for (const name of names) for (const index of search(name)) follow(index, name);
+  const chosen = new Set([...paths, ...[...hits].flatMap((index) => own[index] ?? [])]);
+  if (chosen.size === 0) return undefined;
+  const hasTemplate = createTemplateTest(project, chosen);
+  const whole = new Set(paths);
+  return {
+    hasPlay: (play) =>
+      chosen.has(play.node.source.path) ||
+      listDistinctScopes(project, [play]).some(
+        (scope) =>
+          hasTemplate(scope) || listTaskFiles(project, scope).some((path) => chosen.has(path)),
+      ),
+    hasFile: ({ path }, step) => chosen.has(path) || hasTemplate(step),
+    hasStep: (step) =>
+      whole.has(step.node.source.path) ||
+      (step.task?.action === 'template' && hasTemplate(step)) ||
+      [step.node, ...step.scope.conditions.flatMap(({ when = [] }) => when)].some((node) =>
+        mentions(textAt(node)),
+      ),
+  };
+}
+
+/** Returns a function that says whether one of the files is a template of a role, or of a play. */
+function createTemplateTest(
+  project: Project,
+  paths: ReadonlySet<string>,
+): (scope: TaskScope) => boolean {
+  const templates = new Set(
+    [...paths].filter((path) => /[/\\]templates[/\\]/.test(path) || !isYaml.test(path)),
+  );
+  const folders = new Set([...templates].flatMap((path) => pathAndParents(path)));
+  return (scope) =>
+    templates.size > 0 &&
+    (scope.use
+      ? folders.has(scope.use.role.path)
+      : listPlayFiles(project, scope).some((path) => templates.has(path)));
+}
+
+/** The variables that a file of variables, tasks or plays sets. */
+export function listDefinitions(root: Node): readonly Entry[] {
+  const visit = (node: Node): readonly Entry[] =>
+    node.kind === 'map'
+      ? node.entries.flatMap(({ key, value }) =>
+          /(?:^vars|set_fact)$/.test(key) && value.kind === 'map'
+            ? value.entries
+            : visitOnce(value),
+        )
+      : listParts(node).flatMap(visitOnce);
+  const seen = new Set<Node>();
+  const visitOnce = (node: Node): readonly Entry[] =>
+    seen.size < seen.add(node).size ? visit(node) : [];
+  return root.kind === 'map' ? root.entries : visit(root);
+}
+
+const indexDefinitions = oncePerObject((root: Node) => {
+  const all = listDefinitions(root).map(({ key, value }) => ({
+    key,
+    text: listTemplates(value, [])
+      .map(({ node }) => node.value)
+      .join('\n'),
+  }));
+  const { search } = wordSearcher(all.map(({ text }) => text));
+  return { all, find: (name: string) => search(name).flatMap((index) => all[index] ?? []) };
+});

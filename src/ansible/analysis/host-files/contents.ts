@@ -1,0 +1,170 @@
+/** The content of one file: a template that is rendered, a file that is copied, or an argument of a task. */
+import { relativePath } from '../../../base/source/relative-path.js';
+import type { Span } from '../../../base/source/source.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import {
+  listInputs,
+  type FileFailure,
+  type NamedText,
+} from '../../../inventory/expr/template-files.js';
+import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { templateAt } from '../../playbooks/nodes.js';
+import { nowhere } from '../../../base/source/source.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+import { givenName, type Engine } from './engine.js';
+import {
+  decisive,
+  inBrackets,
+  notRendered,
+  toHole,
+  unknownFor,
+  type Content,
+  type Inputs,
+  type Segment,
+} from './model.js';
+import type { Scopes } from './scopes.js';
+import type { Access, Sources } from './sources.js';
+
+/** What is needed to render for one host. */
+export interface Renderer {
+  readonly access: Access;
+  readonly engine: Engine;
+  readonly scopes: Scopes;
+  readonly sources: Sources;
+}
+
+/** `header` is put before a template that has no `#jinja2:` line of its own. */
+export function renderTemplateAt(
+  renderer: Renderer,
+  scope: TemplateScope,
+  path: string,
+  header = '',
+): Content {
+  const content = renderer.sources.read(path);
+  if (content.unknown) return copyFile(renderer, path);
+  renderer.sources.enter(path);
+  const text = content.text.startsWith('#jinja2:') ? content.text : header + content.text;
+  return renderTemplate(renderer, scope, { name: path, text });
+}
+
+export function renderTemplate(renderer: Renderer, scope: TemplateScope, file: NamedText): Content {
+  const { engine } = renderer;
+  const result = engine.render(scope, file, engine.isOldCore ? 'old template' : 'template');
+  return toContent(renderer, scope, file.text, result);
+}
+
+export function copyFile({ sources, access }: Renderer, path: string): Content {
+  const { inputs, ...content } = sources.read(path);
+  const written = relativePath(access.root, path);
+  const segment: Segment = content.unknown
+    ? toHole(written, content.unknown, inputs)
+    : { kind: 'value', text: content.text, value: content.text, written, inputs };
+  return { kind: 'copy', segments: [segment] };
+}
+
+/** A map or a list becomes JSON. */
+export function renderArgument(
+  renderer: Renderer,
+  scope: TemplateScope,
+  key: string,
+  node: Node,
+): Content {
+  const { engine } = renderer;
+  if (node.kind === 'string' && !isSensitive(node))
+    return toContent(
+      renderer,
+      scope,
+      node.value,
+      engine.render(scope, { name: '', text: node.value }, 'argument'),
+    );
+  const file = { name: '', text: `{{ ${givenName} }}` };
+  const result = engine.render(scope, file, 'argument', engine.convert(node, [key], scope));
+  const named =
+    'kind' in result
+      ? result
+      : result.map((part) => ('written' in part ? { ...part, written: key } : part));
+  return toContent(renderer, scope, file.text, named);
+}
+
+/** For an argument such as `dest`. What fails is a hole, since `-e` often gives it. */
+export function renderName(
+  renderer: Renderer,
+  scope: TemplateScope,
+  key: string,
+  node: Node,
+): readonly Segment[] {
+  const content = renderer.engine.leniently(() => renderArgument(renderer, scope, key, node));
+  return 'segments' in content
+    ? content.segments
+    : [toHole(key, unknownFor('error', content.message), [])];
+}
+
+/** One line, with holes and secrets in brackets. */
+export function nameOf(segments: readonly Segment[], mark = inBrackets): string {
+  const isSecret = (segment: Segment): boolean =>
+    segment.kind === 'value' && listInputs(segment.inputs).some(({ kind }) => kind === 'secret');
+  return segments
+    .map((segment) => {
+      if (segment.kind === 'open') return mark(segment.branches[0]?.written ?? '');
+      return segment.kind === 'text' || (segment.kind === 'value' && !isSecret(segment))
+        ? segment.text
+        : mark(segment.written);
+    })
+    .join('');
+}
+
+function toContent(
+  renderer: Renderer,
+  scope: TemplateScope,
+  text: string,
+  result: readonly Segment[] | FileFailure,
+): Content {
+  if (!('kind' in result)) return { kind: 'text', segments: result };
+  const inputs = traceWords(renderer, scope, [text, result.place?.text ?? ''].join());
+  if (result.kind === 'unsupported')
+    return notRendered(result.isSafeToShow ? result.message : 'only Ansible can render it', inputs);
+  return {
+    kind: 'fails',
+    message: describeFailure(renderer, result),
+    span: spanOf(renderer, result),
+    inputs,
+  };
+}
+
+/** A template that is not rendered may change with its text, and with any variable that it names. */
+export function traceWords({ scopes }: Renderer, scope: TemplateScope, text: string): Inputs {
+  const words = [...new Set(text.match(/(?<![\w.])[A-Za-z_]\w*/g))].filter((word) =>
+    scope.variables.get(word),
+  );
+  const inputs = words.map((word) =>
+    scopes.traceValue(scope, word, templateAt(nowhere, `{{ ${word} }}`)),
+  );
+  return [decisive('the template', text), inputs];
+}
+
+/** A message is kept only if it quotes no value. Even the name of a variable may be computed from one. */
+export function describeFailure(
+  { engine }: Renderer,
+  { kind, message, isSafeToShow, subject, place }: FileFailure,
+): string {
+  const isWritten = (name: string): boolean =>
+    place?.text.includes(name) === true || engine.isWritten(name);
+  if (kind === 'limit') return 'it exceeds the limits on the work and size of templates';
+  if (kind === 'syntax' || (isSafeToShow && subject === undefined)) return message;
+  if (kind !== 'undefined') return 'an expression fails';
+  if (subject !== undefined && isWritten(subject))
+    return `\`${subject}\` is not defined; if a run gives it, add -e ${subject}=VALUE`;
+  const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];
+  return key !== undefined && isWritten(key)
+    ? `a value lacks the key \`${key}\``
+    : 'a variable or key is not defined';
+}
+
+function spanOf({ access }: Renderer, { place }: FileFailure): Span | undefined {
+  const source = place?.name
+    ? access.files.readIf(place.name, (text) => text.endsWith(place.text))
+    : undefined;
+  if (source === undefined || place === undefined) return undefined;
+  const start = source.text.length - place.text.length + place.offset;
+  return { source, start, end: start };
+}

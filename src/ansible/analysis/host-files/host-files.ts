@@ -1,0 +1,160 @@
+/**
+ * The files that the plays and services of a project write on its hosts. This is where commands and the
+ * editor ask about them.
+ */
+import { basename } from 'node:path';
+import { memo, once } from '../../../base/data/memo.js';
+import { isWithin } from '../../../base/source/relative-path.js';
+import { controllerNames } from '../../../base/text/ansible-names.js';
+import { listIgnored } from '../../environments/search-folders.js';
+import type { Files } from '../../files/files.js';
+import type { Project } from '../../playbooks/model.js';
+import { listDistinctScopes, listTaskFiles } from '../../playbooks/scope-files.js';
+import { findKeyword } from '../../plays/conditions.js';
+import { otherHost } from '../../plays/hosts.js';
+import { askView } from '../../plays/magic.js';
+import type { TaskStep } from '../../plays/trace.js';
+import { readController } from '../../templates/controller.js';
+import type { SecretOptions } from '../../templates/read-secret.js';
+import { appliesTo, type Plays } from '../plays/open-plays.js';
+import { listSteps, openingOf, type PlannedPlay } from '../plays/steps.js';
+import type { TaskChoice } from './choose-tasks.js';
+import { createEngine, type Engine } from './engine.js';
+import type { FileWrite, HostFile } from './model.js';
+import { listUnreadLayers } from './scopes.js';
+import { listServiceWrites } from './service-files.js';
+import type { Access } from './sources.js';
+import { listTaskWrites, openRenderer, writesFiles, type FileFilter } from './task-files.js';
+
+export interface FileQuestion extends SecretOptions {
+  /** What `findIgnored` gives. */
+  readonly ignored: ReadonlySet<string>;
+  /** Without it, all hosts. */
+  readonly host?: string | undefined;
+  readonly isWanted?: FileFilter | undefined;
+  /** Without it, all tasks. */
+  readonly tasks?: TaskChoice | undefined;
+}
+
+/** What Git ignores in a project. `files` are those of this machine, also for a revision. */
+export async function findIgnored(
+  files: Files,
+  { root, inventoryFolders }: Project,
+): Promise<ReadonlySet<string>> {
+  const folders = [root, ...inventoryFolders.filter((folder) => !isWithin(root, folder))];
+  const lists = await Promise.all(folders.map((folder) => listIgnored(files, folder)));
+  return new Set(lists.flatMap((paths) => [...paths]));
+}
+
+/** Returns a function that gives a new engine. Each has limits of its own. */
+export function openAccess(
+  plays: Plays,
+  question: FileQuestion,
+): { access: Access; openEngine: () => Engine } {
+  const { project, inventory } = plays;
+  const controller = readController(project.files.all.machine, inventory.readSettings(undefined));
+  return {
+    access: { ...question, files: project.files, root: project.root },
+    openEngine: () => createEngine(plays.takeVisible().interpreter, { ...question, controller }),
+  };
+}
+
+const allTasks: TaskChoice = { hasPlay: () => true, hasFile: () => true, hasStep: () => true };
+
+/** In the order in which they are first written. */
+export function listHostFiles(plays: Plays, question: FileQuestion): readonly HostFile[] {
+  const { host: only, isWanted = () => true, tasks = allTasks } = question;
+  const { interpreter, planned } = plays.takeVisible();
+  const { access, openEngine } = openAccess(plays, question);
+  const files = new Map<string, HostFile & { writes: FileWrite[] }>();
+  const add = (playbook: string, runner: string, write: FileWrite): void => {
+    const { path, target = runner } = write;
+    const host =
+      controllerNames.has(target) && !interpreter.hosts.read().hosts.has(target)
+        ? 'localhost'
+        : target;
+    if (only !== undefined && host !== only) return;
+    const file = memo(files, `${playbook}\n${host}\n${path}`, () => ({
+      host,
+      path,
+      playbook,
+      writes: [],
+    }));
+    if (write.conditions.length === 0)
+      file.writes = file.writes.filter((earlier) => mayLieBeside(earlier, write));
+    if (!file.writes.includes(write)) file.writes.push(write);
+  };
+  for (const one of planned.filter(({ play }) => tasks.hasPlay(play))) {
+    if (
+      only !== undefined &&
+      appliesTo(one, only) === 'no' &&
+      !mayDelegate(plays.project, one, only)
+    )
+      continue;
+    const [run, engine] = [one.run(), once(openEngine)];
+    const steps = listSteps(
+      run.steps,
+      (source, step) => /template|copy/.test(source.text) && tasks.hasFile(source, step),
+    );
+    for (const step of steps.filter(writesFiles).filter(tasks.hasStep)) {
+      const listWrites = interpreter.sharing.share((host) =>
+        listTaskWrites(openRenderer(access, engine(), step), step, host, isWanted),
+      );
+      for (const host of listRunners(step, only))
+        for (const write of listWrites(host))
+          add(plays.project.isNamed ? '' : one.playbook, host, write);
+    }
+  }
+  const context = { access, engine: once(openEngine), isWanted, host: only };
+  for (const [host, write] of listServiceWrites(plays.inventory, interpreter, context))
+    add('', host, write);
+  return [...files.values()];
+}
+
+function listRunners(step: TaskStep, only: string | undefined): readonly string[] {
+  const isOwn = findKeyword(step, 'delegate_to') === undefined && only !== 'localhost';
+  const hosts =
+    only !== undefined && isOwn ? [only] : [...(step.scope.hosts ?? step.run.listHosts())];
+  return hosts.filter((host) => host !== otherHost);
+}
+
+/** Whether the destination may be a folder, into which both files go under their own names. */
+function mayLieBeside(earlier: FileWrite, later: FileWrite): boolean {
+  const names = [earlier, later].map(({ source = '' }) => basename(source, '.j2'));
+  const last = basename(later.path);
+  return (
+    !last.includes('.') &&
+    names[0] !== names[1] &&
+    names.every((name) => name !== '' && !name.includes(last))
+  );
+}
+
+/** Whether a play may write a file on a host that it does not run on. */
+function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boolean {
+  const delegates = (text: string): boolean =>
+    (controllerNames.has(host)
+      ? /delegate_to|local_action/
+      : /delegate_to: *(?![ "']*(?:localhost|127\.0\.0\.1))/
+    ).test(text) && /\b(?:template|copy)\b/.test(text);
+  return (
+    delegates(play.node.source.text) ||
+    listDistinctScopes(project, [play]).some((scope) =>
+      listTaskFiles(project, scope).some((path) => project.files.readIf(path, delegates)),
+    )
+  );
+}
+
+/** The variables files of a host that were not read. They may override what its files show. */
+export function listUnreadFiles(plays: Plays, host: string): readonly string[] {
+  const steps = plays
+    .takeVisible()
+    .planned.filter((one) => appliesTo(one, host) !== 'no')
+    .map(openingOf);
+  const paths = steps.flatMap((step) => [
+    ...askView({ step, host }, (view) => view.listUnread()).split('\n'),
+    ...listUnreadLayers({ step, host }).flatMap(({ kind, span }) =>
+      kind === 'encrypted' ? span.source.path : [],
+    ),
+  ]);
+  return [...new Set(paths)].filter((path) => path !== '');
+}

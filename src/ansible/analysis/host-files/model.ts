@@ -1,0 +1,86 @@
+/** A file that a play or a service writes on a host. `README.md` in this folder explains the words. */
+import type { Span } from '../../../base/source/source.js';
+import type { Unknown } from '../../../inventory/expr/expressions.js';
+import type { Input, Inputs, Segment } from '../../../inventory/expr/template-files.js';
+import { unknownBecause } from '../../templates/convert-value.js';
+import type { Obstacle } from '../../templates/template-inventory.js';
+
+export type { Input, Inputs, Segment };
+
+/** What one task or config writes to one destination. Hosts that get the same share the object. */
+export interface FileWrite {
+  /** The destination, with its holes in brackets. */
+  readonly path: string;
+  /** The host of `delegate_to`, likewise. */
+  readonly target: string | undefined;
+  /** The task or the config. */
+  readonly span: Span;
+  readonly name: string | undefined;
+  /** The path of its template, or of the file that it copies. */
+  readonly source: string | undefined;
+  readonly content: Content;
+  readonly attributes: ReadonlyMap<'mode' | 'owner' | 'group', readonly Segment[]>;
+  /** What only a run decides about whether it is written. */
+  readonly conditions: readonly OpenCondition[];
+  readonly notifies: readonly string[];
+  /** True with `no_log`, `diff: false` or `sensitive`. */
+  readonly isPrivate: boolean;
+  /** The files that it has read. */
+  readonly used: ReadonlySet<string>;
+  /** What the holes of its destination depend on. */
+  readonly inputs: Inputs;
+}
+
+/** `copy` has the content of one file. `not rendered` is one hole. No message quotes a value. */
+export type Content =
+  | { readonly kind: 'text' | 'copy' | 'not rendered'; readonly segments: readonly Segment[] }
+  | {
+      readonly kind: 'fails' | 'missing';
+      readonly message: string;
+      readonly span?: Span | undefined;
+      /** What may change the result. */ readonly inputs: Inputs;
+    };
+
+export interface OpenCondition {
+  /** It continues "if …". */
+  readonly written: string;
+  readonly inputs: Inputs;
+}
+
+export interface HostFile {
+  readonly host: string;
+  readonly path: string;
+  /** The playbook whose run writes it; empty for services, and for the playbooks that the user has named. */
+  readonly playbook: string;
+  /** The last one that certainly happens, and those after it. */
+  readonly writes: readonly FileWrite[];
+}
+
+export function decisive(name: string, text: string): Input {
+  return { kind: 'decides', name, text };
+}
+
+export function unknownFor(kind: Obstacle['kind'], message: string): Unknown {
+  return unknownBecause({ kind, message });
+}
+
+export function toHole(written: string, unknown: Unknown, inputs: Inputs): Segment {
+  return { kind: 'hole', written, unknown, inputs };
+}
+
+export function notRendered(reason: string, inputs: Inputs): Content {
+  return {
+    kind: 'not rendered',
+    segments: [toHole(reason, unknownFor('unsupported', reason), inputs)],
+  };
+}
+
+export function inBrackets(written: string): string {
+  return `⟦${written}⟧`;
+}
+
+/** Undefined if a part is not known. */
+export function knownText(segments: readonly Segment[]): string | undefined {
+  const texts = segments.flatMap((segment) => ('text' in segment ? segment.text : []));
+  return texts.length === segments.length ? texts.join('') : undefined;
+}

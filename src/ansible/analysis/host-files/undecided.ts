@@ -1,0 +1,185 @@
+/**
+ * What a value depends on that only a run decides: the values that it may have, and the tasks that may
+ * set it, with all that these read. As long as these stay the same, so does the value.
+ */
+import { memo } from '../../../base/data/memo.js';
+import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { findEntry, type Node } from '../../../formats/yaml/node.js';
+import { stopAt, type Raw } from '../../../inventory/expr/expressions.js';
+import { inputsOf } from '../../../inventory/expr/template-files.js';
+import { itemsOf, textOf } from '../../playbooks/fields.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
+import { keyOfValue } from '../../playbooks/nodes.js';
+import { findLoop } from '../../playbooks/tasks.js';
+import { optionsOf, type Value } from '../../playbooks/value.js';
+import { hasFlag } from '../../plays/conditions.js';
+import { askView } from '../../plays/magic.js';
+import { listLayers } from '../../plays/read.js';
+import { visitChanges } from '../../plays/state.js';
+import type { Step, Viewpoint, Write } from '../../plays/trace.js';
+import type { Stack } from '../../plays/written-layers.js';
+import { deferred, listTemplates } from '../../templates/convert-value.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+import type { Engine } from './engine.js';
+import { decisive, unknownFor, type Input, type Inputs, type Segment } from './model.js';
+
+export interface Tracer {
+  /** Without a value, it is a hole in any case. */
+  readonly readUndecided: (viewpoint: Viewpoint, name: string, value: Value | undefined) => Raw;
+  /** A value as it is written, and all that its templates read. */
+  readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
+  /** The same for a task, with its conditions. Its name does not count. */
+  readonly traceTask: (viewpoint: Viewpoint) => Inputs;
+  /** True or false, or else what the condition depends on. */
+  readonly decide: (scope: TemplateScope, condition: Node) => boolean | Inputs;
+}
+
+/** Of the tasks behind a value, this many in a row are followed. Of earlier ones, only the text counts. */
+const maxDepth = 4;
+
+export function createTracer(
+  engine: Engine,
+  open: (viewpoint: Viewpoint) => TemplateScope,
+): Tracer {
+  const traced = new Map<Step, Map<string, Inputs>>();
+  let depth = 0;
+  const render = (scope: TemplateScope, text: string): readonly Segment[] | undefined => {
+    const result = engine.leniently(() => engine.render(scope, { name: '', text }, 'argument'));
+    return 'kind' in result ? undefined : result;
+  };
+  const tracer: Tracer = {
+    traceValue(scope, name, node) {
+      const templates = depth >= maxDepth || isSensitive(node) ? [] : listTemplates(node, []);
+      depth++;
+      const read = templates.map((one) => inputsOf(render(scope, one.node.value) ?? []));
+      depth--;
+      return [decisive(name, keyOfValue(node)), read];
+    },
+    decide(scope, condition) {
+      if (condition.kind === 'bool') return condition.value;
+      const code = (textOf(condition) ?? '').replace(/^\s*\{\{([^{}]*)\}\}\s*$/, '$1');
+      const segments = isTemplated(code)
+        ? undefined
+        : render(scope, `{% if ${code} %}1{% endif %}`);
+      const [first] = segments ?? [];
+      if (segments !== undefined && first?.kind !== 'open') return first !== undefined;
+      return segments ? inputsOf(segments) : tracer.traceValue(scope, '', condition);
+    },
+    traceTask(viewpoint) {
+      const byHost = memo(traced, viewpoint.step, () => new Map<string, Inputs>());
+      const earlier = byHost.get(viewpoint.host);
+      if (earlier !== undefined) return earlier;
+      // A task in a loop may read what it has set itself.
+      const inputs: (Input | Inputs)[] = [];
+      byHost.set(viewpoint.host, inputs);
+      inputs.push(traceTask(tracer, open(viewpoint), viewpoint.step, depth < maxDepth));
+      return inputs;
+    },
+    readUndecided(viewpoint, name, value) {
+      const plain =
+        value && (value.kind === 'unknown' || !engine.isOldCore)
+          ? findAssigned(viewpoint, name)
+          : undefined;
+      if (plain !== undefined)
+        return engine.convert(plain.node, [name], open({ ...viewpoint, step: plain.step }));
+      let inputs: Inputs | undefined;
+      return deferred(() => {
+        depth++;
+        engine.note((inputs ??= traceVariable(tracer, open, viewpoint, name)));
+        depth--;
+        for (const option of value ? optionsOf(value) : [])
+          engine.note(decisive(name, option ? keyOfValue(option) : ''));
+        return stopAt(unknownFor('run-time', describeCause(value)));
+      });
+    },
+  };
+  return tracer;
+}
+
+function describeCause(value: Value | undefined): string {
+  const isResult = value?.kind === 'unknown' && value.cause === 'result';
+  return isResult ? 'it is the result of a task' : 'only a run decides its value';
+}
+
+function traceTask(tracer: Tracer, scope: TemplateScope, step: Step, isFollowed: boolean): Inputs {
+  const {
+    node,
+    scope: { conditions },
+  } = step;
+  const entries = node.kind === 'map' ? node.entries : [];
+  const own = entries.filter(({ key }) => !/^(?:name|tags|when|vars)$/.test(key));
+  const all = [...conditions.flatMap(({ when = [] }) => when), ...itemsOf(nodeAt(node, 'when'))];
+  return [
+    ...own.map(({ key, value }) => [decisive('', key), tracer.traceValue(scope, '', value)]),
+    ...all.flatMap((condition) => {
+      const verdict = isFollowed
+        ? tracer.decide(scope, condition)
+        : [decisive('', keyOfValue(condition))];
+      return verdict === true ? [] : [verdict || decisive('', 'skipped')];
+    }),
+  ];
+}
+
+function traceVariable(
+  tracer: Tracer,
+  open: (viewpoint: Viewpoint) => TemplateScope,
+  viewpoint: Viewpoint,
+  name: string,
+): Inputs {
+  const { step, host } = viewpoint;
+  const { below, above } = listLayers(step, host, [name]).possible;
+  const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
+  const winner = layers.findLastIndex(
+    ({ condition, hidesLower }) => condition === undefined || hidesLower,
+  );
+  const nodes = layers
+    .slice(Math.max(winner, 0))
+    .flatMap(({ kind, vars }) => (kind === 'set_fact' ? [] : (findEntry(vars, name)?.value ?? [])));
+  const loops: Step[] = [];
+  for (let outer = step.parent; outer !== undefined; outer = outer.parent)
+    if (outer.task !== undefined && findLoop(outer.task) !== undefined) loops.push(outer);
+  return [
+    ...nodes.map((node) => tracer.traceValue(open(viewpoint), name, node)),
+    ...[...listWrites(viewpoint, name).map((write) => write.step), ...loops].map((one) =>
+      tracer.traceTask({ step: one, host }),
+    ),
+  ];
+}
+
+/** The tasks that may have set a variable, the latest first, back to one that certainly has. */
+export function listWrites(
+  viewpoint: Viewpoint,
+  name: string,
+): readonly { readonly step: Step; readonly isCertain: boolean }[] {
+  const { facts, loaded, added } = viewpoint.step.run.state;
+  const writes: { step: Step; isCertain: boolean }[] = [];
+  const all: readonly Write<unknown>[] = [added, loaded, facts].flatMap((log) => [
+    ...log.find([name]),
+  ]);
+  for (const write of all.toReversed()) {
+    visitChanges([write], viewpoint, (change, isCertain) => {
+      const sets =
+        typeof change !== 'function' || (change as Stack)([name]).some(({ isUnread }) => !isUnread);
+      if (sets) writes.push({ step: write.step, isCertain });
+      return sets;
+    });
+    if (writes.at(-1)?.isCertain === true && facts.namesOf(write as Write<never>)) break;
+  }
+  return writes;
+}
+
+/** The template of a `set_fact` that certainly gives the value. The interpreter of plays reads neither other hosts nor files. */
+function findAssigned(viewpoint: Viewpoint, name: string): { step: Step; node: Node } | undefined {
+  const [last] = listWrites(viewpoint, name);
+  const { task } = last?.step ?? {};
+  if (last?.isCertain !== true || task?.action !== 'set_fact' || findLoop(task)) return undefined;
+  const { step } = last;
+  const node = findEntry(task.args, name)?.value;
+  const winner = listLayers(viewpoint.step, viewpoint.host, [name]).possible.above.at(-1);
+  const isElsewhere =
+    step.use?.role !== viewpoint.step.use?.role &&
+    /\b(?:lookup|query|q) *\(/.test(node ? keyOfValue(node) : '');
+  const isPlain = !hasFlag(step, 'run_once') && !hasFlag(step, 'delegate_facts') && !isElsewhere;
+  return node && isPlain && winner?.kind === 'set_fact' ? { step, node } : undefined;
+}

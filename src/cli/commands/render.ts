@@ -1,0 +1,68 @@
+/** `render HOST [PATH]`: lists the files that the plays write on a host, or prints one. */
+import { openNamedPlays } from '../../ansible/analysis/plays/named-plays.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { defineCommand } from '../arguments/define-command.js';
+import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
+import { flags, formatFlag, printsByFormat } from '../flags.js';
+import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
+import {
+  detectUnconverted,
+  narrowToHost,
+  unconvertedFlags,
+} from '../inventory/unconverted-flags.js';
+import { withResolvedInventory } from '../inventory/with-inventory.js';
+import { runRender } from '../render/run-render.js';
+import { failure } from '../terminal/report-failure.js';
+
+export const renderCommand = defineCommand({
+  name: 'render',
+  summary:
+    'list the files that the plays write on a host, or print one, with holes for what only a run knows',
+  operands: {
+    HOST: { description: 'a host', offers: 'hosts', names: 'a host' },
+    PATH: {
+      description: 'a destination on the host, or a template; the end of its path is enough',
+      isOptional: true,
+      offers: 'files',
+    },
+  },
+  flags: {
+    strict: { kind: 'switch', description: 'exit with 1 if a file has a hole' },
+    reveal: {
+      kind: 'switch',
+      description: 'show secrets, and with a vault password the encrypted values',
+    },
+    ...playbooksFlag,
+    ...unconvertedFlags,
+    format: formatFlag('text', 'json'),
+    json: flags.json,
+  },
+  examples: [
+    'inventory-script render web1',
+    'inventory-script render web1 /etc/nginx/nginx.conf',
+    'inventory-script render web1 roles/nginx/templates/nginx.conf.j2 --playbook site.yml',
+  ],
+  prints: printsByFormat({ text: 'verbatim', json: 'json' }),
+  async run(given, options) {
+    const { HOST: host, PATH: file, reveal: reveals, strict: isStrict, json } = options;
+    const context = narrowToHost(detectUnconverted(given, { ...options, guesses: true }), host);
+    const { system, colour } = context;
+    if (isMisplaced(system, context, host)) throw new MisplacedInventory(host);
+    const play = readPlayFlags(system, options);
+    return await withResolvedInventory(
+      system,
+      context,
+      { ...everything, hosts: [host] },
+      async ({ valid, inventory, resolved, diagnostics }) => {
+        const name = resolved.hosts[0]?.host.name;
+        if (!valid || name === undefined) return failure(system, diagnostics, colour);
+        const request = { host: name, file, reveals, openKeyring: play.openKeyring };
+        return await runRender(context, openNamedPlays(inventory, resolved, play), {
+          ...request,
+          isStrict,
+          json,
+        });
+      },
+    );
+  },
+});

@@ -1,0 +1,206 @@
+/** What changes between two writes of one destination. */
+import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
+import {
+  inBrackets,
+  knownText,
+  type Content,
+  type FileWrite,
+  type Inputs,
+  type Segment,
+} from '../../../ansible/analysis/host-files/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { formatLocation } from '../../../base/source/position.js';
+import { counted } from '../../../base/text/counted.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { listInputs } from '../../../inventory/expr/template-files.js';
+import { describeConditions } from '../../render/describe-conditions.js';
+import { listSome } from '../account/account-lines.js';
+import { mapBoth, type Both } from '../both.js';
+import { splitLines } from './file-lines.js';
+import { certainlyDiffer, type Fingerprints } from './fingerprints.js';
+import type { FileChange } from './model.js';
+import { publishLines, type Publicity } from './publish-lines.js';
+
+export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
+
+interface Tools extends Publicity {
+  readonly prints: Fingerprints;
+}
+
+/** Undefined if there is nothing to say. */
+export function describeChange(
+  { old, new: current }: Both<FileWrite | undefined>,
+  tools: Tools,
+): Description | undefined {
+  if (current === undefined) return { status: 'no longer written', remarks: [], lines: [] };
+  const { content } = current;
+  if (!('segments' in content) && (old === undefined || 'segments' in old.content))
+    return {
+      status: 'fails',
+      remarks: [`${formatLocation(content.span ?? current.span)}: ${content.message}`],
+      lines: [],
+    };
+  if (old === undefined) return { status: 'added', remarks: describeSize(content), lines: [] };
+  const writes = { old, new: current };
+  const ofContent = compareContents(writes, tools);
+  const all = [
+    ofContent,
+    ...compareAttributes(writes, tools.prints),
+    ...compareConditions(writes, tools.prints),
+  ].filter((one) => one !== undefined);
+  if (all.length === 0) return undefined;
+  const isCertain =
+    all.some(({ status }) => status === 'changed') && !all.some(({ isOfWriting }) => isOfWriting);
+  return {
+    status: isCertain ? 'changed' : 'may change',
+    remarks: all.flatMap(({ remarks }) => remarks),
+    lines: ofContent?.lines ?? [],
+  };
+}
+
+interface Finding extends Description {
+  /** True if it is about whether or where the file is written. */
+  readonly isOfWriting?: boolean;
+}
+
+function remark(isCertain: boolean, text: string): Finding {
+  return { status: isCertain ? 'changed' : 'may change', remarks: [text], lines: [] };
+}
+
+function describeSize(content: Content): readonly string[] {
+  const segments = 'segments' in content ? content.segments : [];
+  return segments.every(({ kind }) => kind === 'hole')
+    ? []
+    : [counted(splitLines(segments).length, 'line')];
+}
+
+function compareContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
+  const { prints } = tools;
+  const { old, new: current } = mapBoth(writes, ({ content }) => content);
+  const texts = mapBoth(writes, ({ content }) => prints.ofContent(content));
+  // No revision has a file that Git ignores.
+  if (texts.old === texts.new || (old.kind === 'missing' && current.kind === 'not rendered'))
+    return undefined;
+  if (!('segments' in current))
+    return remark(false, `not compared, since it fails on both sides: ${current.message}`);
+  if (!('segments' in old)) return remark(false, 'it no longer fails');
+  const unrendered = [current, old].find(({ kind }) => kind === 'not rendered');
+  if (unrendered !== undefined)
+    return remark(false, `not compared: ${nameOf(unrendered.segments, String)}`);
+  const contents = { old: old.segments, new: current.segments };
+  const isCertain = certainlyDiffer(texts.old, texts.new) || areOtherBytes(old, current);
+  if (
+    writes.old.isPrivate ||
+    writes.new.isPrivate ||
+    old.kind === 'copy' ||
+    current.kind === 'copy'
+  )
+    return remark(isCertain, `${isCertain ? 'changed' : 'may change'} (not shown)`);
+  const { lines, hiddenChanges, hasMoved } = publishLines(contents, tools);
+  const remarks = [
+    ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),
+    ...(hasMoved ? ['lines change their order'] : []),
+    ...compareHoles(contents, prints),
+  ];
+  if (remarks.length + lines.length === 0)
+    remarks.push(isCertain ? 'its last newline changes' : 'its holes change their order');
+  return { status: isCertain ? 'changed' : 'may change', remarks, lines };
+}
+
+/** Two binary files are holes, but their bytes are known. */
+function areOtherBytes(...contents: readonly Content[]): boolean {
+  const bytes = contents.map((content) => {
+    const [hole] = content.kind === 'copy' ? content.segments : [];
+    const inputs = hole?.kind === 'hole' ? listInputs(hole.inputs) : [];
+    return inputs.some(({ kind }) => kind === 'secret') ? undefined : inputs[0]?.text;
+  });
+  return !bytes.includes(undefined) && bytes[0] !== bytes[1];
+}
+
+interface Unknown {
+  readonly written: string;
+  readonly inputs: Inputs;
+}
+
+function listUnknown(segments: readonly Segment[]): readonly Unknown[] {
+  return segments.flatMap((segment) => {
+    if (segment.kind === 'open')
+      return segment.branches.flatMap((one) => [one, ...listUnknown(one.segments)]);
+    return segment.kind === 'hole' ? segment : [];
+  });
+}
+
+/** The holes that read alike on both sides, but depend on something else. Those with one reason share a remark. */
+function compareHoles(contents: Both<readonly Segment[]>, prints: Fingerprints): readonly string[] {
+  const holes = mapBoth(contents, (segments) =>
+    groupedBy(listUnknown(segments), ({ written }) => written),
+  );
+  const reasons = [...holes.new].flatMap(([written, current]) => {
+    const lists = mapBoth({ old: holes.old.get(written) ?? [], new: current }, (own) =>
+      own.map(({ inputs }) => inputs),
+    );
+    const keys = mapBoth(lists, (own) => new Set(own.map(prints.ofInputs)));
+    const own = mapBoth(lists, (all, key) =>
+      all.filter((inputs) => !keys[key === 'old' ? 'new' : 'old'].has(prints.ofInputs(inputs))),
+    );
+    return own.old.length > 0 && own.new.length > 0
+      ? { written, reason: describeReason(own, prints) }
+      : [];
+  });
+  return Array.from(
+    groupedBy(reasons, ({ reason }) => reason),
+    ([reason, own]) =>
+      `${listSome(own.map(({ written }) => inBrackets(shorten(written, 60))))} may change, because ${reason}`,
+  );
+}
+
+function describeReason(inputs: Both<Inputs>, prints: Fingerprints): string {
+  const all = mapBoth(inputs, (own) =>
+    listInputs(own).filter(
+      ({ kind, name }) => name !== '' && !/^(?:variable|unset|secret)$/.test(kind),
+    ),
+  );
+  const keys = mapBoth(all, (own) => new Set(own.map(prints.ofInput)));
+  const changed = [...all.new, ...all.old].filter(
+    (one) => !keys.old.has(prints.ofInput(one)) || !keys.new.has(prints.ofInput(one)),
+  );
+  const written = changed.filter(({ kind }) => kind !== 'decides');
+  const names = new Set(
+    (written.length > 0 ? written : changed).map(({ name }) => shorten(name, 60)),
+  );
+  return `${names.size === 0 ? 'what gives its value' : listSome([...names])} changed`;
+}
+
+/** Without `mode`, a file keeps the one that it has, so only two known values make a certain change. */
+function compareAttributes(writes: Both<FileWrite>, prints: Fingerprints): readonly Finding[] {
+  return (['mode', 'owner', 'group'] as const).flatMap((key) => {
+    const values = mapBoth(writes, ({ attributes }) => attributes.get(key) ?? []);
+    if (prints.ofSegments(values.old) === prints.ofSegments(values.new)) return [];
+    const { old, new: current } = mapBoth(values, (own) => nameOf(own) || 'not set');
+    const isSymbolic = key === 'mode' && !/^\d+$/.test(old + current);
+    const isCertain = !isSymbolic && [values.old, values.new].every((own) => knownText(own));
+    return remark(
+      isCertain,
+      old === current ? `${key} ${old} may change` : `${key} ${old} → ${current}`,
+    );
+  });
+}
+
+function compareConditions(writes: Both<FileWrite>, prints: Fingerprints): readonly Finding[] {
+  const texts = mapBoth(writes, ({ conditions }) => conditions.map(({ written }) => written));
+  const inputs = mapBoth(writes, (write) => write.conditions.map((one) => one.inputs));
+  const places = mapBoth(writes, (write) => write.inputs);
+  const differ = (both: Both<Inputs>): boolean =>
+    prints.ofInputs(both.old) !== prints.ofInputs(both.new);
+  const [before = 'in any case'] = describeConditions(texts.old);
+  const isReworded = texts.old.join('\n') !== texts.new.join('\n');
+  return [
+    ...(isReworded ? [`it was written ${before}`] : []),
+    ...(!isReworded && differ(inputs)
+      ? [`its condition may change, because ${describeReason(inputs, prints)}`]
+      : []),
+    ...(differ(places)
+      ? [`its destination may change, because ${describeReason(places, prints)}`]
+      : []),
+  ].map((text) => ({ ...remark(false, text), isOfWriting: true }));
+}

@@ -1,0 +1,221 @@
+/**
+ * Decides what is shown of the changed lines of a file, because a diff tends to be published. Each
+ * `{{ … }}` that reads a string which the change did not touch stays as it is written.
+ */
+import type { Input, Segment } from '../../../ansible/analysis/host-files/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, once } from '../../../base/data/memo.js';
+import { redactRanges } from '../../../base/secrecy/redact-text.js';
+import { redacted } from '../../../base/secrecy/secrecy.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { escapeControls } from '../../../base/text/terminal.js';
+import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
+import { mapBoth, type Both } from '../both.js';
+import { contrast, type ChangeLine } from '../change-line.js';
+import type { SideKey } from '../model.js';
+import {
+  compareLines,
+  splitLines,
+  type ChangedLine,
+  type FileLine,
+  type Piece,
+} from './file-lines.js';
+
+export interface Publicity {
+  /** The sides that may have the plain text of a secret of the other one. */
+  readonly hiddenSides: ReadonlySet<SideKey>;
+  /** Whether the changed files have a text on this side, and not on the other. */
+  readonly isEdited: (text: string, key: SideKey) => boolean;
+  /** The names of hosts and groups are no secrets. */
+  readonly isName: (text: string) => boolean;
+}
+
+export interface Published {
+  readonly lines: readonly ChangeLine[];
+  /** The inputs that have changed behind what stays as it is written. */
+  readonly hiddenChanges: readonly string[];
+  readonly hasMoved: boolean;
+}
+
+/** Of a longer change, the rest is counted. */
+const maxLines = 40;
+const maxWidth = 200;
+
+type Value = Extract<Segment, { kind: 'value' }>;
+
+interface FileSide {
+  readonly lines: readonly FileLine[];
+  /** The names and texts of all that it has read. */
+  readonly read: () => Readonly<Record<'names' | 'texts' | 'pairs', ReadonlySet<string>>>;
+  readonly outlines: () => ReadonlySet<string>;
+}
+
+export function publishLines(contents: Both<readonly Segment[]>, publicity: Publicity): Published {
+  const sides = mapBoth(contents, openSide);
+  const { changed, hasMoved } = compareLines(sides.old.lines, sides.new.lines);
+  const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
+  const hiddenChanges = new Set<string>();
+  const show = ({ key, index }: ChangedLine): ShownLine => {
+    const [own, other] = [sides[key].lines[index] ?? { text: '', pieces: [] }, sides[otherOf(key)]];
+    const hidden = own.pieces.flatMap((piece) =>
+      piece.segment.kind === 'value' && !shows[key](piece.segment, piece) ? piece.segment : [],
+    );
+    const mayBeSecret =
+      publicity.hiddenSides.has(key) &&
+      /\w/.test(own.text) &&
+      !other.outlines().has(outlineOf(own));
+    const text = mayBeSecret
+      ? redacted
+      : own.pieces.map((piece) => textOfPiece(piece, hidden)).join('');
+    return { key, text, hidden };
+  };
+  const lines: ChangeLine[] = [];
+  const findHeading = mapBoth(sides, ({ lines: own }) => createHeadingFinder(own));
+  let [heading, shownCount] = ['', 0];
+  for (const hunk of groupedBy(changed, (one) => one.hunk).values()) {
+    if (lines.length >= maxLines) break;
+    const own = findHeading[hunk[0].key](hunk[0].index);
+    if (own !== heading && own !== '') lines.push({ sign: ' ', text: escapeControls(own) });
+    const first = (['old', 'new'] as const).flatMap((key) =>
+      hunk.filter((one) => one.key === key).slice(0, maxLines / 2),
+    );
+    [heading, shownCount] = [own, shownCount + first.length];
+    lines.push(
+      ...joinAlike(first.map(show), ({ key, hidden }) => {
+        for (const name of listChangedInputs(hidden, sides[otherOf(key)])) hiddenChanges.add(name);
+      }),
+    );
+  }
+  if (shownCount < changed.length)
+    lines.push({ sign: ' ', text: `… and ${changed.length - shownCount} more` });
+  return { lines, hiddenChanges: [...hiddenChanges], hasMoved };
+}
+
+function otherOf(key: SideKey): SideKey {
+  return key === 'old' ? 'new' : 'old';
+}
+
+function openSide(segments: readonly Segment[]): FileSide {
+  const lines = splitLines(segments);
+  const read = once(() => {
+    const inputs = listInputs(inputsOf(segments)).filter(isWritten);
+    return {
+      names: new Set(inputs.map(({ name }) => name)),
+      texts: new Set(inputs.map(({ text }) => text)),
+      pairs: new Set(inputs.map(({ name, text }) => `${name}\n${text}`)),
+    };
+  });
+  return { lines, read, outlines: once(() => new Set(lines.map(outlineOf))) };
+}
+
+function isWritten({ kind }: Input): boolean {
+  return kind === 'string' || kind === 'scalar' || kind === 'file';
+}
+
+/** A line as the template has it. */
+function outlineOf({ pieces }: FileLine): string {
+  return pieces
+    .map(({ text, segment }) => (segment.kind === 'value' ? `{{ ${segment.written} }}` : text))
+    .join('');
+}
+
+function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]): string {
+  return segment.kind === 'value' && hidden.includes(segment)
+    ? `{{ ${segment.written} }}`
+    : redactRanges(text, secrets);
+}
+
+function createValueTest(
+  other: FileSide,
+  key: SideKey,
+  publicity: Publicity,
+): (value: Value, piece: Piece) => boolean {
+  const isHidden = publicity.hiddenSides.has(key);
+  // The items of a list move, so their places do not tell whether they were edited.
+  const isReplaced = ({ name, text }: Input): boolean =>
+    name !== '' &&
+    !/\[\d+\]/.test(name) &&
+    other.read().names.has(name) &&
+    !other.read().texts.has(text);
+  const isTouched = (input: Input): boolean =>
+    isReplaced(input) || (!isHidden && publicity.isEdited(input.text, key));
+  const mayBeShown = (input: Input): boolean => {
+    if (input.kind === 'scalar') return !isHidden || other.read().names.has(input.name);
+    return (
+      input.kind !== 'string' ||
+      !/[\p{L}\d]/u.test(input.text) ||
+      publicity.isName(input.text) ||
+      isTouched(input)
+    );
+  };
+  const test = ({ value, text, inputs: all }: Value): boolean => {
+    const inputs = listInputs(all);
+    if (inputs.some(({ kind }) => kind === 'secret' || kind === 'file')) return false;
+    if (typeof value === 'boolean' || publicity.isName(text)) return true;
+    return (
+      inputs.some((one) => isWritten(one) && one.text === text && mayBeShown(one)) ||
+      inputs.every(mayBeShown)
+    );
+  };
+  const answers = new Map<Value, boolean>();
+  return (value, { secrets }) => secrets.length === 0 && memo(answers, value, test);
+}
+
+function listChangedInputs(values: readonly Value[], other: FileSide): readonly string[] {
+  const { texts, pairs } = other.read();
+  const inputs = listInputs(values.map((value) => value.inputs)).filter(
+    (one) => isWritten(one) && one.name !== '',
+  );
+  const fresh = inputs.filter(({ text }) => !texts.has(text));
+  const moved = inputs.filter(({ name, text }) => !pairs.has(`${name}\n${text}`));
+  return (fresh.length > 0 ? fresh : moved).map(({ name }) => name);
+}
+
+/** Returns a function that gives the last heading of an INI section before a line. Call it with rising indexes. */
+function createHeadingFinder(lines: readonly FileLine[]): (index: number) => string {
+  let [next, heading] = [0, ''];
+  return (index) => {
+    for (; next <= index; next++) {
+      const { text = '', pieces = [] } = lines[next] ?? {};
+      const isPlain = pieces.every(
+        ({ segment, secrets }) => segment.kind === 'text' && secrets.length === 0,
+      );
+      if (/^\s*\[[\w .:"-]{1,60}\]\s*$/.test(text)) heading = isPlain && next < index ? text : '';
+    }
+    return heading;
+  };
+}
+
+interface ShownLine {
+  readonly key: SideKey;
+  readonly text: string;
+  readonly hidden: readonly Value[];
+}
+
+/** Lines that differ only in what is hidden become one. `noteHidden` is called for these. */
+function joinAlike(
+  lines: readonly ShownLine[],
+  noteHidden: (line: ShownLine) => void,
+): readonly ChangeLine[] {
+  const byKey = groupedBy(lines, ({ key }) => key);
+  const texts = mapBoth({ old: byKey.get('old') ?? [], new: byKey.get('new') ?? [] }, (own) =>
+    own.map(({ text }) => text),
+  );
+  const joined = new Set<string>();
+  return lines.flatMap((line): ChangeLine | [] => {
+    const { key, text, hidden } = line;
+    const others = texts[otherOf(key)];
+    if (others.includes(text) || hidden.some((value) => value.text.trim().includes('\n'))) {
+      noteHidden(line);
+      return joined.size < joined.add(text).size ? { sign: '~', text: escapeLine(text) } : [];
+    }
+    const counterpart = others[texts[key].indexOf(text)];
+    const cut =
+      counterpart === undefined || text.length <= maxWidth ? text : contrast(text, counterpart)[0];
+    return { sign: key === 'old' ? '-' : '+', text: escapeLine(cut) };
+  });
+}
+
+function escapeLine(text: string): string {
+  return escapeControls(shorten(text.replaceAll('\t', '    '), maxWidth));
+}

@@ -1,0 +1,112 @@
+/**
+ * The files of one host, for `render` and the preview in the editor.
+ * Loads late: only these need it.
+ */
+import { resolve } from 'node:path';
+import {
+  findIgnored,
+  listHostFiles,
+  listUnreadFiles,
+} from '../../ansible/analysis/host-files/host-files.js';
+import { nameOf } from '../../ansible/analysis/host-files/contents.js';
+import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
+import type { Plays } from '../../ansible/analysis/plays/open-plays.js';
+import { withVault } from '../../ansible/templates/open-vault.js';
+import type { Decrypt } from '../../ansible/templates/read-secret.js';
+import { memo } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { displayName } from '../../base/source/display-name.js';
+import { formatLocation } from '../../base/source/position.js';
+import type { Keyring } from '../../formats/vault/keyring.js';
+import { countCauses, toParts, type Part } from './show-content.js';
+
+export interface RenderRequest {
+  readonly host: string;
+  /** A destination, or the path of a template or of a copied file. The end of either is enough. */
+  readonly file?: string | undefined;
+  readonly reveals: boolean;
+  readonly openKeyring: () => Keyring;
+}
+
+/** One way in which a destination is written. All paths are as messages show them. */
+export interface ShownFile {
+  readonly path: string;
+  readonly status: 'whole' | 'holes' | 'not rendered' | 'fails';
+  readonly source: string | undefined;
+  /** The place of the task or config. */
+  readonly task: string;
+  readonly playbooks: readonly string[];
+  readonly conditions: readonly string[];
+  readonly attributes: Readonly<Record<string, string>>;
+  readonly notifies: readonly string[];
+  readonly parts: readonly Part[];
+  /** Why it fails, or is not rendered. */
+  readonly reason: string | undefined;
+}
+
+export interface RenderedHost {
+  readonly host: string;
+  readonly files: readonly ShownFile[];
+  /** The variables files that were not read. */
+  readonly unread: readonly string[];
+}
+
+export async function renderHost(plays: Plays, request: RenderRequest): Promise<RenderedHost> {
+  const { host, file, reveals, openKeyring } = request;
+  const { system, all } = plays.project.files;
+  const ignored = await findIgnored(all, plays.project);
+  const own = file === undefined ? '' : system.realPath(resolve(system.cwd, file));
+  const isExact = (path: string, source: string | undefined): boolean =>
+    path === file || (source !== undefined && system.realPath(source) === own);
+  const isWanted = (path: string, source: string | undefined): boolean =>
+    file === undefined ||
+    isExact(path, source) ||
+    [path, source].some((one) => one?.endsWith(`/${file}`));
+  const list = (decrypt?: Decrypt): ReturnType<typeof listHostFiles> =>
+    listHostFiles(plays, { host, ignored, isWanted, reveals, decrypt });
+  const files = await plays.withDecrypted(openKeyring, () =>
+    reveals ? withVault(openKeyring, list) : list(),
+  );
+  const exact = files.filter(({ writes }) =>
+    writes.some(({ path, source }) => isExact(path, source)),
+  );
+  const shown = new Map<string, ShownFile & { readonly playbooks: string[] }>();
+  for (const { playbook, writes } of exact.length > 0 ? exact : files)
+    for (const one of writes.map((write) => describe(system.cwd, write, reveals))) {
+      const { playbooks } = memo(shown, JSON.stringify(one), () => ({ ...one, playbooks: [] }));
+      const name = playbook && displayName(system.cwd, playbook);
+      if (name !== '' && !playbooks.includes(name)) playbooks.push(name);
+    }
+  return {
+    host,
+    files: [...shown.values()].sort((left, right) => byCodePoint(left.path, right.path)),
+    unread: listUnreadFiles(plays, host).map((path) => displayName(system.cwd, path)),
+  };
+}
+
+function describe(cwd: string, write: FileWrite, reveals: boolean): Omit<ShownFile, 'playbooks'> {
+  const { path, source, content, conditions, attributes, notifies, span } = write;
+  const parts = 'segments' in content ? toParts(content.segments, reveals) : [];
+  const common = {
+    path,
+    source: source && displayName(cwd, source),
+    task: formatLocation(span),
+    conditions: conditions.map(({ written }) => written),
+    attributes: Object.fromEntries(Array.from(attributes, ([key, value]) => [key, nameOf(value)])),
+    notifies,
+    parts,
+  };
+  if (!('segments' in content))
+    return {
+      ...common,
+      status: 'fails',
+      reason: `${formatLocation(content.span ?? span)}: ${content.message}`,
+    };
+  if (content.kind === 'not rendered')
+    return { ...common, status: content.kind, reason: nameOf(content.segments, String) };
+  return {
+    ...common,
+    status: countCauses(parts).size === 0 ? 'whole' : 'holes',
+    reason: undefined,
+  };
+}

@@ -1,0 +1,160 @@
+/** The content of a file as `render` and the preview show it: with its holes, and without its secrets. */
+import { inBrackets, type Segment } from '../../ansible/analysis/host-files/model.js';
+import type { Obstacle } from '../../ansible/templates/template-inventory.js';
+import { findWrittenSecrets } from '../../base/secrecy/written-secrets.js';
+import { overlappingRanges, type OffsetRange } from '../../base/source/ranges.js';
+import type { Unknown } from '../../inventory/expr/expressions.js';
+import { listInputs } from '../../inventory/expr/template-files.js';
+
+/** Why a part is not shown. */
+export type Cause = 'fact' | 'run' | 'secret' | 'unsupported';
+
+export type Part =
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'hole'; readonly written: string; readonly cause: Cause }
+  | {
+      readonly kind: 'open';
+      readonly statement: 'if' | 'for';
+      readonly cause: Cause;
+      readonly branches: readonly { readonly written: string; readonly parts: readonly Part[] }[];
+    };
+
+export function toParts(segments: readonly Segment[], reveals: boolean): readonly Part[] {
+  const hide = reveals ? undefined : createHider(segments);
+  const convert = (all: readonly Segment[]): readonly Part[] =>
+    joinTexts(
+      all.flatMap((segment): readonly Part[] => {
+        if (segment.kind === 'text' || segment.kind === 'value')
+          return hide?.(segment) ?? [{ kind: 'text', text: segment.text }];
+        const cause = causeOf(segment.unknown);
+        if (segment.kind === 'hole') return [{ kind: 'hole', written: segment.written, cause }];
+        const branches = segment.branches.map(({ written, segments: own }) => ({
+          written,
+          parts: convert(own),
+        }));
+        return [{ kind: 'open', statement: segment.statement, cause, branches }];
+      }),
+    );
+  return convert(segments);
+}
+
+function joinTexts(parts: readonly Part[]): readonly Part[] {
+  const joined: Part[] = [];
+  for (const part of parts) {
+    const last = joined.at(-1);
+    if (part.kind === 'text' && last?.kind === 'text')
+      joined[joined.length - 1] = { kind: 'text', text: last.text + part.text };
+    else if (part.kind !== 'text' || part.text !== '') joined.push(part);
+  }
+  return joined;
+}
+
+function causeOf({ from }: Unknown): Cause {
+  const { kind = 'unsupported', message = '' } = (from ?? {}) as Partial<Obstacle>;
+  if (kind === 'encrypted') return 'secret';
+  if (kind === 'unsupported' || kind === 'error' || kind === 'cycle') return 'unsupported';
+  return message.endsWith(' is a fact') ? 'fact' : 'run';
+}
+
+type Known = Extract<Segment, { text: string }>;
+
+/** All texts and values in order. A hole counts as a template, which is no secret. */
+function listLeaves(segments: readonly Segment[]): readonly { readonly text: string }[] {
+  return segments.flatMap((segment) => {
+    if (segment.kind === 'open') return segment.branches.flatMap((one) => listLeaves(one.segments));
+    return segment.kind === 'hole' ? { text: '{{ hole }}' } : segment;
+  });
+}
+
+/** Returns a function that gives the ranges of recognised secrets in the next text or value. Call it for each, in order. */
+export function createSecretFinder(
+  segments: readonly Segment[],
+): (segment: Known) => readonly OffsetRange[] {
+  const leaves = listLeaves(segments);
+  const secrets = findWrittenSecrets(leaves.map(({ text }) => text).join(''));
+  let [index, offset] = [0, 0];
+  return (segment) => {
+    for (; index < leaves.length && leaves[index] !== segment; index++)
+      offset += leaves[index]?.text.length ?? 0;
+    const start = offset;
+    [index, offset] = [index + 1, offset + segment.text.length];
+    return cutRanges(secrets, { start, end: offset });
+  };
+}
+
+/** The parts of the ranges that lie in a window, counted from its start. */
+export function cutRanges(
+  ranges: readonly OffsetRange[],
+  window: OffsetRange,
+): readonly OffsetRange[] {
+  return (ranges.length === 0 ? [] : overlappingRanges(ranges, window)).map(({ start, end }) => ({
+    start: Math.max(start, window.start) - window.start,
+    end: Math.min(end, window.end) - window.start,
+  }));
+}
+
+export function readsSecret(segment: Known): boolean {
+  return (
+    segment.kind === 'value' && listInputs(segment.inputs).some(({ kind }) => kind === 'secret')
+  );
+}
+
+function createHider(segments: readonly Segment[]): (segment: Known) => readonly Part[] {
+  const findSecrets = createSecretFinder(segments);
+  return (segment) => {
+    const ranges = findSecrets(segment);
+    const { text } = segment;
+    const isWhole =
+      readsSecret(segment) || ranges.some(({ start, end }) => end - start === text.length);
+    if (segment.kind === 'value' && isWhole)
+      return [{ kind: 'hole', written: segment.written, cause: 'secret' }];
+    return [...ranges, { start: text.length, end: text.length }].flatMap(
+      ({ start, end }, index): readonly Part[] => [
+        { kind: 'text', text: text.slice(ranges[index - 1]?.end ?? 0, start) },
+        ...(start < end ? [{ kind: 'hole', written: 'secret', cause: 'secret' } as const] : []),
+      ],
+    );
+  };
+}
+
+/** A marker of a block that starts a line gets that line to itself, as it had in the template. */
+export function textOfParts(parts: readonly Part[]): string {
+  const texts: string[] = [];
+  const add = (all: readonly Part[]): void => {
+    for (const part of all) {
+      if (part.kind !== 'open') {
+        texts.push(part.kind === 'text' ? part.text : inBrackets(part.written));
+        continue;
+      }
+      const isAlone =
+        (texts.at(-1)?.endsWith('\n') ?? true) &&
+        part.branches.every(({ parts: own }) => endsLine(own));
+      for (const branch of part.branches) {
+        texts.push(inBrackets(branch.written) + (isAlone ? '\n' : ''));
+        add(branch.parts);
+      }
+      texts.push(inBrackets(`end${part.statement}`) + (isAlone ? '\n' : ''));
+    }
+  };
+  add(parts);
+  return texts.join('');
+}
+
+function endsLine(parts: readonly Part[]): boolean {
+  const last = parts.at(-1);
+  if (last?.kind === 'open') return last.branches.every((one) => endsLine(one.parts));
+  return last === undefined || (last.kind === 'text' && last.text.endsWith('\n'));
+}
+
+/** How many parts are not known, for each cause. */
+export function countCauses(
+  parts: readonly Part[],
+  counts = new Map<Cause, number>(),
+): ReadonlyMap<Cause, number> {
+  for (const part of parts) {
+    if (part.kind !== 'text') counts.set(part.cause, (counts.get(part.cause) ?? 0) + 1);
+    for (const branch of part.kind === 'open' ? part.branches : [])
+      countCauses(branch.parts, counts);
+  }
+  return counts;
+}
