@@ -1,6 +1,5 @@
 /** Prints the files of a host: as a list, with their contents, or as JSON. */
 import { counted } from '../../base/text/counted.js';
-import { someNames, agreeing } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { describeConditions } from './describe-conditions.js';
 import type { RenderedHost, ShownFile } from './render-host.js';
@@ -87,13 +86,14 @@ export function listRemarks(
     notes: [
       ...describeConditions(only?.conditions ?? []).map((text) => `it is only written ${text}`),
       ...(ofHoles.length === 0 ? [] : [ofHoles.join(', ')]),
-      ...(unread.length === 0 || files.length === 0
-        ? []
-        : [
-            `${someNames(unread)} ${agreeing(unread, 'was', 'were')} not read, and may set other values`,
-          ]),
+      ...(files.length === 0 ? [] : describeUnread(unread)),
     ],
   };
+}
+
+function describeUnread([first, ...others]: readonly string[]): readonly string[] {
+  const rest = others.length === 0 ? 'was' : `and ${counted(others.length, 'other file')} were`;
+  return first === undefined ? [] : [`\`${first}\` ${rest} not read, and may set other values`];
 }
 
 export function toJson({ host, files, unread }: RenderedHost): string {

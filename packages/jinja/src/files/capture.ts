@@ -65,9 +65,17 @@ export function toRaw(context: Context, captured: Captured): Raw {
   return withInputs(context, captured.unknown ?? captured.value, captured.inputs);
 }
 
-export function codeOf({ text }: Context, { start, end }: Pick<Node, 'start' | 'end'>): string {
-  // The span of a node lacks the parentheses around its first and last part.
-  const code = text.slice(start, end).replace(/\s+/g, ' ');
+const codes = new WeakMap<Node, string>();
+
+export function codeOf({ text }: Context, node: Node): string {
+  let code = codes.get(node);
+  if (code === undefined) codes.set(node, (code = balance(text.slice(node.start, node.end))));
+  return code;
+}
+
+/** The span of a node lacks the parentheses around its first and last part. */
+function balance(span: string): string {
+  const code = span.replace(/\s+/g, ' ');
   let [depth, lowest] = [0, 0];
   for (const [mark] of code.matchAll(/'[^']*'|"[^"]*"|[()]/g)) {
     depth += Number(mark === '(') - Number(mark === ')');

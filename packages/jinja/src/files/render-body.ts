@@ -150,11 +150,32 @@ function renderIf(frame: Frame, branches: readonly Branch[]): void {
 /** After a condition that is not known, the next one only may be evaluated, and so only may fail. */
 function decide(frame: Frame, test: Node, before: Unknown | undefined): Captured<boolean> {
   try {
-    return capture(frame, test, (value) => withSpan(test, () => truthy(value)));
+    const result = capture(frame, test, (value) => withSpan(test, () => truthy(value)));
+    return result.unknown === undefined ? result : (decideByPart(frame, test, result) ?? result);
   } catch (error) {
     if (before === undefined || !isFailure(error)) throw error;
     return { unknown: before, inputs: [] };
   }
+}
+
+/** `a and b` is false if either is, and `a or b` true, even if the other is not known. */
+function decideByPart(
+  frame: Frame,
+  test: Node,
+  whole: Captured<boolean> & { unknown: Unknown },
+): Captured<boolean> | undefined {
+  if (test.type !== 'logic' || frame.mutations.count() > 0) return undefined;
+  const value = test.operator === 'or';
+  const parts = listOperands(test, test.operator).map((part) => decide(frame, part, whole.unknown));
+  return parts.some((part) => 'value' in part && part.value === value)
+    ? { value, inputs: whole.inputs }
+    : undefined;
+}
+
+function listOperands(node: Node, operator: string): readonly Node[] {
+  return node.type === 'logic' && node.operator === operator
+    ? [...listOperands(node.left, operator), ...listOperands(node.right, operator)]
+    : [node];
 }
 
 function isFailure(error: unknown): error is JinjaError {

@@ -8,9 +8,9 @@ export interface Input {
    * - `string`, `scalar`: a written value.
    * - `decides`: a hole stays the same as long as all inputs of this kind do.
    * - `secret`: a secret was read. `file`: the content of a file was read.
-   * - `variable`, `unset`: a name was looked up, and its text is the host that has or lacks it.
+   * - `unset`: a name was looked up, and its text is the host that lacks it.
    */
-  readonly kind: 'string' | 'scalar' | 'decides' | 'secret' | 'file' | 'variable' | 'unset';
+  readonly kind: 'string' | 'scalar' | 'decides' | 'secret' | 'file' | 'unset';
   readonly name: string;
   readonly text: string;
 }

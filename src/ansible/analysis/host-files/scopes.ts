@@ -1,5 +1,5 @@
 /** What the templates of a task can read on a host: its variables, those of other hosts, and the groups. */
-import { memo } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { lazyDict, list, stopAt, type Raw } from '../../../inventory/expr/expressions.js';
@@ -120,7 +120,6 @@ function openGroups(engine: Engine, step: Step): Raw {
   return lazyDict(
     (group) => {
       const hosts = inventory.groups.has(group) ? inventory.membersOf(group) : undefined;
-      engine.note({ kind: 'variable', name: 'groups', text: group });
       return isOpen && mayHaveGained(step, group)
         ? holeOf(engine, 'a play may add hosts to the group', [
             decisive(`groups.${group}`, hosts?.join() ?? ''),
@@ -140,12 +139,17 @@ function openGroups(engine: Engine, step: Step): Raw {
   );
 }
 
+/** All hosts that run a step see the same in `hostvars`. */
+const otherHosts = oncePerObject((_engine: Engine) =>
+  oncePerObject((_step: Step) => new Map<string, Raw>()),
+);
+
 function openHostvars(context: Context, step: Step): Raw {
   const { hosts } = step.run.interpreter.hosts.read();
   const mayAdd = step.run.state.joins.some(({ written }) =>
     written.some(({ kind }) => kind === 'host'),
   );
-  const byHost = new Map<string, Raw>();
+  const byHost = otherHosts(context.engine)(step);
   return lazyDict(
     (host) => {
       if (hosts.has(host)) return memo(byHost, host, () => openOtherHost(context, { step, host }));
@@ -187,7 +191,6 @@ function openOtherHost({ engine, scopes }: Context, viewpoint: Viewpoint): Raw {
   const raws = new Map<string, Raw | undefined>();
   const getRaw = (name: string): Raw | undefined => {
     const raw = memo(raws, name, findRaw);
-    engine.note({ kind: 'variable', name, text: host });
     if (raw !== undefined) return raw;
     engine.noteUnset({ kind: 'unset', name, text: host }, () => listUnread(viewpoint, false));
     const obstacle = findRunTimeObstacle(name, undefined);

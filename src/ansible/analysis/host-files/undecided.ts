@@ -35,8 +35,8 @@ export interface Tracer {
   readonly decide: (scope: TemplateScope, condition: Node) => boolean | Inputs;
 }
 
-/** Of the tasks behind a value, this many in a row are followed. Of earlier ones, only the text counts. */
-const maxDepth = 4;
+/** Each task behind a value takes two levels. Of deeper ones, only the text counts. */
+const maxDepth = 12;
 
 export function createTracer(
   engine: Engine,
@@ -44,28 +44,28 @@ export function createTracer(
 ): Tracer {
   const traced = new Map<Step, Map<string, Inputs>>();
   let depth = 0;
-  const render = (scope: TemplateScope, text: string): readonly Segment[] | undefined => {
-    const result = engine.leniently(() => engine.render(scope, { name: '', text }, 'argument'));
-    return 'kind' in result ? undefined : result;
+  // The interpreter of plays may break off a computation, and start it again.
+  const descend = <T>(action: () => T): T => {
+    depth++;
+    try {
+      return action();
+    } catch (error) {
+      traced.clear();
+      throw error;
+    } finally {
+      depth--;
+    }
   };
   const tracer: Tracer = {
     traceValue(scope, name, node) {
       const templates = depth >= maxDepth || isSensitive(node) ? [] : listTemplates(node, []);
-      depth++;
-      const read = templates.map((one) => inputsOf(render(scope, one.node.value) ?? []));
-      depth--;
+      const read = descend(() =>
+        templates.map((one) => inputsOf(render(engine, scope, one.node.value) ?? [])),
+      );
       return [decisive(name, keyOfValue(node)), read];
     },
-    decide(scope, condition) {
-      if (condition.kind === 'bool') return condition.value;
-      const code = (textOf(condition) ?? '').replace(/^\s*\{\{([^{}]*)\}\}\s*$/, '$1');
-      const segments = isTemplated(code)
-        ? undefined
-        : render(scope, `{% if ${code} %}1{% endif %}`);
-      const [first] = segments ?? [];
-      if (segments !== undefined && first?.kind !== 'open') return first !== undefined;
-      return segments ? inputsOf(segments) : tracer.traceValue(scope, '', condition);
-    },
+    decide: (scope, condition) =>
+      decide(engine, scope, condition) ?? tracer.traceValue(scope, '', condition),
     traceTask(viewpoint) {
       const byHost = memo(traced, viewpoint.step, () => new Map<string, Inputs>());
       const earlier = byHost.get(viewpoint.host);
@@ -83,18 +83,41 @@ export function createTracer(
           : undefined;
       if (plain !== undefined)
         return engine.convert(plain.node, [name], open({ ...viewpoint, step: plain.step }));
+      const options = (value ? optionsOf(value) : []).map((one) =>
+        decisive(name, one ? keyOfValue(one) : ''),
+      );
       let inputs: Inputs | undefined;
       return deferred(() => {
-        depth++;
-        engine.note((inputs ??= traceVariable(tracer, open, viewpoint, name)));
-        depth--;
-        for (const option of value ? optionsOf(value) : [])
-          engine.note(decisive(name, option ? keyOfValue(option) : ''));
+        inputs ??= descend(() => traceVariable(tracer, open, viewpoint, name));
+        engine.note([inputs, options]);
         return stopAt(unknownFor('run-time', describeCause(value)));
       });
     },
   };
   return tracer;
+}
+
+function render(
+  engine: Engine,
+  scope: TemplateScope,
+  text: string,
+): readonly Segment[] | undefined {
+  const result = engine.leniently(() => engine.render(scope, { name: '', text }, 'argument'));
+  return 'kind' in result ? undefined : result;
+}
+
+/** Undefined if the condition cannot be evaluated. */
+function decide(
+  engine: Engine,
+  scope: TemplateScope,
+  condition: Node,
+): boolean | Inputs | undefined {
+  if (condition.kind === 'bool') return condition.value;
+  const code = (textOf(condition) ?? '').replace(/^\s*\{\{([^{}]*)\}\}\s*$/, '$1');
+  const segments = isTemplated(code)
+    ? undefined
+    : render(engine, scope, `{% if ${code} %}1{% endif %}`);
+  return segments && (segments[0]?.kind === 'open' ? inputsOf(segments) : segments.length > 0);
 }
 
 function describeCause(value: Value | undefined): string {

@@ -156,9 +156,7 @@ function compareHoles(contents: Both<readonly Segment[]>, prints: Fingerprints):
 
 function describeReason(inputs: Both<Inputs>, prints: Fingerprints): string {
   const all = mapBoth(inputs, (own) =>
-    listInputs(own).filter(
-      ({ kind, name }) => name !== '' && !/^(?:variable|unset|secret)$/.test(kind),
-    ),
+    listInputs(own).filter(({ kind, name }) => name !== '' && !/^(?:unset|secret)$/.test(kind)),
   );
   const keys = mapBoth(all, (own) => new Set(own.map(prints.ofInput)));
   const changed = [...all.new, ...all.old].filter(
