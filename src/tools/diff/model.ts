@@ -243,7 +243,7 @@ export interface UncomparedFile {
   /** The display name of the folder of its role. */
   readonly role: string | undefined;
   readonly hosts: readonly string[];
-  /** True for variables that were compared for some of the plays that load them. */
+  /** True if it was compared for some of the plays or tasks that use it. */
   readonly isPartlyCompared?: boolean;
   /** True for a removed variables file that a play still names, without an alternative. */
   readonly isStillNamed?: boolean;

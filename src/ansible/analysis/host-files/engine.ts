@@ -1,6 +1,7 @@
 /** Joins the evaluator of variables with the renderer of files, and notes all that they read as inputs. */
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { textAt } from '../../../base/source/source.js';
 import { pathText } from '../../../base/text/path-text.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -168,8 +169,12 @@ function createInputs(parts: () => Evaluator['parts']): Recorder {
       const unread = missed && excuses.get(missed)?.();
       if (unread === undefined || unread.length === 0)
         return isLenient ? unknownFor('undefined', 'nothing sets it') : undefined;
-      inputs().push(unread, { kind: 'secret', name, text: '' });
-      return unknownFor('encrypted', 'a file that was not read may set it');
+      const isSecret = listInputs(unread).some(({ text }) => isVaultText(text));
+      inputs().push(unread, isSecret ? [{ kind: 'secret', name, text: '' }] : []);
+      return unknownFor(
+        isSecret ? 'encrypted' : 'undefined',
+        'a file that was not read may set it',
+      );
     },
   };
 }

@@ -221,8 +221,8 @@ function listUnread(viewpoint: Viewpoint, isTask: boolean): Inputs {
       .split('\n')
       .filter(Boolean)
       .map(describe),
-    ...ofPlays.map(({ kind, name, span }) =>
-      kind === 'encrypted' ? describe(span.source.path) : decisive(name, ''),
+    ...ofPlays.map(({ kind, span }) =>
+      kind === 'encrypted' ? describe(span.source.path) : decisive('', ''),
     ),
     ...(hosts.isComplete ? [] : [decisive('the inventory', '')]),
   ];

@@ -124,10 +124,12 @@ function describeReached(hosts: readonly string[]): string {
   return `${local}${counted(others.length, 'host')}: ${namesText(others, 3)}`;
 }
 
-function remarkOn({ action, reordered, isPartlyCompared, isStillNamed }: UncomparedFile): string {
+function remarkOn(file: UncomparedFile): string {
+  const { action, kind, reordered, isPartlyCompared, isStillNamed } = file;
   if (reordered !== undefined) return ` (the order of keys in ${listSome(reordered)})`;
   if (isStillNamed) return ' (removed, but a play may still need it)';
-  if (isPartlyCompared) return ' (compared only for other plays)';
+  if (isPartlyCompared)
+    return ` (compared only for ${kind === 'content' ? 'some tasks' : 'other plays'})`;
   return action === 'changed' ? '' : ` (${action})`;
 }
 

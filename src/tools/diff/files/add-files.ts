@@ -2,10 +2,9 @@
  * Adds to a diff what changes in the files on its hosts. Nothing is decrypted for that.
  * Loads late: only `--files`, and a change that other hosts may read, need it.
  */
-import { basename, resolve } from 'node:path';
 import type { TaskChoice } from '../../../ansible/analysis/host-files/choose-tasks.js';
 import { findIgnored, listHostFiles } from '../../../ansible/analysis/host-files/host-files.js';
-import type { FileWrite, HostFile } from '../../../ansible/analysis/host-files/model.js';
+import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
 import {
   listOtherTasks,
   type OtherTask,
@@ -15,12 +14,10 @@ import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { formatLocation } from '../../../base/source/position.js';
-import { isWithin } from '../../../base/source/relative-path.js';
-import { textAt } from '../../../base/source/source.js';
 import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
 import type { ChangedFile } from '../account/changed-files.js';
 import { mapBoth, type Both } from '../both.js';
-import type { Diff, SideKey, UncomparedFile } from '../model.js';
+import type { Diff, SideKey } from '../model.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 import { describeChange, type Description } from './describe-change.js';
 import { chooseAllReaders } from './find-sought.js';
@@ -28,6 +25,7 @@ import { createFingerprints, type Fingerprints } from './fingerprints.js';
 import type { FileChange, TaskChange } from './model.js';
 import { compareTasks, pairFiles, type WritePair } from './pair-files.js';
 import type { Publicity } from './publish-lines.js';
+import { listStillUncompared } from './still-uncompared.js';
 
 /** `changed` has the changed files apart from those of the inventory, and `all` has these too. */
 export async function addFiles(
@@ -44,7 +42,6 @@ export async function addFiles(
   );
   const isOnBoth = (host: string): boolean =>
     readInventory(sides.old).hosts.has(host) === readInventory(sides.new).hosts.has(host);
-  const isRendered = createRenderedTest(sides, files, tasks);
   return {
     ...diff,
     hostFiles: describeAll(sides, pairs, { ...openPublicity(sides, diff, all, pairs), prints }),
@@ -52,7 +49,7 @@ export async function addFiles(
       ...task,
       hosts: inOrder(sides.new, task.hosts),
     })),
-    notCompared: (diff.notCompared ?? []).filter((file) => !isRendered(file)),
+    notCompared: listStillUncompared(sides, diff.notCompared ?? [], files, tasks),
   };
 }
 
@@ -212,48 +209,4 @@ function describeAll(
     ...change,
     hosts: inOrder(sides.new, change.hosts),
   })).sort((left, right) => byCodePoint(left.path, right.path));
-}
-
-/** Returns a function that says whether every task that uses a changed file was rendered, on both sides. */
-function createRenderedTest(
-  sides: Both<PlaySide>,
-  files: Both<readonly HostFile[]>,
-  tasks: Both<readonly OtherTask[]>,
-): (file: UncomparedFile) => boolean {
-  const [rendered, failed, unknown] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  for (const key of ['old', 'new'] as const) {
-    const writes = new Set(files[key].flatMap((file) => file.writes));
-    const isWhole = ({ content }: FileWrite): boolean =>
-      content.kind === 'text' || content.kind === 'copy';
-    for (const [whole, own] of groupedBy([...writes], isWhole))
-      for (const used of new Set(own.map((write) => write.used)))
-        for (const path of used) (whole ? rendered : failed).add(sides[key].identify(path));
-    for (const { content, source, span } of writes)
-      if (content.kind === 'not rendered' && source === undefined) unknown.add(span.source.path);
-  }
-  const texts = once(() => [
-    ...new Set(
-      [...tasks.old, ...tasks.new].flatMap(({ span, inputs }) =>
-        inputs.size > 0 ? textAt(span) : [],
-      ),
-    ),
-  ]);
-  const { system } = sides.new.inventory.files;
-  return ({ file, kind, role, hosts, action }) => {
-    const name = sides[action === 'removed' ? 'old' : 'new'].identify(
-      system.realPath(resolve(system.cwd, file)),
-    );
-    return (
-      kind === 'content' &&
-      rendered.has(name) &&
-      !failed.has(name) &&
-      (!hosts.includes('localhost') || readInventory(sides.new).hosts.has('localhost')) &&
-      ![...unknown].some(
-        (path) => role === undefined || isWithin(resolve(system.cwd, role), path),
-      ) &&
-      !texts().some((text) =>
-        text.replaceAll(/^.*\b(?:dest|path|name|creates)[:=].*$/gm, '').includes(basename(file)),
-      )
-    );
-  };
 }
