@@ -124,14 +124,16 @@ function describeReached(hosts: readonly string[]): string {
   return `${local}${counted(others.length, 'host')}: ${namesText(others, 3)}`;
 }
 
-function remarkOn({ action, reordered, isPartlyCompared, isStillNamed }: UncomparedFile): string {
+function remarkOn(file: UncomparedFile): string {
+  const { action, kind, reordered, isPartlyCompared, isStillNamed } = file;
   if (reordered !== undefined) return ` (the order of keys in ${listSome(reordered)})`;
   if (isStillNamed) return ' (removed, but a play may still need it)';
-  if (isPartlyCompared) return ' (compared only for other plays)';
+  if (isPartlyCompared)
+    return ` (compared only for ${kind === 'content' ? 'some tasks' : 'other plays'})`;
   return action === 'changed' ? '' : ` (${action})`;
 }
 
-function withinBound<Group extends readonly unknown[]>(
+export function withinBound<Group extends readonly unknown[]>(
   groups: readonly Group[],
   noun: string,
   toBlock: (group: Group) => Block,
@@ -142,7 +144,7 @@ function withinBound<Group extends readonly unknown[]>(
   return [...shown.map(toBlock), ...(rest === 0 ? [] : [[more]])];
 }
 
-function listSome(names: readonly string[], max = 2): string {
+export function listSome(names: readonly string[], max = 2): string {
   const rest = names.length > max ? ` and ${names.length - max} more` : '';
   return names.slice(0, max).join(', ') + rest;
 }
