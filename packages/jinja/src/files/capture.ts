@@ -21,7 +21,7 @@ import {
   type Value,
 } from '../values.js';
 import { isMutation, type Mutations } from './mutations.js';
-import type { FileHost, Inputs } from './segments.js';
+import { failedFiles, type FileHost, type Inputs } from './segments.js';
 
 export interface Context extends Names {
   readonly host: FileHost;
@@ -41,11 +41,17 @@ export function capture<T>(context: Context, node: Node, use: (value: Value) => 
   let outcome = { unknown: { kind: 'unknown', reason: '' } } as Outcome<T>;
   const inputs = context.host.watch(() => {
     let isMissing = false as boolean;
-    outcome = attempt(context, () => {
-      const value = evaluateNode(context, node);
-      isMissing = isUndefined(value);
-      return use(value);
-    });
+    try {
+      outcome = attempt(context, () => {
+        const value = evaluateNode(context, node);
+        isMissing = isUndefined(value);
+        return use(value);
+      });
+    } catch (error) {
+      // The span of a failure in a variable points into the text of that variable.
+      if (error instanceof JinjaError && !failedFiles.has(error)) error.span = node;
+      throw error;
+    }
     if (outcome.unknown !== undefined || isMissing) touch(context, node);
   });
   return { ...outcome, inputs };

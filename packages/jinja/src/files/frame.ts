@@ -8,7 +8,7 @@ import type { Raw, Value } from '../values.js';
 import { stopAt } from '../interpreter.js';
 import type { Context } from './capture.js';
 import type { FileText } from './parse-file.js';
-import { inputsOf, type NamedText, type Segment } from './segments.js';
+import { failedFiles, inputsOf, type NamedText, type Segment } from './segments.js';
 
 export interface Frame extends Context {
   readonly locals: Map<string, Raw>;
@@ -43,9 +43,6 @@ export function joinSegments({ run, host }: Context, segments: readonly Segment[
   });
   return joinOutput(run, parts) ?? '';
 }
-
-/** For each error, the innermost file whose text its span points into. */
-export const failedFiles = new WeakMap<JinjaError, NamedText>();
 
 export function inFile<T>({ name, text }: NamedText, action: () => T): T {
   try {

@@ -14,13 +14,19 @@ import type { Layout } from '../split-template.js';
 import { isSequence, isUndefined, type Raw, type Value } from '../values.js';
 import { callInFile } from './calls.js';
 import { capture, touch, withInputs, type Captured } from './capture.js';
-import { failedFiles, joinSegments, type Frame } from './frame.js';
+import { joinSegments, type Frame } from './frame.js';
 import { asItems, listItems } from './list-items.js';
 import { createMutations } from './mutations.js';
 import { renderWhole, type Use } from './other-files.js';
 import { fileLayout, parseFile, variableLayout, type FileText } from './parse-file.js';
 import { renderBody } from './render-body.js';
-import type { FileHost, LookUp, NamedText, Segment } from './segments.js';
+import {
+  failedFiles,
+  type FileHost,
+  type LookUp,
+  type NamedText,
+  type Segment,
+} from './segments.js';
 import { yamlFilters } from './to-yaml.js';
 
 export {

@@ -58,6 +58,9 @@ export interface NamedText {
   readonly text: string;
 }
 
+/** For each error, the innermost file whose text its span points into. */
+export const failedFiles = new WeakMap<object, NamedText>();
+
 /** Follows the variables and reads the files, so that this package does neither. */
 export interface FileHost {
   /** Runs the action, and gives what it has read. That does not count for the surrounding action. */

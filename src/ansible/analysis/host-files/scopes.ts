@@ -1,6 +1,5 @@
 /** What the templates of a task can read on a host: its variables, those of other hosts, and the groups. */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { relativePath } from '../../../base/source/relative-path.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { lazyDict, list, stopAt, type Raw } from '../../../inventory/expr/expressions.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
@@ -8,8 +7,7 @@ import { itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
 import { keyOf, nodeOf } from '../../playbooks/value.js';
 import { askView, readMagic } from '../../plays/magic.js';
 import { mayHaveGained } from '../../plays/membership.js';
-import type { Gap } from '../../playbooks/project-files.js';
-import { listLayers, read } from '../../plays/read.js';
+import { read } from '../../plays/read.js';
 import type { Step, Viewpoint, Write } from '../../plays/trace.js';
 import { isOutOfStep } from '../../plays/writes.js';
 import { deferred } from '../../templates/convert-value.js';
@@ -19,6 +17,7 @@ import { findExtraValue } from '../../vars-files/extra-vars.js';
 import type { Engine } from './engine.js';
 import { decisive, unknownFor, type Inputs } from './model.js';
 import { createTracer, listWrites, type Tracer } from './undecided.js';
+import { listUnread } from './unread.js';
 
 /** Use them within one computation for one host, since they remember what they have read. */
 export interface Scopes extends Tracer {
@@ -68,7 +67,9 @@ function openTask(
     getRaw(name) {
       const raw = locals.has(name) ? locals.get(name) : memo(raws, name, findRaw);
       if (raw === undefined && nodeOf(valueOf(name)) === undefined)
-        engine.noteUnset({ kind: 'unset', name, text: '' }, () => listUnread(viewpoint, true));
+        engine.noteUnset({ kind: 'unset', name, text: '' }, () =>
+          listUnread(viewpoint, name, true),
+        );
       return raw;
     },
   });
@@ -192,7 +193,7 @@ function openOtherHost({ engine, scopes }: Context, viewpoint: Viewpoint): Raw {
   const getRaw = (name: string): Raw | undefined => {
     const raw = memo(raws, name, findRaw);
     if (raw !== undefined) return raw;
-    engine.noteUnset({ kind: 'unset', name, text: host }, () => listUnread(viewpoint, false));
+    engine.noteUnset({ kind: 'unset', name, text: host }, () => listUnread(viewpoint, name, false));
     const obstacle = findRunTimeObstacle(name, undefined);
     return obstacle && unknownFor(obstacle.kind, obstacle.message);
   };
@@ -201,37 +202,3 @@ function openOtherHost({ engine, scopes }: Context, viewpoint: Viewpoint): Raw {
     stopAt(unknownFor('run-time', 'the variables of a host include its facts')),
   );
 }
-
-/** The files that may set a variable, and that were not read. */
-function listUnread(viewpoint: Viewpoint, isTask: boolean): Inputs {
-  const { step, host } = viewpoint;
-  const { project, hosts } = step.run.interpreter;
-  const { files } = project;
-  const gaps = step.run.state.gaps.slice(0, step.run.index + 1).flat();
-  const ofPlays = [
-    ...gaps.flatMap(({ gap, isMetBy }) => (isMetBy(host) ? gap : [])),
-    ...(isTask ? listUnreadLayers(viewpoint) : []),
-  ];
-  const describe = (path: string): Inputs[number] => {
-    const source = files.admits(path) ? files.all.read(path) : undefined;
-    return decisive(relativePath(project.root, path), source?.ok ? source.value.text : '');
-  };
-  return [
-    ...askView(viewpoint, (view) => view.listUnread())
-      .split('\n')
-      .filter(Boolean)
-      .map(describe),
-    ...ofPlays.map(({ kind, span }) =>
-      kind === 'encrypted' ? describe(span.source.path) : decisive('', ''),
-    ),
-    ...(hosts.isComplete ? [] : [decisive('the inventory', '')]),
-  ];
-}
-
-export function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
-  const { below, above } = listLayers(step, host, [noName]).possible;
-  return [...below, ...above].flatMap(({ gap }) => gap ?? []);
-}
-
-/** No variable has it, so only the layers that cannot be read may set it. */
-const noName = '\0';

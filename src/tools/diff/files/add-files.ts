@@ -5,10 +5,7 @@
 import type { TaskChoice } from '../../../ansible/analysis/host-files/choose-tasks.js';
 import { findIgnored, listHostFiles } from '../../../ansible/analysis/host-files/host-files.js';
 import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
-import {
-  listOtherTasks,
-  type OtherTask,
-} from '../../../ansible/analysis/host-files/other-tasks.js';
+import { listOtherTasks } from '../../../ansible/analysis/host-files/other-tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
