@@ -14,9 +14,11 @@ export function summaryOf(diff: Diff, sections: readonly DiffSection[]): string 
   const files =
     notCompared.length === 0 ? [] : [`${counted(notCompared.length, 'changed file')} not compared`];
   const onHosts = summarizeFiles(diff);
-  if (changes.length > 0) return [countChanges(diff, sections), ...onHosts, ...files].join('; ');
+  const noFile = diff.hostFiles?.length === 0 && hasNews(diff) ? ['no file on a host changes'] : [];
+  if (changes.length > 0)
+    return [countChanges(diff, sections), ...noFile, ...onHosts, ...files].join('; ');
   const equal = hasNews(diff) ? 'the compared values are the same' : 'no differences';
-  return [...onHosts, ...files, ...(onHosts.length === 0 ? [equal] : [])].join('; ');
+  return [...noFile, ...onHosts, ...files, ...(onHosts.length === 0 ? [equal] : [])].join('; ');
 }
 
 /** Whether there is more to show than "no differences". */

@@ -2,15 +2,15 @@
 import { oncePerObject } from '../../../base/data/memo.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { textAt } from '../../../base/source/source.js';
-import type { Entry, Node } from '../../../formats/yaml/node.js';
+import type { Node } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
+import { stringsIn, textOf } from '../../playbooks/fields.js';
 import type { Play, Project, TaskScope } from '../../playbooks/model.js';
 import { listFilesOfPlays } from '../../playbooks/reads.js';
 import { listDistinctScopes, listPlayFiles, listTaskFiles } from '../../playbooks/scope-files.js';
 import { wordSearcher } from '../../playbooks/word-search.js';
 import type { FileTest } from '../../plays/list-steps.js';
 import type { Step } from '../../plays/trace.js';
-import { listTemplates } from '../../templates/convert-value.js';
 import type { Plays } from '../plays/open-plays.js';
 
 export interface TaskChoice {
@@ -89,28 +89,35 @@ function createTemplateTest(
       : listPlayFiles(project, scope).some((path) => templates.has(path)));
 }
 
+export interface Definition {
+  readonly key: string;
+  /** Its value, or the whole task that sets it. */
+  readonly value: Node;
+}
+
 /** The variables that a file of variables, tasks or plays sets. */
-export function listDefinitions(root: Node): readonly Entry[] {
-  const visit = (node: Node): readonly Entry[] =>
-    node.kind === 'map'
-      ? node.entries.flatMap(({ key, value }) =>
-          /(?:^vars|set_fact)$/.test(key) && value.kind === 'map'
-            ? value.entries
-            : visitOnce(value),
-        )
-      : listParts(node).flatMap(visitOnce);
+export function listDefinitions(root: Node): readonly Definition[] {
   const seen = new Set<Node>();
-  const visitOnce = (node: Node): readonly Entry[] =>
-    seen.size < seen.add(node).size ? visit(node) : [];
+  const visit = (node: Node): readonly Definition[] => {
+    if (seen.size === seen.add(node).size) return [];
+    if (node.kind !== 'map') return listParts(node).flatMap(visit);
+    return node.entries.flatMap(({ key, value }) => {
+      if (key === 'vars' && value.kind === 'map') return value.entries;
+      if (!/(?:^register|set_fact)$/.test(key)) return visit(value);
+      const names =
+        value.kind === 'map'
+          ? value.entries.map((one) => one.key)
+          : textOf(value)?.match(/\b\w+(?==)|^\w+$/g);
+      return (names ?? []).map((name) => ({ key: name, value: node }));
+    });
+  };
   return root.kind === 'map' ? root.entries : visit(root);
 }
 
 const indexDefinitions = oncePerObject((root: Node) => {
   const all = listDefinitions(root).map(({ key, value }) => ({
     key,
-    text: listTemplates(value, [])
-      .map(({ node }) => node.value)
-      .join('\n'),
+    text: stringsIn([value]).join('\n'),
   }));
   const { search } = wordSearcher(all.map(({ text }) => text));
   return { all, find: (name: string) => search(name).flatMap((index) => all[index] ?? []) };

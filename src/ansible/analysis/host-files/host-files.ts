@@ -2,14 +2,13 @@
  * The files that the plays and services of a project write on its hosts. This is where commands and the
  * editor ask about them.
  */
-import { basename, dirname, join } from 'node:path';
+import { basename } from 'node:path';
 import { memo, once } from '../../../base/data/memo.js';
-import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
 import { listIgnored } from '../../environments/search-folders.js';
 import type { Files } from '../../files/files.js';
-import type { Play, Project } from '../../playbooks/model.js';
+import type { Project } from '../../playbooks/model.js';
 import { listDistinctScopes, listTaskFiles } from '../../playbooks/scope-files.js';
 import { findKeyword } from '../../plays/conditions.js';
 import { otherHost } from '../../plays/hosts.js';
@@ -65,7 +64,7 @@ const allTasks: TaskChoice = { hasPlay: () => true, hasFile: () => true, hasStep
 /** In the order in which they are first written. */
 export function listHostFiles(plays: Plays, question: FileQuestion): readonly HostFile[] {
   const { host: only, isWanted = () => true, tasks = allTasks } = question;
-  const { interpreter } = plays.takeVisible();
+  const { interpreter, planned } = plays.takeVisible();
   const { access, openEngine } = openAccess(plays, question);
   const files = new Map<string, HostFile & { writes: FileWrite[] }>();
   const add = (playbook: string, runner: string, write: FileWrite): void => {
@@ -85,7 +84,7 @@ export function listHostFiles(plays: Plays, question: FileQuestion): readonly Ho
       file.writes = file.writes.filter((earlier) => mayLieBeside(earlier, write));
     if (!file.writes.includes(write)) file.writes.push(write);
   };
-  for (const one of listPlays(plays, tasks)) {
+  for (const one of planned.filter(({ play }) => tasks.hasPlay(play))) {
     if (
       only !== undefined &&
       appliesTo(one, only) === 'no' &&
@@ -110,24 +109,6 @@ export function listHostFiles(plays: Plays, question: FileQuestion): readonly Ho
   for (const [host, write] of listServiceWrites(plays.inventory, interpreter, context))
     add('', host, write);
   return [...files.values()];
-}
-
-/** Without the playbooks of another project in the same repository, which has its own `ansible.cfg`. */
-export function listPlays(plays: Plays, tasks: TaskChoice): readonly PlannedPlay[] {
-  const { files, isNamed } = plays.project;
-  const config = files.all.config().file?.path;
-  const own = config === undefined || isNamed ? undefined : files.system.realPath(dirname(config));
-  const isOfOther = ({ folder }: Play): boolean =>
-    own !== undefined &&
-    !isWithin(own, folder.path) &&
-    pathAndParents(folder.path).some(
-      (one) => !isWithin(one, own) && files.system.kindOf(join(one, 'ansible.cfg')),
-    );
-  return plays
-    .takeVisible()
-    .planned.filter(
-      ({ play }) => (play.service !== undefined || !isOfOther(play)) && tasks.hasPlay(play),
-    );
 }
 
 function listRunners(step: TaskStep, only: string | undefined): readonly string[] {

@@ -8,7 +8,7 @@ import type { Step, TaskStep } from '../../plays/trace.js';
 import type { Plays } from '../plays/open-plays.js';
 import { isWork, listSteps } from '../plays/steps.js';
 import type { TaskChoice } from './choose-tasks.js';
-import { listPlays, openAccess, type FileQuestion } from './host-files.js';
+import { openAccess, type FileQuestion } from './host-files.js';
 import type { Inputs } from './model.js';
 import { findTaskDoubts, openRenderer, writesFiles } from './task-files.js';
 
@@ -24,33 +24,35 @@ export function listOtherTasks(
   question: FileQuestion,
   tasks: TaskChoice,
 ): readonly OtherTask[] {
-  const { interpreter } = plays.takeVisible();
+  const { interpreter, planned } = plays.takeVisible();
   const { access, openEngine } = openAccess(plays, question);
-  return listPlays(plays, tasks).flatMap((one) => {
-    const [run, engine] = [one.run(), once(openEngine)];
-    const steps = listSteps(run.steps, tasks.hasFile).filter(changesHost).filter(tasks.hasStep);
-    return steps.map((step): OtherTask => {
-      const trace = interpreter.sharing.share((host) => {
-        if (findTaskDoubts(step, host) === undefined) return undefined;
-        const { scopes, sources } = openRenderer(access, engine(), step);
-        return engine().evaluate(sources, () => scopes.traceTask({ step, host }));
+  return planned
+    .filter(({ play }) => tasks.hasPlay(play))
+    .flatMap((one) => {
+      const [run, engine] = [one.run(), once(openEngine)];
+      const steps = listSteps(run.steps, tasks.hasFile).filter(changesHost).filter(tasks.hasStep);
+      return steps.map((step): OtherTask => {
+        const trace = interpreter.sharing.share((host) => {
+          if (findTaskDoubts(step, host) === undefined) return undefined;
+          const { scopes, sources } = openRenderer(access, engine(), step);
+          return engine().evaluate(sources, () => scopes.traceTask({ step, host }));
+        });
+        const inputs = [...(step.scope.hosts ?? run.listHosts())].flatMap((host) => {
+          const own = trace(host);
+          return own === undefined ? [] : [[host === otherHost ? 'localhost' : host, own] as const];
+        });
+        return {
+          span: step.node,
+          name: textOf(nodeAt(step.node, 'name')),
+          inputs: new Map(inputs),
+        };
       });
-      const inputs = [...(step.scope.hosts ?? run.listHosts())].flatMap((host) => {
-        const own = trace(host);
-        return own === undefined ? [] : [[host === otherHost ? 'localhost' : host, own] as const];
-      });
-      return {
-        span: step.node,
-        name: textOf(nodeAt(step.node, 'name')),
-        inputs: new Map(inputs),
-      };
     });
-  });
 }
 
 function changesHost(step: Step): step is TaskStep {
   const onlyReports = step.task?.node.entries.some(({ key }) =>
-    /(?:^|\.)(?:debug|assert|fail)$/.test(key),
+    /(?:^|\.)(?:debug|assert|fail|hosts)$/.test(key),
   );
   return isWork(step) && !writesFiles(step) && onlyReports === false;
 }
