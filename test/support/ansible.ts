@@ -142,11 +142,11 @@ function writePrograms(ansible: core.Ansible): string {
     'ansible-vault',
   ]) {
     const { command, args } = core.commandOf(ansible, program);
-    writeFileSync(
-      join(folder, program),
-      `#!/bin/sh\nexec ${[command, ...args].map((word) => `'${word}'`).join(' ')} "$@"\n`,
-      { mode: 0o755 },
-    );
+    const script = `#!/bin/sh
+export PYTHONPATH="\${PYTHONPATH:+$PYTHONPATH:}"'${pythonPath(ansible)}'
+exec ${[command, ...args].map((word) => `'${word}'`).join(' ')} "$@"
+`;
+    writeFileSync(join(folder, program), script, { mode: 0o755 });
   }
   return folder;
 }

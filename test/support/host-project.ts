@@ -1,6 +1,6 @@
 /** A copy of a project that is deployed to a throw-away host of its own, for the tests of one `describe`. */
 import { expect } from 'chai';
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startHost, type Host } from '../../scripts/tools/throw-away-host.mjs';
 import { projectRoot, temporaryFolder, type Ansible } from './ansible.js';
@@ -12,6 +12,11 @@ export function useHostProject(ansible: Ansible, folder: string) {
   before(async () => {
     cpSync(join(projectRoot, folder), cwd, { recursive: true });
     host = await startHost();
+    // Without this file, each task on the host would compile all that its module imports.
+    await host.shell(
+      `cat > "$(python3 -c 'import sitecustomize; print(sitecustomize.__file__)')"`,
+      readFileSync(join(projectRoot, 'test/support/python/sitecustomize.py'), 'utf8'),
+    );
   });
   after(() => host?.stop());
   const started = (): Host => host ?? expect.fail('the host has not started');

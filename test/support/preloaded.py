@@ -6,8 +6,10 @@ answer {"code", "stdout", "stderr"}. It ends when its standard input does.
 """
 
 import atexit
+import contextlib
 import json
 import os
+import re
 import runpy
 import select
 import shutil
@@ -21,6 +23,8 @@ sys.argv = [script]
 sys.path[0] = os.path.dirname(script)
 lifeline = os.dup(0)
 report = os.fdopen(os.dup(1), "w")
+# The modules of Ansible and of our collection are the same in every project.
+SHARED_MODULE = re.compile(r"(ansible\.modules|ansible_collections\.inventory_script\.core)\.")
 
 
 def redirect(text=""):
@@ -38,12 +42,22 @@ def read(file):
     return file.read().decode("utf-8", "replace")
 
 
+def load_plugins():
+    """Each run loads most plugins of these kinds, and parses their documentation for the options."""
+    from ansible.plugins import loader
+
+    for kind in ("become", "callback", "connection", "inventory", "shell"):
+        list(getattr(loader, f"{kind}_loader").all(class_only=True))
+
+
 def load():
     """False if loading prints something, or if a setting is a path from the working directory."""
     files = redirect()
     runpy.run_path(script)
     from ansible import constants
 
+    if os.path.basename(script) == "ansible-playbook":
+        load_plugins()
     sys.stdout.flush()
     settings = repr([value for name, value in vars(constants).items() if name.isupper()])
     return not any(map(read, files)) and os.getcwd() not in settings
@@ -79,6 +93,15 @@ def serve():
     sys.exit()
 
 
+def link_packed_modules(source, target):
+    """Ansible packs a module with all that it imports, and keeps the result only for one run."""
+    os.makedirs(target, exist_ok=True)
+    for name in os.listdir(source):
+        if SHARED_MODULE.match(name) and not name.endswith((".lock", "-part")):
+            with contextlib.suppress(OSError):
+                os.link(os.path.join(source, name), os.path.join(target, name))
+
+
 def run(request):
     from ansible import constants
 
@@ -90,6 +113,11 @@ def run(request):
     os.makedirs(parent, exist_ok=True)
     constants.DEFAULT_LOCAL_TMP = tempfile.mkdtemp(prefix="ansible-local-", dir=parent)
     atexit.register(shutil.rmtree, constants.DEFAULT_LOCAL_TMP, ignore_errors=True)
+    packed = os.path.join(constants.DEFAULT_LOCAL_TMP, "ansiballz_cache")
+    link_packed_modules(os.path.dirname(address), packed)
+    atexit.register(link_packed_modules, packed, os.path.dirname(address))
+    # By default, Ansible wakes a thousand times a second while it waits for a task.
+    constants.DEFAULT_INTERNAL_POLL_INTERVAL = 0.005
     sys.argv = [script, *request["args"]]
     runpy.run_path(script, run_name="__main__")
 

@@ -52,14 +52,14 @@ def keep_documents(load):
     import pickle
 
     def load_once(stream, Loader):
-        if Loader.__name__ != 'CSafeLoader':
+        if Loader.__name__ not in ('CSafeLoader', 'CBaseLoader'):
             return load(stream, Loader)
         if '/ansible/config/base.yml' in str(getattr(stream, 'name', '')):
             stream = stream.read()
         source = stream.encode('utf-8', 'replace') if isinstance(stream, str) else stream
         if not isinstance(source, bytes) or len(source) < LARGE_YAML or b'GNU General' not in source[:200]:
             return load(stream, Loader)
-        return keep(source, lambda: load(stream, Loader), pickle)
+        return keep(Loader.__name__.encode() + source, lambda: load(stream, Loader), pickle)
 
     return load_once
 
