@@ -22,8 +22,9 @@ import { nodeMachine, type Machine } from '../../src/base/platform/machine.js';
 import { replaceFile } from '../../src/base/platform/replace-file.js';
 import { nodeSystem, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder } from '../support/ansible.js';
+import { runCommandLine } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
-import { runTool } from '../support/tool.js';
+import { runInProcess } from '../support/tool.js';
 
 const isSuperuser = process.getuid?.() === 0;
 const owner = isSuperuser ? 12_345 : (process.getuid?.() ?? 0);
@@ -81,7 +82,7 @@ async function folderFor(file: string, before: string): Promise<string> {
   writeFileSync(join(folder, 'exporting.yaml'), exporting);
   if (file === 'state.json')
     expect(
-      (await runTool(['apply', '-i', 'exporting.yaml', '--set', 'n=1'], folder)).code,
+      (await runInProcess(['apply', '-i', 'exporting.yaml', '--set', 'n=1'], folder)).code,
     ).to.equal(0);
   else writeFileSync(join(folder, file), before);
   return folder;
@@ -95,7 +96,7 @@ for (const [title, file, args, before, after] of writers) {
         const folder = await folderFor(file, before);
         const path = join(folder, file);
         const shape = give(path, mode);
-        const { code, stderr } = await runTool(args, folder);
+        const { code, stderr } = await runInProcess(args, folder);
         expect([code, stderr]).to.deep.equal([0, '']);
         expect(readFileSync(path, 'utf8')).to.include(after);
         expect(shapeOf(path)).to.deep.equal(shape);
@@ -109,7 +110,7 @@ for (const [title, file, args, before, after] of writers) {
       const hardLink = join(folder, 'elsewhere', 'other');
       linkSync(path, hardLink);
       const shape = give(path, 0o640);
-      const { code, stderr } = await runTool(args, folder);
+      const { code, stderr } = await runInProcess(args, folder);
       expect([code, stderr]).to.deep.equal([0, '']);
       expect(readFileSync(path, 'utf8')).to.include(after);
       expect(readFileSync(hardLink, 'utf8')).to.equal(readFileSync(path, 'utf8'));
@@ -125,7 +126,7 @@ for (const [title, file, args, before, after] of writers) {
       await run('rm', [file], { cwd: folder });
       symlinkSync('elsewhere/target.yaml', join(folder, file));
       const shape = give(target, 0o640);
-      const { code, stderr } = await runTool(args, folder);
+      const { code, stderr } = await runInProcess(args, folder);
       expect([code, stderr]).to.deep.equal([0, '']);
       expect(lstatSync(join(folder, file)).isSymbolicLink()).to.equal(true);
       expect(readFileSync(target, 'utf8')).to.include(after);
@@ -140,7 +141,7 @@ for (const [title, file, args, before, after] of writers) {
       const path = join(folder, file);
       chmodSync(path, 0o444);
       const text = readFileSync(path, 'utf8');
-      const { code, stderr } = await runTool([...args, '--no-color'], folder);
+      const { code, stderr } = await runInProcess([...args, '--no-color'], folder);
       expect(code).to.equal(1);
       expect(stderr).to.include('cannot be written: it is read-only');
       expect(readFileSync(path, 'utf8')).to.equal(text);
@@ -257,7 +258,7 @@ describe('a new file', function () {
         writeFileSync(join(folder, 'inventory.yaml'), 'include: [more.yaml]\n');
         writeFileSync(join(folder, 'more.yaml'), 'hosts: [{name: gena}]\n');
         chmodSync(join(folder, 'more.yaml'), mode);
-        const { code, stderr } = await runTool([...args, '-o', 'made'], folder);
+        const { code, stderr } = await runInProcess([...args, '-o', 'made'], folder);
         expect([code, stderr], args.join()).to.deep.equal([0, '']);
         expect(statSync(join(folder, 'made')).mode & 0o777 & ~0o022).to.equal(expected & ~0o022);
       }
@@ -268,7 +269,7 @@ describe('a new file', function () {
     const folder = temporaryFolder('user-files');
     writeFileSync(join(folder, 'inventory.yaml'), 'hosts: [{name: gena}]\n');
     give(join(folder, 'inventory.yaml'), 0o640);
-    expect((await runTool(['hosts', '-o', 'made'], folder)).code).to.equal(0);
+    expect((await runInProcess(['hosts', '-o', 'made'], folder)).code).to.equal(0);
     expect(shapeOf(join(folder, 'made'))).to.deep.include({ group, mode: '640' });
     const system: System = {
       ...nodeSystem,
@@ -282,7 +283,6 @@ describe('a new file', function () {
         setOwnership: () => ({ failure: 'forbidden', detail: 'permission denied' }),
       }),
     };
-    const { runCommandLine } = await import('../support/command-line.js');
     await runCommandLine(system, ['hosts', '-o', 'other']);
     expect(statSync(join(folder, 'other')).mode & 0o777).to.equal(0o600);
     expect(readFileSync(join(folder, 'other'), 'utf8')).to.equal('gena\n');

@@ -10,12 +10,18 @@ import { run } from '../../scripts/tools/ansible-core.mjs';
 /** By checkout. The help is the same in every project. */
 const helpNames = new Map<string, Promise<string[]>>();
 
-/** `project` is a release's folder, with its inventories, states and `commands.txt`. */
-export async function listPublicNames(checkout: string, project: string): Promise<string[]> {
+type RunLine = (line: string) => ReturnType<typeof run>;
+
+/** `project` is a release's folder, with its inventories, states and the `commands.txt` for `runLine`. */
+export async function listPublicNames(
+  checkout: string,
+  project: string,
+  runLine: RunLine = (line) => runCheckout(checkout, project, line),
+): Promise<string[]> {
   const names = [
     ...(await listLibraryNames(checkout, project)),
     ...(await memo(helpNames, checkout, () => listHelpNames(checkout, project))),
-    ...(await listOutputNames(checkout, project)),
+    ...(await listOutputNames(project, runLine)),
     ...listIntegrationNames(checkout),
   ];
   return [...new Set(names)].sort();
@@ -110,10 +116,10 @@ function listIntegrationNames(checkout: string): string[] {
   ];
 }
 
-async function listOutputNames(checkout: string, project: string): Promise<string[]> {
+async function listOutputNames(project: string, runLine: RunLine): Promise<string[]> {
   const names = [];
   for (const line of readFileSync(join(project, 'commands.txt'), 'utf8').trim().split('\n')) {
-    const { code, stdout } = await runCheckout(checkout, project, line);
+    const { code, stdout } = await runLine(line);
     const fields = stdout === '' ? [] : listFields(JSON.parse(stdout), '');
     names.push(...[`exits with ${code}`, ...fields].map((name) => `\`${line}\` ${name}`));
   }

@@ -26,6 +26,7 @@ import {
   tool,
 } from '../support/ansible.js';
 import { withCollection } from '../support/plugin.js';
+import { runInProcess } from '../support/tool.js';
 import { listPublicNames, runCheckout } from './public-names.js';
 
 const releases = join(projectRoot, 'test/fixtures/releases');
@@ -39,6 +40,8 @@ const digests = {
   '636b1fe3': '3d3909aaee5aa0b641ed1c0d02f7af08',
   '42e0bf04': '51b5144b887c7bc0a7b4704938180d01',
 };
+
+const newest = Object.keys(digests).at(-1);
 
 /**
  * Wrong results that were corrected, each with an upgrade note. On `all`, the secret sources of one
@@ -100,7 +103,10 @@ for (const [name, digest] of Object.entries(digests)) {
     it('every export, field, code, flag, variable and exit code still exists', async () => {
       const project = copyRelease(name);
       addPossibleFact(project);
-      const current = new Set(await listPublicNames(projectRoot, project));
+      // The newest release repeats the commands of the others, so only it starts the executable.
+      const runLine =
+        name === newest ? undefined : (line: string) => runInProcess(line.split(' '), project);
+      const current = new Set(await listPublicNames(projectRoot, project, runLine));
       const released = readFileSync(join(project, 'names.txt'), 'utf8').trim().split('\n');
       const lost = released.filter((line) => !current.has(line));
       expect(lost.filter((line) => !corrected.some((name) => line.includes(name)))).to.deep.equal(

@@ -2,7 +2,9 @@
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run, type RunResult } from '../../scripts/tools/ansible-core.mjs';
+import { nodeSystem, overlay } from '../../src/base/platform/system.js';
 import { tool } from './ansible.js';
+import { runCommandLine } from './command-line.js';
 
 /**
  * Runs `bin/inventory-script` without the user's settings, and without extra certificates, which
@@ -13,6 +15,12 @@ export async function runTool(args: readonly string[], cwd?: string): Promise<Ru
     ([name]) => !/^(?:INVENTORY_SCRIPT_|NODE_EXTRA_CA_CERTS)/.test(name),
   );
   return await run(tool, args, { cwd, env: Object.fromEntries(env) });
+}
+
+/** Like `runTool`, but in this process, which is much cheaper. For tests whose subject is not the process. */
+export async function runInProcess(args: readonly string[], cwd: string): Promise<RunResult> {
+  const { exitCode, ...output } = await runCommandLine(overlay(nodeSystem, { cwd }), args, tool);
+  return { code: exitCode, ...output };
 }
 
 /** Returns the `--list` output of an inventory. Throws with the diagnostics if it fails. */

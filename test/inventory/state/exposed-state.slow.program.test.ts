@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { starterIgnore } from '../../../src/cli/init/starter.js';
 import { run } from '../../../scripts/tools/ansible-core.mjs';
 import { temporaryFolder, tool } from '../../support/ansible.js';
-import { runTool } from '../../support/tool.js';
+import { runInProcess } from '../../support/tool.js';
 
 const inventory =
   'hosts: []\nexports: {token: {type: string, sensitive: true}, zone: {type: string, value: eu}}\n';
@@ -39,7 +39,7 @@ function commandsIn(text: string): readonly string[] {
 }
 
 async function findings(folder: string): Promise<string> {
-  return stateFindings((await runTool(['doctor', '--format', 'json'], folder)).stdout);
+  return stateFindings((await runInProcess(['doctor', '--format', 'json'], folder)).stdout);
 }
 
 function stateFindings(stdout: string): string {
@@ -57,7 +57,7 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
 
   it('is reported if it is not ignored, until the suggested command has been run', async () => {
     const { root, folder } = workTree();
-    const { code, stderr } = await runTool(secret, folder);
+    const { code, stderr } = await runInProcess(secret, folder);
     expect(code).to.equal(0);
     expect(stderr).to.match(
       /^inventory\.yaml:1:1: warning: the state `\S+\/net\/\.inventory\.state\.json` contains unencrypted sensitive values, but Git does not ignore it \(run `printf .*\[state\/not-ignored\]\n$/,
@@ -73,17 +73,17 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
       'net/inventory.yaml',
       '',
     ]);
-    expect((await runTool(secret, folder)).stderr).to.equal('');
+    expect((await runInProcess(secret, folder)).stderr).to.equal('');
     expect(await findings(folder)).to.match(/^ok /);
   });
 
   it('is reported if it is tracked, even if it is ignored', async () => {
     const { root, folder } = workTree("o'dd [net] \\ *");
-    await runTool(secret, folder);
+    await runInProcess(secret, folder);
     git(root, 'add', '-A');
     git(root, 'commit', '--quiet', '-m', 'all');
     writeFileSync(join(root, '.gitignore'), '*.json\n');
-    const { code, stderr } = await runTool(secret, folder);
+    const { code, stderr } = await runInProcess(secret, folder);
     expect(code).to.equal(0);
     expect(stderr).to.include('but Git tracks it').and.to.include('replace the secrets');
     const commands = commandsIn(stderr);
@@ -92,21 +92,21 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
     for (const command of commands) execFileSync('/bin/sh', ['-c', command], { cwd: '/' });
     git(root, 'add', '-A');
     expect(git(root, 'ls-files')).to.not.include('state.json');
-    expect((await runTool(secret, folder)).stderr).to.equal('');
+    expect((await runInProcess(secret, folder)).stderr).to.equal('');
   });
 
   it('is reported for earlier versions too, until they are ignored or purged', async () => {
     const { root, folder } = workTree();
     writeFileSync(join(root, '.gitignore'), '.inventory.state.json\n');
-    expect((await runTool(secret, folder)).stderr).to.equal('');
+    expect((await runInProcess(secret, folder)).stderr).to.equal('');
     const otherSecret = secret.map((word) => word.replace('hush', 'other'));
-    const { stderr } = await runTool(otherSecret, folder);
+    const { stderr } = await runInProcess(otherSecret, folder);
     expect(stderr).to.match(
       /^inventory\.yaml:1:1: warning: the earlier versions in `\S+\/net\/\.inventory\.state\.history` contain unencrypted sensitive values, but Git does not ignore them \(run `printf .*, or remove them with `state purge`\) \[state\/not-ignored\]\n$/,
     );
     git(root, 'add', '-A');
     git(root, 'commit', '--quiet', '-m', 'all');
-    const tracked = (await runTool(otherSecret, folder)).stderr;
+    const tracked = (await runInProcess(otherSecret, folder)).stderr;
     expect(tracked).to.include('but Git tracks them').and.to.include('replace the secrets');
     for (const command of commandsIn(tracked)) execFileSync('/bin/sh', ['-c', command]);
     expect(git(root, 'ls-files')).to.not.include('.history');
@@ -115,14 +115,14 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
     expect(await findings(folder)).to.match(/^ok /);
     writeFileSync(join(root, '.gitignore'), '.inventory.state.json\n');
     expect(await findings(folder)).to.match(/^warning the earlier versions in /);
-    expect((await runTool(['state', 'purge'], folder)).code).to.equal(0);
+    expect((await runInProcess(['state', 'purge'], folder)).code).to.equal(0);
     expect(await findings(folder)).to.match(/^ok /);
   });
 
   it('is reported with a command that keeps the last line of a `.gitignore` without a line break', async () => {
     const { root, folder } = workTree();
     writeFileSync(join(root, '.gitignore'), '*.retry');
-    const { stderr } = await runTool(secret, folder);
+    const { stderr } = await runInProcess(secret, folder);
     for (const command of commandsIn(stderr)) execFileSync('/bin/sh', ['-c', command]);
     expect(readFileSync(join(root, '.gitignore'), 'utf8')).to.equal(
       '*.retry\n/net/.inventory.state.json\n',
@@ -136,10 +136,10 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
     const linked = join(temporaryFolder('linked'), 'tree');
     git(root, 'worktree', 'add', '--quiet', linked);
     const folder = join(linked, 'net');
-    const { stderr } = await runTool(secret, folder);
+    const { stderr } = await runInProcess(secret, folder);
     expect(stderr).to.include('[state/not-ignored]').and.to.include(`>> ${linked}/.gitignore`);
     for (const command of commandsIn(stderr)) execFileSync('/bin/sh', ['-c', command]);
-    expect((await runTool(secret, folder)).stderr).to.equal('');
+    expect((await runInProcess(secret, folder)).stderr).to.equal('');
   });
 
   it('is reported for each inventory of `apply --all`, regardless of how it is named', async () => {
@@ -151,15 +151,15 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
       `upstreams: {net: {source: ../net}}\n${inventory}`,
     );
     const applyAll = ['apply', '-i', ':(top)web', '--all', '--allow-sensitive', '--no-color'];
-    await runTool(['apply', '-i', folder, ...secret.slice(1)], root);
-    expect((await runTool(['apply', '-i', otherFolder, ...secret.slice(1)], root)).code).to.equal(
-      0,
-    );
-    const { code, stderr } = await runTool(applyAll, root);
+    await runInProcess(['apply', '-i', folder, ...secret.slice(1)], root);
+    expect(
+      (await runInProcess(['apply', '-i', otherFolder, ...secret.slice(1)], root)).code,
+    ).to.equal(0);
+    const { code, stderr } = await runInProcess(applyAll, root);
     expect(code).to.equal(0);
     expect(stderr.match(/\[state\/not-ignored\]/g)).to.have.length(2);
     for (const command of commandsIn(stderr)) execFileSync('/bin/sh', ['-c', command]);
-    expect((await runTool(applyAll, root)).stderr).to.equal('');
+    expect((await runInProcess(applyAll, root)).stderr).to.equal('');
   });
 
   it('is only reported by `doctor` if git is not available', async () => {
@@ -184,9 +184,9 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
     const { folder } = workTree();
     mkdirSync(join(folder, 'states'));
     symlinkSync('states/network.json', join(folder, '.inventory.state.json'));
-    expect((await runTool(secret, folder)).stderr).to.include('[state/not-ignored]');
+    expect((await runInProcess(secret, folder)).stderr).to.include('[state/not-ignored]');
     writeFileSync(join(folder, '.gitignore'), 'states/\n');
-    expect((await runTool(secret, folder)).stderr).to.equal('');
+    expect((await runInProcess(secret, folder)).stderr).to.equal('');
   });
 
   it('is reported by name if the state is in another place', async () => {
@@ -194,7 +194,7 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
       'net',
       `state: {type: file, file: "my states/a.json"}\n${inventory}`,
     );
-    expect((await runTool(secret, folder)).stderr).to.include(
+    expect((await runInProcess(secret, folder)).stderr).to.include(
       "printf '%s\\n' '/net/my states/a.json' >>",
     );
   });
@@ -237,7 +237,7 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
     it(`is not reported if ${title}`, async () => {
       const { folder } = workTree();
       prepare(folder);
-      const { code, stderr } = await runTool(args, folder);
+      const { code, stderr } = await runInProcess(args, folder);
       expect([code, stderr]).to.deep.equal([0, '']);
       expect(await findings(folder)).to.match(/^ok |^$/);
     });
@@ -246,7 +246,7 @@ describe('a state with unencrypted secrets in a Git work tree', function () {
   it('is not reported outside of a work tree', async () => {
     const folder = temporaryFolder('state-git');
     writeFileSync(join(folder, 'inventory.yaml'), inventory);
-    const { code, stderr } = await runTool(secret, folder);
+    const { code, stderr } = await runInProcess(secret, folder);
     expect([code, stderr]).to.deep.equal([0, '']);
   });
 });
@@ -259,7 +259,7 @@ describe('apply with nothing to change', () => {
       join(folder, 'web.yaml'),
       'upstreams: {net: {source: .}}\nexports: {zone: {type: string, value: "${net.zone}"}}\nhosts: []\n',
     );
-    expect((await runTool(secret, folder)).code).to.equal(0);
+    expect((await runInProcess(secret, folder)).code).to.equal(0);
     const state = join(folder, '.inventory.state.json');
     const before = readFileSync(state, 'utf8');
     for (const args of [
@@ -269,7 +269,7 @@ describe('apply with nothing to change', () => {
       ['apply', '--lock-timeout', '0'],
       ['apply', '-i', 'web.yaml', '--all'],
     ]) {
-      const { code, stdout, stderr } = await runTool(args, folder);
+      const { code, stdout, stderr } = await runInProcess(args, folder);
       expect([code, stderr], args.join(' ')).to.deep.equal([0, '']);
       expect(stdout).to.include('no export changed; serial 1');
       expect(readFileSync(state, 'utf8')).to.equal(before);
@@ -280,11 +280,11 @@ describe('apply with nothing to change', () => {
     const folder = temporaryFolder('state-git');
     const text = inventory.replace('zone: {type: string, value: eu}', 'zone: {type: string}');
     writeFileSync(join(folder, 'inventory.yaml'), text);
-    expect((await runTool(secret, folder)).code).to.equal(0);
-    const { code, stdout } = await runTool(['apply', '--set', 'zone=us'], folder);
+    expect((await runInProcess(secret, folder)).code).to.equal(0);
+    const { code, stdout } = await runInProcess(['apply', '--set', 'zone=us'], folder);
     expect(code).to.equal(0);
     expect(stdout).to.include('1 export changed; serial 2');
-    const refused = await runTool(['apply', '--set', 'token=other'], folder);
+    const refused = await runInProcess(['apply', '--set', 'token=other'], folder);
     expect(refused.code).to.equal(1);
     expect(refused.stderr).to.include('[state/sensitive]');
   });
