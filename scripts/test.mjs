@@ -1,5 +1,5 @@
 /**
- * `node scripts/test.mjs [--quick | --all | --release] [OPTION…]`: runs test files in parallel, and
+ * `node scripts/test.mjs [--quick | --all | --release | --records] [OPTION…]`: runs test files in parallel, and
  * passes other options on to mocha. The suffix of a file says what it needs:
  *
  *   NAME.test.ts           nothing, not even a fresh `dist/`           --quick
@@ -11,7 +11,8 @@
  *
  * Each mode includes those above it. A file with `.slow` before its suffix waits for `--all`. On other versions of
  * Node.js, `--all` repeats the tests of start-up and of the golden files, and `--release` the first two kinds.
- * Except with `--quick`, the linter runs beside the tests, and so do the tests on the throw-away host.
+ * `--records` only runs the files that keep what Ansible has answered, and renews their records.
+ * Otherwise, except with `--quick`, the linter runs beside the tests, and so do the tests on the throw-away host.
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -26,7 +27,7 @@ import { findOtherNodes } from './tools/other-nodes.mjs';
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 const options = process.argv.slice(2);
-const modes = ['--quick', '--all', '--release'];
+const modes = ['--quick', '--all', '--release', '--records'];
 const tiers = ['release', 'host', 'system', 'slow', 'ansible', 'program'];
 /** How many random cases the laws try against real Ansible. Run alone, a file tries fewer. */
 const lawCases = {
@@ -56,6 +57,8 @@ const testFiles = [
 // Slow files start first, so that none of them runs alone at the end.
 if (options.includes('--quick')) {
   await runMocha(process.execPath, listFiles('quick'));
+} else if (options.includes('--records')) {
+  await renewRecords();
 } else if (options.includes('--all') || options.includes('--release')) {
   await runAll(options.includes('--release'));
 } else {
@@ -88,6 +91,15 @@ async function runAll(isRelease) {
   }
   if (isRelease) await runMocha(process.execPath, ['--no-parallel', ...listFiles('release')]);
   process.stdout.write(await lint);
+}
+
+/** With as many random cases as `--all` tries. */
+async function renewRecords() {
+  Object.assign(process.env, lawCases.all, { UPDATE_GOLDEN: '1' });
+  const keepsRecords = (path) =>
+    /support\/(?:recorded|confirmed)\.js/.test(readFileSync(join(root, path), 'utf8'));
+  await findAnsibles();
+  await runMocha(process.execPath, listFiles('slow').filter(keepsRecords));
 }
 
 /** Returns what the linter has printed, if it has failed. */

@@ -37,11 +37,11 @@ function readSettings(): RecordSettings {
   };
 }
 
-function digest(...parts: readonly unknown[]): string {
+export function digest(...parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 20);
 }
 
-/** `name` is that of the file, and `version` that of the ansible-core that answers. */
+/** `name` is that of the file, and `version` that of whatever answers, such as an ansible-core. */
 export function openRecords(name: string, version: string, settings = readSettings()): Records {
   const { folder, commit, asksAll, renews } = settings;
   const path = join(folder, `${name}.json`);

@@ -7,10 +7,12 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
+import { oncePerObject } from '../../../src/base/data/memo.js';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import { ansibleVersions, moreAnsibleVersions, projectRoot } from '../../support/ansible.js';
 import { draft, draftText } from '../../support/arbitrary-inventories.js';
 import { runCommandLine } from '../../support/command-line.js';
+import { useConfirmations } from '../../support/confirmed.js';
 import {
   readInventories,
   pluginConfig,
@@ -18,9 +20,14 @@ import {
   type ReadRequest,
 } from '../../support/plugin.js';
 
+interface Outputs {
+  readonly 'script.txt': string;
+  readonly 'program.txt': string;
+}
+
 interface Case {
   readonly title: string;
-  readonly folder: string;
+  readonly outputs: Outputs;
   /** The sources; `OURS` stands for the script or the configuration file. */
   readonly sources: readonly string[];
   readonly hashBehaviour: 'replace' | 'merge';
@@ -82,30 +89,33 @@ const offline = overlay(nodeSystem, {
   }),
 });
 
-const outputs = new Set<string>();
+const lists = new Set<string>();
 
-/** A folder with both outputs of an inventory; undefined if it is not valid, or adds nothing new. */
-async function writeOutputs(path: string): Promise<string | undefined> {
+/** Both outputs of an inventory; undefined if it is not valid, or adds nothing new. */
+async function computeOutputs(path: string): Promise<Outputs | undefined> {
   const system = overlay(offline, { cwd: dirname(path) });
   const list = await runCommandLine(system, [path, '--list']).catch((error: unknown) => {
     if (error instanceof RangeError && error.message === 'offline') return undefined;
     throw error;
   });
-  if (list?.exitCode !== 0 || list.stdout.length > maxOutputLength || outputs.has(list.stdout))
+  if (list?.exitCode !== 0 || list.stdout.length > maxOutputLength || lists.has(list.stdout))
     return undefined;
-  outputs.add(list.stdout);
+  lists.add(list.stdout);
   const { stdout } = await runCommandLine(system, [path, '--list', '--plugin-format=1']);
+  return { 'script.txt': list.stdout, 'program.txt': stdout };
+}
+
+const writeOutputs = oncePerObject((outputs: Outputs) => {
   const printer = '#!/bin/sh\nexec cat "$0.txt"\n';
   return writeFolder({
     ...neighbours,
+    ...outputs,
     'script*': printer,
-    'script.txt': list.stdout,
     'program*': printer,
-    'program.txt': stdout,
     'inventory.yaml': '',
     'plugin.yml': `${pluginConfig}executable: ./program\n`,
   });
-}
+});
 
 async function listFixtures(): Promise<Case[]> {
   const cases: Case[] = [];
@@ -115,9 +125,9 @@ async function listFixtures(): Promise<Case[]> {
       encoding: 'utf8',
     })) {
       if (!/^(?:inventory\.ya?ml|richt\.yaml)$/.test(basename(name))) continue;
-      const folder = await writeOutputs(join(projectRoot, root, name));
-      if (folder !== undefined)
-        cases.push({ title: name, folder, sources: ['OURS'], hashBehaviour: 'replace' });
+      const outputs = await computeOutputs(join(projectRoot, root, name));
+      if (outputs !== undefined)
+        cases.push({ title: name, outputs, sources: ['OURS'], hashBehaviour: 'replace' });
     }
   return cases;
 }
@@ -129,25 +139,25 @@ async function listStacked(): Promise<Case[]> {
     .map((each, index) => draftText(each) + (settings[index % settings.length] ?? ''));
   const cases: Case[] = [];
   for (const text of [handWritten, ...texts]) {
-    const folder = await writeOutputs(join(writeFolder({ 'a.yaml': text }), 'a.yaml'));
-    if (text === handWritten) expect(folder).to.be.a('string');
-    if (folder === undefined) continue;
+    const outputs = await computeOutputs(join(writeFolder({ 'a.yaml': text }), 'a.yaml'));
+    if (text === handWritten) expect(outputs).to.be.an('object');
+    if (outputs === undefined) continue;
     for (const [index, sources] of stacks.entries())
       for (const hashBehaviour of ['replace', 'merge'] as const) {
         // Merging a source with itself makes Ansible decrypt vault values, to compare them.
         const isPointless = hashBehaviour === 'merge' && !sources.includes('static.yml');
         if (isPointless || (text === handWritten && index > 1)) continue;
         const title = `SEED=${seed} -i ${sources.join(' -i ')}, ${hashBehaviour}\n${text}`;
-        cases.push({ title, folder, sources, hashBehaviour });
+        cases.push({ title, outputs, sources, hashBehaviour });
       }
   }
   return cases;
 }
 
-function toRequest({ folder, sources, hashBehaviour }: Case, ours: string): ReadRequest {
+function toRequest({ outputs, sources, hashBehaviour }: Case, ours: string): ReadRequest {
   return {
     sources: sources.map((name) =>
-      name.includes(',') ? name : join(folder, name.replace('OURS', ours)),
+      name.includes(',') ? name : join(writeOutputs(outputs), name.replace('OURS', ours)),
     ),
     settings: { DEFAULT_HASH_BEHAVIOUR: hashBehaviour },
   };
@@ -155,8 +165,22 @@ function toRequest({ folder, sources, hashBehaviour }: Case, ours: string): Read
 
 const versions = [...(await ansibleVersions()), ...(await moreAnsibleVersions(['2.16', '2.18']))];
 
+/** The code of the collection, from which the plugin may import anything. */
+function listPluginFiles(): string[] {
+  const folder = join(projectRoot, 'packages/collection/plugins');
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.py'))
+    .sort()
+    .map((name) => join(folder, name));
+}
+
 describe('the plugin and the script give the same inventory', function () {
   this.timeout(1_200_000);
+  const confirm = useConfirmations('plugin', [
+    new URL(import.meta.url),
+    join(projectRoot, 'test/support/read-inventories.py'),
+    ...listPluginFiles(),
+  ]);
 
   for (const [kind, listCases, minCount] of [
     ['every valid fixture', listFixtures, 100],
@@ -167,16 +191,18 @@ describe('the plugin and the script give the same inventory', function () {
       it(`for ${kind}, on ${ansible.label}`, async () => {
         const all = await (cases ??= listCases());
         expect(all.length).to.be.greaterThan(minCount);
-        const read = await readInventories(
-          ansible,
-          all.flatMap((each) => [toRequest(each, 'script'), toRequest(each, 'plugin.yml')]),
-        );
-        for (const [index, { title }] of all.entries()) {
-          const [script, plugin] = read.slice(index * 2, index * 2 + 2);
-          expect(script?.messages, title).to.not.match(/Unable to parse/);
-          expect({ ...plugin, messages: '' }, title).to.deep.equal({ ...script, messages: '' });
-          if (script?.messages === '') expect(plugin?.messages, title).to.equal('');
-        }
+        await confirm(ansible, all, async (open) => {
+          const read = await readInventories(
+            ansible,
+            open.flatMap((each) => [toRequest(each, 'script'), toRequest(each, 'plugin.yml')]),
+          );
+          for (const [index, { title }] of open.entries()) {
+            const [script, plugin] = read.slice(index * 2, index * 2 + 2);
+            expect(script?.messages, title).to.not.match(/Unable to parse/);
+            expect({ ...plugin, messages: '' }, title).to.deep.equal({ ...script, messages: '' });
+            if (script?.messages === '') expect(plugin?.messages, title).to.equal('');
+          }
+        });
       });
   }
 });

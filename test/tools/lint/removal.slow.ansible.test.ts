@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { ansibleVersions, projectRoot, type Ansible } from '../../support/ansible.js';
+import { useConfirmations, type Confirm } from '../../support/confirmed.js';
 import { importServers } from '../../support/import.js';
 import {
   createProject,
@@ -13,6 +14,7 @@ import {
 } from '../../support/lint-findings.js';
 import type { Files } from '../../support/repository.js';
 
+const script = join(projectRoot, 'test/support/run-plays.py');
 const [server] = await importServers(1);
 const seed = fc.readConfigureGlobal().seed ?? Date.now();
 
@@ -165,7 +167,6 @@ async function runPlays(
   ansible: Ansible,
   runs: readonly (readonly [string, readonly string[]])[],
 ): Promise<string[][]> {
-  const script = join(projectRoot, 'test/support/run-plays.py');
   const { stdout } = await ansible.run('python', [script], {
     input: JSON.stringify(runs),
     cwd: runs[0]?.[0] ?? '',
@@ -177,7 +178,11 @@ async function runPlays(
 }
 
 /** Returns the findings that it has removed. */
-async function checkRemoval(files: Files, playbook: string): Promise<readonly ReportedFinding[]> {
+async function checkRemoval(
+  files: Files,
+  playbook: string,
+  confirm: Confirm,
+): Promise<readonly ReportedFinding[]> {
   const [ansible] = await ansibleVersions();
   if (ansible === undefined) throw new Error('no Ansible');
   const [before, after] = [createProject(files), createProject(files)];
@@ -190,21 +195,31 @@ async function checkRemoval(files: Files, playbook: string): Promise<readonly Re
   const sources = ['inventory/hosts', 'inventory/staging'].filter((source) => source in files);
   const runsIn = (folder: string) =>
     sources.map((source) => [folder, ['-i', source, playbook]] as const);
-  const seen = await runPlays(ansible, [...runsIn(before), ...runsIn(after)]);
-  const context = `SEED=${seed}\n${JSON.stringify({ files, findings }, null, 1)}`;
-  expect(seen[0]?.join(), context).to.include('SAW');
-  expect(seen.slice(sources.length), context).to.deep.equal(seen.slice(0, sources.length));
+  const places = findings.map(({ code, file, line, column, related }) => ({
+    code,
+    file,
+    line,
+    column,
+    related,
+  }));
+  await confirm(ansible, [{ files, playbook, places }], async () => {
+    const seen = await runPlays(ansible, [...runsIn(before), ...runsIn(after)]);
+    const context = `SEED=${seed}\n${JSON.stringify({ files, findings }, null, 1)}`;
+    expect(seen[0]?.join(), context).to.include('SAW');
+    expect(seen.slice(sources.length), context).to.deep.equal(seen.slice(0, sources.length));
+  });
   return findings;
 }
 
 describe('what lint calls unused', function () {
   this.timeout(1_200_000);
+  const confirm = useConfirmations('lint-removal', [new URL(import.meta.url), script]);
 
   it('can be removed without changing what plays see', async () => {
     const plans = fc.sample(plan, { seed, numRuns: Number(process.env.LINT_PROJECTS ?? 30) });
     const removed: ReportedFinding[] = [];
     for (const one of plans)
-      removed.push(...(await checkRemoval(writeProject(one), `${one.folder}site.yml`)));
+      removed.push(...(await checkRemoval(writeProject(one), `${one.folder}site.yml`, confirm)));
     expect(removed.map(({ code }) => code)).to.include.members([
       'import/unused-value',
       'import/unused-vars-file',
@@ -222,7 +237,7 @@ describe('what lint calls unused', function () {
     - debug: {msg: "SAW {{ app_a | default('unset') }} {{ app_b | default('unset') }}"}
 `,
     };
-    const removed = await checkRemoval(files, 'site.yml');
+    const removed = await checkRemoval(files, 'site.yml', confirm);
     expect(removed.map(({ line, column }) => [line, column])).to.deep.equal([[3, 20]]);
   });
 });
