@@ -25,6 +25,23 @@ describe('the editor', () => {
     ]);
   });
 
+  it('lists the components of a service', () => {
+    const service = '{binaries: {server: {}}, configs: {site: {}}, processes: {daemon: {}}}';
+    const { located: locate } = editing(
+      'inventory.yaml',
+      'services:\n',
+      `|>services:\n  web: ${service}\n`,
+    );
+    const web = outlineOf(locate())
+      .flatMap(({ children }) => children)
+      .find(({ name }) => name === 'web');
+    expect(web?.children.map(({ kind, name }) => `${kind} ${name}`)).to.deep.equal([
+      'component server',
+      'component site',
+      'component daemon',
+    ]);
+  });
+
   it('links paths to their files', () => {
     expect(
       linksIn(system, located()).map(
