@@ -75,8 +75,18 @@ function readYaml(files: Files, source: Source): Result<MapNode> {
     return root.value.kind === 'map'
       ? ok(hideSecrets(root.value))
       : fail(`-e expects a map of variables, but ${describe(source)} has none`);
-  const { line, column } = positionAt(source, root.error.span.start);
-  return fail(`-e expects JSON or YAML, but ${describe(source)} has an error at ${line}:${column}`);
+  const { start } = root.error.span;
+  const { line, column } = positionAt(source, start);
+  const fault = `${describeFault(source.text.charAt(start))} at ${line}:${column}`;
+  return fail(`-e expects JSON or YAML, but ${describe(source)} has ${fault}`);
+}
+
+/** The parser's message may quote a secret, so this names only what the user cannot see at the place. */
+function describeFault(character: string): string {
+  if (character === '\t') return 'a tab';
+  return /(?! )[\p{Zs}\p{Cf}]/u.test(character)
+    ? 'an unusual blank, such as a no-break space,'
+    : 'an error';
 }
 
 function describe({ name }: Source): string {
