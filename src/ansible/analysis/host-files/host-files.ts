@@ -20,6 +20,7 @@ import { appliesTo, type Plays } from '../plays/open-plays.js';
 import { listSteps, openingOf, type PlannedPlay } from '../plays/steps.js';
 import type { TaskChoice } from './choose-tasks.js';
 import { createEngine, type Engine } from './engine.js';
+import { keepAttributes } from './keep-attributes.js';
 import type { FileWrite, HostFile } from './model.js';
 import { listUnreadLayers } from './scopes.js';
 import { listServiceWrites } from './service-files.js';
@@ -80,9 +81,11 @@ export function listHostFiles(plays: Plays, question: FileQuestion): readonly Ho
       playbook,
       writes: [],
     }));
-    if (write.conditions.length === 0)
-      file.writes = file.writes.filter((earlier) => mayLieBeside(earlier, write));
-    if (!file.writes.includes(write)) file.writes.push(write);
+    const isReplaced = (earlier: FileWrite): boolean =>
+      write.conditions.length === 0 && !mayLieBeside(earlier, write);
+    const own = keepAttributes(file.writes.filter(isReplaced), write);
+    file.writes = file.writes.filter((earlier) => !isReplaced(earlier));
+    if (!file.writes.includes(own)) file.writes.push(own);
   };
   for (const one of planned.filter(({ play }) => tasks.hasPlay(play))) {
     if (

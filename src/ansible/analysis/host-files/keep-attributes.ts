@@ -1,0 +1,20 @@
+/** A file keeps the mode, owner and group that an earlier task gave it, unless the later one names its own. */
+import { inputsOf } from '../../../inventory/expr/template-files.js';
+import { decisive, toHole, unknownFor, type FileWrite, type Segment } from './model.js';
+
+export function keepAttributes(replaced: readonly FileWrite[], write: FileWrite): FileWrite {
+  const kept = new Map<'mode' | 'owner' | 'group', readonly Segment[]>();
+  for (const { attributes, conditions } of replaced)
+    for (const [key, value] of attributes) {
+      const inputs = [
+        inputsOf([...(kept.get(key) ?? []), ...value]),
+        conditions.map((one) => [decisive('', one.written), one.inputs]),
+      ];
+      const unknown = unknownFor('run-time', 'only a run decides which task sets it');
+      const hole = toHole('that of an earlier task', unknown, inputs);
+      kept.set(key, conditions.length === 0 ? value : [hole]);
+    }
+  return kept.size === 0
+    ? write
+    : { ...write, attributes: new Map([...kept, ...write.attributes]) };
+}
