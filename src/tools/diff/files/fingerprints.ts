@@ -68,15 +68,18 @@ function markOf(index: number): string {
   );
 }
 
-const isMark = /^[\udb80-\udfff]/;
+function isKnown(character = ''): boolean {
+  return (character.codePointAt(0) ?? 0) < 0xf0000;
+}
 
 /** Whether two results of `ofSegments` differ, whatever their holes are. A hole that both have is the same in both. */
-export function certainlyDiffer(left: string, right: string): boolean {
+export function certainlyDiffer(...texts: readonly [string, string]): boolean {
+  const [left = [], right = []] = texts.map((text) => Array.from(text));
   let [start, end] = [0, 0];
   const shorter = Math.min(left.length, right.length);
   while (start < shorter && left[start] === right[start]) start++;
   while (end < shorter - start && left.at(-1 - end) === right.at(-1 - end)) end++;
-  const [one = '', other = ''] = [left, right].map((text) => text.slice(start, text.length - end));
-  if (one === '' || other === '') return /[^\udb80-\udfff]/.test(one + other);
-  return [0, -1].some((index) => [one, other].every((text) => !isMark.test(text.at(index) ?? '')));
+  const [one = [], other = []] = [left, right].map((all) => all.slice(start, all.length - end));
+  if (one.length === 0 || other.length === 0) return [...one, ...other].some(isKnown);
+  return [0, -1].some((index) => isKnown(one.at(index)) && isKnown(other.at(index)));
 }

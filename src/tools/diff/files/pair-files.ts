@@ -55,15 +55,27 @@ export function pairFiles(
         new: findCounterpart('new', 'old')?.writes ?? [],
       };
       const hasRivals = lists.old.length > 1 || lists.new.length > 1;
-      return pairBy(lists, [
-        ofWrite,
-        ({ conditions }) => conditions.map(({ written }) => written).join(),
-        () => '',
-      ])
-        .filter(({ old, new: current }) => !old || !current || ofWrite(old) !== ofWrite(current))
-        .map((writes) => ({ host: (pair.new ?? pair.old)?.host ?? '', writes, hasRivals }));
+      const host = (pair.new ?? pair.old)?.host ?? '';
+      return pairWrites(lists, ofWrite).map((writes) => ({ host, writes, hasRivals }));
     });
   });
+}
+
+/** Only those that differ. If the writers have merely changed places, the last such place counts. */
+function pairWrites(
+  lists: Both<readonly FileWrite[]>,
+  ofWrite: Fingerprints['ofWrite'],
+): readonly WritePair['writes'][] {
+  const differ = ({ old, new: current }: WritePair['writes']): boolean =>
+    !old || !current || ofWrite(old) !== ofWrite(current);
+  const changed = pairBy(lists, [
+    ofWrite,
+    ({ conditions }) => conditions.map(({ written }) => written).join(),
+    () => '',
+  ]).filter(differ);
+  if (changed.length > 0) return changed;
+  const byPlace = lists.new.map((write, index) => ({ old: lists.old[index], new: write }));
+  return byPlace.filter(differ).slice(-1);
 }
 
 /** The tasks that a host runs with other arguments or conditions than before, and those that it no longer runs. */
