@@ -1,6 +1,9 @@
 /** The content of a file as `render` and the preview show it: with its holes, and without its secrets. */
 import { inBrackets, type Segment } from '../../ansible/analysis/host-files/model.js';
 import type { Obstacle } from '../../ansible/templates/template-inventory.js';
+import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
+import { redactRanges } from '../../base/secrecy/redact-text.js';
+import { redacted } from '../../base/secrecy/secrecy.js';
 import { findWrittenSecrets } from '../../base/secrecy/written-secrets.js';
 import { overlappingRanges, type OffsetRange } from '../../base/source/ranges.js';
 import type { Unknown } from '../../inventory/expr/expressions.js';
@@ -20,16 +23,20 @@ export type Part =
     };
 
 export function toParts(segments: readonly Segment[], reveals: boolean): readonly Part[] {
-  const hide = reveals ? undefined : createHider(segments);
+  const findSecrets = reveals ? undefined : createSecretFinder(segments);
   const convert = (all: readonly Segment[]): readonly Part[] =>
     joinTexts(
       all.flatMap((segment): readonly Part[] => {
+        const secrets = segment.kind === 'open' ? [] : findSecrets?.();
         if (segment.kind === 'text' || segment.kind === 'value')
-          return hide?.(segment) ?? [{ kind: 'text', text: segment.text }];
+          return secrets ? hide(segment, secrets) : [{ kind: 'text', text: segment.text }];
         const cause = causeOf(segment.unknown);
-        if (segment.kind === 'hole') return [{ kind: 'hole', written: segment.written, cause }];
+        const show = (code: string): string =>
+          secrets ? showCode(code, secrets.length > 0) : code;
+        if (segment.kind === 'hole')
+          return [{ kind: 'hole', written: show(segment.written), cause }];
         const branches = segment.branches.map(({ written, segments: own }) => ({
-          written,
+          written: show(written),
           parts: convert(own),
         }));
         return [{ kind: 'open', statement: segment.statement, cause, branches }];
@@ -49,7 +56,8 @@ function joinTexts(parts: readonly Part[]): readonly Part[] {
   return joined;
 }
 
-function causeOf({ from }: Unknown): Cause {
+function causeOf({ from, reason }: Unknown): Cause {
+  if (from === undefined && reason.startsWith('only a run ')) return 'run';
   const { kind = 'unsupported', message = '' } = (from ?? {}) as Partial<Obstacle>;
   if (kind === 'encrypted') return 'secret';
   if (kind === 'unsupported' || kind === 'error' || kind === 'cycle') return 'unsupported';
@@ -58,26 +66,41 @@ function causeOf({ from }: Unknown): Cause {
 
 type Known = Extract<Segment, { text: string }>;
 
-/** All texts and values in order. A hole counts as a template, which is no secret. */
-function listLeaves(segments: readonly Segment[]): readonly { readonly text: string }[] {
-  return segments.flatMap((segment) => {
-    if (segment.kind === 'open') return segment.branches.flatMap((one) => listLeaves(one.segments));
-    return segment.kind === 'hole' ? { text: '{{ hole }}' } : segment;
-  });
+type Leaf = Exclude<Segment, { kind: 'open' }>;
+
+function listLeaves(segments: readonly Segment[]): readonly Leaf[] {
+  return segments.flatMap((segment) =>
+    segment.kind === 'open' ? segment.branches.flatMap((one) => listLeaves(one.segments)) : segment,
+  );
 }
 
-/** Returns a function that gives the ranges of recognised secrets in the next text or value. Call it for each, in order. */
-export function createSecretFinder(
-  segments: readonly Segment[],
-): (segment: Known) => readonly OffsetRange[] {
-  const leaves = listLeaves(segments);
-  const secrets = findWrittenSecrets(leaves.map(({ text }) => text).join(''));
+/** A hole counts as a template, which is no secret, unless its code has a string that it may give. */
+function textOfLeaf(leaf: Leaf): string {
+  if (leaf.kind !== 'hole') return leaf.text;
+  return hideStrings(leaf.written) === leaf.written ? '{{ hole }}' : 'string-1';
+}
+
+/** The keys in brackets and the arguments of most calls say where a value comes from, not what it is. */
+const strings =
+  /\b(?!(?:default|d|ternary|get)\()\w+\([^()]*\)|\[["'][\w.-]*["']\]|('[^']*'|"[^"]*")/g;
+
+function hideStrings(code: string): string {
+  return code.replaceAll(strings, (all, own = '') => (/\w/.test(own as string) ? redacted : all));
+}
+
+/** Code may hold a secret too, as in `password = {{ given | default('secret') }}`. */
+export function showCode(code: string, givesSecret: boolean): string {
+  return givesSecret ? hideStrings(code) : redactRanges(code, findWrittenSecrets(code));
+}
+
+/** Returns a function that gives the ranges of recognised secrets in the next text, value or hole. Call it for each, in order. */
+export function createSecretFinder(segments: readonly Segment[]): () => readonly OffsetRange[] {
+  const texts = listLeaves(segments).map(textOfLeaf);
+  const secrets = findWrittenSecrets(texts.join(''));
   let [index, offset] = [0, 0];
-  return (segment) => {
-    for (; index < leaves.length && leaves[index] !== segment; index++)
-      offset += leaves[index]?.text.length ?? 0;
+  return () => {
     const start = offset;
-    [index, offset] = [index + 1, offset + segment.text.length];
+    offset += texts[index++]?.length ?? 0;
     return cutRanges(secrets, { start, end: offset });
   };
 }
@@ -93,28 +116,30 @@ export function cutRanges(
   }));
 }
 
-export function readsSecret(segment: Known): boolean {
+/** The name may also be one that the template sets, or the parameter of a macro. */
+export function readsSecret({
+  inputs,
+  written,
+  value,
+}: Extract<Segment, { kind: 'value' }>): boolean {
+  const name = /^[\w.]*/.exec(written)?.[0].split('.').at(-1) ?? '';
   return (
-    segment.kind === 'value' && listInputs(segment.inputs).some(({ kind }) => kind === 'secret')
+    listInputs(inputs).some(({ kind }) => kind === 'secret') ||
+    (typeof value === 'string' && isPlainSecret(name, { kind: 'string', value }))
   );
 }
 
-function createHider(segments: readonly Segment[]): (segment: Known) => readonly Part[] {
-  const findSecrets = createSecretFinder(segments);
-  return (segment) => {
-    const ranges = findSecrets(segment);
-    const { text } = segment;
-    const isWhole =
-      readsSecret(segment) || ranges.some(({ start, end }) => end - start === text.length);
-    if (segment.kind === 'value' && isWhole)
-      return [{ kind: 'hole', written: segment.written, cause: 'secret' }];
-    return [...ranges, { start: text.length, end: text.length }].flatMap(
-      ({ start, end }, index): readonly Part[] => [
-        { kind: 'text', text: text.slice(ranges[index - 1]?.end ?? 0, start) },
-        ...(start < end ? [{ kind: 'hole', written: 'secret', cause: 'secret' } as const] : []),
-      ],
-    );
-  };
+function hide(segment: Known, ranges: readonly OffsetRange[]): readonly Part[] {
+  const { text } = segment;
+  const isWhole = ranges.some(({ start, end }) => end - start === text.length);
+  if (segment.kind === 'value' && (isWhole || readsSecret(segment)))
+    return [{ kind: 'hole', written: showCode(segment.written, true), cause: 'secret' }];
+  return [...ranges, { start: text.length, end: text.length }].flatMap(
+    ({ start, end }, index): readonly Part[] => [
+      { kind: 'text', text: text.slice(ranges[index - 1]?.end ?? 0, start) },
+      ...(start < end ? [{ kind: 'hole', written: 'secret', cause: 'secret' } as const] : []),
+    ],
+  );
 }
 
 /** A marker of a block that starts a line gets that line to itself, as it had in the template. */

@@ -14,6 +14,7 @@ import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
 import { describeConditions } from '../../render/describe-conditions.js';
+import { showCode } from '../../render/show-content.js';
 import { listSome } from '../account/account-lines.js';
 import { mapBoth, type Both } from '../both.js';
 import { splitLines } from './file-lines.js';
@@ -150,7 +151,7 @@ function compareHoles(contents: Both<readonly Segment[]>, prints: Fingerprints):
   return Array.from(
     groupedBy(reasons, ({ reason }) => reason),
     ([reason, own]) =>
-      `${listSome(own.map(({ written }) => inBrackets(shorten(written, 60))))} may change, because ${reason}`,
+      `${listSome(own.map(({ written }) => inBrackets(shorten(showCode(written, true), 60))))} may change, because ${reason}`,
   );
 }
 

@@ -8,7 +8,7 @@ import type { SideKey } from '../model.js';
 export interface Piece {
   readonly text: string;
   readonly segment: Segment;
-  /** The recognised secrets in `text`. */
+  /** The recognised secrets in `text`. A hole has one if it stands where a secret would. */
   readonly secrets: readonly OffsetRange[];
 }
 
@@ -22,12 +22,13 @@ export function splitLines(all: readonly Segment[]): readonly FileLine[] {
   const findSecrets = createSecretFinder(all);
   const lines: Piece[][] = [[]];
   const mark = (segment: Segment, written: string): void => {
+    const secrets = segment.kind === 'hole' ? findSecrets() : [];
     const isAlone = segment.kind === 'open' && lines.at(-1)?.length === 0;
-    lines.at(-1)?.push({ text: inBrackets(written), segment, secrets: [] });
+    lines.at(-1)?.push({ text: inBrackets(written), segment, secrets });
     if (isAlone) lines.push([]);
   };
   const addText = (segment: Extract<Segment, { text: string }>): void => {
-    const ranges = findSecrets(segment);
+    const ranges = findSecrets();
     let offset = 0;
     for (const [index, text] of segment.text.split('\n').entries()) {
       if (index > 0) lines.push([]);

@@ -10,6 +10,7 @@ import { redacted } from '../../../base/secrecy/secrecy.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
+import { readsSecret, showCode } from '../../render/show-content.js';
 import { mapBoth, type Both } from '../both.js';
 import { contrast, type ChangeLine } from '../change-line.js';
 import type { SideKey } from '../model.js';
@@ -120,8 +121,9 @@ function outlineOf({ pieces }: FileLine): string {
 }
 
 function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]): string {
+  if (segment.kind === 'hole' || segment.kind === 'open') return showCode(text, secrets.length > 0);
   return segment.kind === 'value' && hidden.includes(segment)
-    ? `{{ ${segment.written} }}`
+    ? `{{ ${showCode(segment.written, secrets.length > 0 || readsSecret(segment))} }}`
     : redactRanges(text, secrets);
 }
 
@@ -148,9 +150,10 @@ function createValueTest(
       isTouched(input)
     );
   };
-  const test = ({ value, text, inputs: all }: Value): boolean => {
-    const inputs = listInputs(all);
-    if (inputs.some(({ kind }) => kind === 'secret' || kind === 'file')) return false;
+  const test = (segment: Value): boolean => {
+    const { value, text } = segment;
+    const inputs = listInputs(segment.inputs);
+    if (readsSecret(segment) || inputs.some(({ kind }) => kind === 'file')) return false;
     if (typeof value === 'boolean' || publicity.isName(text)) return true;
     return (
       inputs.some((one) => isWritten(one) && one.text === text && mayBeShown(one)) ||
