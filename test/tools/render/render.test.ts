@@ -1,0 +1,82 @@
+/** What the transcripts of `render` and `diff --files` cannot show: passwords, bytes, and the examples. */
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { nodeSystem } from '../../../src/base/platform/system.js';
+import { projectRoot } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { describeBothWays, diffWorkingTree } from '../../support/diff-edits.js';
+import { memorySystem } from '../../support/memory-system.js';
+import { vaultText } from '../../support/vault.js';
+
+const project = {
+  'inventory.yaml': 'hosts: [{name: web1}]\n',
+  'site.yml': '- {hosts: all, tasks: [template: {src: a.j2, dest: /etc/a}]}\n',
+};
+
+function render(files: Record<string, string>, ...flags: readonly string[]) {
+  const entries = Object.entries({ ...project, ...files }).map(
+    ([path, text]) => [`/fleet/${path}`, text] as const,
+  );
+  const system = memorySystem(Object.fromEntries(entries), { cwd: '/fleet' });
+  return runCommandLine(system, ['render', 'web1', '/etc/a', ...flags]);
+}
+
+describe('encrypted values in files', () => {
+  const seal = (text: string): string => vaultText(text, 'sesame');
+  const files = {
+    password: 'sesame',
+    'group_vars/all/main.yml': `inline: !vault |\n  ${seal('hush1').replaceAll('\n', '\n  ')}`,
+    'group_vars/all/vault.yml': seal('filed: hush2\n'),
+    'files/key': seal('hush3'),
+    'templates/a.j2': "{{ inline }} {{ filed }} {{ lookup('file', 'key') }}\n",
+  };
+  const password = ['--vault-password-file', 'password'];
+  const hidden = "⟦inline⟧ ⟦filed⟧ ⟦lookup('file', 'key')⟧\n";
+  for (const [flags, text] of [
+    [[], hidden],
+    [password, hidden],
+    [['--reveal'], hidden],
+    [['--reveal', ...password], 'hush1 hush2 hush3\n'],
+  ] as const)
+    it(`${['render', ...flags].join(' ')} gives ${text.trim()}`, async () => {
+      expect(await render(files, ...flags)).to.include({ exitCode: 0, stdout: text });
+    });
+
+  describeBothWays('diff --files', (diff) => {
+    it('decrypts nothing for files, even with a password', async () => {
+      const edit = {
+        'group_vars/all/vault.yml': seal('filed: hush4\n'),
+        'files/key': seal('hush5'),
+      };
+      const { stdout, stderr } = await diff({ ...project, ...files }, edit, [
+        '--files',
+        ...password,
+      ]);
+      expect(stdout).to.include('? /etc/a  on 1 host: web1');
+      expect(stdout + stderr).to.not.include('hush');
+    });
+  });
+});
+
+describe('the files of services', () => {
+  it('examples/stack renders whole', async () => {
+    const system = { ...nodeSystem, cwd: join(projectRoot, 'examples/stack') };
+    const all = await runCommandLine(system, ['render', 'web1', '--strict']);
+    expect(all).to.include({ exitCode: 0, stderr: '' });
+    expect(all.stdout).to.match(/^\/opt\/app\/app.py +services\/files\/app.py$/m);
+    const one = await runCommandLine(system, ['render', 'web1', 'app.conf.j2']);
+    expect(one.stdout).to.include('127.0.0.1:8000');
+  });
+
+  it('diff --files shows the changed lines of a config, with Git', async () => {
+    const files = {
+      'inventory.yaml': `tags: {web: {services: {app: {}}}}
+hosts: [{name: web1, tags: [web]}]
+services: {app: {order: 1, configs: {main: {path: /etc/app.conf, template: {file: app.conf.j2}}}}}
+`,
+      'app.conf.j2': 'port 80\n',
+    };
+    const { stdout } = await diffWorkingTree(files, { 'app.conf.j2': 'port 81\n' }, ['--files']);
+    expect(stdout).to.include('~ /etc/app.conf  on 1 host: web1\n-     port 80\n+     port 81\n');
+  });
+});
