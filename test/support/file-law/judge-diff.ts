@@ -1,0 +1,86 @@
+/** `diff --files` lists each file that differs, its certain changes are real, and it shows no secret. */
+import type { System } from '../../../src/base/platform/system.js';
+import { runCommandLine } from '../command-line.js';
+import { show, type Verdict } from '../law/verdict.js';
+import type { RealFile, RealRun } from './real-files.js';
+import { secretPattern } from './templates.js';
+
+interface Comparison {
+  readonly host_files: readonly {
+    path: string;
+    status: string;
+    certain: boolean;
+    host_set: number;
+  }[];
+  readonly not_compared?: readonly { host_set: number }[];
+  readonly host_sets: readonly (readonly string[])[];
+}
+
+export interface Edited {
+  readonly edit: string;
+  /** For each world. */
+  readonly before: readonly RealRun[];
+  readonly after: readonly RealRun[];
+}
+
+function statusOf(old: RealFile | undefined, current: RealFile | undefined): string {
+  if (show(old) === show(current)) return 'the same';
+  if (old === undefined) return 'added';
+  return current === undefined ? 'no_longer_written' : 'changed';
+}
+
+/** `system` has the edit in its working tree. */
+export async function judgeDiff(
+  system: System,
+  { edit, before, after }: Edited,
+  verdict: Verdict,
+): Promise<void> {
+  const diff = async (format: string): Promise<string> => {
+    const { exitCode, stdout, stderr } = await runCommandLine(system, [
+      'diff',
+      '--files',
+      '--format',
+      format,
+    ]);
+    if (exitCode > 1) throw new Error(stderr);
+    return stdout + (format === 'json' ? '' : stderr);
+  };
+  for (const format of ['text', 'markdown']) {
+    const line = (await diff(format)).split('\n').find((one) => secretPattern.test(one));
+    if (line !== undefined) verdict.fail(`law 3: ${format} shows a secret`, `${edit}: ${line}`);
+  }
+  const {
+    host_files: files,
+    not_compared: others = [],
+    host_sets: sets,
+  } = JSON.parse(await diff('json')) as Comparison;
+  const listed = files.flatMap((file) =>
+    (sets[file.host_set] ?? []).map((host) => ({ ...file, place: `${host} ${file.path}` })),
+  );
+  const listReal = (place: string): readonly string[] =>
+    before.map((run, world) => statusOf(run.files[place], after[world]?.files[place]));
+  const differs = (place: string): boolean => listReal(place).some((one) => one !== 'the same');
+  for (const place of new Set(
+    [...before, ...after].flatMap((run) => Object.keys(run.files)).filter(differs),
+  )) {
+    const isListed = listed.some((one) =>
+      new RegExp(`^${one.place.replaceAll(/⟦.*?⟧/g, '.*')}$`).test(place),
+    );
+    const isUncompared = others.some((one) =>
+      sets[one.host_set]?.includes(place.split(' ')[0] ?? ''),
+    );
+    verdict.count(`law 2: files that differ, and are ${isListed ? 'listed' : 'not compared'}`);
+    if (!isListed && !isUncompared)
+      verdict.fail('law 2: a changed file is not listed', `${edit}: ${place}`);
+  }
+  for (const { place, status, certain } of listed) {
+    verdict.count(
+      `law 2: ${certain ? 'certain changes' : `possible changes that are ${differs(place) ? 'real' : 'not seen'}`}`,
+    );
+    if (certain && listReal(place).some((real) => real !== status))
+      verdict.fail(
+        'law 2: a certain change is not real',
+        `${edit}: ${place} is ${status}, not ${show(listReal(place))}`,
+      );
+  }
+}
