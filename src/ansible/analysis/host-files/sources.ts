@@ -7,6 +7,7 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { readBytes } from '../../../base/platform/read-bytes.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import { byteOrderMark } from '../../../base/source/decode.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { stopAt, type Unknown } from '../../../inventory/expr/expressions.js';
@@ -114,13 +115,16 @@ function isReadable({ files, ignored }: Access, path: string, home: string | und
 function readContent({ files, root, decrypt, reveals }: Access, path: string): FileContent {
   const name = relativePath(root, path);
   const read = files.all.read(path, maxLength);
+  const raw = readBytes(files.system, path);
+  const bytes = Buffer.from(raw.ok ? raw.value : []);
   if (!read.ok) {
-    const bytes = readBytes(files.system, path);
-    const text = bytes.ok ? Buffer.from(bytes.value).toString('latin1') : '';
+    const text = bytes.toString('latin1');
     const inputs = [decisive(name, text), { kind: 'file', name, text } as const];
     return { unknown: unknownFor('unsupported', 'it is binary or too large'), inputs };
   }
-  const { text } = read.value;
+  // Ansible keeps a byte-order mark.
+  const text =
+    (bytes.toString('utf8', 0, 3) === byteOrderMark ? byteOrderMark : '') + read.value.text;
   const file = { kind: 'file', name, text } as const;
   if (!isVaultText(text)) return { text, inputs: [file] };
   const plain = reveals === true ? decrypt?.(text) : undefined;
