@@ -111,6 +111,8 @@ export type FileStatement =
   | {
       readonly type: 'import';
       readonly file: Node;
+      /** Unless it is imported `with context`, a file sees no variables. */
+      readonly hasContext: boolean;
       /** Without a `name`, the alias stands for the whole file. */
       readonly names: readonly { readonly name?: string; readonly alias: string }[];
     };

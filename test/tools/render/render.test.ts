@@ -21,6 +21,63 @@ function render(files: Record<string, string>, ...flags: readonly string[]) {
   return runCommandLine(system, ['render', 'web1', '/etc/a', ...flags]);
 }
 
+/** Each text is that of ansible-core 2.22, apart from its holes. */
+const templates: readonly (readonly [title: string, template: string, text: string])[] = [
+  ['a byte-order mark stays', '\ufeffport {{ port }}\n', '\ufeffport 80\n'],
+  ['the lines of a template end with LF', 'a\r\n{{ port }}\r\nb\r\n', 'a\n80\nb\n'],
+  [
+    'an imported file sees no variables',
+    "{% set a = 5 %}{% import 'm.j2' as m %}{{ m.f() }}\n",
+    '- -\n',
+  ],
+  [
+    'unless it gets the context',
+    "{% set a = 5 %}{% from 'm.j2' import f with context %}{{ f() }}\n",
+    '5 80\n',
+  ],
+  [
+    'a copy changes alone',
+    '{% set a = {} %}{% set b = a.copy() %}{% set _ = b.update(k=3) %}{{ a }}{{ b }}\n',
+    "{}{'k': 3}\n",
+  ],
+  [
+    'so does that of a list',
+    '{% set a = [] %}{% set b = a.copy() %}{% set _ = a.append(3) %}{{ a }}{{ b }}\n',
+    '[3][]\n',
+  ],
+  ['a sorted list is a hole', '{% set a = [3, 1] %}{% set _ = a.sort() %}{{ a }}.\n', '⟦a⟧.\n'],
+  [
+    'so is a dict after setdefault',
+    "{% set a = {} %}{% set _ = a.setdefault('k', []).append(1) %}{{ a }}.\n",
+    '⟦a⟧.\n',
+  ],
+  [
+    'and a block that is used again',
+    '{% block a %}x{% endblock %}{{ self.a() }}\n',
+    'x⟦self.a()⟧\n',
+  ],
+  [
+    'the key of an item is no secret',
+    "{% for key in {'soft': 1} %}{{ key }}{% endfor %}\n",
+    'soft\n',
+  ],
+];
+
+describe('the text of a template', () => {
+  const files = {
+    'group_vars/all.yml': 'port: 80\n',
+    'templates/m.j2':
+      "{% macro f() %}{{ a | default('-') }} {{ port | default('-') }}{% endmacro %}",
+  };
+  for (const [title, template, stdout] of templates)
+    it(title, async () => {
+      expect(await render({ ...files, 'templates/a.j2': template })).to.include({
+        exitCode: 0,
+        stdout,
+      });
+    });
+});
+
 describe('encrypted values in files', () => {
   const seal = (text: string): string => vaultText(text, 'sesame');
   const files = {

@@ -13,6 +13,7 @@ import {
   isList,
   isObject,
   isSequence,
+  list,
   type Callable,
   type Dict,
   type Entry,
@@ -27,7 +28,7 @@ import type { FileHost, Inputs } from './segments.js';
 export interface Mutations {
   readonly changed: NonNullable<Run['changed']>;
   /** Undefined if the callee is no such method. */
-  readonly call: (callee: Callable, args: Arguments) => null | undefined;
+  readonly call: (callee: Callable, args: Arguments) => Value | undefined;
   /** Runs code that only may run. What it changes becomes unknown. */
   readonly asPossible: <T>(action: () => T, inputs?: Inputs) => T;
   /** Set inside such code: what decides whether it runs. */
@@ -51,8 +52,12 @@ interface Change {
   unknown: Unknown | undefined;
 }
 
+/** The methods that `call` lacks make their list or dict unknown. */
+const changing =
+  /^(?:append|extend|update|insert|remove|pop|popitem|clear|sort|reverse|setdefault)$/;
+
 export function isMutation(node: Node): node is Extract<Node, { type: 'attribute' }> {
-  return node.type === 'attribute' && /^(?:append|extend|update)$/.test(node.name);
+  return node.type === 'attribute' && changing.test(node.name);
 }
 
 export function createMutations(run: Run, host: FileHost): Mutations {
@@ -98,6 +103,7 @@ export function createMutations(run: Run, host: FileHost): Mutations {
       }
     },
     call({ name, self = null }, args) {
+      if (name === 'copy') return copyOf(run, self);
       const isOwn = isList(self) ? /^(?:append|extend)$/.test(name) : name === 'update';
       if (!isOwn || (!isList(self) && !isDict(self))) return undefined;
       apply(run, open(self), name, args);
@@ -105,6 +111,14 @@ export function createMutations(run: Run, host: FileHost): Mutations {
       return null;
     },
   };
+}
+
+/** A value of its own, so that a change of either leaves the other as it is. */
+function copyOf(run: Run, value: Value): Value | undefined {
+  if (isList(value)) return list([...rawItems(run, value)]);
+  if (!isDict(value) || !(value.entries instanceof Map)) return undefined;
+  spendEntries(run.budget, value.entries.size);
+  return { kind: 'dict', entries: new Map(value.entries as Map<Key, Entry>) };
 }
 
 function copy(

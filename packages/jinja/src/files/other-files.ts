@@ -100,6 +100,8 @@ function renderTemplate(outer: Frame, file: NamedText): void {
       ...(frame.blocks.get(definition.name) ?? []),
       { frame, definition },
     ]);
+  if (frame.blocks.size > 0)
+    frame.locals.set('self', { kind: 'unknown', reason: '`self` is not supported' });
   const index = statements.findIndex((one) => fileStatementOf(one)?.type === 'extends');
   const parent = fileStatementOf(statements[index]);
   inFile(frame, () => {
@@ -167,7 +169,8 @@ export function renderFileStatement(
     case 'extends':
       return fail('unsupported', '`extends` inside another statement is not supported');
     case 'import': {
-      const module = withoutBlocks(frame, []);
+      const alone = { ...frame, locals: new Map(), lookup: () => undefined };
+      const module = withoutBlocks(statement.hasContext ? frame : alone, []);
       const unknown = enter(frame, statement.file, module);
       for (const { name, alias } of statement.names)
         frame.locals.set(alias, unknown ?? findExport(module, name));

@@ -71,6 +71,8 @@ function parseStatement(source: Source, cursor: Cursor, word: Token): FileStatem
     case 'block': {
       const name = expectName(cursor).text;
       const parameters = word.text === 'macro' ? parseParameters(cursor) : [];
+      if (is(cursor, 'name', 'scoped') || is(cursor, 'name', 'required'))
+        throw new JinjaError('unsupported', 'such a block is not supported', peek(cursor));
       const body = parseBody(source, [`end${word.text}`], word);
       skip(body.cursor, 'name', name);
       expectEnd(body.cursor);
@@ -81,7 +83,9 @@ function parseStatement(source: Source, cursor: Cursor, word: Token): FileStatem
     case 'include': {
       const file = parseExpressionAt(cursor);
       const ignoresMissing = skip(cursor, 'name', 'ignore') && skip(cursor, 'name', 'missing');
-      skipContext(cursor);
+      if (is(cursor, 'name', 'without'))
+        throw new JinjaError('unsupported', '`without context` is not supported', peek(cursor));
+      parseContext(cursor);
       return { type: 'include', file, ignoresMissing };
     }
     case 'import':
@@ -126,12 +130,11 @@ function parseImport(cursor: Cursor, hasNames: boolean): FileStatement {
     const alias = skip(cursor, 'name', 'as') ? expectName(cursor).text : name;
     names.push(hasNames ? { name, alias } : { alias });
   } while (hasNames && skip(cursor, 'operator', ','));
-  skipContext(cursor);
-  return { type: 'import', file, names };
+  return { type: 'import', file, names, hasContext: parseContext(cursor) };
 }
 
-function skipContext(cursor: Cursor): void {
-  if (is(cursor, 'name', 'without'))
-    throw new JinjaError('unsupported', '`without context` is not supported', peek(cursor));
-  if (skip(cursor, 'name', 'with')) skip(cursor, 'name', 'context');
+function parseContext(cursor: Cursor): boolean {
+  const hasContext = skip(cursor, 'name', 'with');
+  if (hasContext || skip(cursor, 'name', 'without')) skip(cursor, 'name', 'context');
+  return hasContext;
 }
