@@ -1,4 +1,7 @@
-/** `diff --files` lists each file that differs, its certain changes are real, and it shows no secret. */
+/**
+ * `diff --files` lists each file that differs, its certain changes are real, and it shows no secret.
+ * All tasks here can be rendered, so it is not enough to name a source as not compared.
+ */
 import type { System } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../command-line.js';
 import { show, type Verdict } from '../law/verdict.js';
@@ -12,7 +15,6 @@ interface Comparison {
     certain: boolean;
     host_set: number;
   }[];
-  readonly not_compared?: readonly { host_set: number }[];
   readonly host_sets: readonly (readonly string[])[];
 }
 
@@ -49,11 +51,7 @@ export async function judgeDiff(
     const line = (await diff(format)).split('\n').find((one) => secretPattern.test(one));
     if (line !== undefined) verdict.fail(`law 3: ${format} shows a secret`, `${edit}: ${line}`);
   }
-  const {
-    host_files: files,
-    not_compared: others = [],
-    host_sets: sets,
-  } = JSON.parse(await diff('json')) as Comparison;
+  const { host_files: files, host_sets: sets } = JSON.parse(await diff('json')) as Comparison;
   const listed = files.flatMap((file) =>
     (sets[file.host_set] ?? []).map((host) => ({ ...file, place: `${host} ${file.path}` })),
   );
@@ -66,12 +64,8 @@ export async function judgeDiff(
     const isListed = listed.some((one) =>
       new RegExp(`^${one.place.replaceAll(/⟦.*?⟧/g, '.*')}$`).test(place),
     );
-    const isUncompared = others.some((one) =>
-      sets[one.host_set]?.includes(place.split(' ')[0] ?? ''),
-    );
-    verdict.count(`law 2: files that differ, and are ${isListed ? 'listed' : 'not compared'}`);
-    if (!isListed && !isUncompared)
-      verdict.fail('law 2: a changed file is not listed', `${edit}: ${place}`);
+    verdict.count('law 2: files that differ');
+    if (!isListed) verdict.fail('law 2: a changed file is not listed', `${edit}: ${place}`);
   }
   for (const { place, status, certain } of listed) {
     verdict.count(

@@ -134,7 +134,8 @@ export function buildTask({ draft, texts }: Project, role: string, rival?: strin
   } else if (kind === 'src') {
     args.src = `${name}${draft.chance(30) ? '-sealed' : ''}.txt`;
     texts.set(`roles/${role}/files/${String(args.src)}`, [`${buildSecret(draft)}\n`, 'copied 1\n']);
-  } else args.content = `written 1\n${line}${buildPiece(draft)}`.replace(/^.*\.j2.*\n[^]*/m, '');
+  } else
+    args.content = `written 1\n${line}${buildPiece(draft)}`.replace(/^.*(?:\.j2|managed)[^]*/m, '');
   if (draft.chance(50)) args.mode = draft.pick(modes);
   return {
     name,
