@@ -145,7 +145,7 @@ function createInputs(parts: () => Evaluator['parts']): Recorder {
       return own;
     },
     noteRead(node, path, scope) {
-      inputs().push(...describeRead(node, path, scope !== undefined));
+      inputs().push(describeRead(node, path, scope !== undefined));
       if (scope === undefined || node.kind !== 'string') return;
       last.set(
         current(),

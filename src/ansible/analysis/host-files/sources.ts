@@ -55,8 +55,9 @@ export function openSources(access: Access, { locate, home }: Search, { note }: 
   let folders: readonly string[] = [];
   const mayRead = (path: string): boolean => isReadable(access, path, home);
   const read = (path: string): FileContent => {
-    used.add(system.realPath(path));
-    return memo(contents(access), path, () => readContent(access, path));
+    const content = memo(contents(access), path, () => readContent(access, path));
+    if (content.inputs.length > 0) used.add(system.realPath(path));
+    return content;
   };
   const stop = (reason: string, inputs: Inputs = []): never => {
     note(inputs);
@@ -117,6 +118,8 @@ function readContent({ files, root, decrypt, reveals }: Access, path: string): F
   const read = files.all.read(path, maxLength);
   const raw = readBytes(files.system, path);
   const bytes = Buffer.from(raw.ok ? raw.value : []);
+  if (!read.ok && !raw.ok)
+    return { unknown: unknownFor('unsupported', 'it cannot be read'), inputs: [] };
   if (!read.ok) {
     const text = bytes.toString('latin1');
     const inputs = [decisive(name, text), { kind: 'file', name, text } as const];

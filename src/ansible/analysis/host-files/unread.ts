@@ -21,7 +21,10 @@ export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean):
   ];
   const describe = (path: string): Inputs[number] => {
     const source = files.admits(path) ? files.all.read(path) : undefined;
-    return decisive(relativePath(project.root, path), source?.ok ? source.value.text : '');
+    return decisive(
+      relativePath(project.root, files.system.realPath(path)),
+      source?.ok ? source.value.text : '',
+    );
   };
   return [
     ...askView(viewpoint, (view) => view.listUnread())
