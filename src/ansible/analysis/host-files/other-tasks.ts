@@ -52,7 +52,7 @@ export function listOtherTasks(
 
 function changesHost(step: Step): step is TaskStep {
   const onlyReports = step.task?.node.entries.some(({ key }) =>
-    /(?:^|\.)(?:debug|assert|fail)$/.test(key),
+    /(?:^|\.)(?:debug|assert|fail|hosts)$/.test(key),
   );
   return isWork(step) && !writesFiles(step) && onlyReports === false;
 }

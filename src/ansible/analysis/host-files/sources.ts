@@ -7,6 +7,7 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { readBytes } from '../../../base/platform/read-bytes.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import { byteOrderMark } from '../../../base/source/decode.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { stopAt, type Unknown } from '../../../inventory/expr/expressions.js';
@@ -54,8 +55,9 @@ export function openSources(access: Access, { locate, home }: Search, { note }: 
   let folders: readonly string[] = [];
   const mayRead = (path: string): boolean => isReadable(access, path, home);
   const read = (path: string): FileContent => {
-    used.add(system.realPath(path));
-    return memo(contents(access), path, () => readContent(access, path));
+    const content = memo(contents(access), path, () => readContent(access, path));
+    if (content.inputs.length > 0) used.add(system.realPath(path));
+    return content;
   };
   const stop = (reason: string, inputs: Inputs = []): never => {
     note(inputs);
@@ -114,13 +116,18 @@ function isReadable({ files, ignored }: Access, path: string, home: string | und
 function readContent({ files, root, decrypt, reveals }: Access, path: string): FileContent {
   const name = relativePath(root, path);
   const read = files.all.read(path, maxLength);
+  const raw = readBytes(files.system, path);
+  const bytes = Buffer.from(raw.ok ? raw.value : []);
+  if (!read.ok && !raw.ok)
+    return { unknown: unknownFor('unsupported', 'it cannot be read'), inputs: [] };
   if (!read.ok) {
-    const bytes = readBytes(files.system, path);
-    const text = bytes.ok ? Buffer.from(bytes.value).toString('latin1') : '';
+    const text = bytes.toString('latin1');
     const inputs = [decisive(name, text), { kind: 'file', name, text } as const];
     return { unknown: unknownFor('unsupported', 'it is binary or too large'), inputs };
   }
-  const { text } = read.value;
+  // Ansible keeps a byte-order mark.
+  const text =
+    (bytes.toString('utf8', 0, 3) === byteOrderMark ? byteOrderMark : '') + read.value.text;
   const file = { kind: 'file', name, text } as const;
   if (!isVaultText(text)) return { text, inputs: [file] };
   const plain = reveals === true ? decrypt?.(text) : undefined;
