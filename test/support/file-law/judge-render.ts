@@ -6,6 +6,9 @@ import { show, type Verdict } from '../law/verdict.js';
 import { hostNames, type Project } from './project.js';
 import type { RealRun } from './real-files.js';
 
+/** `at` is the parameter of a macro, which may be given a fact. */
+const ofRun = /run_|ansible_(?!managed)|^at$/;
+
 interface Rendered {
   readonly path: string;
   readonly status: string;
@@ -92,7 +95,7 @@ function judgeFit(
 /** `system` has the project of the first world. Only there does its password give the right secrets. */
 export async function judgeRender(
   system: System,
-  { isTangled }: Project,
+  { isTangled, draft }: Project,
   runs: readonly RealRun[],
   verdict: Verdict,
 ): Promise<void> {
@@ -105,7 +108,7 @@ export async function judgeRender(
         verdict.count(`law 1: results ${hasPassword ? 'with' : 'without'} the password: ${status}`);
         if (!/whole|holes/.test(status)) verdict.fail(`law 1: the status is ${status}`, place);
         const needless = [...conditions, ...listOpen(parts, hasPassword)].find(
-          (code) => !/run_|ansible_(?!managed)/.test(code),
+          (code) => draft.isDecided || !ofRun.test(code),
         );
         if (needless !== undefined && !isTangled)
           verdict.fail('law 1: a hole does not depend on a run', `${place}: ${needless}`);
