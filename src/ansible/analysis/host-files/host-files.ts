@@ -22,10 +22,10 @@ import type { TaskChoice } from './choose-tasks.js';
 import { createEngine, type Engine } from './engine.js';
 import { keepAttributes } from './keep-attributes.js';
 import type { FileWrite, HostFile } from './model.js';
-import { listUnreadLayers } from './scopes.js';
 import { listServiceWrites } from './service-files.js';
 import type { Access } from './sources.js';
 import { listTaskWrites, openRenderer, writesFiles, type FileFilter } from './task-files.js';
+import { listUnreadLayers } from './unread.js';
 
 export interface FileQuestion extends SecretOptions {
   /** What `findIgnored` gives. */
