@@ -3,6 +3,7 @@ import { commands, window, workspace, type ExtensionContext } from 'vscode';
 import { createInventory, diffAgainstHead, explainAtCursor, openReport } from './commands.js';
 import { selectEnvironment, showEnvironment } from './environments.js';
 import { lensCommands } from './lenses.js';
+import { openPreview, providePreviews } from './previews.js';
 import { Problems } from './problems.js';
 import { contributeSchema } from './red-hat.js';
 import { Reports } from './reports.js';
@@ -29,6 +30,7 @@ export async function activate(context: ExtensionContext): Promise<Api> {
     'inventoryScript.explain': () => explainAtCursor(server, views),
     'inventoryScript.diff': () => diffAgainstHead(server, views),
     'inventoryScript.report': (resource) => openReport(server, reports, resource),
+    'inventoryScript.preview': (resource) => openPreview(server, resource),
     'inventoryScript.validate': () => validateWorkspace(server, problems),
     'inventoryScript.create': () => createInventory(server),
     'inventoryScript.selectEnvironment': () => selectEnvironment(server),
@@ -43,6 +45,7 @@ export async function activate(context: ExtensionContext): Promise<Api> {
     problems,
     views,
     reports,
+    providePreviews(server),
     showStatus(server),
     showEnvironment(server),
     workspace.onDidGrantWorkspaceTrust(() => server.restart()),

@@ -33,6 +33,18 @@ export type Status =
       readonly startMilliseconds: number;
     };
 
+interface TemplateHost {
+  readonly environment: string;
+  readonly host: string;
+  readonly paths: readonly string[];
+}
+
+export type PreviewRequest = Readonly<Record<'uri' | 'environment' | 'host', string>>;
+
+interface Preview extends Readonly<Record<'paths' | 'errors' | 'notes', readonly string[]>> {
+  readonly text: string;
+}
+
 /**
  * The features that only typed inventories have. If they were registered for all files of a project, the
  * editor would, for example, ask which of two formatters to use for an HTML file in `templates/`.
@@ -143,6 +155,17 @@ export class Server {
   async environments(): Promise<string[]> {
     const client = await this.#runningClient();
     return await client.sendRequest<string[]>('inventoryScript/environments');
+  }
+
+  /** The hosts that get a template. Without any, the notes say why. */
+  async templateHosts(template: Uri): Promise<{ hosts: TemplateHost[]; notes: string[] }> {
+    const client = await this.#runningClient();
+    return await client.sendRequest('inventoryScript/templateHosts', { uri: template.toString() });
+  }
+
+  async preview(request: PreviewRequest): Promise<Preview> {
+    const client = await this.#runningClient();
+    return await client.sendRequest('inventoryScript/preview', request);
   }
 
   /** Opens the completion menu in the active editor, if the server has suggestions. */

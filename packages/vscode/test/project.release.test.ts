@@ -55,6 +55,28 @@ describe('the extension in an unconverted project', function () {
       await workbench.expectHover(/Wins.*`shop1`/);
     });
 
+    it('previews a template for a host, and follows unsaved edits to it and to its variables', async () => {
+      const expectPreview = (pattern: RegExp): Promise<void> =>
+        eventually(async () => {
+          const text = await workbench.evaluate(({ vscode }) =>
+            vscode.window.visibleTextEditors
+              .find(({ document }) => document.uri.scheme === 'inventory-script-preview')
+              ?.document.getText(),
+          );
+          expect(text).to.match(pattern);
+        });
+      await workbench.open(template);
+      await workbench.page.getByRole('button', { name: 'Preview Template for Host' }).click();
+      await workbench.page.locator('.quick-input-list').getByText('web2').click();
+      await expectPreview(/^\/etc\/nginx\/nginx\.conf on web2\n[^]*worker_processes 8;/);
+      await workbench.replace(groupVars, '8\n', '12\n');
+      await expectPreview(/worker_processes 12;/);
+      await workbench.replace(template, 'nginx_port', 'nginx_prot');
+      await expectPreview(/error: .*nginx_prot/);
+      await workbench.replace(template, 'nginx_prot', 'ansible_fqdn');
+      await expectPreview(/note: 1 part is a fact[^]*listen ⟦ansible_fqdn⟧;/);
+    });
+
     it('chooses an environment in the status bar, as long as there are several', async () => {
       const item = workbench.page.locator('.statusbar-item[id$="inventoryScript.environment"]');
       await workbench.open(template, '{{ nginx_w');

@@ -28,6 +28,7 @@ import { serveCommands } from './serve-commands.js';
 import { serveFormatting } from './serve-formatting.js';
 import { listLensCommands, serveLenses } from './serve-lenses.js';
 import { nameCapabilities, serveNames } from './serve-names.js';
+import { servePreview } from './serve-preview.js';
 import { serveTokens, tokenCapabilities } from './serve-tokens.js';
 import type { LocatedDocument } from '../session/session.js';
 
@@ -70,6 +71,7 @@ export function serveFeatures(
   serveCursorRequests(connection, system, requestContext);
   serveHover(connection, requestContext);
   serveNames(connection, requestContext);
+  servePreview(connection, requestContext);
   serveFiles(connection, system, requestContext);
   serveTokens(connection, requestContext);
   serveLenses(connection, requestContext);
