@@ -14,10 +14,10 @@ export function servePreview(
   connection: Connection,
   { paths, projects, client }: RequestContext,
 ): void {
-  const answer = async <T>(
+  const answer = async (
     params: unknown,
-    feature: (views: readonly ProjectView[], template: string) => Promise<T>,
-  ): Promise<T | ResponseError> => {
+    feature: (views: readonly ProjectView[], template: string) => Promise<object>,
+  ): Promise<object> => {
     const uri = propertyOf(params, 'uri');
     const path = typeof uri === 'string' ? paths.pathOf(uri) : undefined;
     if (path === undefined)
@@ -28,7 +28,7 @@ export function servePreview(
     return await feature(await projects.open(path), path);
   };
   connection.onRequest('inventoryScript/templateHosts', (params: unknown) =>
-    client.withProgress('Looking for the hosts', () => answer(params, listTemplateHosts)),
+    answer(params, listTemplateHosts),
   );
   connection.onRequest('inventoryScript/preview', async (params: unknown) => {
     const [environment, host] = [propertyOf(params, 'environment'), propertyOf(params, 'host')];

@@ -93,7 +93,7 @@ describe('the preview of a template', () => {
     });
     const { text, notes } = await preview(editor);
     expect(text).to.equal('8080 ⟦token⟧\n');
-    expect(notes.join()).to.contain('group_vars/all/vault.yml was not read');
+    expect(notes.join()).to.contain('`group_vars/all/vault.yml` was not read');
   });
 
   it('shows the including file for a template that is only included', async () => {
