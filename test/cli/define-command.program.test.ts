@@ -192,6 +192,8 @@ describe('the output of a command', () => {
     ['hosts', { format: 'prometheus' }, 'json'],
     ['hosts', { format: 'ssh-config' }, 'verbatim'],
     ['import', {}, 'verbatim'],
+    ['render', {}, 'verbatim'],
+    ['render', { format: 'json' }, 'json'],
     ['import', { output: 'inventory.yaml' }, 'text'],
     ['import', { output: 'inventory.yaml', format: 'json' }, 'json'],
     ['report', { output: '-' }, 'verbatim'],

@@ -18,6 +18,7 @@ export const renderCommand = defineCommand({
   name: 'render',
   summary:
     'list the files that the plays write on a host, or print one, with holes for what only a run knows',
+  yieldsToFile: true,
   operands: {
     HOST: { description: 'a host', offers: 'hosts', names: 'a host' },
     PATH: {
@@ -40,7 +41,7 @@ export const renderCommand = defineCommand({
   examples: [
     'inventory-script render web1',
     'inventory-script render web1 /etc/nginx/nginx.conf',
-    'inventory-script render web1 roles/nginx/templates/nginx.conf.j2 --playbook site.yml',
+    'inventory-script render web1 nginx.conf.j2 --playbook site.yml',
   ],
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
