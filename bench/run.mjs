@@ -12,6 +12,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { measureBinary } from './binary.mjs';
 import { faultyShapes, faultyText } from './faulty.mjs';
+import { measureFiles } from './files.mjs';
 import { generate } from './generate.mjs';
 import { measureLimits, measureStartUp } from './limits.mjs';
 import { measureLint } from './lint.mjs';
@@ -72,6 +73,7 @@ const parts = {
   netbox: () => measureNetbox(bench, rounds),
   ordinary: () => measureOrdinary(bench, rounds),
   playbooks: () => measurePlaybooks(bench, rounds),
+  files: () => measureFiles(bench, rounds),
   lint: () => measureLint(bench, rounds),
   scaling: growth,
   report: () => reportTable(5000),

@@ -1,0 +1,93 @@
+/** What rendering the files of hosts adds, in the project of `playbooks.mjs` with two templates in each role. */
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { measureInTurn, table } from './measure.mjs';
+import { generateRoles } from './playbooks.mjs';
+
+const roleCount = 300;
+
+/** Each command has the end of its output, so that a run which renders nothing does not count. */
+const comparisons = [
+  {
+    plain: ['explain web1 role7_value1', 'default of role'],
+    rendering: ['render web1 /etc/role7/main.conf', 'value2 = text edited'],
+    limit: 1.5,
+  },
+  {
+    plain: ['diff --all-playbooks', 'role7_value2'],
+    rendering: ['diff --all-playbooks --files', '/etc/role7/main.conf'],
+    limit: 2,
+  },
+];
+
+/** Sets the exit code if a limit is missed. */
+export function measureFiles({ work, tool, env }, rounds) {
+  const folder = join(work, 'files');
+  generateProject(folder);
+  const toCommand = ([line, expected]) => {
+    const script = `cd "$0" && "$1" ${line}; test $? = ${line.startsWith('diff') ? 1 : 0}`;
+    return { command: ['sh', '-c', script, folder, tool], env, expected };
+  };
+  const rows = comparisons.map(({ plain, rendering, limit }) => {
+    const [before, after] = measureInTurn([plain, rendering].map(toCommand), rounds).map(
+      ({ processorSeconds }) => processorSeconds,
+    );
+    if (after > before * limit) process.exitCode = 1;
+    return [
+      `\`${rendering[0]}\``,
+      `${after.toFixed(2)} s (${(after / before).toFixed(2)}×)`,
+      `\`${plain[0]}\`: ${before.toFixed(2)} s`,
+      `${limit}×`,
+    ];
+  });
+  return `## Files on hosts
+
+Processor times for ${roleCount} roles with two templates each, on 9 hosts. For \`diff\`, one default of one role is edited.
+
+${table(['command', 'time', 'compared with', 'limit'], rows)}`;
+}
+
+function generateProject(folder) {
+  generateRoles(folder, roleCount);
+  for (let index = 0; index < roleCount; index++) addTemplates(folder, `role${index}`);
+  const identity = ['-c', 'user.name=bench', '-c', 'user.email=bench@example.org'];
+  for (const args of [['init'], ['add', '.'], ['commit', '--no-gpg-sign', '-m', 'Start']])
+    execFileSync('git', [...identity, ...args], { cwd: folder, stdio: 'ignore' });
+  const defaults = join(folder, 'roles/role7/defaults/main.yml');
+  writeFileSync(defaults, readFileSync(defaults, 'utf8').replace('text 2', 'text edited'));
+}
+
+/** One template differs for each host, and has a fact and a loop over other hosts. The other is the same for all. */
+function addTemplates(folder, name) {
+  const role = join(folder, 'roles', name);
+  const values = Array.from({ length: 20 }, (_, n) => `value${n} = {{ ${name}_value${n} }}\n`);
+  const templates = {
+    'main.conf': `# {{ ansible_managed }}
+[node]
+name = {{ inventory_hostname }}
+{% if ansible_memtotal_mb > 4096 %}
+threads = 4
+{% endif %}
+{% for peer in groups.web %}
+peer = {{ peer }} {{ hostvars[peer].log_level }}
+{% endfor %}
+[values]
+${values.join('')}`,
+    environment: `LOG_LEVEL={{ log_level | upper }}\nPACKAGE={{ ${name}_package0 }}\n`,
+  };
+  mkdirSync(join(role, 'templates'));
+  for (const [file, text] of Object.entries(templates)) {
+    writeFileSync(join(role, 'templates', `${file}.j2`), text);
+    appendFileSync(
+      join(role, 'tasks/configure.yml'),
+      `- name: Write ${file}
+  ansible.builtin.template:
+    src: ${file}.j2
+    dest: /etc/${name}/${file}
+    mode: "0644"
+  notify: Restart ${name}
+`,
+    );
+  }
+}
