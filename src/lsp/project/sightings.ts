@@ -28,7 +28,7 @@ import type { Obstacle } from '../../ansible/templates/template-inventory.js';
 import { memo } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Span } from '../../base/source/source.js';
-import type { Keyring } from '../../formats/vault/keyring.js';
+import { noKeyring } from './no-keyring.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -70,12 +70,6 @@ export interface Seen extends Pick<Places, 'reach'> {
 }
 
 /** The server has no password. */
-const noKeyring: Keyring = {
-  isConfigured: false,
-  encrypt: () => Promise.reject(new Error('the server encrypts nothing')),
-  decrypt: () => Promise.reject(new Error('the server decrypts nothing')),
-};
-
 /** In the steps that read a variable at its place; for a definition, in all that read it. */
 export async function seeVariable(opened: OpenEnvironment, variable: VariableAt): Promise<Seen> {
   const { keys, span } = variable;

@@ -2,12 +2,13 @@
  * The files of one host, for `render` and the preview in the editor.
  * Loads late: only these need it.
  */
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import {
   findIgnored,
   listHostFiles,
   listUnreadFiles,
 } from '../../ansible/analysis/host-files/host-files.js';
+import { chooseByName } from '../../ansible/analysis/host-files/choose-tasks.js';
 import { nameOf } from '../../ansible/analysis/host-files/contents.js';
 import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
 import type { Plays } from '../../ansible/analysis/plays/open-plays.js';
@@ -62,8 +63,9 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
     file === undefined ||
     isExact(path, source) ||
     [path, source].some((one) => one?.endsWith(`/${file}`));
+  const tasks = file === undefined ? undefined : chooseByName([basename(file), basename(own)]);
   const list = (decrypt?: Decrypt): ReturnType<typeof listHostFiles> =>
-    listHostFiles(plays, { host, ignored, isWanted, reveals, decrypt });
+    listHostFiles(plays, { host, ignored, isWanted, tasks, reveals, decrypt });
   const files = await plays.withDecrypted(openKeyring, () =>
     reveals ? withVault(openKeyring, list) : list(),
   );
@@ -84,9 +86,12 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
   };
 }
 
+const sensitive: Part = { kind: 'hole', written: 'sensitive', cause: 'secret' };
+
 function describe(cwd: string, write: FileWrite, reveals: boolean): Omit<ShownFile, 'playbooks'> {
   const { path, source, content, conditions, attributes, notifies, span } = write;
-  const parts = 'segments' in content ? toParts(content.segments, reveals) : [];
+  const shown = 'segments' in content ? toParts(content.segments, reveals) : [];
+  const parts = write.isSensitive === true && !reveals ? [sensitive] : shown;
   const common = {
     path,
     source: source && displayName(cwd, source),

@@ -5,7 +5,7 @@ import type { Segment } from './segments.js';
 export function withLastNewlines(segments: readonly Segment[], text: string): readonly Segment[] {
   const wanted = countTrailingNewlines(text);
   const counts = listEndings(segments, new Set([0]), wanted);
-  const longest = Math.max(...counts);
+  const longest = [...counts].reduce((left, right) => Math.max(left, right));
   const rest: Segment[] =
     longest < wanted ? [{ kind: 'text', text: '\n'.repeat(wanted - longest) }] : [];
   if (counts.size > 1) {

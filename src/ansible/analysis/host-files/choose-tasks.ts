@@ -6,6 +6,7 @@ import type { Node } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
 import { stringsIn, textOf } from '../../playbooks/fields.js';
 import type { Play, Project, TaskScope } from '../../playbooks/model.js';
+import { replaceTemplates, wildcard } from '../../playbooks/name-pattern.js';
 import { listFilesOfPlays } from '../../playbooks/reads.js';
 import { listDistinctScopes, listPlayFiles, listTaskFiles } from '../../playbooks/scope-files.js';
 import { wordSearcher } from '../../playbooks/word-search.js';
@@ -56,6 +57,12 @@ export function chooseTasks({ project, inventory }: Plays, sought: Sought): Task
   if (chosen.size === 0) return undefined;
   const hasTemplate = createTemplateTest(project, chosen);
   const whole = new Set(paths);
+  const reads = oncePerObject((node: Node) => mentions(textAt(node)));
+  const isBelowReader = ({ kind, node, scope, parent }: Step): boolean =>
+    kind !== 'play' &&
+    (reads(node) ||
+      scope.conditions.some(({ when = [] }) => when.some(reads)) ||
+      (parent !== undefined && isBelowReader(parent)));
   return {
     hasPlay: (play) =>
       chosen.has(play.node.source.path) ||
@@ -63,15 +70,39 @@ export function chooseTasks({ project, inventory }: Plays, sought: Sought): Task
         (scope) =>
           hasTemplate(scope) || listTaskFiles(project, scope).some((path) => chosen.has(path)),
       ),
-    hasFile: ({ path }, step) => chosen.has(path) || hasTemplate(step),
+    hasFile: ({ path }, step) => chosen.has(path) || hasTemplate(step) || isBelowReader(step),
     hasStep: (step) =>
       whole.has(step.node.source.path) ||
       (step.task?.action === 'template' && hasTemplate(step)) ||
-      [step.node, ...step.scope.conditions.flatMap(({ when = [] }) => when)].some((node) =>
-        mentions(textAt(node)),
-      ),
+      isBelowReader(step),
   };
 }
+
+/** The tasks whose destination or source may have one of these names, without its folder. */
+export function chooseByName(names: readonly string[]): TaskChoice {
+  const own = new Set(names);
+  const fits = ([, key, quoted, single, plain = '']: RegExpMatchArray): boolean => {
+    const value = quoted ?? single ?? plain;
+    const last = value.slice(Math.max(value.lastIndexOf('/'), value.lastIndexOf(wildcard)) + 1);
+    if (/^[|>*&!]|^$/.test(value) || (key === 'src' && !last.includes('.'))) return true;
+    return value.endsWith(wildcard + last)
+      ? names.some((name) => name.endsWith(last))
+      : own.has(last);
+  };
+  const mayName = (text: string): boolean =>
+    !text.includes('dest') ||
+    text.includes('<<') ||
+    [...replaceTemplates(text, () => wildcard).matchAll(argument)].some(fits);
+  return {
+    hasPlay: () => true,
+    hasFile: ({ text }) => mayName(text),
+    hasStep: ({ node }) => mayName(textAt(node)),
+  };
+}
+
+/** A plain value with spaces counts as empty, unless more arguments follow it. */
+const argument =
+  /\b(dest|src)["']?[ \t]*[:=][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s,}"']*)(?=[,}"']|[ \t]*(?:$|#|\w+=))|)/gm;
 
 /** Returns a function that says whether one of the files is a template of a role, or of a play. */
 function createTemplateTest(

@@ -10,6 +10,7 @@ import { listIgnored } from '../../environments/search-folders.js';
 import type { Files } from '../../files/files.js';
 import type { Project } from '../../playbooks/model.js';
 import { listDistinctScopes, listTaskFiles } from '../../playbooks/scope-files.js';
+import type { ByHost } from '../../plays/by-host.js';
 import { findKeyword } from '../../plays/conditions.js';
 import { otherHost } from '../../plays/hosts.js';
 import { askView } from '../../plays/magic.js';
@@ -18,10 +19,11 @@ import { readController } from '../../templates/controller.js';
 import type { SecretOptions } from '../../templates/read-secret.js';
 import { appliesTo, type Plays } from '../plays/open-plays.js';
 import { listSteps, openingOf, type PlannedPlay } from '../plays/steps.js';
-import type { TaskChoice } from './choose-tasks.js';
+import { chooseByName, type TaskChoice } from './choose-tasks.js';
 import { createEngine, type Engine } from './engine.js';
 import { keepAttributes } from './keep-attributes.js';
 import type { FileWrite, HostFile } from './model.js';
+import { createReachTest, type Edits } from './reach.js';
 import { listServiceWrites } from './service-files.js';
 import type { Access } from './sources.js';
 import { listTaskWrites, openRenderer, writesFiles, type FileFilter } from './task-files.js';
@@ -35,6 +37,7 @@ export interface FileQuestion extends SecretOptions {
   readonly isWanted?: FileFilter | undefined;
   /** Without it, all tasks. */
   readonly tasks?: TaskChoice | undefined;
+  readonly edits?: Edits | undefined;
 }
 
 /** What Git ignores in a project. `files` are those of this machine, also for a revision. */
@@ -62,18 +65,65 @@ export function openAccess(
 
 const allTasks: TaskChoice = { hasPlay: () => true, hasFile: () => true, hasStep: () => true };
 
-/** In the order in which they are first written. */
-export function listHostFiles(plays: Plays, question: FileQuestion): readonly HostFile[] {
-  const { host: only, isWanted = () => true, tasks = allTasks } = question;
+/**
+ * In the order in which they are first written. With `edits`, only from the tasks that these may reach, and
+ * from all that write one of the `paths`. A second call with the same question renders nothing again.
+ */
+export function listHostFiles(
+  plays: Plays,
+  question: FileQuestion,
+  paths: ReadonlySet<string> = new Set(),
+): readonly HostFile[] {
+  const { host: only, isWanted = () => true, tasks = allTasks, edits } = question;
   const { interpreter, planned } = plays.takeVisible();
-  const { access, openEngine } = openAccess(plays, question);
+  const { keep, sharing } = interpreter;
+  const { access, openEngine } = keep(question, openAccess, () => openAccess(plays, question));
+  const { add, list } = createCollector(interpreter.hosts.read().hosts, only);
+  const [testRun, rivals] = [
+    edits && createReachTest(edits),
+    chooseByName([...paths].map((path) => basename(path))),
+  ];
+  const mayWrite = (one: PlannedPlay): boolean =>
+    only === undefined || appliesTo(one, only) !== 'no' || mayDelegate(plays.project, one, only);
+  for (const one of planned.filter((each) => tasks.hasPlay(each.play) && mayWrite(each))) {
+    const [run, engine] = [one.run(), once(openEngine)];
+    const testStep = testRun?.(run);
+    const steps = listSteps(
+      run.steps,
+      (source, step) => /template|copy/.test(source.text) && tasks.hasFile(source, step),
+    );
+    for (const step of steps.filter(writesFiles).filter(tasks.hasStep)) {
+      const open = (filter: FileFilter): ByHost<readonly FileWrite[]> =>
+        sharing.share((host) =>
+          listTaskWrites(openRenderer(access, engine(), step), step, host, filter),
+        );
+      const [isReached, all] = [testStep?.(step), keep(step, question, () => open(isWanted))];
+      const ofRival =
+        paths.size > 0 && rivals.hasStep(step) ? open((path) => paths.has(path)) : undefined;
+      for (const host of listRunners(step, only))
+        for (const write of (isReached?.(host) === false ? ofRival : all)?.(host) ?? [])
+          add(plays.project.isNamed ? '' : one.playbook, host, write);
+    }
+  }
+  const context = { access, engine: once(openEngine), isWanted, host: only };
+  const ofServices = keep(question, listServiceWrites, () =>
+    listServiceWrites(plays.inventory, interpreter, context),
+  );
+  for (const [host, write] of ofServices) add('', host, write);
+  return list();
+}
+
+function createCollector(
+  hosts: ReadonlySet<string>,
+  only: string | undefined,
+): {
+  add: (playbook: string, runner: string, write: FileWrite) => void;
+  list: () => readonly HostFile[];
+} {
   const files = new Map<string, HostFile & { writes: FileWrite[] }>();
   const add = (playbook: string, runner: string, write: FileWrite): void => {
     const { path, target = runner } = write;
-    const host =
-      controllerNames.has(target) && !interpreter.hosts.read().hosts.has(target)
-        ? 'localhost'
-        : target;
+    const host = controllerNames.has(target) && !hosts.has(target) ? 'localhost' : target;
     if (only !== undefined && host !== only) return;
     const file = memo(files, `${playbook}\n${host}\n${path}`, () => ({
       host,
@@ -87,31 +137,7 @@ export function listHostFiles(plays: Plays, question: FileQuestion): readonly Ho
     file.writes = file.writes.filter((earlier) => !isReplaced(earlier));
     if (!file.writes.includes(own)) file.writes.push(own);
   };
-  for (const one of planned.filter(({ play }) => tasks.hasPlay(play))) {
-    if (
-      only !== undefined &&
-      appliesTo(one, only) === 'no' &&
-      !mayDelegate(plays.project, one, only)
-    )
-      continue;
-    const [run, engine] = [one.run(), once(openEngine)];
-    const steps = listSteps(
-      run.steps,
-      (source, step) => /template|copy/.test(source.text) && tasks.hasFile(source, step),
-    );
-    for (const step of steps.filter(writesFiles).filter(tasks.hasStep)) {
-      const listWrites = interpreter.sharing.share((host) =>
-        listTaskWrites(openRenderer(access, engine(), step), step, host, isWanted),
-      );
-      for (const host of listRunners(step, only))
-        for (const write of listWrites(host))
-          add(plays.project.isNamed ? '' : one.playbook, host, write);
-    }
-  }
-  const context = { access, engine: once(openEngine), isWanted, host: only };
-  for (const [host, write] of listServiceWrites(plays.inventory, interpreter, context))
-    add('', host, write);
-  return [...files.values()];
+  return { add, list: () => [...files.values()] };
 }
 
 function listRunners(step: TaskStep, only: string | undefined): readonly string[] {

@@ -25,6 +25,8 @@ export interface FileWrite {
   readonly notifies: readonly string[];
   /** True with `no_log`, `diff: false` or `sensitive`. */
   readonly isPrivate: boolean;
+  /** True for a config that is a secret as a whole. */
+  readonly isSensitive?: boolean;
   /** The files that it has read. */
   readonly used: ReadonlySet<string>;
   /** What the holes of its destination depend on. */

@@ -152,6 +152,7 @@ function writeConfig(
     attributes: new Map(attributes),
     conditions: [],
     isPrivate: sensitive,
+    isSensitive: sensitive,
     used: sources.used,
     inputs: [],
   };

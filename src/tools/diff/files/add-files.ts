@@ -4,7 +4,7 @@
  */
 import type { TaskChoice } from '../../../ansible/analysis/host-files/choose-tasks.js';
 import { findIgnored, listHostFiles } from '../../../ansible/analysis/host-files/host-files.js';
-import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
+import type { FileWrite, HostFile } from '../../../ansible/analysis/host-files/model.js';
 import { listOtherTasks } from '../../../ansible/analysis/host-files/other-tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
@@ -17,7 +17,7 @@ import { mapBoth, type Both } from '../both.js';
 import type { Diff, SideKey } from '../model.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 import { describeChange, type Description } from './describe-change.js';
-import { chooseAllReaders } from './find-sought.js';
+import { chooseAllReaders, findEdits } from './find-sought.js';
 import { createFingerprints, type Fingerprints } from './fingerprints.js';
 import type { FileChange, TaskChange } from './model.js';
 import { compareTasks, pairFiles, type WritePair } from './pair-files.js';
@@ -31,7 +31,13 @@ export async function addFiles(
   { changed, all }: Readonly<Record<'changed' | 'all', readonly ChangedFile[]>>,
 ): Promise<Diff> {
   const [question, prints] = [{ ignored: await listIgnored(sides) }, createFingerprints()];
-  const files = mapBoth(sides, (side) => listHostFiles(side.plays(), question));
+  const edits = findEdits(sides, diff, all);
+  const questions = mapBoth(sides, () => ({ ...question, edits }));
+  const list = (paths?: ReadonlySet<string>): Both<readonly HostFile[]> =>
+    mapBoth(sides, (side, key) => listHostFiles(side.plays(), questions[key], paths));
+  const listPaths = ({ writes }: WritePair): string => (writes.new ?? writes.old)?.path ?? '';
+  // A task that the edits do not reach may write the same file before or after one that they do.
+  const files = list(edits && new Set(pairFiles(sides, list(), prints).map(listPaths)));
   const pairs = pairFiles(sides, files, prints);
   const choices = chooseAllReaders(sides, diff, changed);
   const tasks = mapBoth(choices, (choice, key) =>

@@ -6,11 +6,13 @@ import {
   type Sought,
   type TaskChoice,
 } from '../../../ansible/analysis/host-files/choose-tasks.js';
+import type { Edits } from '../../../ansible/analysis/host-files/reach.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
 import { hasWord } from '../../../ansible/playbooks/word-search.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { ChangedFile } from '../account/changed-files.js';
 import { mapBoth, type Both } from '../both.js';
-import type { Diff } from '../model.js';
+import type { Diff, SideKey } from '../model.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 
 /** For `--files`: any read of a changed variable, group or file, and any task in a changed file. */
@@ -54,6 +56,43 @@ export function chooseReadersOfHosts(
   return old && { old, new: current };
 }
 
+/** Undefined unless the change only edits files of variables, templates and files to copy. */
+export function findEdits(
+  sides: Both<PlaySide>,
+  diff: Diff,
+  files: readonly ChangedFile[],
+): Edits | undefined {
+  const isEdit = (file: ChangedFile, key: SideKey): boolean => {
+    const { inventory, side, plays } = sides[key];
+    const path = file[key];
+    const sources = [...inventory.sourceFiles, ...side.documents.map(({ source }) => source)];
+    const read = inventory.files.read(path);
+    if (!read.ok || isVaultText(read.value.text) || sources.some((source) => source.path === path))
+      return false;
+    const name = sides[key].identify(path);
+    if (/(?:^|[/\\])(?:templates|files)[/\\]|\.(?:j2|md)$/.test(name) && !isYamlName.test(name))
+      return true;
+    return (
+      isYamlName.test(path) &&
+      !/\bmeta[/\\]/.test(name) &&
+      plays().project.files.parseIf(path).root?.kind === 'map'
+    );
+  };
+  if (!files.every((file) => file.old === file.new && isEdit(file, 'old') && isEdit(file, 'new')))
+    return undefined;
+  const names = new Set(files.flatMap((file) => listEdited(sides, file)));
+  const isExplained = diff.changes.every(
+    ({ subject, keys }) => subject === 'variable' && names.has(keys[0] ?? ''),
+  );
+  const isSame = sides.old.inventory.path === sides.new.inventory.path;
+  const { system } = sides.new.inventory.files;
+  return isExplained && isSame
+    ? { names, paths: files.map((file) => system.realPath(file.new)) }
+    : undefined;
+}
+
+const isYamlName = /\.(?:ya?ml|json)$|[/\\](?:main|(?:group|host)_vars[/\\].*)$/;
+
 function listChangedVariables(sides: Both<PlaySide>, { changes }: Diff): readonly string[] {
   const paths = changes.flatMap(({ subject, keys, derived = [] }) => [
     ...(subject === 'variable' ? [keys] : []),
@@ -92,7 +131,7 @@ function readsGroup(text: string, groups: readonly string[]): boolean {
 
 /** The variables that a changed file sets differently. */
 function listEdited(sides: Both<PlaySide>, file: ChangedFile): readonly string[] {
-  if (!/(?:\.(?:ya?ml|json)|[/\\]main)$/.test(file.new)) return [];
+  if (!isYamlName.test(file.new)) return [];
   const { old, new: current } = mapBoth(sides, (side, key) => {
     const { files } = side.plays().project;
     const root =

@@ -3,6 +3,7 @@
  * `{{ … }}` that reads a string which the change did not touch stays as it is written.
  */
 import type { Input, Segment } from '../../../ansible/analysis/host-files/model.js';
+import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { redactRanges } from '../../../base/secrecy/redact-text.js';
@@ -53,9 +54,20 @@ interface FileSide {
 
 export function publishLines(contents: Both<readonly Segment[]>, publicity: Publicity): Published {
   const sides = mapBoth(contents, openSide);
-  const { changed, hasMoved } = compareLines(sides.old.lines, sides.new.lines);
+  const { changed: all, hasMoved } = compareLines(sides.old.lines, sides.new.lines);
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
-  const hiddenChanges = new Set<string>();
+  const [hiddenChanges, joined, values] = [
+    new Set<string>(),
+    new Set<string>(),
+    new Set<Segment>(),
+  ];
+  // One line stands for all that a hidden value fills.
+  const changed = all.filter(({ key, index }) => {
+    const [piece, other] = sides[key].lines[index]?.pieces ?? [];
+    if (piece?.segment.kind !== 'value' || other !== undefined || shows[key](piece.segment, piece))
+      return true;
+    return values.size < values.add(piece.segment).size;
+  });
   const show = ({ key, index }: ChangedLine): ShownLine => {
     const [own, other] = [sides[key].lines[index] ?? { text: '', pieces: [] }, sides[otherOf(key)]];
     const hidden = own.pieces.flatMap((piece) =>
@@ -81,11 +93,15 @@ export function publishLines(contents: Both<readonly Segment[]>, publicity: Publ
       hunk.filter((one) => one.key === key).slice(0, maxLines / 2),
     );
     [heading, shownCount] = [own, shownCount + first.length];
-    lines.push(
-      ...joinAlike(first.map(show), ({ key, hidden }) => {
-        for (const name of listChangedInputs(hidden, sides[otherOf(key)])) hiddenChanges.add(name);
-      }),
-    );
+    const shown = joinAlike(first.map(show), joined, ({ key, hidden }) => {
+      for (const name of listChangedInputs(hidden, sides[otherOf(key)]))
+        hiddenChanges.add(name.replace(/\[\d+\]$/, ''));
+    });
+    for (const sign of '-+~')
+      pushAll(
+        lines,
+        shown.filter((one) => one.sign === sign),
+      );
   }
   if (shownCount < changed.length)
     lines.push({ sign: ' ', text: `… and ${changed.length - shownCount} more` });
@@ -198,13 +214,13 @@ interface ShownLine {
 /** Lines that differ only in what is hidden become one. `noteHidden` is called for these. */
 function joinAlike(
   lines: readonly ShownLine[],
+  joined: Set<string>,
   noteHidden: (line: ShownLine) => void,
 ): readonly ChangeLine[] {
   const byKey = groupedBy(lines, ({ key }) => key);
   const texts = mapBoth({ old: byKey.get('old') ?? [], new: byKey.get('new') ?? [] }, (own) =>
     own.map(({ text }) => text),
   );
-  const joined = new Set<string>();
   return lines.flatMap((line): ChangeLine | [] => {
     const { key, text, hidden } = line;
     const others = texts[otherOf(key)];
