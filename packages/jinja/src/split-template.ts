@@ -37,7 +37,7 @@ export function splitTemplate(text: string, layout: Layout): Piece[] {
   const addText = (part: string, end: boolean): void => {
     let content = part;
     if (trim === '-') content = content.trimStart();
-    if (trim === '\n' && layout.trimsBlocks) content = content.replace(/^\r?\n/, '');
+    if (trim === '\n' && layout.trimsBlocks) content = content.replace(/^\r\n?|^\n/, '');
     if (end) content = content.trimEnd();
     if (content !== '') result.push({ kind: 'text', text: content.replace(/\r\n?/g, '\n') });
   };

@@ -24,6 +24,7 @@ function render(files: Record<string, string>, ...flags: readonly string[]) {
 /** Each text is that of ansible-core 2.22, apart from its holes. */
 const templates: readonly (readonly [title: string, template: string, text: string])[] = [
   ['a byte-order mark stays', '\ufeffport {{ port }}\n', '\ufeffport 80\n'],
+  ['a block takes its line end, even a lone CR', '{% if port %}\ra\r{% endif %}\rb\n', 'a\nb\n'],
   ['the lines of a template end with LF', 'a\r\n{{ port }}\r\nb\r\n', 'a\n80\nb\n'],
   [
     'an imported file sees no variables',
