@@ -22,7 +22,9 @@ from ansible.plugins.action import ActionBase
 MODULES = {"command": command, "copy": copy, "file": file, "stat": stat}
 
 
-def execute_module(action: Any, module_name: Any = None, module_args: Any = None, **options: Any) -> Any:
+def execute_module(
+    action: Any, module_name: Any = None, module_args: Any = None, **options: Any
+) -> Any:
     task = action._task
     name = (module_name or task.action).split(".")[-1]
     disk = Path("hosts", task.delegate_to or options["task_vars"]["inventory_hostname"])
