@@ -80,7 +80,8 @@ const edits: Readonly<Record<string, Edit>> = {
   'a new piece of a template': (project) => editPieces(project, 0, 1),
   'a replaced piece of a template': (project) => editPieces(project, 1, 1),
   'a removed piece of a template': (project) => editPieces(project, 1, 0),
-  'a word of a template': (project) => replaceIn(project, /\.j2$/, /\b(?:port|size|1)\b/, '77'),
+  'a word of a template': (project) =>
+    replaceIn(project, /\.j2$/, /(?<!\.)\b(?:port|size|1)\b/, '77'),
   'a password in a template': (project) =>
     replaceIn(project, /\.j2$/, /(?<=password = ).*/, buildSecret(project.draft)),
   'a password in a variable': (project) =>
