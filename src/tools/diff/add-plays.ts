@@ -15,6 +15,7 @@ import {
 } from './account/changed-files.js';
 import { listLonePlaybooks } from './account/lone-playbooks.js';
 import { findLostDefinitions, listRemovedNames } from './account/lost-definitions.js';
+import { findLostReaders } from './account/lost-readers.js';
 import { listNotCompared } from './account/not-compared.js';
 import { listOwnLookups } from './account/own-lookups.js';
 import { comparePlayHosts } from './account/play-hosts.js';
@@ -105,7 +106,8 @@ async function compareWithPlays(
     paths.old.map((old) => ({ old, new: paths.new.includes(old) ? old : '' })),
   );
   const lost = findLost(sides, listRemovedNames(sides, amended, [...files, ...ofOwners]));
-  return { diff: { ...diff, notices: [...(diff.notices ?? []), ...lost] }, inPlays };
+  const unread = findLostReaders(sides, files);
+  return { diff: { ...diff, notices: [...(diff.notices ?? []), ...lost, ...unread] }, inPlays };
 }
 
 function changesGroups({ subject }: Change): boolean {

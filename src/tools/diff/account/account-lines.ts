@@ -12,11 +12,17 @@ const maxLines = 12;
 export function describeNotices(
   subject: 'play' | 'definition',
   changes: readonly Change[],
-): Pick<DiffSection, 'label' | 'blocks'> {
+): Pick<DiffSection, 'label' | 'blocks'> & { readonly title?: string } {
   const { size } = new Set(changes.map(({ name }) => name));
+  const unread = changes.filter(({ action }) => action === 'changed').length;
+  const title = `Variables that are no longer ${unread < changes.length ? 'set or ' : ''}read`;
   return subject === 'play'
     ? { label: counted(size, 'play'), blocks: playBlocks(changes) }
-    : { label: counted(size, 'variable'), blocks: definitionBlocks(changes) };
+    : {
+        label: counted(size, 'variable'),
+        blocks: definitionBlocks(changes),
+        ...(unread > 0 && { title }),
+      };
 }
 
 export function listFileSections({
@@ -82,13 +88,20 @@ function definitionBlocks(changes: readonly Change[]): readonly Block[] {
   return withinBound(
     changes.map((change) => [change] as const),
     'variable',
-    ([{ name, old, consumers = [], isUncertain }]) => [
-      line('-', [
-        name,
-        `is read at ${listSome(consumers.map(({ span }) => formatLocation(span)))}, but ${isUncertain ? 'may no longer be' : 'no longer'} set anywhere`,
-        old?.span ? `was at ${formatLocation(old.span)}` : '',
-      ]),
-    ],
+    ([{ name, old, new: current, consumers = [], isUncertain }]) => {
+      const reads = listSome(consumers.map(({ span }) => formatLocation(span)));
+      const noLonger = isUncertain ? 'may no longer be' : 'no longer';
+      const cells = current?.span
+        ? [
+            `is set at ${formatLocation(current.span)}, but ${noLonger} read anywhere`,
+            `was read at ${reads}`,
+          ]
+        : [
+            `is read at ${reads}, but ${noLonger} set anywhere`,
+            old?.span ? `was at ${formatLocation(old.span)}` : '',
+          ];
+      return [line('-', [name, ...cells])];
+    },
   );
 }
 
