@@ -13,6 +13,7 @@ import type { Advice } from '../../../base/diagnostics/suggestion.js';
 import { classifyName } from '../../../base/secrecy/secret-names.js';
 import { textAt } from '../../../base/source/source.js';
 import { counted } from '../../../base/text/counted.js';
+import { writeText } from '../../../formats/yaml/advice.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { ExpressionNode } from '../../../inventory/expr/expressions.js';
@@ -72,7 +73,7 @@ function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Fold
       (one) =>
         isBroken(one) && !(keyword === 'that' && (one.type === 'none' || one.onlyIf === 'empty')),
     );
-    return report(node, broken) ?? [];
+    return report(node, keyword, broken) ?? [];
   });
 }
 
@@ -124,7 +125,7 @@ const typeNames: Partial<Record<Possible['type'], string>> = {
 };
 
 /** No message quotes the condition or a value, because either may hold a secret. */
-function report(node: Node, broken: readonly Possible[]): Foldable | undefined {
+function report(node: Node, keyword: string, broken: readonly Possible[]): Foldable | undefined {
   const counting = broken.filter(({ mayLose }) => mayLose !== true);
   const certain = counting.filter(({ isDoubtful }) => isDoubtful !== true);
   const cause = certain.find(({ mistake }) => mistake) ?? certain[0] ?? counting[0];
@@ -140,6 +141,8 @@ function report(node: Node, broken: readonly Possible[]): Foldable | undefined {
       explainedBy: from ? [diagnostic('lint/false-as-string', from.span, '')] : [],
     };
   }
+  if (certain.length > 0 && broken.every(({ isResult }) => isResult))
+    return { diagnostic: reportResult(node, keyword, origin) };
   const what = `${typeNames[type] ?? ''}${origin === undefined ? '' : ` from ${origin}`}`;
   const when =
     onlyIf && (onlyIf === 'empty' ? ' if that is empty or 0' : ' unless that is empty or 0');
@@ -148,6 +151,21 @@ function report(node: Node, broken: readonly Possible[]): Foldable | undefined {
     help: advise(node, broken),
   });
   return { diagnostic: certain.length === 0 ? asHint(finding) : finding };
+}
+
+const testsOfResult: Partial<Record<string, string>> = {
+  failed_when: ' is failed',
+  until: ' is succeeded',
+  that: ' is succeeded',
+};
+
+function reportResult(node: Node, keyword: string, origin = 'of a task'): Diagnostic {
+  const message = `this condition gives the whole result ${origin}, which is always true before ansible-core 2.19, and an error since`;
+  const test = testsOfResult[keyword] ?? '.changed';
+  const name = textAt(node);
+  return diagnostic('lint/broken-condition', node, message, {
+    help: /^\w+$/.test(name) ? writeText(name + test) : `test a part of it, as in \`X${test}\``,
+  });
 }
 
 function explainMistake({ type, mistake }: Possible, origin?: string): readonly [string, string] {

@@ -17,6 +17,8 @@ export interface Possible {
     | undefined;
   /** Why it is true by mistake: it is quoted in the condition, a word such as `no`, or an expression without `{{ }}`. */
   readonly mistake?: 'quoted' | 'false-word' | 'expression' | undefined;
+  /** True for the whole result of a task. */
+  readonly isResult?: boolean;
   /** True for a string such as `yes` or `False`. */
   readonly isFlag?: boolean;
   /** True if older versions give it another type: they make text of numbers, and booleans of some texts. */
@@ -82,6 +84,7 @@ const ofResult = typeTable({
 export const registered: Possible = {
   type: 'map',
   isTrue: true,
+  isResult: true,
   at(key) {
     if (key === 'results') return [{ type: 'list', at: () => [registered] }];
     if (key?.endsWith('_lines') === true) return [{ type: 'list', at: () => [{ type: 'text' }] }];
