@@ -17,7 +17,17 @@ import { createProject, type ReportedFinding } from '../support/lint-findings.js
 const servers = await importServers();
 
 /** The warnings and hints since 42e0bf04 that no release has reported in any way. */
-const newChecks: readonly Code[] = [];
+const newChecks: readonly Code[] = [
+  'lint/missing-handler',
+  'lint/never-set',
+  'lint/overwritten-result',
+  'lint/missing-file',
+  'lint/misspelled-key',
+  'lint/read-without-host',
+  'lint/unlisted-host',
+  'lint/lost-keyword',
+  'lint/misdirected-task',
+];
 
 type Texts = Readonly<Record<string, string>>;
 

@@ -96,11 +96,15 @@ const findHostvarsReads = oncePerObject((project: Project) => {
 export const listFilesOfPlays = oncePerObject((project: Project): readonly string[] => {
   const paths = listDistinctScopes(project).flatMap((scope) => [
     scope.play.node.source.path,
-    ...listTaskFiles(project, scope),
-    ...listOtherFiles(project, scope),
+    ...listFilesOfScope(project, scope),
   ]);
   return [...new Set(paths)];
 });
+
+/** Without the playbook. */
+export function listFilesOfScope(project: Project, scope: TaskScope): readonly string[] {
+  return [...listTaskFiles(project, scope), ...listOtherFiles(project, scope)];
+}
 
 /** The reads in the files of a scope that hold no tasks: its templates and variables. */
 export function listReadsInFiles(
@@ -131,9 +135,17 @@ export function findFirstRead(project: Project, scope: TaskScope, name: string):
     const [span] = mayReadByName(name)(node.source.text) ? readsByName(readsIn(node), name) : [];
     if (span !== undefined) return span;
   }
-  for (const path of [...listTaskFiles(project, scope), ...listOtherFiles(project, scope)]) {
+  for (const path of listFilesOfScope(project, scope)) {
     const [span] = readsInFile(project, path, name);
     if (span !== undefined) return span;
   }
   return undefined;
+}
+
+/** What the play or role of a scope reads, file by file. This parses all of them. */
+export function listReadsOfScope(project: Project, scope: TaskScope): readonly Reads[] {
+  const inFiles = listFilesOfScope(project, scope).flatMap(
+    (path) => scanIf(project, path, () => true) ?? [],
+  );
+  return scope.use === undefined ? [readsIn(scope.play.node), ...inFiles] : inFiles;
 }

@@ -42,6 +42,15 @@ export function listTasks(
   }));
 }
 
+/** Returns `listTasks` for one test. Scopes with the same files share the answer. */
+export function taskLister(
+  project: Project,
+  test: TextTest,
+): (scope: TaskScope) => readonly PlacedTask[] {
+  const lists = new Map<unknown, readonly PlacedTask[]>();
+  return (scope) => memo(lists, keyOfFiles(scope), () => listTasks(project, scope, test));
+}
+
 /** The scopes of the plays, without those that have the same files as an earlier one. */
 export function listDistinctScopes(project: Project, plays = project.plays): readonly TaskScope[] {
   const scopes = new Map<unknown, TaskScope>();

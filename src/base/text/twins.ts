@@ -61,3 +61,8 @@ function listRests(name: string): readonly string[] {
     ...Array.from({ length: name.length }, (_, at) => name.slice(0, at) + name.slice(at + 1)),
   ];
 }
+
+/** False for `port` and `port2`, which are twins too. */
+export function differInLetters(first: string, second: string): boolean {
+  return first.replaceAll(/\d/g, '') !== second.replaceAll(/\d/g, '');
+}

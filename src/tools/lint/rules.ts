@@ -12,8 +12,17 @@ import type { Linted } from './linted.js';
 import { findMissingTemplates } from './missing-templates.js';
 import { findMixedScripts } from './mixed-scripts.js';
 import { findNamedJumpHosts } from './named-jump-hosts.js';
+import { findHostlessReads } from './plays/hostless-reads.js';
+import { findLostKeywords } from './plays/lost-keywords.js';
+import { findMisdirectedTasks } from './plays/misdirected-tasks.js';
+import { findMissingFiles } from './plays/missing-files.js';
+import { findMissingHandlers } from './plays/missing-handlers.js';
 import { findMissingVarsFiles } from './plays/missing-vars-files.js';
+import { findMisspelledKeys } from './plays/misspelled-keys.js';
+import { findNeverSet } from './plays/never-set.js';
 import { findOverriddenByPlay } from './plays/overridden-by-play.js';
+import { findOverwrittenResults } from './plays/overwritten-results.js';
+import { findUnlistedHosts } from './plays/unlisted-hosts.js';
 import { findUnmatchedNames } from './plays/unmatched-names.js';
 import { findUnreadPlayFiles } from './plays/unread-parts.js';
 import { findUnreadVariables } from './plays/unread-variables.js';
@@ -88,6 +97,15 @@ export const lintRules: readonly LintRule[] = [
   rule(['files', 'hosts'], findSelfReferences),
   rule(['files', 'hosts'], findUndefinedVariables),
   rule(['files'], findBrokenConditions),
+  rule(['files'], findMissingHandlers),
+  rule(['files'], findNeverSet),
+  rule(['files'], findOverwrittenResults),
+  rule(['files'], findMissingFiles),
+  rule(['files'], findMisspelledKeys),
+  rule(['files'], findHostlessReads),
+  rule(['files', 'hosts'], findUnlistedHosts),
+  rule(['files', 'hosts'], findLostKeywords),
+  rule(['files', 'hosts'], findMisdirectedTasks),
   rule(['files'], findUnreadPlayFiles),
   rule(['files'], findDoubtfulSettings),
   rule(['files'], findUnreadFiles),

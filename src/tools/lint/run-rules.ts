@@ -88,11 +88,16 @@ const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/unmatched-name',
   'lint/self-reference',
   'lint/undefined-variable',
+  'lint/read-without-host',
+  'lint/unlisted-host',
+  'lint/lost-keyword',
+  'lint/misdirected-task',
 ];
 
 const needingFiles: readonly (Code | undefined)[] = [
   'import/replaced-map',
   'lint/missing-prefix',
+  'lint/misspelled-key',
   'lint/replaced-by-ansible',
 ];
 

@@ -129,7 +129,7 @@ function splitLoading(candidate: Candidate): readonly Candidate[] {
 }
 
 /** What Ansible evaluates while it loads a play, without a host. */
-function listLoaded({ node, task }: Step): readonly Node[] {
+export function listLoaded({ node, task }: Pick<Step, 'node' | 'task'>): readonly Node[] {
   const listNames = (owner: Node): readonly Node[] =>
     owner.kind === 'map'
       ? ['role', 'name', 'file', 'tasks_from'].flatMap((key) => nodeAt(owner, key) ?? [])

@@ -2,14 +2,14 @@
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import { mapsOf } from '../../playbooks/fields.js';
-import type { Project, TaskScope } from '../../playbooks/model.js';
+import type { Play, Project, TaskScope } from '../../playbooks/model.js';
 import { listInside, parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { contentsOf } from '../../playbooks/scopes.js';
 import { otherHost } from '../../plays/hosts.js';
 import { planForAnyHost } from '../../plays/run-playbooks.js';
 import { roleScope } from '../../plays/role-scope.js';
 import { openWithoutInventory } from './interpreter.js';
-import { openingOf, type PlannedPlay, type Step } from './steps.js';
+import { listStepsIn, openingOf, type PlannedPlay, type Step } from './steps.js';
 import { listWrittenLayers, type PlayLayer, type ScopeLayers } from './values.js';
 
 /** The opening of a play, and the start of each role that it may lead to, as they are written. The play does not run. */
@@ -62,4 +62,13 @@ export function listPossibleVars(project: Project): ScopeLayers['possible'] {
     const written = [...all].filter(({ kind }) => kind !== 'vars_prompt' && kind !== 'extra_vars');
     return { below: written.filter(isBelow), above: written.filter((layer) => !isBelow(layer)) };
   });
+}
+
+/** The steps of a play that are written in a file, for any host. This runs the play, so ask it last. */
+export function listPossibleSteps(project: Project, play: Play, path: string): readonly Step[] {
+  const interpreter = openWithoutInventory(project);
+  const run = interpreter.keep(play, listPossibleSteps, () =>
+    planForAnyHost(interpreter, play).run(),
+  );
+  return listStepsIn(run, project.files.system.realPath(path));
 }

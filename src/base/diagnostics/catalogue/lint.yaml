@@ -596,6 +596,170 @@ lint/ineffective-priority:
     group_vars/web.yml: |
       {}
 
+lint/missing-handler:
+  cause: >-
+    A task notifies a handler that its play does not have. Ansible fails only on the day on which the task changes something.
+    It is a hint if the task has a condition and another play has the handler.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks: [{command: make, notify: reload proxy}]
+        handlers: [{name: Reload proxy, ping: {}}]
+  fix: >-
+    Correct the name, or add the handler or its role to the play.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks: [{command: make, notify: Reload proxy}]
+        handlers: [{name: Reload proxy, ping: {}}]
+
+lint/never-set:
+  cause: >-
+    A task, template or default reads a name that nothing in the project sets or mentions, and the name looks like a mistake.
+    It is read as the result of a task, or a similar name is set. It is a hint if every read has a `default`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - {command: make, register: app_built}
+          - {ping: {}, when: built.changed}
+  fix: >-
+    Correct the name. If it comes from `-e` or from an encrypted file, mention it in a comment or in the README.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - {command: make, register: app_built}
+          - {ping: {}, when: app_built.changed}
+
+lint/overwritten-result:
+  cause: >-
+    Two tasks with different conditions register the same name. A skipped task registers a result too, so the first result is
+    lost before a later task reads it.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - {command: make old, register: built, when: flavour == 'old'}
+          - {command: make new, register: built, when: flavour == 'new'}
+          - {ping: {}, when: built is changed}
+  fix: >-
+    Register two names, and read both.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - {command: make old, register: old, when: flavour == 'old'}
+          - {command: make new, register: new, when: flavour == 'new'}
+          - {ping: {}, when: old is changed or new is changed}
+
+lint/missing-file:
+  cause: >-
+    A task file, playbook, template or file of `include_vars` is nowhere in the project. For the source of `copy`, it is a
+    hint.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks: [{template: {src: motd.j2, dest: /etc/motd}}]
+  fix: >-
+    Correct the path, or remove the task. If everybody creates the file for themselves, add it to `.gitignore`.
+  corrected:
+    templates/motd.j2: |
+      Welcome
+
+lint/misspelled-key:
+  cause: >-
+    One of several alike maps has a key that nothing mentions, and lacks a similar key that the others have.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    group_vars/all.yml: |
+      accounts: [{shell: zsh}, {shell: zsh}, {shell: fish}, {shlel: zsh}]
+  fix: >-
+    Correct the key.
+  corrected:
+    group_vars/all.yml: |
+      accounts: [{shell: zsh}, {shell: zsh}, {shell: fish}, {shell: zsh}]
+
+lint/read-without-host:
+  cause: >-
+    A variable that only the inventory sets is read in `hosts`, `serial`, or the name of a role or import. Ansible evaluates these
+    without a host, so the play fails or takes the `default`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {batch: 1}}]
+    site.yml: |
+      - {hosts: all, serial: "{{ batch | default(0) }}"}
+  fix: >-
+    Set the variable in the play, or pass it with `-e`. For an import, use `include_tasks` or `include_role`.
+  corrected:
+    site.yml: |
+      - {hosts: all, serial: "{{ batch | default(0) }}", vars: {batch: 1}}
+
+lint/unlisted-host:
+  cause: >-
+    A play reads a variable on a host that the inventory does not list, and that lacks the variable or gets another value. Such
+    hosts are the implicit `localhost` and those of `add_host`.
+  example:
+    inventory.yaml: |
+      vars: {region: eu1}
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: localhost
+        tasks: [{debug: {var: region}}]
+  fix: >-
+    Set `group_variables: true`, or list the host. Ansible does not merge the values of groups, so pass a merged value to
+    `add_host`.
+  corrected:
+    inventory.yaml: |
+      ansible: {group_variables: true}
+      vars: {region: eu1}
+      hosts: [{name: web1}]
+
+lint/lost-keyword:
+  cause: >-
+    A connection variable of the inventory beats a keyword with another value, as `ansible_become_user` beats `become_user`. An
+    ssh transport sets `ansible_connection`, and so beats `connection: local`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: db1, vars: {ansible_become_user: admin}}]
+    site.yml: |
+      - hosts: all
+        tasks: [{command: psql -l, become: true, become_user: postgres}]
+  fix: >-
+    Set the variable in the `vars` of the task or play, or remove it from the inventory.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks: [{command: psql -l, become: true, vars: {ansible_become_user: postgres}}]
+
+lint/misdirected-task:
+  cause: >-
+    A task is delegated to a host whose `ansible_host` reads `inventory_hostname`. In a delegated task, that is the name of the
+    original host, so the task reaches the wrong machine.
+  example:
+    inventory.yaml: |
+      vars: {ansible_host: "{{ inventory_hostname }}.example.org"}
+      hosts: [{name: web1}, {name: db1}]
+    site.yml: |
+      - hosts: web1
+        tasks: [{command: createdb shop, delegate_to: db1}]
+  fix: >-
+    Compute the address with `compose`, or write it down for the host.
+  corrected:
+    inventory.yaml: |
+      ansible:
+        compose: {ansible_host: "inventory_hostname ~ '.example.org'"}
+      hosts: [{name: web1}, {name: db1}]
+
 lint/broken-condition:
   cause: >-
     A condition gives a list, a string or another value that is not a boolean, which is an error since ansible-core 2.19. It is

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { listProjectFiles } from '../../../ansible/playbooks/all-files.js';
 import { itemsOf, mapsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import type { Gap, ParsedFile } from '../../../ansible/playbooks/project-files.js';
+import type { Gap, TextTest } from '../../../ansible/playbooks/project-files.js';
 import { listDistinctScopes } from '../../../ansible/playbooks/scope-files.js';
 import { readTasks, taskSections } from '../../../ansible/playbooks/tasks.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
@@ -45,7 +45,12 @@ function isData(path: string): boolean {
   return /(?:^|(?<!roles|tasks)[/\\])(?:files|templates)[/\\]/.test(path);
 }
 
-export function listConditions(project: Project): readonly Conditions[] {
+export const listConditions = oncePerObject((project: Project): readonly Conditions[] =>
+  parseTaskSources(project, mayHaveCondition).flatMap(listInFile),
+);
+
+/** The playbooks and files of tasks whose text passes the test. */
+export function parseTaskSources(project: Project, test: TextTest): readonly Node[] {
   const included = once(
     () =>
       new Set(
@@ -55,13 +60,13 @@ export function listConditions(project: Project): readonly Conditions[] {
       ),
   );
   return listTaskSources(project).flatMap((source) => {
-    const { root } = parse(project, source);
+    const { root } = project.files.parseIf(source.path, test);
     if (root === undefined) return [];
     const isCode =
       /(?:^|[/\\])(?:tasks|handlers|meta)[/\\]/.test(relative(project.root, source.path)) ||
       looksLikeTasks(root) ||
       included().has(source.path);
-    return isCode ? listInFile(root) : [];
+    return isCode ? root : [];
   });
 }
 
@@ -79,12 +84,13 @@ function looksLikeTasks(root: Node): boolean {
 /** The files of tasks whose conditions cannot be read. */
 export function listUnreadTasks(project: Project): readonly Gap[] {
   return listTaskSources(project).flatMap(
-    (source) => (isOfRole(source.path) ? parse(project, source).gap : undefined) ?? [],
+    ({ path }) =>
+      (isOfRole(path) ? project.files.parseIf(path, mayHaveCondition).gap : undefined) ?? [],
   );
 }
 
-function parse({ files }: Project, { path }: Source): ParsedFile {
-  return files.parseIf(path, (text) => /(?:when|until|that)["']? *[:=]/.test(text));
+function mayHaveCondition(text: string): boolean {
+  return /(?:when|until|that)["']? *[:=]/.test(text);
 }
 
 function listInFile(root: Node): readonly Conditions[] {

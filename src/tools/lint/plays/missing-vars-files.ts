@@ -3,78 +3,47 @@
  * That is so if `.gitignore` covers it, or if it lies outside the repository, behind a broken link or in an
  * empty submodule. A path that is absolute, has a template, or has an alternative that exists is not checked.
  */
-import { basename, dirname, join, resolve } from 'node:path';
-import type { FileUse } from '../../../ansible/file-use/file-use.js';
+import { join, resolve } from 'node:path';
 import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';
 import { locate } from '../../../ansible/playbooks/locate-files.js';
 import { lineOf, type Play, type Project } from '../../../ansible/playbooks/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { once } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import { workTreeOf } from '../../../base/git/work-tree.js';
-import type { System } from '../../../base/platform/system.js';
-import { pathAndParents } from '../../../base/source/path-and-parents.js';
-import { isWithin } from '../../../base/source/relative-path.js';
-import { textAt, type Span } from '../../../base/source/source.js';
+import type { Span } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { isIgnoredByGit } from './ignore-files.js';
+import { checkoutTester, listWriters } from './absent-files.js';
 
 export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] {
   const { project } = use;
   const entries = project.plays
     .filter(({ node }) => !project.files.isInstalled(node.source.path))
     .flatMap((play) => itemsOf(nodeAt(play.node, 'vars_files')).map((entry) => ({ play, entry })));
-  const listTargets = once(() => listWrittenPaths(use));
   // A play that is imported several times has its entries each time.
   return [...groupedBy(entries, ({ entry }) => entry)].flatMap(([entry, uses]) => {
     const names = itemsOf(entry).map((item) => textOf(item) ?? '');
     const isMissing = ({ play }: { readonly play: Play }): boolean =>
       names.every((name) => isCertainlyMissing(project, play, name));
     if (names.length === 0 || !uses.every(isMissing)) return [];
-    const writer = names.map((name) => listTargets().get(basename(name))).find(Boolean);
+    const writer = names.map((name) => listWriters(use, name).at(-1)).find(Boolean);
     return report(entry, names, uses[0].play, writer);
   });
 }
 
 function isCertainlyMissing(project: Project, { folder, node }: Play, name: string): boolean {
   if (/^$|^[/~]|\$|\{[{%#]/.test(name)) return false;
-  const { system, all } = project.files;
+  const { system } = project.files;
   if (locate({ project, folder, file: node.source.path }, 'vars', name).paths.length > 0)
     return false;
-  const root = workTreeOf(system, folder.path) ?? project.root;
-  const mayBeElsewhere = (path: string): boolean =>
-    !isWithin(root, path) || isIgnoredByGit(all, root, path) || isLeftOut(system, path);
+  const mayBeElsewhere = checkoutTester(project, folder.path);
   const inVars = join(folder.path, 'vars');
   return (
     !mayBeElsewhere(resolve(folder.path, name)) &&
     !(system.kindOf(inVars) === 'folder' && mayBeElsewhere(resolve(inVars, name)))
-  );
-}
-
-/** Whether the path leads through a broken link, or into a submodule that is not checked out. */
-function isLeftOut(system: System, path: string): boolean {
-  const missing =
-    pathAndParents(path).findLast((part) => system.kindOf(part) === undefined) ?? path;
-  const names = system.listFolder(dirname(missing));
-  const modules = pathAndParents(path).map((folder) => join(folder, '.gitmodules'));
-  return names?.length === 0
-    ? modules.some((file) => system.kindOf(file) === 'file')
-    : names?.includes(basename(missing)) === true;
-}
-
-/** The lines with a `dest` or a command, by the names of their files. An earlier play may create one. */
-function listWrittenPaths({ text }: FileUse): ReadonlyMap<string, Span> {
-  const lines = text.findLines(
-    /(?<![\w-])(?:dest|creates|cmd|command|shell|script)(?::\s|=)/,
-    /\.ya?ml$/,
-  );
-  return new Map(
-    lines.flatMap((line) => (textAt(line).match(/[\w.-]+/g) ?? []).map((name) => [name, line])),
   );
 }
 

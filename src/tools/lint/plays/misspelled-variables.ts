@@ -80,7 +80,7 @@ export function hideSecret(finding: Diagnostic, { value }: Entry, meant = ''): D
 }
 
 /** A play may also load a file of the inventory. */
-function listOfPlays(project: Project, others: readonly Variable[]): readonly Variable[] {
+export function listOfPlays(project: Project, others: readonly Variable[]): readonly Variable[] {
   const { below, above } = listPossibleVars(project);
   const { files } = project;
   const taken = new Set(others.map(({ entry }) => files.system.realPath(entry.source.path)));

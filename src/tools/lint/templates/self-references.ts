@@ -1,7 +1,7 @@
 /**
  * Finds values that need themselves and win for some host. Ansible evaluates a variable only when it is
  * read, so such a value never sees the one that it replaces. Only `set_fact` does.
- * A map may read another of its own keys.
+ * A map may read another of its own keys, and a value from `-e` hides the one that is written.
  */
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 import { findDecidingLayer } from '../../../ansible/layers/fold.js';
@@ -18,6 +18,7 @@ import { findEntry, type Entry, type MapNode } from '../../../formats/yaml/node.
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
+import { isPassed } from '../plays/mentions.js';
 import { scopeViewer } from '../plays/scope-views.js';
 import { asHint } from '../seriousness.js';
 import { listTemplated } from './templated-values.js';
@@ -26,13 +27,16 @@ export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): read
   const { project } = files.use;
   const findKind = (name: string, kinds: RegExp): Definition | undefined =>
     findDefinitions(project, name).definitions.find(({ kind }) => kinds.test(kind));
-  const inInventory = listCycles(hosts).map(([entry, names]) => {
+  const cycles = listCycles(hosts).filter(
+    ([, names]) => !names.some((name) => isPassed(project, name)),
+  );
+  const inInventory = cycles.map(([entry, names]) => {
     const finding = report(entry, names);
     const isHidden = names.some((name) => findKind(name, abovePlays) ?? findKind(name, ofPlays));
     return isHidden ? { diagnostic: asHint(finding.diagnostic) } : finding;
   });
   const inPlays = listWinningInPlays(project, hosts)
-    .filter(({ key }) => findKind(key, abovePlays) === undefined)
+    .filter(({ key }) => findKind(key, abovePlays) === undefined && !isPassed(project, key))
     .map((entry) => report(entry, [entry.key]));
   return [...inInventory, ...inPlays];
 }

@@ -2,7 +2,7 @@
  * Finds values of the inventory that need a variable which nothing sets for a host. It may come from `-e`,
  * so a warning needs a sign of a mistake: another environment sets it, or a similar variable is never read.
  * A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is reported
- * if an encrypted file, a missing file or a missing role could set it.
+ * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
  */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { isOwnName } from '../../../ansible/layers/own-names.js';
@@ -17,6 +17,7 @@ import { someNames } from '../../../base/text/some-names.js';
 import { builtInVariables } from '../../../inventory/expr/built-in-variables.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
+import { isPassed } from '../plays/mentions.js';
 import { scopeViewer } from '../plays/scope-views.js';
 import { asHint } from '../seriousness.js';
 import { openMistakeSigns, type Sign } from './mistake-signs.js';
@@ -63,7 +64,7 @@ export function findUndefinedVariables(
   const check = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
     const { definitions } = findDefinitions(project, name, files.sources);
     const isInSource = linted.gaps.some((gap) => gap.mayChangeKnownHosts && gap.mayName(name));
-    if (isInSource || definitions.some(setters.mayApply)) return [];
+    if (isInSource || definitions.some(setters.mayApply) || isPassed(project, name)) return [];
     const findSource = ({ hosts }: Lack): string | undefined =>
       setters.findSource(hosts, definitions);
     for (const lack of lacks) {
@@ -86,7 +87,7 @@ export function findUndefinedVariables(
 }
 
 /** Ansible's own variables, facts, and the functions of templates. Connection settings have many aliases. */
-function isGiven(name: string): boolean {
+export function isGiven(name: string): boolean {
   return (
     isOwnName(name) ||
     builtInVariables.has(name) ||

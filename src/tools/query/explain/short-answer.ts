@@ -4,6 +4,11 @@
  */
 import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Leaf } from '../../../ansible/layers/fold.js';
+import {
+  contradicts,
+  keywordOfVariable,
+  listKeywords,
+} from '../../../ansible/playbooks/connection-keywords.js';
 import type { Unread } from '../../../ansible/playbooks/gap-messages.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
 import { counted } from '../../../base/text/counted.js';
@@ -59,6 +64,7 @@ export function shortAnswer(whole: Explanation): string {
         ...readLines(value),
       ]),
     ...(rest > 0 ? [rowText('or', `${counted(rest, 'more value')}; --verbose lists all`)] : []),
+    ...keywordLines(whole),
     ...unreadLines(explanation),
     ...doubtLines({ ...explanation, notes: values.flatMap(listNotes) }, keys),
   ];
@@ -255,6 +261,19 @@ function readLines(value: SeenValue): readonly string[] {
     rest > 0 ? ` and ${rest} more` : '',
   ];
   return [rowText('read in', lineOf(first.span) + remarks.join(''))];
+}
+
+/** The keywords that lose to a connection variable. */
+function keywordLines({ keys: [name = ''], report }: Explanation): readonly string[] {
+  if (report === undefined || !keywordOfVariable.has(name)) return [];
+  const lost = [...report.results, ...report.others].flatMap(({ leaves, scopes }) => {
+    const value = leaves[0]?.winners[0]?.node;
+    return [...new Set(scopes.map(({ play }) => play))]
+      .flatMap((play) => listKeywords(report.project, play, name))
+      .filter((keyword) => value !== undefined && contradicts(keyword, value));
+  });
+  const places = [...new Set(lost.map(lineOf))];
+  return lost[0] ? [rowText('beats', `the keyword ${lost[0].key} at ${listSome(places, 1)}`)] : [];
 }
 
 /** For a variable that no play visibly reads. */

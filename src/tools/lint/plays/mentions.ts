@@ -1,0 +1,65 @@
+/** What the text of a project says about a name. Documents, comments, scripts and the jobs of CI count too. */
+import { join } from 'node:path';
+import { indexNames } from '../../../ansible/analysis/name-index.js';
+import { listProjectFiles } from '../../../ansible/playbooks/all-files.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
+import { wordSearcher } from '../../../ansible/playbooks/word-search.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { Source, Span } from '../../../base/source/source.js';
+
+function readAll({ files }: Project, paths: readonly string[]): readonly Source[] {
+  const targets = new Set(paths.map((path) => files.system.realPath(path)));
+  return [...targets].flatMap((path) => files.readIf(path, () => true) ?? []);
+}
+
+/** The files that the index of names leaves out. */
+const openOthers = oncePerObject((project: Project) => {
+  const { files, root } = project;
+  const indexed = new Set(indexNames(project).paths);
+  const sources = readAll(project, [
+    ...listProjectFiles(project).filter((path) => !indexed.has(path)),
+    ...files.listFiles(join(root, '.github')),
+    ...['.gitlab-ci.yml', '.travis.yml', '.circleci/config.yml'].map((name) => join(root, name)),
+  ]);
+  return { sources, ...wordSearcher(sources.map(({ text }) => text)) };
+});
+
+const isNever = (): boolean => false;
+
+const assigns = String.raw`=|\\?["']?:`;
+
+const isShellScript = oncePerObject(
+  ({ text }: Source) => /^#!.*sh\b/.test(text) && !isTemplated(text),
+);
+
+/** Every place that has the name as a whole word. A shell script counts only where it gives the name a value. */
+export function listMentions(project: Project, name: string): readonly Span[] {
+  const { sources, search } = openOthers(project);
+  const word = String.raw`(?<!\w)${name.replaceAll(/\W/g, '\\$&')}(?!\w)`;
+  const [anywhere, assigned] = [new RegExp(word, 'g'), new RegExp(`${word}(?=${assigns})`, 'g')];
+  return [
+    ...readAll(project, indexNames(project).list(name, isNever)),
+    ...search(name).flatMap((index) => sources[index] ?? []),
+  ].flatMap((source) =>
+    Array.from(source.text.matchAll(isShellScript(source) ? assigned : anywhere), ({ index }) => ({
+      source,
+      start: index,
+      end: index + name.length,
+    })),
+  );
+}
+
+/** From the flag to the name, in one line or in lines that end with a backslash. */
+const afterFlag = /(?:(?<![\w-])-e|extra[-_]vars)(?:.|\\\r?\n)*$/;
+const isAssigned = new RegExp(`^(?:${assigns})`);
+const maxCommandLength = 300;
+
+/** Whether the project passes the variable somewhere, as in `-e "stage=test release=$1"`. */
+export function isPassed(project: Project, name: string): boolean {
+  return listMentions(project, name).some(
+    ({ source: { text }, start, end }) =>
+      isAssigned.test(text.slice(end, end + 3)) &&
+      afterFlag.test(text.slice(Math.max(0, start - maxCommandLength), start)),
+  );
+}
