@@ -1,14 +1,16 @@
 /** The names by which the tasks of a play can notify its handlers. It may find too many, but never too few. */
+import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { itemsOf, stringsIn } from './fields.js';
-import { resolveInPlay } from './loading-names.js';
+import type { Place } from './locate-files.js';
 import type { Play, Project, TaskScope } from './model.js';
 import { isTemplated, mayBe } from './name-pattern.js';
 import { listPart } from './roles.js';
 import { keyOfFiles, listDistinctScopes } from './scope-files.js';
-import { contentsOf, isTaskFile, locateTasks } from './scopes.js';
-import { includesTasks, readTasks, type Task } from './tasks.js';
+import { linksOf, contentsOf, isTaskFile, locateTasks } from './scopes.js';
+import { includesTasks, readTasks } from './tasks.js';
 
 export interface Handlers {
   /** Their names and the topics that they listen to, as they are written. */
@@ -50,30 +52,47 @@ function withShortRole(name: string): string {
 
 function listNames(project: Project, { play, use }: TaskScope): readonly string[] {
   const role = use?.role;
-  const own = role ? undefined : nodeAt(play.node, 'handlers');
-  const paths = new Set(role ? listPart(project.files, role, 'handlers').filter(isTaskFile) : []);
-  const names: string[] = [];
-  const add = (tasks: readonly Task[]): void => {
-    for (const task of tasks) {
-      for (const owner of [...task.blocks, task.node])
-        for (const name of stringsIn(
-          ['name', 'listen'].flatMap((key) => itemsOf(nodeAt(owner, key))),
-        ))
-          names.push(name, ...(role ? [withShortRole(`${role.name} : ${name}`)] : []));
+  const place = { project, folder: play.folder, role, file: play.node.source.path };
+  const { names, isComplete } = readHandlers(place, play);
+  const own = stringsIn(names);
+  const qualified = role ? own.map((name) => withShortRole(`${role.name} : ${name}`)) : [];
+  return [...own, ...qualified, ...(isComplete ? [] : [anyName])];
+}
+
+export interface WrittenHandlers {
+  /** Their names and the topics that they listen to. */
+  readonly names: readonly Node[];
+  /** False if a file with more of them cannot be read. */
+  readonly isComplete: boolean;
+}
+
+/** Those of the role of the place, or else of the play, or else of the file; with the files that they import. */
+export function readHandlers(place: Place, play: Play | undefined): WrittenHandlers {
+  const { project, role, file } = place;
+  const { files } = project;
+  const inRole = role && listPart(files, role, 'handlers').filter(isTaskFile);
+  const paths = new Set(inRole ?? (play ? [] : [file]));
+  const resolve = play && linksOf(project, play, undefined).search.resolve;
+  const names: Node[] = [];
+  let isComplete = true;
+  const add = (list: Node | undefined): void => {
+    for (const task of list ? readTasks(list) : []) {
+      for (const key of ['name', 'listen'])
+        pushAll(
+          names,
+          [...task.blocks, task.node].flatMap((owner) => itemsOf(nodeAt(owner, key))),
+        );
       if (!includesTasks(task)) continue;
-      const place = { project, folder: play.folder, role, file: task.node.source.path };
-      const located = locateTasks(place, task, (name, span) =>
-        resolveInPlay(project, play, name, span),
-      );
-      if (located.gap !== undefined) names.push(anyName);
-      for (const path of located.paths) paths.add(project.files.system.realPath(path));
+      const located = locateTasks({ ...place, file: task.node.source.path }, task, resolve);
+      isComplete &&= located.gap === undefined;
+      for (const path of located.paths) paths.add(files.system.realPath(path));
     }
   };
-  if (own !== undefined) add(readTasks(own));
+  if (role === undefined) add(nodeAt(play?.node, 'handlers'));
   for (const path of paths) {
-    const { root, gap } = project.files.parseIf(path);
-    if (gap !== undefined) names.push(anyName);
-    if (root !== undefined) add(readTasks(root));
+    const { root, gap } = files.parseIf(path);
+    isComplete &&= gap === undefined;
+    add(root);
   }
-  return names;
+  return { names: [...new Set(names)], isComplete };
 }

@@ -1,14 +1,81 @@
-/** Why a file that does not exist here may exist when a play runs. */
-import { basename, dirname, join } from 'node:path';
+/** Whether a file that a play names is missing. One that does not exist here may exist when the play runs. */
+import { basename, dirname, join, normalize, relative, resolve } from 'node:path';
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
+import { listProjectFiles, listRoles } from '../../../ansible/playbooks/all-files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { walkProject } from '../../../ansible/playbooks/project-walk.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { workTreeOf } from '../../../base/git/work-tree.js';
 import type { System } from '../../../base/platform/system.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { isIgnoredByGit } from './ignore-files.js';
+import { isThirdParty } from './third-party.js';
+
+export interface NamedFile {
+  readonly name: string;
+  /** The folder that Ansible tries first. */
+  readonly subfolder: 'tasks' | 'vars' | 'templates' | 'files' | '';
+  /** The value that has the name, and the task around it. */
+  readonly span: Span;
+  readonly owner: Span;
+}
+
+const samples = ['.sample', '.example', '.dist'];
+
+/** The role or folder of the file that has the name comes first. */
+export function listCandidates(
+  { name, subfolder, span }: NamedFile,
+  others: readonly string[] = [],
+): readonly string[] {
+  const folder = dirname(span.source.path);
+  const home = /^(.*)[/\\](?:tasks|handlers)(?:[/\\]|$)/.exec(folder)?.[1] ?? folder;
+  return [home, folder, ...others].flatMap((base) => [
+    resolve(base, subfolder, name),
+    resolve(base, name),
+  ]);
+}
+
+/** The callers of a file decide where Ansible searches, so any file whose path ends in the name counts. */
+export function isMissing(use: FileUse, named: NamedFile): boolean {
+  const [{ project }, { name, owner }] = [use, named];
+  const { source, start, end } = owner;
+  const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
+  if (/^$|^[/~]|[$*]|\{[{%#]/.test(name) || listCandidates(named).some(exists)) return false;
+  const isTest = /(?:^|[/\\])(?:tests?|molecule)[/\\]/.test(relative(project.root, source.path));
+  const tail = `/${normalize(name).replaceAll(/^(?:\.\.\/)+|\/$/g, '')}`;
+  const isOfOtherTask = (line: Span): boolean =>
+    line.source.path !== source.path || line.end < start || line.start > end;
+  return !(
+    isTest ||
+    isThirdParty(project, source.path) ||
+    // The user is meant to copy a sample.
+    listCandidates(named).some((path) => samples.some((ending) => exists(path + ending))) ||
+    listCandidates(named, listFolders(project)).some(exists) ||
+    indexPaths(project)
+      .get(basename(tail))
+      ?.some((path) => path.endsWith(tail)) === true ||
+    listRoles(project).missing.some((role) => tail.includes(`/${role}/`)) ||
+    listCandidates(named, [project.root]).some(checkoutTester(project, project.root)) ||
+    listWriters(use, name).some(isOfOtherTask)
+  );
+}
+
+const listFolders = oncePerObject(({ root, plays }: Project) => [
+  ...new Set([root, ...plays.map(({ folder }) => folder.path)]),
+]);
+
+/** The files of the project and their folders, by their last names. */
+const indexPaths = oncePerObject((project: Project) => {
+  const paths = new Set([
+    ...walkProject(project.files.all, project.root).files,
+    ...listProjectFiles(project),
+  ]);
+  for (const path of paths) paths.add(dirname(path));
+  return groupedBy(paths, (path) => basename(path));
+});
 
 /** Returns a function that says whether a path may only be missing from the checkout around `folder`. */
 export function checkoutTester(project: Project, folder: string): (path: string) => boolean {

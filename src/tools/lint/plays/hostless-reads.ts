@@ -3,23 +3,15 @@
  * a role or import. With a `default`, nothing fails, and a rollout that is meant for one host at a time runs on all.
  */
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
-import { listLoaded } from '../../../ansible/analysis/plays/find-readers.js';
+import { isPassed } from '../../../ansible/analysis/mentions.js';
+import { listHostless } from '../../../ansible/analysis/plays/hostless-values.js';
 import { readsIn } from '../../../ansible/playbooks/file-reads.js';
-import type { Play, Project } from '../../../ansible/playbooks/model.js';
-import { textAt } from '../../../ansible/playbooks/nodes.js';
-import {
-  listDistinctScopes,
-  listTasks,
-  listVarsFiles,
-} from '../../../ansible/playbooks/scope-files.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import type { Node } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { isGiven } from '../templates/undefined-variables.js';
 import { listVariables } from './inventory-variables.js';
-import { isPassed } from './mentions.js';
 import { isThirdParty } from './third-party.js';
 
 export function findHostlessReads(
@@ -48,26 +40,6 @@ export function findHostlessReads(
         };
       }),
   );
-}
-
-const importsByTemplate = (text: string): boolean =>
-  /import_(?:tasks|role)\b[^]{0,200}?\{\{/.test(text);
-
-function listHostless(project: Project): readonly Node[] {
-  // An encrypted file of the play may set any name.
-  const isReadable = (play: Play): boolean =>
-    listVarsFiles(project, play).every((path) => project.files.parseIf(path).gap === undefined);
-  const plays = project.plays.filter((play) => play.service === undefined && isReadable(play));
-  const tasks = listDistinctScopes(project, plays).flatMap((scope) =>
-    listTasks(project, scope, importsByTemplate),
-  );
-  return [
-    ...project.gaps.flatMap(({ kind, name, span }) =>
-      kind === 'templated' ? textAt(span, name) : [],
-    ),
-    ...plays.flatMap(({ node }) => listLoaded({ node, task: undefined })),
-    ...tasks.flatMap((task) => listLoaded({ node: task.node, task })),
-  ];
 }
 
 function findOnlyInInventory({ use, sources }: LintedFiles, name: string): Definition | undefined {

@@ -1,43 +1,25 @@
-/**
- * Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere in the project.
- * The callers of a file decide where Ansible searches, so any file whose path ends in the name counts.
- */
-import { basename, dirname, join, normalize, relative, resolve } from 'node:path';
-import type { FileUse } from '../../../ansible/file-use/file-use.js';
-import { listProjectFiles, listRoles } from '../../../ansible/playbooks/all-files.js';
-import { flagOf, textOf } from '../../../ansible/playbooks/fields.js';
+/** Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere in the project. */
+import { dirname, join } from 'node:path';
+import { flagOf, stringsIn, textOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { walkProject } from '../../../ansible/playbooks/project-walk.js';
 import { includesTasks, type Task } from '../../../ansible/playbooks/tasks.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
-import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import { textAt, type Span } from '../../../base/source/source.js';
+import { textAt } from '../../../base/source/source.js';
 import { asWord, nearestName } from '../../../formats/yaml/advice.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { checkoutTester, listWriters } from './absent-files.js';
-import { isThirdParty } from './third-party.js';
+import { isMissing, listCandidates, type NamedFile } from './absent-files.js';
 import { listWrittenTasks } from './written-tasks.js';
 
-const nouns = {
+const nouns: Record<NamedFile['subfolder'], string> = {
   tasks: 'task file',
   vars: 'variables file',
   templates: 'template',
   files: 'file',
   '': 'playbook',
 };
-
-interface NamedFile {
-  readonly name: string;
-  /** The folder that Ansible tries first. */
-  readonly subfolder: keyof typeof nouns;
-  /** The value that has the name, and the task around it. */
-  readonly span: Span;
-  readonly owner: Span;
-}
 
 const subfolders: Partial<Record<string, NamedFile['subfolder']>> = {
   template: 'templates',
@@ -60,8 +42,7 @@ export function findMissingFiles({ use }: LintedFiles): readonly Foldable[] {
 function readName(task: Task): NamedFile | readonly NamedFile[] {
   const { action, args, operand, node } = task;
   const subfolder = includesTasks(task) ? 'tasks' : subfolders[action];
-  const isOptional = [nodeAt(args, 'remote_src'), nodeAt(node, 'ignore_errors')].some(flagOf);
-  if (subfolder === undefined || isOptional) return [];
+  if (subfolder === undefined || isOptional(task)) return [];
   const value = nodeAt(args, action === 'template' || action === 'copy' ? 'src' : 'file');
   const name =
     textOf(value) ?? (subfolder === 'tasks' || subfolder === 'vars' ? operand : undefined);
@@ -69,54 +50,20 @@ function readName(task: Task): NamedFile | readonly NamedFile[] {
   return name === undefined ? [] : { name, subfolder, span, owner: node };
 }
 
-/** The role or folder of the file that has the name comes first. */
-function listCandidates(
-  { name, subfolder, span }: NamedFile,
-  others: readonly string[] = [],
-): readonly string[] {
-  const folder = dirname(span.source.path);
-  const home = /^(.*)[/\\](?:tasks|handlers)(?:[/\\]|$)/.exec(folder)?.[1] ?? folder;
-  return [home, folder, ...others].flatMap((base) => [
-    resolve(base, subfolder, name),
-    resolve(base, name),
-  ]);
-}
-
-function isMissing(use: FileUse, named: NamedFile): boolean {
-  const [{ project }, { name, owner }] = [use, named];
-  const { source, start, end } = owner;
-  const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
-  if (/^$|^[/~]|[$*]|\{[{%#]/.test(name) || listCandidates(named).some(exists)) return false;
-  const isTest = /(?:^|[/\\])(?:tests?|molecule)[/\\]/.test(relative(project.root, source.path));
-  const tail = `/${normalize(name).replaceAll(/^(?:\.\.\/)+|\/$/g, '')}`;
-  const isOfOtherTask = (line: Span): boolean =>
-    line.source.path !== source.path || line.end < start || line.start > end;
-  return !(
-    isTest ||
-    isThirdParty(project, source.path) ||
-    listCandidates(named, listFolders(project)).some(exists) ||
-    indexPaths(project)
-      .get(basename(tail))
-      ?.some((path) => path.endsWith(tail)) === true ||
-    listRoles(project).missing.some((role) => tail.includes(`/${role}/`)) ||
-    listCandidates(named, [project.root]).some(checkoutTester(project, project.root)) ||
-    listWriters(use, name).some(isOfOtherTask)
+/** Whether the file is on the host, or the task is prepared for its absence. */
+function isOptional({ args, node, blocks }: Task): boolean {
+  const owners = [...blocks, node];
+  const flags = [
+    nodeAt(args, 'remote_src'),
+    ...owners.map((owner) => nodeAt(owner, 'ignore_errors')),
+  ];
+  const conditions = stringsIn(owners.flatMap((owner) => nodeAt(owner, 'when') ?? []));
+  return (
+    flags.some((flag) => flag !== undefined && flagOf(flag) !== false) ||
+    flagOf(nodeAt(node, 'failed_when')) === false ||
+    conditions.some((text) => /\bis (?:exists|file)\b/.test(text))
   );
 }
-
-const listFolders = oncePerObject(({ root, plays }: Project) => [
-  ...new Set([root, ...plays.map(({ folder }) => folder.path)]),
-]);
-
-/** The files of the project and their folders, by their last names. */
-const indexPaths = oncePerObject((project: Project) => {
-  const paths = new Set([
-    ...walkProject(project.files.all, project.root).files,
-    ...listProjectFiles(project),
-  ]);
-  for (const path of paths) paths.add(dirname(path));
-  return groupedBy(paths, (path) => basename(path));
-});
 
 function report({ files }: Project, named: NamedFile): Foldable {
   const { name, subfolder, span } = named;

@@ -2,6 +2,7 @@
  * Finds a rare key in one of several alike maps, if the others have its twin and nothing else mentions it.
  * Maps are alike if they have the same path in a variable, apart from their places in a list or in a map of maps.
  */
+import { listMentions } from '../../../ansible/analysis/mentions.js';
 import { listRoles, readDefaults } from '../../../ansible/playbooks/all-files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -15,7 +16,6 @@ import { suggestName } from '../../../formats/yaml/advice.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { identifyEntry, listVariables } from './inventory-variables.js';
-import { listMentions } from './mentions.js';
 import { hideSecret, listOfPlays } from './misspelled-variables.js';
 import { isThirdParty } from './third-party.js';
 

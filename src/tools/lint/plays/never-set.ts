@@ -3,22 +3,17 @@
  * role, so it takes a sign of a mistake: the name is read as the result of a task, or a similar name is set.
  * A name that anything else mentions, or that is tested with `is defined`, is meant.
  */
-import { basename } from 'node:path';
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
-import { listPossibleSteps } from '../../../ansible/analysis/plays/written-scopes.js';
+import { listMentions } from '../../../ansible/analysis/mentions.js';
+import { isReached } from '../../../ansible/analysis/plays/reached-files.js';
 import { findWrittenUses } from '../../../ansible/analysis/uses.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { isTemplateFile, listFilesOfScope } from '../../../ansible/playbooks/reads.js';
-import { listDistinctScopes } from '../../../ansible/playbooks/scope-files.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
-import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import type { Span } from '../../../base/source/source.js';
+import type { Source, Span } from '../../../base/source/source.js';
 import { asWord, suggestName } from '../../../formats/yaml/advice.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { listMentions } from './mentions.js';
 import { listSuspects, type Suspect } from './suspect-names.js';
 import { isThirdParty } from './third-party.js';
 
@@ -60,7 +55,7 @@ function check(
   const defaults = reads.filter((span) => isDefault.test(textAfter(span))).length;
   const isMistake =
     (isResult || meant !== undefined) && (defaults === 0 || defaults === reads.length);
-  const read = isMistake ? reads.find((span) => isReached(project, span)) : undefined;
+  const read = isMistake ? reads.find(({ source }) => isChecked(project, source)) : undefined;
   if (read === undefined) return undefined;
   const advice =
     meant === undefined
@@ -94,29 +89,11 @@ function showsIntent(mention: Span): boolean {
   );
 }
 
-/** A role may have templates that no task names, and files of tasks that nothing includes. */
-function isReached(project: Project, { source: { path, text } }: Span): boolean {
-  const plays = indexPlays(project).get(path) ?? [];
-  if (plays.length === 0 || isThirdParty(project, path)) return false;
-  if (isTemplateFile(path, project.root))
-    return (
-      !/^#jinja2:.*variable_start/.test(text) &&
-      listMentions(project, basename(path)).some(({ source }) => source.path !== path)
-    );
+/** A template may choose other delimiters than `{{ }}`. */
+function isChecked(project: Project, { path, text }: Source): boolean {
   return (
-    !/[/\\]tasks[/\\]/.test(path) ||
-    plays.some(({ play }) => listPossibleSteps(project, play, path).length > 0)
+    !/^#jinja2:.*variable_start/.test(text) &&
+    !isThirdParty(project, path) &&
+    isReached(project, path)
   );
 }
-
-const indexPlays = oncePerObject((project: Project) =>
-  groupedBy(
-    listDistinctScopes(project).flatMap((scope) =>
-      [scope.play.node.source.path, ...listFilesOfScope(project, scope)].map((path) => ({
-        path,
-        play: scope.play,
-      })),
-    ),
-    ({ path }) => path,
-  ),
-);

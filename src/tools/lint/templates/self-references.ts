@@ -4,10 +4,12 @@
  * A map may read another of its own keys, and a value from `-e` hides the one that is written.
  */
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
+import { isPassed } from '../../../ansible/analysis/mentions.js';
+import type { PlayLayer } from '../../../ansible/analysis/plays/values.js';
+import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 import { findDecidingLayer } from '../../../ansible/layers/fold.js';
 import type { Project, TaskScope } from '../../../ansible/playbooks/model.js';
 import { listDistinctScopes, listTasks } from '../../../ansible/playbooks/scope-files.js';
-import type { PlayLayer } from '../../../ansible/analysis/plays/values.js';
 import { listNeeded } from '../../../ansible/templates/needed-variables.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -17,8 +19,6 @@ import { nameChain } from '../../../base/text/name-chain.js';
 import { findEntry, type Entry, type MapNode } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
-import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
-import { isPassed } from '../plays/mentions.js';
 import { scopeViewer } from '../plays/scope-views.js';
 import { asHint } from '../seriousness.js';
 import { listTemplated } from './templated-values.js';

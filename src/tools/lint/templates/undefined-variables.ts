@@ -5,6 +5,7 @@
  * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
  */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
+import { isPassed } from '../../../ansible/analysis/mentions.js';
 import { isOwnName } from '../../../ansible/layers/own-names.js';
 import { findFirstRead } from '../../../ansible/playbooks/reads.js';
 import { listNeeded, type NeededVariable } from '../../../ansible/templates/needed-variables.js';
@@ -17,7 +18,6 @@ import { someNames } from '../../../base/text/some-names.js';
 import { builtInVariables } from '../../../inventory/expr/built-in-variables.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
-import { isPassed } from '../plays/mentions.js';
 import { scopeViewer } from '../plays/scope-views.js';
 import { asHint } from '../seriousness.js';
 import { openMistakeSigns, type Sign } from './mistake-signs.js';

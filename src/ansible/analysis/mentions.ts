@@ -1,12 +1,12 @@
 /** What the text of a project says about a name. Documents, comments, scripts and the jobs of CI count too. */
 import { join } from 'node:path';
-import { indexNames } from '../../../ansible/analysis/name-index.js';
-import { listProjectFiles } from '../../../ansible/playbooks/all-files.js';
-import type { Project } from '../../../ansible/playbooks/model.js';
-import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
-import { wordSearcher } from '../../../ansible/playbooks/word-search.js';
-import { oncePerObject } from '../../../base/data/memo.js';
-import type { Source, Span } from '../../../base/source/source.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { listProjectFiles } from '../playbooks/all-files.js';
+import type { Project } from '../playbooks/model.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
+import { wordSearcher } from '../playbooks/word-search.js';
+import { indexNames } from './name-index.js';
 
 function readAll({ files }: Project, paths: readonly string[]): readonly Source[] {
   const targets = new Set(paths.map((path) => files.system.realPath(path)));
