@@ -104,3 +104,42 @@ describeBothWays('diff, about the last definition of a variable', (diff) => {
     ).to.equal('0');
   });
 });
+
+describeBothWays('diff, about the last reader of a variable', (diff) => {
+  const title = 'Variables that are no longer read';
+  const conf = 'roles/app/templates/app.conf';
+  const withoutPort = { [conf]: '{{ size }} {{ home }}\n' };
+  const notice = (words: string): string =>
+    `0\n- port  is set at group_vars/web.yml:1:1, but ${words} read anywhere  was read at ${conf}:1:4`;
+
+  it('reports one that the inventory still sets, without changing the exit code', async () => {
+    expect(await compare(diff, withoutPort, title, [])).to.equal(notice('no longer'));
+  });
+
+  it('is not certain if a role is missing', async () => {
+    const edit = { ...withoutPort, 'idle.yml': '- {hosts: nobody, roles: [absent]}\n' };
+    expect(await compare(diff, edit, title, [])).to.equal(notice('may no longer be'));
+  });
+
+  it('shares a section with a lost definition', async () => {
+    const edit = { ...withoutPort, 'roles/app/defaults/main.yml': 'size: 2\n' };
+    const section = await compare(diff, edit, 'Variables that are no longer set or read', []);
+    expect(section).to.include('- port').and.to.include('- home');
+  });
+
+  it('says nothing if the reader has moved, or if only a role sets it', async () => {
+    const moved = { ...withoutPort, 'roles/app/templates/port.conf': '{{ port }}\n' };
+    expect(await compare(diff, moved, title, [])).to.equal('0');
+    expect(await compare(diff, { [conf]: '{{ port }} {{ size }}\n' }, title, [])).to.equal('0');
+  });
+
+  it('says nothing about a mere mention, or about a setting that Ansible reads', async () => {
+    const files = {
+      ...project,
+      'group_vars/web.yml': 'port: 80\nansible_user: app\n',
+      [conf]: '{{ ansible_user }} {{ limits.port }}\n',
+    };
+    const { stdout } = await diff(files, { [conf]: '\n' }, []);
+    expect(stdout).not.to.include(title);
+  });
+});

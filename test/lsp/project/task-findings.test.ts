@@ -1,0 +1,85 @@
+/** The editor shows the findings of `lint` about tasks, and offers the right name as an edit. */
+import { expect } from 'chai';
+import { useProjectEditors } from '../../support/project-editor.js';
+import { base, lines, main, play, site } from '../../tools/lint/task-rows.js';
+
+const project = {
+  ...base,
+  'roles/app/handlers/main.yml': lines('{name: Reload proxy, ping: {}}'),
+  'roles/app/defaults/main.yml': 'app_port: 1\n',
+  'roles/app/templates/etc/app.conf': '{{ app_port }}\n',
+};
+
+/** The code, a file with the cursor in its mistake, the wrong text and the right one. */
+const edits = [
+  ['missing-handler', main, '- {ping: {}, notify: "|>reload proxy"}', 'reload', 'Reload'],
+  ['never-set', main, '- debug: {msg: "on {{ |>app_prot }}"}', 'app_prot', 'app_port'],
+  ['missing-file', main, '- template: src=|>etc/app.cnf dest=/app', 'app.cnf', 'app.conf'],
+  ['missing-file', main, '- import_tasks: "|>mian.yml"', 'mian', 'main'],
+  [
+    'broken-condition',
+    main,
+    '- {ping: {}, register: made, changed_when: |>made}',
+    'made}',
+    'made.changed}',
+  ],
+  [
+    'misspelled-key',
+    'group_vars/all.yml',
+    'users: [shell: 1, shell: 2, shell: 3, |>shlel: 4]',
+    'shlel',
+    'shell',
+  ],
+] as const;
+
+describe('findings about tasks in the editor', () => {
+  const start = useProjectEditors();
+
+  for (const [code, file, marked, wrong, right] of edits)
+    it(`lint/${code} has an edit for \`${wrong}\`, and goes with it`, async () => {
+      const text = marked.replace('|>', '');
+      const editor = await start({ ...project, 'group_vars/all.yml': '{}\n' });
+      await editor.type(file, text);
+      await editor.finding(`${file}:1 lint/${code}`);
+      const [fixed] = Object.values(await editor.fixes(file, marked));
+      expect(fixed).to.equal(text.replace(wrong, right));
+      await editor.type(file, fixed);
+      await editor.finding(`${file}:1 lint/${code}`, false);
+    });
+
+  it('have their severity, their help and their second place', async () => {
+    const editor = await start({
+      ...project,
+      'group_vars/all.yml': 'batch: 1\nansible_user: admin\n',
+      ...site(play('serial: "{{ batch }}"'), play('remote_user: root')),
+    });
+    await editor.type('site.yml');
+    await editor.finding('site.yml:2 lint/lost-keyword');
+    const described = editor.findings(({ severity, message, relatedInformation = [] }) =>
+      [severity, relatedInformation[0]?.location.uri, JSON.stringify(message)].join(' '),
+    );
+    expect(described).to.have.length(2);
+    expect(described[0]).to.match(
+      /^site\.yml:1 2 \S+\/group_vars\/all\.yml "only the .*pass it with/,
+    );
+    expect(described[1]).to.match(/^site\.yml:2 [34] \S+\/group_vars\/all\.yml "`remote_user`/);
+  });
+
+  it('need no inventory, and have fixes only at their place and for the current text', async () => {
+    const text = lines('import_tasks: mian.yml', 'ping:');
+    const editor = await start({
+      'meta/main.yml': 'galaxy_info: {}\n',
+      'tasks/main.yml': text,
+      'tasks/more.yml': text.replace('mian', 'main'),
+    });
+    await editor.type('tasks/main.yml');
+    await editor.finding('tasks/main.yml:1 lint/missing-file');
+    expect(Object.keys(await editor.fixes('tasks/main.yml', 'm|>ian'))).to.have.length(2);
+    expect(await editor.fixes('tasks/main.yml', 'p|>ing')).to.deep.equal({});
+    expect(await editor.fixes('tasks/more.yml', 'm|>ain')).to.deep.equal({});
+    await editor.type('tasks/main.yml', text.replace('mian', 'other'));
+    expect(Object.values(await editor.fixes('tasks/main.yml', 'o|>ther')).join('')).not.to.include(
+      'main',
+    );
+  });
+});
