@@ -75,11 +75,10 @@ describe('findings about tasks in the editor', () => {
     await editor.type('tasks/main.yml');
     await editor.finding('tasks/main.yml:1 lint/missing-file');
     expect(Object.keys(await editor.fixes('tasks/main.yml', 'm|>ian'))).to.have.length(2);
+    expect(await editor.fixes('tasks/main.yml', 'i|>mport')).to.deep.equal({});
     expect(await editor.fixes('tasks/main.yml', 'p|>ing')).to.deep.equal({});
     expect(await editor.fixes('tasks/more.yml', 'm|>ain')).to.deep.equal({});
-    await editor.type('tasks/main.yml', text.replace('mian', 'other'));
-    expect(Object.values(await editor.fixes('tasks/main.yml', 'o|>ther')).join('')).not.to.include(
-      'main',
-    );
+    await editor.type('tasks/main.yml', text.replace('mian', 'more'));
+    expect(await editor.fixes('tasks/main.yml', 'm|>ore')).to.deep.equal({});
   });
 });

@@ -2,7 +2,7 @@
 import type { LintRow } from '../../support/lint-findings.js';
 import type { Files } from '../../support/repository.js';
 import { all, reads, show, vault } from './name-rows.js';
-import { installed, main, play, site, tasks } from './task-rows.js';
+import { asService, installed, main, play, site, tasks } from './task-rows.js';
 
 const batch = all('batch: app');
 const serial = 'serial: "{{ batch | default(0) }}"';
@@ -68,6 +68,7 @@ export const hostlessReads: readonly LintRow[] = [
     { ...batch, ...tasks('import_tasks: "{{ batch }}.yml"'), ...installed },
     [],
   ],
+  ['a service', { ...batch, ...tasks('import_tasks: "{{ batch }}.yml"'), ...asService }, []],
 ];
 
 const region = (more = '', host = 'web1'): Files => ({
@@ -85,7 +86,10 @@ const onWeb = play(`tasks: [${show('ports')}]`, 'web');
 const unlisted = (place: string, text: string): string =>
   `${place} warning lint/unlisted-host: ${text}`;
 const lacksRegion = unlisted('site.yml:1', 'the implicit `localhost` does not get `region`');
-const getsOther = unlisted('site.yml:2', 'gets another value of `ports` than the listed hosts');
+const getsOther = unlisted(
+  'site.yml:2',
+  'than the listed hosts, since Ansible does not merge the values of groups (write the whole value',
+);
 
 export const unlistedHosts: readonly LintRow[] = [
   ['the implicit localhost', region(), [lacksRegion]],
@@ -155,6 +159,18 @@ export const unlistedHosts: readonly LintRow[] = [
     { ...appended, ...site(play('tasks: [group_by: {key: web}], name: no add_host'), onWeb) },
     [],
   ],
+  ['a value that the tag removes', { ...ports('[22]', '!unset ', ''), ...site(add(), onWeb) }, []],
+  [
+    'a value that stays off the groups',
+    { ...region(onGroups + 'tags: {bare: {vars: {region: !unset }}}\n') },
+    [],
+  ],
+  [
+    'a group with the name of a listed host',
+    { ...appended, ...site(add('web2', '[web, web1]'), onWeb) },
+    [getsOther],
+  ],
+  ['a new host with the name of a tag', { ...appended, ...site(add('web', 'new'), onWeb) }, []],
 ];
 
 const admin = { 'host_vars/db1.yml': 'ansible_become_user: admin\n' };
@@ -218,6 +234,7 @@ export const lostKeywords: readonly LintRow[] = [
   ],
   ['a delegated task', { ...admin, ...tasks(become(', delegate_to: web1')) }, []],
   ['a local action', { ...admin, ...tasks('{local_action: ping, become_user: postgres}') }, []],
+  ['a service', { ...admin, ...tasks(become()), ...asService }, []],
 ];
 
 const address = all('ansible_host: "{{ inventory_hostname }}.example.org"');

@@ -88,7 +88,7 @@ export const neverSet: readonly LintRow[] = [
   ['a default for every read', reads('app_prot | int | default(1)'), [unset('`app_port`', 'hint')]],
   ['a default for only one read', reads('app_prot | default(1) ~ app_prot'), []],
   ['no similar name', reads('release'), []],
-  ['another digit', reads('app_port2', 'app_port1'), []],
+  ['another digit', reads('app_port2'), []],
   ['a short twin', reads('prot', 'port'), []],
   ['a short name in another case', reads('PORT', 'port'), []],
   ['one word of a name', reads('release', 'app_release'), []],
@@ -139,6 +139,28 @@ export const neverSet: readonly LintRow[] = [
   ],
   ['a role without a play', { ...typo, ...site(play('tasks: []')) }, []],
   ['an installed role', { ...typo, ...installed }, []],
+  ['a twin of five letters', reads('prots', 'ports'), [unset('nothing sets `prots`')]],
+  ['a read through `hostvars`', reads('app_prot ~ hostvars.db1.app_prot'), []],
+  [
+    'a name that the inventory spells with a dash',
+    { ...typo, 'inventory.yaml': 'hosts: [{name: web1, vars: {app-prot: 1}}]\n' },
+    [],
+  ],
+  [
+    'a name that a shell script in a template also has',
+    rendered('#!/bin/sh\necho {{ app_prot }} app_prot\n'),
+    [],
+  ],
+  ['a setting in a file that is not YAML', { ...typo, 'app.ini': 'app_prot=1\n' }, []],
+  [
+    'a read in a role without a play, and one that nothing reaches',
+    {
+      ...reads('app_port'),
+      'roles/app/tasks/old.yml': lines(show('app_prot')),
+      'roles/old/defaults/main.yml': 'url: "{{ app_prot }}"\n',
+    },
+    [],
+  ],
 ];
 
 const list = (...keys: readonly string[]): string =>
@@ -169,8 +191,33 @@ export const misspelledKeys: readonly LintRow[] = [
   ['a map that has both', all(alike('shell', 3, 'shell: 1, shlel')), []],
   ['a key that a task reads', { ...all(shlel), ...tasks(show('item.shlel')) }, []],
   ['a short key', all(alike('uids', 3, 'uid')), []],
-  ['another digit', all(alike('port1', 3, 'port2')), []],
+  ['another digit', all(alike('port', 3, 'port2')), []],
   ['an installed role', { ...defaults(shlel), ...installed }, []],
+  [
+    'a key of four letters',
+    all(alike('home', 3, 'hmoe')),
+    ['group_vars/all.yml:1 warning lint/misspelled-key: `home`'],
+  ],
+  [
+    'maps that also hold a map',
+    all(alike('keys: {}, shell', 3, 'keys: {}, shlel')),
+    [misspelled()],
+  ],
+  ['one map with three aliases', all('accounts: [{shlel: 1}, &a {shell: 1}, *a, *a]'), []],
+  [
+    'a key with brackets',
+    all(alike('"shell("', 3, '"shlel("')),
+    ['group_vars/all.yml:1 warning lint/misspelled-key: `shell(`'],
+  ],
+  [
+    'a sensitive export',
+    {
+      'inventory.yaml':
+        'upstreams: {net: {source: net}}\nvars: {accounts: "${net.accounts}"}\nhosts: [{name: web1}]\n',
+      'net/inventory.yaml': `hosts: []\nexports:\n  accounts: {type: any, sensitive: true, ${shlel.replace('accounts', 'value')}}\n`,
+    },
+    [],
+  ],
 ];
 
 const script = { 'deploy.sh': 'ansible-playbook site.yml -e "release=$1"\n' };

@@ -1,4 +1,4 @@
-/** Small projects for the rules of `lint` on handlers, results and files, each with its look-alikes. */
+/** Small projects for the rules of `lint` on handlers and results, each with its look-alikes. */
 import type { LintRow } from '../../support/lint-findings.js';
 import type { Files } from '../../support/repository.js';
 
@@ -9,6 +9,13 @@ export const site = (...plays: readonly string[]): Files => ({ 'site.yml': lines
 export const main = 'roles/app/tasks/main.yml';
 export const tasks = (...items: readonly string[]): Files => ({ [main]: lines(...items) });
 export const installed = { 'roles/app/meta/.galaxy_install_info': 'version: 1\n' };
+
+/** The role runs as a part of a service, and no playbook has it. */
+export const asService = {
+  'inventory.yaml':
+    'services: {app: {order: 1, roles: [app]}}\ntags: {app: {services: {app: {}}}}\nhosts: [{name: db1, tags: [app]}]\n',
+  'site.yml': undefined,
+};
 
 /** What each row starts from. */
 export const base = {
@@ -158,6 +165,50 @@ export const missingHandlers: readonly LintRow[] = [
     notify('Reload', ', when: proxied'),
     [noHandler('warning')],
   ],
+  [
+    'a condition beside a task without one',
+    { ...inOtherPlay, ...tasks('{ping: {}, notify: Reload, when: proxied}', 'ping:') },
+    [noHandler('hint')],
+  ],
+  [
+    'a condition for only one of two calls',
+    {
+      ...proxy,
+      ...site(
+        play('tasks: [{import_role: {name: app}, when: proxied}, import_role: {name: app}]'),
+        withProxy,
+      ),
+    },
+    [noHandler('warning')],
+  ],
+  [
+    'a document among the handlers',
+    { ...notify('Reload'), 'roles/app/handlers/README.md': 'a: [\n' },
+    [noHandler('warning')],
+  ],
+  [
+    'the name of the play',
+    { ...notify('Reload'), ...site(play('name: Reload, roles: [app]')) },
+    [noHandler('warning')],
+  ],
+  [
+    'a handler of the play with the name of a role',
+    { ...notify('"app : Reload"'), ...site(play(`roles: [app], handlers: [${reload}]`)) },
+    [noHandler('warning', '`app : Reload`')],
+  ],
+  [
+    'handlers in a file that the play chooses',
+    {
+      ...notify('Reload'),
+      ...site(
+        play('roles: [app], vars: {kind: a}, handlers: [import_tasks: "units-{{ kind }}.yml"]'),
+      ),
+      'units-a.yml': '- name: Stop\n',
+      'units-b.yml': lines(reload),
+    },
+    [noHandler('warning')],
+  ],
+  ['a service', { ...notify('Reload'), ...asService }, []],
 ];
 
 const register = (when: string, action = 'ping: {}'): string =>
@@ -223,98 +274,5 @@ export const overwrittenResults: readonly LintRow[] = [
   ['a test whether it is defined', tasks(onOld, onNew, '{ping: {}, when: added is defined}'), []],
   ['the name as a key', tasks(onOld, onNew, 'debug: {msg: "{{ users.added }}"}'), []],
   ['an installed role', { ...tasks(onOld, onNew, reader), ...installed }, []],
-];
-
-const motd = (more = ''): string => `{template: {src: motd.j2, dest: /etc/motd}${more}}`;
-const template = (name: string): Files => tasks(`template: {src: "${name}", dest: /etc/motd}`);
-const lacks = (text: string, severity = 'warning'): string =>
-  `${main}:1 ${severity} lint/missing-file: ${text}`;
-const noMotd = lacks('the template `motd.j2` does not exist');
-
-export const missingFiles: readonly LintRow[] = [
-  ['a template', tasks(motd()), [noMotd]],
-  ['arguments in one line', tasks('template: src=motd.j2 dest=/etc/motd'), [noMotd]],
-  [
-    'a similar template',
-    { ...tasks(motd()), 'roles/app/templates/mtod.j2': '' },
-    [lacks('did you mean `mtod.j2`?')],
-  ],
-  ['a file of tasks', tasks('import_tasks: setup.yml'), [lacks('the task file `setup.yml`')]],
-  [
-    'the same in `file`',
-    tasks('include_tasks: {file: setup.yml}'),
-    [lacks('the task file `setup.yml`')],
-  ],
-  ['variables', tasks('include_vars: os.yml'), [lacks('the variables file `os.yml`')]],
-  [
-    'the source of `copy`',
-    tasks('copy: {src: key.pub, dest: /key}'),
-    [lacks('the file `key.pub`', 'hint')],
-  ],
-  [
-    'a playbook',
-    site('import_playbook: web.yml', play('roles: [app]')),
-    ['site.yml:1 warning lint/missing-file: the playbook `web.yml`'],
-  ],
-  ['a playbook of a collection', site('import_playbook: acme.web.site', play('roles: [app]')), []],
-  ['a role without a play', { ...tasks(motd()), ...site(play('tasks: []')) }, [noMotd]],
-  [
-    'a task that writes the same name',
-    tasks('template: {src: motd.j2, dest: /etc/motd.j2}'),
-    [noMotd],
-  ],
-  [
-    'the same name in another folder',
-    { ...template('etc/motd.j2'), 'motd.j2': '' },
-    [lacks('`etc/motd.j2`')],
-  ],
-  ['`ignore_errors: false`', tasks(motd(', ignore_errors: false')), [noMotd]],
-  ['a condition', tasks(motd(', when: greets')), [noMotd]],
-  ['a template of the role', { ...tasks(motd()), 'roles/app/templates/motd.j2': '' }, []],
-  ['one anywhere in the project', { ...tasks(motd()), 'roles/caller/templates/motd.j2': '' }, []],
-  ['a hidden one beside the playbook', { ...template('.env.j2'), 'templates/.env.j2': '' }, []],
-  ['a path that starts above', { ...template('../shared/motd.j2'), 'a/shared/motd.j2': '' }, []],
-  [
-    'a folder of another role',
-    { ...tasks('copy: {src: keys/, dest: /keys}'), 'roles/caller/files/keys/a.png': '' },
-    [],
-  ],
-  ['a templated name', template('{{ kind }}.j2'), []],
-  ['a path in the home folder', template('~/motd.j2'), []],
-  ['a variable of the environment', template('$HOME/motd.j2'), []],
-  ['a path outside the project', template('../../../../motd.j2'), []],
-  [
-    'a file of a missing role',
-    { ...template('roles/absent/templates/motd.j2'), ...site(play('roles: [app, absent]')) },
-    [],
-  ],
-  ['a file that Git ignores', { ...tasks(motd()), '.gitignore': 'motd.j2\n' }, []],
-  [
-    'a sample to copy',
-    { ...tasks('include_vars: os.yml'), 'roles/app/vars/os.yml.sample': '' },
-    [],
-  ],
-  ['a file that a later task writes', tasks(motd(), 'get_url: {url: a, dest: motd.j2}'), []],
-  ['a file that an earlier task writes', tasks('command: touch motd.j2', motd()), []],
-  [
-    'a file that another file writes',
-    { ...tasks(motd()), 'get.yml': '- command: touch motd.j2\n' },
-    [],
-  ],
-  ['a file on the host', tasks('copy: {src: key.pub, dest: /key, remote_src: true}'), []],
-  [
-    'a file that may be on the host',
-    tasks('copy: {src: key.pub, dest: /key, remote_src: "{{ far }}"}'),
-    [],
-  ],
-  ['`ignore_errors` of a block', tasks(`{block: [${motd()}], ignore_errors: true}`), []],
-  ['`failed_when: false`', tasks(motd(', failed_when: false')), []],
-  ['a test whether it exists', tasks(motd(', when: path is exists')), []],
-  [
-    'another module',
-    tasks('fetch: {src: motd, dest: here}', 'include_role: {name: app, file: a}'),
-    [],
-  ],
-  ['a test of the role', { 'roles/app/tests/test.yml': lines(play(`tasks: [${motd()}]`)) }, []],
-  ['an installed role', { ...tasks(motd()), ...installed }, []],
+  ['another task in between', tasks(onOld, 'ping:', onNew, reader), [replaced(3)]],
 ];

@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import { expectFindings, listFindings, systemWith } from '../../support/lint-findings.js';
 import { runCommandLine } from '../../support/command-line.js';
+import { missingFiles } from './file-rows.js';
 import * as ofHosts from './host-rows.js';
 import * as ofNames from './name-rows.js';
 import * as ofTasks from './task-rows.js';
@@ -11,7 +12,7 @@ const { base, play, site } = ofTasks;
 const rowsByCode = {
   'lint/missing-handler': ofTasks.missingHandlers,
   'lint/overwritten-result': ofTasks.overwrittenResults,
-  'lint/missing-file': ofTasks.missingFiles,
+  'lint/missing-file': missingFiles,
   'lint/never-set': ofNames.neverSet,
   'lint/misspelled-key': ofNames.misspelledKeys,
   'lint/read-without-host': ofHosts.hostlessReads,
