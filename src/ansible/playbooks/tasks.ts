@@ -84,6 +84,11 @@ export function isInclude(task: Task): boolean {
   return includesTasks(task) || task.action.endsWith('_role');
 }
 
+/** The value of a keyword that the task has, or inherits from the nearest of its blocks. */
+export function keywordOf({ blocks, node }: Task, key: string): Node | undefined {
+  return [...blocks, node].map((owner) => nodeAt(owner, key)).findLast(Boolean);
+}
+
 export function findLoop({ node }: Task): Entry | undefined {
   return node.entries.find(({ key }) => key === 'loop' || key.startsWith('with_'));
 }

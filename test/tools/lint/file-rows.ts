@@ -97,15 +97,14 @@ export const missingFiles: readonly LintRow[] = [
   ['an installed role', { ...tasks(motd()), ...installed }, []],
   ['a missing role whose name looks like a file', site(play('roles: [app, absent.yml]')), []],
   ['a word in place of the arguments', tasks('template: motd.j2'), []],
-  ['a name with an escape', template('\\x6dotd.j2'), [noMotd]],
   [
-    'a file in a hidden folder of the role',
-    { ...template('.etc/a.png'), 'roles/app/templates/.etc/a.png': '' },
+    'a link beside the playbook',
+    { ...template('etc/motd.j2'), 'shared/motd.j2': '', 'templates/etc': { linkTo: '../shared' } },
     [],
   ],
   [
-    'a file in a hidden folder beside the playbook',
-    { ...template('.etc/a.png'), 'templates/.etc/a.png': '' },
+    'a missing file of `vars_files`',
+    site(play('vars_files: [os.yml], tasks: [include_tasks: "{{ it }}.yml"]')),
     [],
   ],
 ];

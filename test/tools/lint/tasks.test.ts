@@ -53,3 +53,18 @@ describe('explain, about a keyword that loses to the variable', () => {
       expect(/beats +the keyword become_user at site\.yml:1/.test(stdout)).to.equal(isShown);
     });
 });
+
+describe('the place of lint/missing-file', () => {
+  for (const [task, columns] of [
+    ['template: src=motd.j2 dest=/a', [17, 24]],
+    [String.raw`import_tasks: "\x61.yml"`, [17, 27]],
+  ] as const)
+    it(`is the name in \`${task}\``, async () => {
+      const [finding] = await listFindings(systemWith({ ...base, ...ofTasks.tasks(task) }), []);
+      expect(finding).to.include({
+        code: 'lint/missing-file',
+        column: columns[0],
+        endColumn: columns[1],
+      });
+    });
+});

@@ -6,7 +6,7 @@ import type { Project } from '../../playbooks/model.js';
 import { isTemplateFile, listFilesOfScope } from '../../playbooks/reads.js';
 import { listDistinctScopes } from '../../playbooks/scope-files.js';
 import { listMentions } from '../mentions.js';
-import { listPossibleSteps } from './written-scopes.js';
+import { indexPossibleSteps } from './written-scopes.js';
 
 export function isReached(project: Project, path: string): boolean {
   const plays = indexPlays(project).get(path) ?? [];
@@ -15,7 +15,7 @@ export function isReached(project: Project, path: string): boolean {
     return listMentions(project, basename(path)).some(({ source }) => source.path !== path);
   return (
     !/[/\\]tasks[/\\]/.test(path) ||
-    plays.some(({ play }) => listPossibleSteps(project, play, path).length > 0)
+    plays.some(({ play }) => indexPossibleSteps(project, play, path).size > 0)
   );
 }
 

@@ -1,6 +1,7 @@
 /** The variables of plays and roles as they are written, for questions that need no run. */
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import type { MapNode } from '../../../formats/yaml/node.js';
+import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { mapsOf } from '../../playbooks/fields.js';
 import type { Play, Project, TaskScope } from '../../playbooks/model.js';
 import { listInside, parameters, type VarsSource } from '../../playbooks/role-order.js';
@@ -64,11 +65,17 @@ export function listPossibleVars(project: Project): ScopeLayers['possible'] {
   });
 }
 
-/** The steps of a play that are written in a file, for any host. This runs the play, so ask it last. */
-export function listPossibleSteps(project: Project, play: Play, path: string): readonly Step[] {
+/** The steps of a play that are written in a file, for any host, by their nodes. This runs the play, so ask it last. */
+export function indexPossibleSteps(
+  project: Project,
+  play: Play,
+  path: string,
+): ReadonlyMap<Node, readonly Step[]> {
   const interpreter = openWithoutInventory(project);
-  const run = interpreter.keep(play, listPossibleSteps, () =>
+  const run = interpreter.keep(play, indexPossibleSteps, () =>
     planForAnyHost(interpreter, play).run(),
   );
-  return listStepsIn(run, project.files.system.realPath(path));
+  return interpreter.keep(run, path, () =>
+    groupedBy(listStepsIn(run, project.files.system.realPath(path)), ({ node }): Node => node),
+  );
 }

@@ -4,13 +4,17 @@
  */
 import { openPlays } from '../../../ansible/analysis/plays/open-plays.js';
 import { textOf } from '../../../ansible/playbooks/fields.js';
+import type { Play, Project } from '../../../ansible/playbooks/model.js';
 import { listDistinctScopes, taskLister } from '../../../ansible/playbooks/scope-files.js';
+import { keywordOf } from '../../../ansible/playbooks/tasks.js';
 import { listNeeded } from '../../../ansible/templates/needed-variables.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { once } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { spanOf } from '../../../base/source/source.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
-import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listTemplated } from '../templates/templated-values.js';
 
@@ -18,22 +22,18 @@ export function findMisdirectedTasks(
   { use: { project } }: LintedFiles,
   hosts: LintedHosts,
 ): readonly Foldable[] {
-  const listTasks = taskLister(project, (text) => text.includes('delegate_to'));
+  const byTarget = once(() =>
+    groupedBy(listDelegations(project), ({ keyword }) => textOf(keyword)),
+  );
   const addresses = listTemplated(hosts).values.filter(
     ({ name, entry }) =>
       /^ansible_(?:ssh_)?host$/.test(name) &&
       listNeeded(entry.value).some((need) => /^inventory_hostname(?:_short)?$/.test(need.name)),
   );
   return addresses.flatMap(({ name, entry, listHosts }) => {
-    const targets = new Set(listHosts().map((host) => host.name));
     const plays = openPlays(project, hosts.inventory, hosts.resolved);
-    for (const play of project.plays)
-      for (const { blocks, node } of listDistinctScopes(project, [play]).flatMap(listTasks)) {
-        const keyword = [...blocks, node]
-          .flatMap((owner) => nodeAt(owner, 'delegate_to') ?? [])
-          .at(-1);
-        const target = textOf(keyword) ?? '';
-        if (keyword === undefined || !targets.has(target) || controllerNames.has(target)) continue;
+    for (const { name: target } of listHosts().filter((host) => !controllerNames.has(host.name)))
+      for (const { play, keyword } of byTarget().get(target) ?? []) {
         const other = hosts.inventory
           .listHosts()
           .find((host) => host !== target && plays.appliesTo(play, host) === 'yes');
@@ -48,4 +48,14 @@ export function findMisdirectedTasks(
       }
     return [];
   });
+}
+
+function listDelegations(project: Project): readonly { play: Play; keyword: Node }[] {
+  const listTasks = taskLister(project, (text) => text.includes('delegate_to'));
+  return project.plays.flatMap((play) =>
+    listDistinctScopes(project, [play])
+      .flatMap(listTasks)
+      .flatMap((task) => keywordOf(task, 'delegate_to') ?? [])
+      .map((keyword) => ({ play, keyword })),
+  );
 }

@@ -1,8 +1,9 @@
 /** Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere in the project. */
 import { dirname, join } from 'node:path';
-import { flagOf, stringsIn, textOf } from '../../../ansible/playbooks/fields.js';
+import { flagOf, itemsOf, stringsIn, textOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { includesTasks, type Task } from '../../../ansible/playbooks/tasks.js';
+import { includesTasks, keywordOf, type Task } from '../../../ansible/playbooks/tasks.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { textAt } from '../../../base/source/source.js';
@@ -42,7 +43,7 @@ export function findMissingFiles({ use }: LintedFiles): readonly Foldable[] {
 function readName(task: Task): NamedFile | readonly NamedFile[] {
   const { action, args, operand, node } = task;
   const subfolder = includesTasks(task) ? 'tasks' : subfolders[action];
-  if (subfolder === undefined || isOptional(task)) return [];
+  if (subfolder === undefined || mayBeAbsent(task)) return [];
   const value = nodeAt(args, action === 'template' || action === 'copy' ? 'src' : 'file');
   const name =
     textOf(value) ?? (subfolder === 'tasks' || subfolder === 'vars' ? operand : undefined);
@@ -51,28 +52,29 @@ function readName(task: Task): NamedFile | readonly NamedFile[] {
 }
 
 /** Whether the file is on the host, or the task is prepared for its absence. */
-function isOptional({ args, node, blocks }: Task): boolean {
-  const owners = [...blocks, node];
-  const flags = [
-    nodeAt(args, 'remote_src'),
-    ...owners.map((owner) => nodeAt(owner, 'ignore_errors')),
-  ];
-  const conditions = stringsIn(owners.flatMap((owner) => nodeAt(owner, 'when') ?? []));
+function mayBeAbsent(task: Task): boolean {
+  const flags = [nodeAt(task.args, 'remote_src'), keywordOf(task, 'ignore_errors')];
   return (
-    flags.some((flag) => flag !== undefined && flagOf(flag) !== false) ||
-    flagOf(nodeAt(node, 'failed_when')) === false ||
-    conditions.some((text) => /\bis (?:exists|file)\b/.test(text))
+    flags.some((flag) => flagOf(flag) === true) ||
+    flagOf(keywordOf(task, 'failed_when')) === false ||
+    stringsIn(itemsOf(keywordOf(task, 'when'))).some((text) => /\bis (?:exists|file)\b/.test(text))
   );
 }
+
+/** `nearestName` indexes a list that it gets again and again. */
+const neighbours = oncePerObject(
+  (_files: Project['files']) => new Map<string, readonly string[]>(),
+);
 
 function report({ files }: Project, named: NamedFile): Foldable {
   const { name, subfolder, span } = named;
   const start = span.start + textAt(span).indexOf(name);
   const place =
     start < span.start ? span : { source: span.source, start, end: start + name.length };
-  const beside = files
-    .listNames(dirname(listCandidates(named)[0] ?? ''))
-    .map((own) => join(dirname(name), own));
+  const folder = dirname(listCandidates(named)[0] ?? '');
+  const beside = memo(neighbours(files), `${folder}\n${dirname(name)}`, () =>
+    files.listNames(folder).map((own) => join(dirname(name), own)),
+  );
   const finding = diagnostic(
     'lint/missing-file',
     place,

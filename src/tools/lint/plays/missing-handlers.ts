@@ -3,7 +3,7 @@
  * It is a hint if the task has a condition and another play has the handler, since the condition may keep them apart.
  */
 import type { Step } from '../../../ansible/analysis/plays/steps.js';
-import { listPossibleSteps } from '../../../ansible/analysis/plays/written-scopes.js';
+import { indexPossibleSteps } from '../../../ansible/analysis/plays/written-scopes.js';
 import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';
 import { handlersOfPlay, handlersOfScope } from '../../../ansible/playbooks/handlers.js';
 import {
@@ -18,6 +18,7 @@ import {
   listDistinctScopes,
   listTasks,
 } from '../../../ansible/playbooks/scope-files.js';
+import { keywordOf } from '../../../ansible/playbooks/tasks.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
@@ -52,10 +53,8 @@ export function findMissingHandlers({ use: { project } }: LintedFiles): readonly
       )) {
         if (findings.get(node)?.diagnostic.severity === 'warning' || handlersOf(play).mayHave(name))
           continue;
-        const steps = listPossibleSteps(project, play, task.source.path).filter(
-          (step) => step.node === task,
-        );
-        if (steps.length === 0) continue;
+        const steps = indexPossibleSteps(project, play, task.source.path).get(task);
+        if (steps === undefined) continue;
         const message = `${describePlay(play)} has no handler \`${name}\``;
         const finding = diagnostic('lint/missing-handler', node, message, {
           help:
@@ -73,16 +72,15 @@ export function findMissingHandlers({ use: { project } }: LintedFiles): readonly
 
 /** The fixed names that a role notifies and does not handle itself. */
 function listOutward(project: Project, scope: TaskScope): readonly Notification[] {
-  return listTasks(project, scope, (text) => text.includes('notify')).flatMap(
-    ({ node: task, blocks }) =>
-      itemsOf([...blocks, task].flatMap((owner) => nodeAt(owner, 'notify') ?? []).at(-1)).flatMap(
-        (node) => {
-          const name = textOf(node) ?? '';
-          const isFine =
-            name === '' || isTemplated(name) || handlersOfScope(project, scope).mayHave(name);
-          return isFine || isThirdParty(project, task.source.path) ? [] : { name, node, task };
-        },
-      ),
+  return listTasks(project, scope, (text) => text.includes('notify')).flatMap((task) =>
+    itemsOf(keywordOf(task, 'notify')).flatMap((node) => {
+      const name = textOf(node) ?? '';
+      const isFine =
+        name === '' || isTemplated(name) || handlersOfScope(project, scope).mayHave(name);
+      return isFine || isThirdParty(project, node.source.path)
+        ? []
+        : { name, node, task: task.node };
+    }),
   );
 }
 
