@@ -107,4 +107,13 @@ export const missingFiles: readonly LintRow[] = [
     site(play('vars_files: [os.yml], tasks: [include_tasks: "{{ it }}.yml"]')),
     [],
   ],
+  [
+    'a file beside a playbook that Git ignores',
+    {
+      ...tasks('include_vars: local.yml'),
+      'deploy/site.yml': lines(play('roles: [../roles/app]')),
+      '.gitignore': '/deploy/local.yml\n',
+    },
+    [],
+  ],
 ];

@@ -21,6 +21,8 @@ const rendered = (text: string): Files => ({
   [conf]: text,
 });
 
+const lackingRole = site(play('roles: [app, absent]'));
+
 export const neverSet: readonly LintRow[] = [
   ['one edit', typo, [meansPort]],
   ['another case', reads('APP_PORT'), [meansPort]],
@@ -77,7 +79,7 @@ export const neverSet: readonly LintRow[] = [
   ],
   [
     'a missing role and an encrypted file',
-    { ...typo, ...site(play('roles: [app, absent]')), 'group_vars/all.yml': vault },
+    { ...typo, ...lackingRole, 'group_vars/all.yml': vault },
     [meansPort],
   ],
   [
@@ -159,6 +161,21 @@ export const neverSet: readonly LintRow[] = [
       'roles/app/tasks/old.yml': lines(show('app_prot')),
       'roles/old/defaults/main.yml': 'url: "{{ app_prot }}"\n',
     },
+    [],
+  ],
+  [
+    'a result beside a missing role',
+    { ...tasks(show('built.rc')), ...lackingRole },
+    [unset('`built`', 'hint')],
+  ],
+  [
+    'a misplaced `register` beside a missing role',
+    { ...tasks(show('built.rc'), 'stat: {register: built}'), ...lackingRole },
+    [unset('move `register`')],
+  ],
+  [
+    'a value that its twin passes on',
+    { ...reads('app_port'), ...defaults('app_port: "{{ app_ports }}"') },
     [],
   ],
 ];

@@ -1,22 +1,23 @@
-/** Whether a play reaches a file. A role may have templates that no task names, and files of tasks that nothing includes. */
+/** The plays that reach a file. A role may have templates that no task names, and files of tasks that nothing includes. */
 import { basename } from 'node:path';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import type { Project } from '../../playbooks/model.js';
+import type { Play, Project } from '../../playbooks/model.js';
 import { isTemplateFile, listFilesOfScope } from '../../playbooks/reads.js';
 import { listDistinctScopes } from '../../playbooks/scope-files.js';
 import { listMentions } from '../mentions.js';
 import { indexPossibleSteps } from './written-scopes.js';
 
-export function isReached(project: Project, path: string): boolean {
-  const plays = indexPlays(project).get(path) ?? [];
-  if (plays.length === 0) return false;
+/** Of plays that share the role, it may list only one. */
+export function listReaching(project: Project, path: string): readonly Play[] {
+  const plays = (indexPlays(project).get(path) ?? []).map(({ play }) => play);
   if (isTemplateFile(path, project.root))
-    return listMentions(project, basename(path)).some(({ source }) => source.path !== path);
-  return (
-    !/[/\\]tasks[/\\]/.test(path) ||
-    plays.some(({ play }) => indexPossibleSteps(project, play, path).size > 0)
-  );
+    return listMentions(project, basename(path)).some(({ source }) => source.path !== path)
+      ? plays
+      : [];
+  return /[/\\]tasks[/\\]/.test(path)
+    ? plays.filter((play) => indexPossibleSteps(project, play, path).size > 0)
+    : plays;
 }
 
 const indexPlays = oncePerObject((project: Project) =>

@@ -23,7 +23,8 @@ export interface NamedFile {
   readonly owner: Span;
 }
 
-const samples = ['.sample', '.example', '.dist'];
+/** The user is meant to copy a sample. */
+const endings = ['', '.sample', '.example', '.dist'];
 
 /** The role or folder of the file that has the name comes first. */
 export function listCandidates(
@@ -48,17 +49,16 @@ export function isMissing(use: FileUse, named: NamedFile): boolean {
   const tail = `/${normalize(name).replaceAll(/^(?:\.\.\/)+|\/$/g, '')}`;
   const isOfOtherTask = (line: Span): boolean =>
     line.source.path !== source.path || line.end < start || line.start > end;
+  const candidates = listCandidates(named, listFolders(project));
   return !(
     isTest ||
     isThirdParty(project, source.path) ||
-    // The user is meant to copy a sample.
-    listCandidates(named).some((path) => samples.some((ending) => exists(path + ending))) ||
-    listCandidates(named, listFolders(project)).some(exists) ||
+    candidates.some((path) => endings.some((ending) => exists(path + ending))) ||
     indexPaths(project)
       .get(basename(tail))
       ?.some((path) => path.endsWith(tail)) === true ||
     listRoles(project).missing.some((role) => tail.includes(`/${role}/`)) ||
-    listCandidates(named, [project.root]).some(checkoutTester(project, project.root)) ||
+    candidates.some(checkoutTester(project, project.root)) ||
     listWriters(use, name).some(isOfOtherTask)
   );
 }

@@ -1,16 +1,19 @@
 /**
  * Finds a name that a play reads and that nothing sets. Most such names come from `-e`, an encrypted file or a missing
  * role, so it takes a sign of a mistake: the name is read as the result of a task, or a similar name is set.
- * A name that anything else mentions, or that is tested with `is defined`, is meant.
+ * A name that anything else mentions, or that is tested with `is defined`, is meant. A missing role may register
+ * a result, so that is a hint.
  */
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 import { listMentions } from '../../../ansible/analysis/mentions.js';
-import { isReached } from '../../../ansible/analysis/plays/reached-files.js';
+import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
 import { findWrittenUses } from '../../../ansible/analysis/uses.js';
-import type { Project } from '../../../ansible/playbooks/model.js';
+import type { Play, Project } from '../../../ansible/playbooks/model.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { hasWord } from '../../../ansible/playbooks/word-search.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import type { Source, Span } from '../../../base/source/source.js';
+import { textAt, type Source, type Span } from '../../../base/source/source.js';
 import { asWord, suggestName } from '../../../formats/yaml/advice.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
@@ -32,10 +35,44 @@ export function findNeverSet(files: LintedFiles): readonly Foldable[] {
   return listSuspects(files).flatMap((suspect) => check(files, suspect) ?? []);
 }
 
-function check(
+function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldable | undefined {
+  const { project } = files.use;
+  const { reads = [], misplaced } = findOnlyReads(files, name) ?? {};
+  const defaults = reads.filter((span) => isDefault.test(textAfter(span))).length;
+  if (defaults > 0 && defaults < reads.length) return undefined;
+  const listSet = (own: string): readonly Definition[] =>
+    findDefinitions(project, own, files.sources).definitions.filter(({ kind }) =>
+      isResult ? kind === 'register' : kind !== 'file',
+    );
+  // `email_aliases: "{{ mail_aliases }}"` passes on a value that comes from elsewhere.
+  const passesOn = ({ span }: Definition): boolean => hasWord(textAt(span), name);
+  const meant = reads.length === 0 ? undefined : similar.find((own) => listSet(own).length > 0);
+  const set = meant === undefined ? [] : listSet(meant);
+  if (!isResult && (meant === undefined || set.some(passesOn))) return undefined;
+  const read = reads.find(({ source }) => listCheckedPlays(project, source).length > 0);
+  if (read === undefined) return undefined;
+  const places = set.map(({ key, span }) => key ?? span);
+  const message = `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``;
+  const finding = diagnostic(
+    'lint/never-set',
+    read,
+    message,
+    advise(name, meant, places[0], misplaced),
+  );
+  const lacksRole = (play: Play): boolean => contentsOf(project, play).gaps.length > 0;
+  const mayBeOfRole =
+    (meant ?? misplaced) === undefined && listCheckedPlays(project, read.source).some(lacksRole);
+  const explainedBy = places.map((span) => diagnostic('lint/unread-variable', span, ''));
+  return defaults > 0 || mayBeOfRole
+    ? { diagnostic: asHint(finding) }
+    : { diagnostic: finding, explainedBy };
+}
+
+/** Undefined if the name is set, or if it is mentioned in any other way than by reads and a misplaced `register`. */
+function findOnlyReads(
   { use: { project }, sources }: LintedFiles,
-  { name, isResult, similar }: Suspect,
-): Foldable | undefined {
+  name: string,
+): { readonly reads: readonly Span[]; readonly misplaced: Span | undefined } | undefined {
   const mentions = listMentions(project, name);
   if (mentions.some(showsIntent)) return undefined;
   const reads = findWrittenUses(project, name, sources).flatMap(({ how, span }) =>
@@ -45,39 +82,28 @@ function check(
   const identify = ({ source, start }: Span): string =>
     `${project.files.system.realPath(source.path)}:${start}`;
   const explained = new Set([...reads, ...misplaced].map(identify));
-  const listSet = (own: string): readonly Definition[] =>
-    findDefinitions(project, own, sources).definitions;
-  if (mentions.some((span) => !explained.has(identify(span))) || listSet(name).length > 0)
-    return undefined;
-  const meant = similar.find((own) =>
-    listSet(own).some(({ kind }) => (isResult ? kind === 'register' : kind !== 'file')),
-  );
-  const defaults = reads.filter((span) => isDefault.test(textAfter(span))).length;
-  const isMistake =
-    (isResult || meant !== undefined) && (defaults === 0 || defaults === reads.length);
-  const read = isMistake ? reads.find(({ source }) => isChecked(project, source)) : undefined;
-  if (read === undefined) return undefined;
-  const advice =
-    meant === undefined
-      ? 'register it, or correct the name'
-      : suggestName(name, meant, { style: asWord });
-  const places = meant === undefined ? [] : listSet(meant).map(({ key, span }) => key ?? span);
-  const finding = diagnostic(
-    'lint/never-set',
-    read,
-    `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``,
-    {
-      help: misplaced.length > 0 ? 'move `register` out of the arguments of the module' : advice,
-      related: [
-        ...misplaced
-          .slice(0, 1)
-          .map((span) => ({ span, message: 'this is an argument of the module' })),
-        ...places.slice(0, 1).map((span) => ({ span, message: `\`${meant ?? ''}\` is set here` })),
-      ],
-    },
-  );
-  const explainedBy = places.map((span) => diagnostic('lint/unread-variable', span, ''));
-  return defaults > 0 ? { diagnostic: asHint(finding) } : { diagnostic: finding, explainedBy };
+  const isMeant =
+    mentions.some((span) => !explained.has(identify(span))) ||
+    findDefinitions(project, name, sources).definitions.length > 0;
+  return isMeant ? undefined : { reads, misplaced: misplaced[0] };
+}
+
+function advise(
+  name: string,
+  meant?: string,
+  set?: Span,
+  misplaced?: Span,
+): Parameters<typeof diagnostic>[3] {
+  if (misplaced !== undefined)
+    return {
+      help: 'move `register` out of the arguments of the module',
+      related: [{ span: misplaced, message: 'this is an argument of the module' }],
+    };
+  if (meant === undefined || set === undefined) return { help: 'register it, or correct the name' };
+  return {
+    help: suggestName(name, meant, { style: asWord }),
+    related: [{ span: set, message: `\`${meant}\` is set here` }],
+  };
 }
 
 /** A guard, a document, a comment, or a name that a template binds itself. */
@@ -90,10 +116,7 @@ function showsIntent(mention: Span): boolean {
 }
 
 /** A template may choose other delimiters than `{{ }}`. */
-function isChecked(project: Project, { path, text }: Source): boolean {
-  return (
-    !/^#jinja2:.*variable_start/.test(text) &&
-    !isThirdParty(project, path) &&
-    isReached(project, path)
-  );
+function listCheckedPlays(project: Project, { path, text }: Source): readonly Play[] {
+  const isChecked = !/^#jinja2:.*variable_start/.test(text) && !isThirdParty(project, path);
+  return isChecked ? listReaching(project, path) : [];
 }
