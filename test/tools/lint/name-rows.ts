@@ -25,8 +25,12 @@ const lackingRole = site(play('roles: [app, absent]'));
 
 export const neverSet: readonly LintRow[] = [
   ['one edit', typo, [meansPort]],
-  ['another case', reads('APP_PORT'), [meansPort]],
-  ['a missing word', reads('app_port', 'app_http_port'), [unset('did you mean `app_http_port`?')]],
+  ['another case', reads('APP_PORT'), [unset('did you mean `app_port`?', 'hint')]],
+  [
+    'a missing word',
+    reads('app_port', 'app_http_port'),
+    [unset('did you mean `app_http_port`?', 'hint')],
+  ],
   [
     'a result',
     tasks('{ping: {}, when: built.changed}'),
@@ -177,6 +181,22 @@ export const neverSet: readonly LintRow[] = [
     'a value that its twin passes on',
     { ...reads('app_port'), ...defaults('app_port: "{{ app_ports }}"') },
     [],
+  ],
+  [
+    'a missing word that may be one of two',
+    { ...defaults('app_http_port: 1\napp_ssh_port: 2'), ...tasks(show('app_port')) },
+    [],
+  ],
+  [
+    'a result that one of two plays may get from a missing role',
+    {
+      ...site(
+        play('tasks: [import_tasks: more.yml]'),
+        play('roles: [absent], tasks: [import_tasks: more.yml]'),
+      ),
+      'more.yml': lines(show('built.rc')),
+    },
+    [unset('`built`', 'hint', 'more.yml')],
   ],
 ];
 

@@ -1,8 +1,8 @@
 /**
  * Finds a name that a play reads and that nothing sets. Most such names come from `-e`, an encrypted file or a missing
  * role, so it takes a sign of a mistake: the name is read as the result of a task, or a similar name is set.
- * A name that anything else mentions, or that is tested with `is defined`, is meant. A missing role may register
- * a result, so that is a hint.
+ * A name that anything else mentions, or that is tested with `is defined`, is meant.
+ * It is a hint if a missing role may register the result, or if the similar name is more than one edit away.
  */
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 import { listMentions } from '../../../ansible/analysis/mentions.js';
@@ -14,6 +14,7 @@ import { hasWord } from '../../../ansible/playbooks/word-search.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { textAt, type Source, type Span } from '../../../base/source/source.js';
+import { areTwins } from '../../../base/text/twins.js';
 import { asWord, suggestName } from '../../../formats/yaml/advice.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
@@ -59,13 +60,14 @@ function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldab
     message,
     advise(name, meant, places[0], misplaced),
   );
-  const lacksRole = (play: Play): boolean => contentsOf(project, play).gaps.length > 0;
-  const mayBeOfRole =
-    (meant ?? misplaced) === undefined && listCheckedPlays(project, read.source).some(lacksRole);
+  const isWhole = (play: Play): boolean => contentsOf(project, play).gaps.length === 0;
+  const isCertain = isResult
+    ? (meant ?? misplaced) !== undefined || listCheckedPlays(project, read.source).every(isWhole)
+    : areTwins(name, meant ?? '');
   const explainedBy = places.map((span) => diagnostic('lint/unread-variable', span, ''));
-  return defaults > 0 || mayBeOfRole
-    ? { diagnostic: asHint(finding) }
-    : { diagnostic: finding, explainedBy };
+  return isCertain && defaults === 0
+    ? { diagnostic: finding, explainedBy }
+    : { diagnostic: asHint(finding) };
 }
 
 /** Undefined if the name is set, or if it is mentioned in any other way than by reads and a misplaced `register`. */

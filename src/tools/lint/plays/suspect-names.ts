@@ -19,7 +19,7 @@ export interface Suspect {
   readonly name: string;
   /** True if it is read as the result of a task. */
   readonly isResult: boolean;
-  /** Keys and results that differ by case or by one edit, or have one more word. */
+  /** Keys and results that differ by one edit or by case, and then the only one that has one more word. */
   readonly similar: readonly string[];
 }
 
@@ -52,10 +52,11 @@ export function listSuspects({ use: { project }, sources }: LintedFiles): readon
   return names.flatMap((name) => {
     const isResult = isResultByName.get(name) === true;
     const mayLackWord = isResult || (name.includes('_') && classifyName(name) === undefined);
+    const longer = mayLackWord ? (byRest.get(name) ?? []) : [];
     const similar = [
-      ...(name.length < minLength ? [] : (byCase.get(name.toLowerCase()) ?? [])),
       ...[...(twins.get(name) ?? [])].filter((twin) => differInLetters(name, twin)),
-      ...(mayLackWord ? (byRest.get(name) ?? []).map(({ whole }) => whole) : []),
+      ...(name.length < minLength ? [] : (byCase.get(name.toLowerCase()) ?? [])),
+      ...(longer.length === 1 ? longer.map(({ whole }) => whole) : []),
     ];
     return isResult || similar.length > 0 ? { name, isResult, similar } : [];
   });
