@@ -65,7 +65,7 @@ export const neverSet: readonly LintRow[] = [
   ],
   [
     'a playbook',
-    { ...reads('app_port'), ...site(play(`roles: [app], tasks: [${show('app_prot')}]`)) },
+    site(play(`vars: {app_port: 1}, tasks: [${show('app_prot ~ app_port')}]`)),
     [unset('`app_port`', 'warning', 'site.yml')],
   ],
   [
@@ -197,6 +197,21 @@ export const neverSet: readonly LintRow[] = [
       'more.yml': lines(show('built.rc')),
     },
     [unset('`built`', 'hint', 'more.yml')],
+  ],
+  [
+    'a twin in the defaults of another role',
+    { ...tasks(show('app_prot')), 'roles/db/defaults/main.yml': 'app_port: 1\n' },
+    [],
+  ],
+  [
+    'a twin in the vars of another role',
+    { ...tasks(show('app_prot')), 'roles/db/vars/main.yml': 'app_port: 1\n' },
+    [],
+  ],
+  [
+    'a twin in another inventory',
+    { ...tasks(show('app_prot')), 'lab/hosts.ini': '[web]\nweb1 app_port=1\n' },
+    [],
   ],
 ];
 

@@ -275,4 +275,15 @@ export const overwrittenResults: readonly LintRow[] = [
   ['the name as a key', tasks(onOld, onNew, 'debug: {msg: "{{ users.added }}"}'), []],
   ['an installed role', { ...tasks(onOld, onNew, reader), ...installed }, []],
   ['another task in between', tasks(onOld, 'ping:', onNew, reader), [replaced(3)]],
+  ['a reader in `rescue`', tasks(`{block: [${onOld}, ${onNew}], rescue: [${reader}]}`), []],
+  [
+    'a reader before `rescue`',
+    tasks(`{block: [${onOld}, ${onNew}, ${reader}], rescue: []}`),
+    [replaced(1)],
+  ],
+  [
+    'a reader in `always`',
+    tasks(`{block: [${onOld}, ${onNew}], rescue: [], always: [${reader}]}`),
+    [replaced(1)],
+  ],
 ];

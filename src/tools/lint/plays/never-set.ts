@@ -4,6 +4,7 @@
  * A name that anything else mentions, or that is tested with `is defined`, is meant.
  * It is a hint if a missing role may register the result, or if the similar name is more than one edit away.
  */
+import { basename, sep } from 'node:path';
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 import { listMentions } from '../../../ansible/analysis/mentions.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
@@ -42,8 +43,8 @@ function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldab
   const defaults = reads.filter((span) => isDefault.test(textAfter(span))).length;
   if (defaults > 0 && defaults < reads.length) return undefined;
   const listSet = (own: string): readonly Definition[] =>
-    findDefinitions(project, own, files.sources).definitions.filter(({ kind }) =>
-      isResult ? kind === 'register' : kind !== 'file',
+    findDefinitions(project, own, files.sources).definitions.filter((definition) =>
+      isResult ? definition.kind === 'register' : isNear(definition, reads, files.sources),
     );
   // `email_aliases: "{{ mail_aliases }}"` passes on a value that comes from elsewhere.
   const passesOn = ({ span }: Definition): boolean => hasWord(textAt(span), name);
@@ -68,6 +69,18 @@ function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldab
   return isCertain && defaults === 0
     ? { diagnostic: finding, explainedBy }
     : { diagnostic: asHint(finding) };
+}
+
+/** The names of other roles and inventories are similar by chance. */
+function isNear(
+  { kind, owner, span }: Definition,
+  reads: readonly Span[],
+  inventory: readonly Source[],
+): boolean {
+  if (kind === 'inventory') return inventory.some(({ path }) => path === span.source.path);
+  if (kind !== 'role_defaults' && kind !== 'role_vars') return kind !== 'file';
+  const folder = `${sep}${basename(owner ?? '')}${sep}`;
+  return reads.some(({ source }) => source.path.includes(folder));
 }
 
 /** Undefined if the name is set, or if it is mentioned in any other way than by reads and a misplaced `register`. */

@@ -55,7 +55,7 @@ function check(tasks: readonly Task[]): readonly Foldable[] {
       unread.set(key, { task, index, name, lost: isLost ? earlier.name : undefined });
     for (const [word, read] of unread.size === 0 ? [] : listReads(task, unread)) {
       const result = unread.get(word);
-      if (result?.lost && needsContent(read) && mayRunAlone(task, result.task))
+      if (result?.lost && needsContent(read) && mayRunAlone(task, result.task) && !isRescue(task))
         findings.push(report(word, result.name, result.lost, read.span));
       unread.delete(word);
     }
@@ -86,6 +86,11 @@ function listReads(
 /** A skipped task leaves its result defined too. */
 function needsContent({ how, span: { source, end } }: Use): boolean {
   return how === 'name' && !source.text.startsWith(' is defined', end);
+}
+
+/** A task that fails is the last of its block, so its result is still there. */
+function isRescue({ blocks, parts }: Task): boolean {
+  return blocks.some((block, index) => nodeAt(block, 'rescue') === parts[index]);
 }
 
 function listConditions({ blocks, node }: Task): readonly string[] {
