@@ -69,6 +69,7 @@ export const hostlessReads: readonly LintRow[] = [
     [],
   ],
   ['a service', { ...batch, ...tasks('import_tasks: "{{ batch }}.yml"'), ...asService }, []],
+  ['`-e` of the command', rollout(), [], '-e batch=1'],
 ];
 
 const region = (more = '', host = 'web1'): Files => ({

@@ -213,6 +213,7 @@ export const neverSet: readonly LintRow[] = [
     { ...tasks(show('app_prot')), 'lab/hosts.ini': '[web]\nweb1 app_port=1\n' },
     [],
   ],
+  ['`-e` of the command', typo, [], '-e app_prot=1'],
 ];
 
 const list = (...keys: readonly string[]): string =>

@@ -26,9 +26,12 @@ const rowsByCode = {
 
 for (const [code, rows] of Object.entries(rowsByCode))
   describe(code, () => {
-    for (const [title, files, expected] of rows)
+    for (const [title, files, expected, args] of rows)
       it(`${expected.length === 0 ? 'is silent' : 'is reported'} for ${title}`, async () => {
-        const findings = await listFindings(systemWith({ ...base, ...files }), []);
+        const findings = await listFindings(
+          systemWith({ ...base, ...files }),
+          args?.split(' ') ?? [],
+        );
         expect(findings.filter(({ severity }) => severity === 'error')).to.deep.equal([]);
         expectFindings(
           findings.filter((finding) => finding.code === code),

@@ -6,7 +6,7 @@
  */
 import { basename, sep } from 'node:path';
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
-import { listMentions } from '../../../ansible/analysis/mentions.js';
+import { isPassed, listMentions } from '../../../ansible/analysis/mentions.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
 import { findWrittenUses } from '../../../ansible/analysis/uses.js';
 import type { Play, Project } from '../../../ansible/playbooks/model.js';
@@ -99,7 +99,8 @@ function findOnlyReads(
   const explained = new Set([...reads, ...misplaced].map(identify));
   const isMeant =
     mentions.some((span) => !explained.has(identify(span))) ||
-    findDefinitions(project, name, sources).definitions.length > 0;
+    findDefinitions(project, name, sources).definitions.length > 0 ||
+    isPassed(project, name);
   return isMeant ? undefined : { reads, misplaced: misplaced[0] };
 }
 
