@@ -618,7 +618,8 @@ lint/missing-handler:
 lint/never-set:
   cause: >-
     A task, template or default reads a name that nothing in the project sets or mentions, and the name looks like a mistake.
-    It is read as the result of a task, or a similar name is set. It is a hint if every read has a `default`.
+    It is read as the result of a task, or a similar name is set. It is a hint if every read has a `default`, if the
+    similar name is more than one edit away, or if a missing role may register the result.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
