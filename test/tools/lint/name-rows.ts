@@ -210,7 +210,7 @@ export const neverSet: readonly LintRow[] = [
   ],
   [
     'a twin in another inventory',
-    { ...tasks(show('app_prot')), 'lab/hosts.ini': '[web]\nweb1 app_port=1\n' },
+    { ...tasks(show('app_prot')), 'lab/hosts.yml': 'all:\n  hosts:\n    web1: {app_port: 1}\n' },
     [],
   ],
   ['`-e` of the command', typo, [], '-e app_prot=1'],

@@ -70,7 +70,7 @@ export const forms: readonly Form[] = [
   ['truthy', "lookup('env', 'NO_SUCH_VARIABLE')"],
   ['truthy', "groups['all']"],
   ['truthy', 'hostvars[inventory_hostname].out.stdout'],
-  ['truthy', 'out'],
+  ['no edit', '(out)'],
   ['truthy', 'out.stdout'],
   ['truthy', 'out.stderr_lines'],
   ['truthy', 'out.stdout_lines[0]'],
