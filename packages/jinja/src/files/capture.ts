@@ -21,7 +21,7 @@ import {
   type Value,
 } from '../values.js';
 import { isMutation, type Mutations } from './mutations.js';
-import type { FileHost, Inputs } from './segments.js';
+import { failedFiles, type FileHost, type Inputs } from './segments.js';
 
 export interface Context extends Names {
   readonly host: FileHost;
@@ -41,11 +41,17 @@ export function capture<T>(context: Context, node: Node, use: (value: Value) => 
   let outcome = { unknown: { kind: 'unknown', reason: '' } } as Outcome<T>;
   const inputs = context.host.watch(() => {
     let isMissing = false as boolean;
-    outcome = attempt(context, () => {
-      const value = evaluateNode(context, node);
-      isMissing = isUndefined(value);
-      return use(value);
-    });
+    try {
+      outcome = attempt(context, () => {
+        const value = evaluateNode(context, node);
+        isMissing = isUndefined(value);
+        return use(value);
+      });
+    } catch (error) {
+      // The span of a failure in a variable points into the text of that variable.
+      if (error instanceof JinjaError && !failedFiles.has(error)) error.span = node;
+      throw error;
+    }
     if (outcome.unknown !== undefined || isMissing) touch(context, node);
   });
   return { ...outcome, inputs };
@@ -65,9 +71,17 @@ export function toRaw(context: Context, captured: Captured): Raw {
   return withInputs(context, captured.unknown ?? captured.value, captured.inputs);
 }
 
-export function codeOf({ text }: Context, { start, end }: Pick<Node, 'start' | 'end'>): string {
-  // The span of a node lacks the parentheses around its first and last part.
-  const code = text.slice(start, end).replace(/\s+/g, ' ');
+const codes = new WeakMap<Node, string>();
+
+export function codeOf({ text }: Context, node: Node): string {
+  let code = codes.get(node);
+  if (code === undefined) codes.set(node, (code = balance(text.slice(node.start, node.end))));
+  return code;
+}
+
+/** The span of a node lacks the parentheses around its first and last part. */
+function balance(span: string): string {
+  const code = span.replace(/\s+/g, ' ');
   let [depth, lowest] = [0, 0];
   for (const [mark] of code.matchAll(/'[^']*'|"[^"]*"|[()]/g)) {
     depth += Number(mark === '(') - Number(mark === ')');
