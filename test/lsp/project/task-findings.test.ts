@@ -82,3 +82,18 @@ describe('findings about tasks in the editor', () => {
     expect(await editor.fixes('tasks/main.yml', 'm|>ore')).to.deep.equal({});
   });
 });
+
+describe('a notification that no play of the editor handles', () => {
+  const start = useProjectEditors();
+
+  it('leads to the shared folder of handlers', async () => {
+    const editor = await start({
+      ...base,
+      [main]: lines('{ping: {}, notify: Reload}'),
+      'handlers/units.yml': lines('name: Stop', 'name: Reload'),
+    });
+    expect(await editor.places('definition', main, 'R|>eload')).to.deep.equal([
+      'handlers/units.yml:2',
+    ]);
+  });
+});
