@@ -11,6 +11,7 @@ import {
 } from '../../../ansible/playbooks/connection-keywords.js';
 import type { Unread } from '../../../ansible/playbooks/gap-messages.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
+import type { ResultNote } from '../../../ansible/templates/notes.js';
 import { counted } from '../../../base/text/counted.js';
 import { pathText } from '../../../base/text/path-text.js';
 import { shorten } from '../../../base/text/shorten.js';
@@ -54,6 +55,7 @@ export function shortAnswer(whole: Explanation): string {
   const values = listSeenValues(leaves, keys, context, report);
   const [first, ...others] = values;
   const rest = others.length - maxOtherValues;
+  const notes = values.flatMap((value) => listNotes(value, context));
   const lines = [
     headline(explanation, values),
     ...(first ? [...placeLines(explanation, first), ...readLines(first)] : []),
@@ -66,7 +68,7 @@ export function shortAnswer(whole: Explanation): string {
     ...(rest > 0 ? [rowText('or', `${counted(rest, 'more value')}; --verbose lists all`)] : []),
     ...keywordLines(whole),
     ...unreadLines(explanation),
-    ...doubtLines({ ...explanation, notes: values.flatMap(listNotes) }, keys),
+    ...doubtLines({ ...explanation, notes }, keys),
   ];
   return lines.map((line) => `${escapeControls(line)}\n`).join('');
 }
@@ -77,11 +79,17 @@ export function headlineOf(whole: Explanation): string {
 }
 
 /** A task that reads the value knows better than the inventory whether a play sets what its template needs. */
-function listNotes(value: SeenValue): NonNullable<Sight['result']>['notes'] {
+function listNotes(value: SeenValue, { additions }: ExplainContext): readonly ResultNote[] {
   const ofReaders = value.flatMap(({ reads }) =>
     reads.flatMap(({ result }) => result?.brief ?? []),
   );
-  const own = value.flatMap(({ result }) => result?.notes ?? []);
+  // Each value in a map has a result of its own.
+  const own = value
+    .flatMap(
+      ({ result, leaves }) =>
+        result ?? leaves.flatMap((leaf) => additions?.get(leaf)?.results ?? []),
+    )
+    .flatMap(({ notes }) => notes);
   return [
     ...own.filter(({ kind }) => ofReaders.length === 0 || kind !== 'setter'),
     ...ofReaders.flatMap(({ notes }) => notes),
@@ -119,12 +127,21 @@ function headline(
       second
         ? `, but ${shorten(describeOther(second[0], sight, keys), maxLength)} ${where(second, isLong)}`
         : '',
-      leaves.length > 0 || isNamed ? '' : '; the inventory does not set it',
+      leaves.length > 0 || isNamed ? '' : describeAbsence(sight, report),
     ].join('');
   return (
     [compose(true, Infinity), compose(false, Infinity)].find(({ length }) => length <= lineWidth) ??
     compose(false, 40)
   );
+}
+
+/** Why the inventory lacks a value. It may well set it, for a group that the host joins in a play. */
+function describeAbsence({ leaves }: Sight, report: PlaysReport | undefined): string {
+  const { kind = '', name = 'all' } = leaves.flatMap(({ winners }) => winners)[0]?.layer ?? {};
+  if (/^group(?:_vars)?$/.test(kind) && name !== 'all' && report?.groups.includes(name) === false)
+    return `; ${report.host} joins ${name} in a play`;
+  const isBeside = kind === 'group_vars' || kind === 'host_vars';
+  return isBeside ? '; set beside the playbook' : '; the inventory does not set it';
 }
 
 /** Where a value holds, in words that tell it from the other one. */
