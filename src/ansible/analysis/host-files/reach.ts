@@ -12,9 +12,12 @@ import { isTemplated } from '../../playbooks/name-pattern.js';
 import { optionsOf } from '../../playbooks/value.js';
 import type { ByHost } from '../../plays/by-host.js';
 import { placeOf } from '../../plays/find-files.js';
+import { noHost } from '../../plays/hosts.js';
+import { noMembership } from '../../plays/joins.js';
 import { askView } from '../../plays/magic.js';
 import { listWrittenLayers, read } from '../../plays/read.js';
 import type { PlayRun, State, Step, Viewpoint } from '../../plays/trace.js';
+import { containsTemplate } from '../../templates/convert-value.js';
 
 /** A change that leaves the hosts, the groups, the tasks and the set of files as they are. */
 export interface Edits {
@@ -44,7 +47,9 @@ export function createReachTest(edits: Edits): (run: PlayRun) => (step: Step) =>
 /** The code of some templates. */
 interface Code {
   readonly names: readonly string[];
-  /** True if it may read any variable or file, as a lookup, an include and `hostvars` do. */
+  /** The variables that it reads from `hostvars` by a fixed name. */
+  readonly ofOthers: readonly string[];
+  /** True if it may read any variable or file, as a lookup or an include does. */
   readonly isOpen: boolean;
 }
 
@@ -55,8 +60,8 @@ function reaches(edits: Edits, { step: start, host }: Viewpoint): boolean {
     const own = listCode(edits, step);
     if (own === undefined) return true;
     const [codes, seen] = [new Set(own), new Set<string>()];
-    for (const { names, isOpen } of codes) {
-      if (isOpen) return true;
+    for (const { names, ofOthers, isOpen } of codes) {
+      if (isOpen || ofOthers.some((name) => reachesOtherHost(edits, step, name))) return true;
       for (const name of names.filter((one) => seen.size < seen.add(one).size)) {
         const writes = step.run.state.facts.find([name]);
         if (edits.names.has(name) || writes.some(({ isShared }) => isShared)) return true;
@@ -66,6 +71,24 @@ function reaches(edits: Edits, { step: start, host }: Viewpoint): boolean {
     }
   }
   return false;
+}
+
+/** It looks no further than a value that the inventory gives without a template. */
+function reachesOtherHost(edits: Edits, { run, play }: Step, name: string): boolean {
+  const { facts, loaded, joins } = run.state;
+  const { hosts, keep } = run.interpreter;
+  const isComputed = (host: string): boolean => {
+    const node = hosts.see(play.folder, host, noMembership).get(name);
+    return node !== undefined && containsTemplate(node);
+  };
+  return (
+    edits.names.has(name) ||
+    joins.length + facts.find([name]).length > 0 ||
+    loaded
+      .find([name])
+      .some(({ guesses }) => guesses(noHost).some((stack) => stack([name]).length > 0)) ||
+    keep(play.folder, `computed ${name}`, () => hosts.listAll().some(isComputed))
+  );
 }
 
 function listValues(viewpoint: Viewpoint, name: string): readonly Node[] {
@@ -142,12 +165,18 @@ function codeIn(text: string): string {
   return parts.join('\n');
 }
 
+/** `hostvars[host].name`, `hostvars[host]['name']` or `map('extract', hostvars, 'name')`. */
+const ofOtherHost =
+  /\bhostvars(?:\[(?:[^[\]]|\[[^[\]]{0,99}\]){1,99}\](?:\.(\w+)\b(?!\()|\[["'](\w+)["']\])|, *["'](\w+)["'](?= *[,)]))/g;
+
 function toCode(code: string): Code {
+  const rest = code.replaceAll(ofOtherHost, (read) => read.slice('hostvars'.length));
   return {
-    names: [...new Set(code.match(/(?<![\w.])[A-Za-z_]\w*/g))],
+    names: [...new Set(rest.match(/(?<![\w.])[A-Za-z_]\w*/g))],
+    ofOthers: Array.from(code.matchAll(ofOtherHost), (match) => match.slice(1).join('')),
     isOpen:
       /\bhostvars\b|\bvars\b(?! *:)|\b(?:lookup|query|q) *\(|\{%[-+]?\s*(?:include|import|from|extends)\b/.test(
-        code,
+        rest,
       ),
   };
 }
