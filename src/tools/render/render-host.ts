@@ -2,13 +2,13 @@
  * The files of one host, for `render` and the preview in the editor.
  * Loads late: only these need it.
  */
-import { basename, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import {
   findIgnored,
   listHostFiles,
   listUnreadFiles,
 } from '../../ansible/analysis/host-files/host-files.js';
-import { chooseByName } from '../../ansible/analysis/host-files/choose-tasks.js';
+import { chooseByPath } from '../../ansible/analysis/host-files/choose-tasks.js';
 import { nameOf } from '../../ansible/analysis/host-files/contents.js';
 import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
 import type { Plays } from '../../ansible/analysis/plays/open-plays.js';
@@ -63,7 +63,7 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
     file === undefined ||
     isExact(path, source) ||
     [path, source].some((one) => one?.endsWith(`/${file}`));
-  const tasks = file === undefined ? undefined : chooseByName([basename(file), basename(own)]);
+  const tasks = file === undefined ? undefined : chooseByPath([file, own]);
   const list = (decrypt?: Decrypt): ReturnType<typeof listHostFiles> =>
     listHostFiles(plays, { host, ignored, isWanted, tasks, reveals, decrypt });
   const files = await plays.withDecrypted(openKeyring, () =>

@@ -78,16 +78,15 @@ export function chooseTasks({ project, inventory }: Plays, sought: Sought): Task
   };
 }
 
-/** The tasks whose destination or source may have one of these names, without its folder. */
-export function chooseByName(names: readonly string[]): TaskChoice {
-  const own = new Set(names);
+/** The tasks whose destination or source may be one of these paths, or end with it. */
+export function chooseByPath(paths: readonly string[]): TaskChoice {
   const fits = ([, key, quoted, single, plain = '']: RegExpMatchArray): boolean => {
     const value = quoted ?? single ?? plain;
-    const last = value.slice(Math.max(value.lastIndexOf('/'), value.lastIndexOf(wildcard)) + 1);
-    if (/^[|>*&!]|^$/.test(value) || (key === 'src' && !last.includes('.'))) return true;
-    return value.endsWith(wildcard + last)
-      ? names.some((name) => name.endsWith(last))
-      : own.has(last);
+    const fixed = value.slice(value.lastIndexOf(wildcard) + 1);
+    // A source may be found in several folders, and may go into a folder on the host.
+    const end = key === 'src' || /\/[./]/.test(fixed) ? fixed.replace(/^.*\//, '') : fixed;
+    if (/^[|>*&!]/.test(value) || (key === 'src' && !end.includes('.'))) return true;
+    return paths.some((path) => path.endsWith(end) || end.endsWith(path));
   };
   const mayName = (text: string): boolean =>
     !text.includes('dest') ||

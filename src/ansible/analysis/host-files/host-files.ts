@@ -19,7 +19,7 @@ import { readController } from '../../templates/controller.js';
 import type { SecretOptions } from '../../templates/read-secret.js';
 import { appliesTo, type Plays } from '../plays/open-plays.js';
 import { listSteps, openingOf, type PlannedPlay } from '../plays/steps.js';
-import { chooseByName, type TaskChoice } from './choose-tasks.js';
+import { chooseByPath, type TaskChoice } from './choose-tasks.js';
 import { createEngine, type Engine } from './engine.js';
 import { keepAttributes } from './keep-attributes.js';
 import type { FileWrite, HostFile } from './model.js';
@@ -79,10 +79,7 @@ export function listHostFiles(
   const { keep, sharing } = interpreter;
   const { access, openEngine } = keep(question, openAccess, () => openAccess(plays, question));
   const { add, list } = createCollector(interpreter.hosts.read().hosts, only);
-  const [testRun, rivals] = [
-    edits && createReachTest(edits),
-    chooseByName([...paths].map((path) => basename(path))),
-  ];
+  const [testRun, rivals] = [edits && createReachTest(edits), chooseByPath([...paths])];
   const mayWrite = (one: PlannedPlay): boolean =>
     only === undefined || appliesTo(one, only) !== 'no' || mayDelegate(plays.project, one, only);
   for (const one of planned.filter((each) => tasks.hasPlay(each.play) && mayWrite(each))) {
