@@ -1,15 +1,16 @@
 /** The variables of plays and roles as they are written, for questions that need no run. */
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import type { MapNode } from '../../../formats/yaml/node.js';
+import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { mapsOf } from '../../playbooks/fields.js';
-import type { Project, TaskScope } from '../../playbooks/model.js';
+import type { Play, Project, TaskScope } from '../../playbooks/model.js';
 import { listInside, parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { contentsOf } from '../../playbooks/scopes.js';
 import { otherHost } from '../../plays/hosts.js';
 import { planForAnyHost } from '../../plays/run-playbooks.js';
 import { roleScope } from '../../plays/role-scope.js';
 import { openWithoutInventory } from './interpreter.js';
-import { openingOf, type PlannedPlay, type Step } from './steps.js';
+import { listStepsIn, openingOf, type PlannedPlay, type Step } from './steps.js';
 import { listWrittenLayers, type PlayLayer, type ScopeLayers } from './values.js';
 
 /** The opening of a play, and the start of each role that it may lead to, as they are written. The play does not run. */
@@ -62,4 +63,19 @@ export function listPossibleVars(project: Project): ScopeLayers['possible'] {
     const written = [...all].filter(({ kind }) => kind !== 'vars_prompt' && kind !== 'extra_vars');
     return { below: written.filter(isBelow), above: written.filter((layer) => !isBelow(layer)) };
   });
+}
+
+/** The steps of a play that are written in a file, for any host, by their nodes. This runs the play, so ask it last. */
+export function indexPossibleSteps(
+  project: Project,
+  play: Play,
+  path: string,
+): ReadonlyMap<Node, readonly Step[]> {
+  const interpreter = openWithoutInventory(project);
+  const run = interpreter.keep(play, indexPossibleSteps, () =>
+    planForAnyHost(interpreter, play).run(),
+  );
+  return interpreter.keep(run, path, () =>
+    groupedBy(listStepsIn(run, project.files.system.realPath(path)), ({ node }): Node => node),
+  );
 }

@@ -2,9 +2,10 @@
  * Finds values of the inventory that need a variable which nothing sets for a host. It may come from `-e`,
  * so a warning needs a sign of a mistake: another environment sets it, or a similar variable is never read.
  * A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is reported
- * if an encrypted file, a missing file or a missing role could set it.
+ * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
  */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
+import { isPassed } from '../../../ansible/analysis/mentions.js';
 import { isOwnName } from '../../../ansible/layers/own-names.js';
 import { findFirstRead } from '../../../ansible/playbooks/reads.js';
 import { listNeeded, type NeededVariable } from '../../../ansible/templates/needed-variables.js';
@@ -63,7 +64,7 @@ export function findUndefinedVariables(
   const check = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
     const { definitions } = findDefinitions(project, name, files.sources);
     const isInSource = linted.gaps.some((gap) => gap.mayChangeKnownHosts && gap.mayName(name));
-    if (isInSource || definitions.some(setters.mayApply)) return [];
+    if (isInSource || definitions.some(setters.mayApply) || isPassed(project, name)) return [];
     const findSource = ({ hosts }: Lack): string | undefined =>
       setters.findSource(hosts, definitions);
     for (const lack of lacks) {
@@ -86,7 +87,7 @@ export function findUndefinedVariables(
 }
 
 /** Ansible's own variables, facts, and the functions of templates. Connection settings have many aliases. */
-function isGiven(name: string): boolean {
+export function isGiven(name: string): boolean {
   return (
     isOwnName(name) ||
     builtInVariables.has(name) ||

@@ -1,0 +1,98 @@
+/** The names by which the tasks of a play can notify its handlers. It may find too many, but never too few. */
+import { pushAll } from '../../base/data/arrays.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { itemsOf, stringsIn } from './fields.js';
+import type { Place } from './locate-files.js';
+import type { Play, Project, TaskScope } from './model.js';
+import { isTemplated, mayBe } from './name-pattern.js';
+import { listPart } from './roles.js';
+import { keyOfFiles, listDistinctScopes } from './scope-files.js';
+import { linksOf, contentsOf, isTaskFile, locateTasks } from './scopes.js';
+import { includesTasks, readTasks } from './tasks.js';
+
+export interface Handlers {
+  /** Their names and the topics that they listen to, as they are written. */
+  readonly names: ReadonlySet<string>;
+  readonly mayHave: (name: string) => boolean;
+}
+
+/** Stands for the handlers in a file that cannot be read. */
+const anyName = '{{ any }}';
+
+/** With those of all roles that the play may lead to. */
+export function handlersOfPlay(project: Project, play: Play): Handlers {
+  const scopes = listDistinctScopes(project, [play]);
+  const names = scopes.flatMap((scope) => [...handlersOfScope(project, scope).names]);
+  return toHandlers(contentsOf(project, play).gaps.length > 0 ? [anyName] : names);
+}
+
+const ofScopes = oncePerObject((_project: Project) => new Map<unknown, Handlers>());
+
+/** Those of one role, or those that the play has itself. */
+export function handlersOfScope(project: Project, scope: TaskScope): Handlers {
+  return memo(ofScopes(project), keyOfFiles(scope), () => toHandlers(listNames(project, scope)));
+}
+
+function toHandlers(written: readonly string[]): Handlers {
+  const names = new Set(written);
+  const templated = [...names].filter(isTemplated);
+  const mayHave = (notified: string): boolean =>
+    [notified, withShortRole(notified)].some(
+      (name) => names.has(name) || templated.some((own) => mayBe(own, name)),
+    );
+  return { names, mayHave };
+}
+
+/** `acme.web.proxy : Reload` gives `proxy : Reload`. */
+function withShortRole(name: string): string {
+  return name.replace(/^\S*[./](?=[^\s./]+ : )/, '');
+}
+
+function listNames(project: Project, { play, use }: TaskScope): readonly string[] {
+  const role = use?.role;
+  const place = { project, folder: play.folder, role, file: play.node.source.path };
+  const { names, isComplete } = readHandlers(place, play);
+  const own = stringsIn(names);
+  const qualified = role ? own.map((name) => withShortRole(`${role.name} : ${name}`)) : [];
+  return [...own, ...qualified, ...(isComplete ? [] : [anyName])];
+}
+
+export interface WrittenHandlers {
+  /** Their names and the topics that they listen to. */
+  readonly names: readonly Node[];
+  /** False if a file with more of them cannot be read. */
+  readonly isComplete: boolean;
+}
+
+/** Those of the role of the place, or else of the play, or else of the file; with the files that they import. */
+export function readHandlers(place: Place, play: Play | undefined): WrittenHandlers {
+  const { project, role, file } = place;
+  const { files } = project;
+  const inRole = role && listPart(files, role, 'handlers').filter(isTaskFile);
+  const paths = new Set(inRole ?? (play ? [] : [file]));
+  const resolve = play && linksOf(project, play, undefined).search.resolve;
+  const names: Node[] = [];
+  let isComplete = true;
+  const add = (list: Node | undefined): void => {
+    for (const task of list ? readTasks(list) : []) {
+      for (const key of ['name', 'listen'])
+        pushAll(
+          names,
+          [...task.blocks, task.node].flatMap((owner) => itemsOf(nodeAt(owner, key))),
+        );
+      if (!includesTasks(task)) continue;
+      const located = locateTasks({ ...place, file: task.node.source.path }, task, resolve);
+      isComplete &&= located.gap === undefined;
+      for (const path of located.paths) paths.add(files.system.realPath(path));
+    }
+  };
+  if (role === undefined) add(nodeAt(play?.node, 'handlers'));
+  for (const path of paths) {
+    const { root, gap } = files.parseIf(path);
+    isComplete &&= gap === undefined;
+    add(root);
+  }
+  return { names: [...new Set(names)], isComplete };
+}

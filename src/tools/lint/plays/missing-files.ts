@@ -1,0 +1,89 @@
+/** Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere in the project. */
+import { dirname, join } from 'node:path';
+import { flagOf, itemsOf, stringsIn, textOf } from '../../../ansible/playbooks/fields.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { includesTasks, keywordOf, type Task } from '../../../ansible/playbooks/tasks.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
+import { textAt } from '../../../base/source/source.js';
+import { asWord, nearestName } from '../../../formats/yaml/advice.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { LintedFiles } from '../inputs.js';
+import { asHint } from '../seriousness.js';
+import { isMissing, listCandidates, type NamedFile } from './absent-files.js';
+import { listWrittenTasks } from './written-tasks.js';
+
+const nouns: Record<NamedFile['subfolder'], string> = {
+  tasks: 'task file',
+  vars: 'variables file',
+  templates: 'template',
+  files: 'file',
+  '': 'playbook',
+};
+
+const subfolders: Partial<Record<string, NamedFile['subfolder']>> = {
+  template: 'templates',
+  copy: 'files',
+  include_vars: 'vars',
+};
+
+const namesFile = (text: string): boolean => /src["']? *[:=]|include|import_tasks/.test(text);
+
+export function findMissingFiles({ use }: LintedFiles): readonly Foldable[] {
+  const { project } = use;
+  const playbooks = project.gaps
+    .filter(({ kind, name }) => kind === 'missing-playbook' && /\.ya?ml$/.test(name))
+    .map(({ name, span }): NamedFile => ({ name, subfolder: '', span, owner: span }));
+  return [...playbooks, ...listWrittenTasks(project, namesFile).flat().flatMap(readName)]
+    .filter((named) => isMissing(use, named))
+    .map((named) => report(project, named));
+}
+
+function readName(task: Task): NamedFile | readonly NamedFile[] {
+  const { action, args, operand, node } = task;
+  const subfolder = includesTasks(task) ? 'tasks' : subfolders[action];
+  if (subfolder === undefined || mayBeAbsent(task)) return [];
+  const value = nodeAt(args, action === 'template' || action === 'copy' ? 'src' : 'file');
+  const name =
+    textOf(value) ?? (subfolder === 'tasks' || subfolder === 'vars' ? operand : undefined);
+  const span = value ?? node.entries.find(({ key }) => key.endsWith(action))?.value ?? node;
+  return name === undefined ? [] : { name, subfolder, span, owner: node };
+}
+
+/** Whether the file is on the host, or the task is prepared for its absence. */
+function mayBeAbsent(task: Task): boolean {
+  const flags = [nodeAt(task.args, 'remote_src'), keywordOf(task, 'ignore_errors')];
+  return (
+    flags.some((flag) => flagOf(flag) === true) ||
+    flagOf(keywordOf(task, 'failed_when')) === false ||
+    stringsIn(itemsOf(keywordOf(task, 'when'))).some((text) => /\bis (?:exists|file)\b/.test(text))
+  );
+}
+
+/** `nearestName` indexes a list that it gets again and again. */
+const neighbours = oncePerObject(
+  (_files: Project['files']) => new Map<string, readonly string[]>(),
+);
+
+function report({ files }: Project, named: NamedFile): Foldable {
+  const { name, subfolder, span } = named;
+  const start = span.start + textAt(span).indexOf(name);
+  const place =
+    start < span.start ? span : { source: span.source, start, end: start + name.length };
+  const folder = dirname(listCandidates(named)[0] ?? '');
+  const beside = memo(neighbours(files), `${folder}\n${dirname(name)}`, () =>
+    files.listNames(folder).map((own) => join(dirname(name), own)),
+  );
+  const finding = diagnostic(
+    'lint/missing-file',
+    place,
+    `the ${nouns[subfolder]} \`${name}\` does not exist`,
+    {
+      help:
+        nearestName(name, beside, asWord) ??
+        'correct the path; if the file is private or generated, add it to `.gitignore`',
+    },
+  );
+  return { diagnostic: subfolder === 'files' ? asHint(finding) : finding };
+}
