@@ -11,7 +11,8 @@ export const commonFlags = {
     kind: 'text',
     short: 'i',
     value: 'FILE',
-    description: 'the inventory: a file or a folder',
+    description:
+      "the inventory: a file or a folder; the commands that have --run-sources also read Ansible's own formats",
     offers: 'files',
   },
   verbose: {
