@@ -240,9 +240,7 @@ function valueLines(
       ]),
     ];
   }
-  const isHidden = (value: DisplayValue | undefined): boolean =>
-    value?.isSecret === true || value?.words === redacted;
-  if (isHidden(old.value) && isHidden(current.value) && old.value?.words === current.value?.words) {
+  if (showsNothing([old.value, current.value])) {
     return [
       line(sign, [
         title,
@@ -276,6 +274,18 @@ function valueLines(
     line('-', [`  ${before}`, positionText(old)]),
     line('+', [`  ${after}`, positionText(current)]),
   ];
+}
+
+/** Beside a side that is hidden, a list with secrets would show all its items, also those that stay. */
+function showsNothing(
+  values: readonly [DisplayValue | undefined, DisplayValue | undefined],
+): boolean {
+  if (!values.every((value) => value?.isSecret === true || value?.words === redacted)) return false;
+  const hasItems = values.some((value) => (value?.listItems?.().shown.length ?? 0) > 1);
+  return (
+    values[0]?.words === values[1]?.words ||
+    (hasItems && values.some((value) => value?.words === redacted))
+  );
 }
 
 function effectLines({ effects }: Change): Block {
