@@ -280,7 +280,9 @@ describe('in the CI of examples/company,', function () {
     expect(exitCode, log).to.equal(0);
     expect(log).to.not.include('::warning::');
     for (const text of [server.comments[0]?.body, textOf(runner, 'summary')])
-      expect(text).to.include('/etc/app.conf').and.match(/^\+ +workers 3$/m);
+      expect(text)
+        .to.include('/etc/app.conf')
+        .and.match(/^\+ +workers 3$/m);
   });
 
   it('GitHub warns if `files` is mistaken for `file`', async () => {
