@@ -45,9 +45,12 @@ const newest = Object.keys(digests).at(-1);
 
 /**
  * Wrong results that were corrected, each with an upgrade note. On `all`, the secret sources of one
- * inventory reached the hosts of another.
+ * inventory reached the hosts of another. And `lint --strict` passed a role that includes a missing file.
  */
-const corrected = ['.all.vars.inventory_secret_sources.'];
+const corrected = [
+  '.all.vars.inventory_secret_sources.',
+  '`lint fleet --strict --format json` exits with 0',
+];
 
 function digestFolder(folder: string): string {
   const digest = createHash('sha256');

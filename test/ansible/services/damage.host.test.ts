@@ -84,6 +84,22 @@ for (const ansible of await exampleVersions()) {
       await shell('systemctl is-active ssh');
     });
 
+    it('may restart that unit after an automatic restart has used its last start', async () => {
+      const dropIn = '/run/systemd/system/ssh.service.d';
+      const limits = String.raw`[Unit]\nStartLimitBurst=1\nStartLimitIntervalSec=1h\n[Service]\nRestartSec=0\n`;
+      const reload = 'systemctl daemon-reload; systemctl reset-failed ssh';
+      await shell(`mkdir -p ${dropIn}; printf '${limits}' > ${dropIn}/limits.conf; ${reload}`);
+      const isBack = 'test $(systemctl show -P NRestarts ssh) = 1 && systemctl is-active ssh';
+      await shell(
+        `systemctl kill --kill-whom=main -s KILL ssh; until ${isBack}; do sleep 0.1; done`,
+      );
+      const { output } = await apply(2, 'sshd');
+      await shell(`rm -r ${dropIn}; ${reload}`);
+      expect(output, output)
+        .to.include('because the control process exited')
+        .and.to.include('The previous files are back, and running with them again: ssh.service');
+    });
+
     it('keeps the package of a present service that a new one would displace', async () => {
       const { output } = await apply(2, 'old-clock,new-clock');
       expect(output, output).to.include(

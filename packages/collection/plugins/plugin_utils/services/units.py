@@ -114,7 +114,7 @@ def perform(run: Run, service: Service, process: Process, verb: str, reason: str
 
 
 def change_state(run: Run, service: Service, process: Process, verb: str) -> UnitState:
-    lift_start_limit(run, service, process.unit)
+    lift_start_limit(run, service, process.unit, verb)
     before = run.host.units[process.unit]
     try:
         control_unit(run, process, verb)
@@ -125,13 +125,15 @@ def change_state(run: Run, service: Service, process: Process, verb: str) -> Uni
     return run.host.units[process.unit]
 
 
-def lift_start_limit(run: Run, service: Service, unit: str) -> None:
+def lift_start_limit(run: Run, service: Service, unit: str, verb: str) -> None:
     """After repeated failures, systemd refuses to start a unit for a while.
 
-    A unit that is between two automatic restarts can have used up its starts too.
+    A unit that is between two automatic restarts can have used up its starts too, and so can one
+    that the last of them has brought up. A restart would stop that one for good.
     """
     state = run.host.units[unit]
-    if state.is_up or state.active_state == "inactive":
+    has_restarted = verb == "restart" and state.restarts > 0
+    if (state.is_up and not has_restarted) or state.active_state == "inactive":
         return
     run.modules.attempt("ansible.legacy.command", {"argv": ["systemctl", "reset-failed", unit]})
     # That also resets the count of restarts, by which `check_state` notices a crash.
