@@ -132,8 +132,8 @@ def lift_start_limit(run: Run, service: Service, unit: str, verb: str) -> None:
     that the last of them has brought up. A restart would stop that one for good.
     """
     state = run.host.units[unit]
-    has_restarted = verb == "restart" and state.restarts > 0
-    if (state.is_up and not has_restarted) or state.active_state == "inactive":
+    has_restarted = verb in ("start", "restart") and state.restarts > 0
+    if (state.is_up or state.active_state == "inactive") and not has_restarted:
         return
     run.modules.attempt("ansible.legacy.command", {"argv": ["systemctl", "reset-failed", unit]})
     # That also resets the count of restarts, by which `check_state` notices a crash.
