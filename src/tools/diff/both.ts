@@ -3,6 +3,10 @@ import type { SideKey } from './model.js';
 
 export type Both<T> = Readonly<Record<SideKey, T>>;
 
+export function otherOf(key: SideKey): SideKey {
+  return key === 'old' ? 'new' : 'old';
+}
+
 export function mapBoth<T, U>(both: Both<T>, map: (item: T, key: SideKey) => U): Both<U> {
   return { old: map(both.old, 'old'), new: map(both.new, 'new') };
 }

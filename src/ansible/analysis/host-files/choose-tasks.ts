@@ -29,7 +29,8 @@ export interface Sought {
   readonly paths?: readonly string[];
 }
 
-const isYaml = /(?:\.(?:ya?ml|json)|[/\\](?:main|(?:group|host)_vars[/\\].*))$/;
+/** The paths of files that may hold variables or tasks. */
+export const yamlPath = /(?:\.(?:ya?ml|json)|[/\\](?:main|(?:group|host)_vars[/\\].*))$/;
 
 /** Undefined if no file of the plays has any of it. */
 export function chooseTasks({ project, inventory }: Plays, sought: Sought): TaskChoice | undefined {
@@ -44,7 +45,7 @@ export function chooseTasks({ project, inventory }: Plays, sought: Sought): Task
   const follow = (index: number, name?: string): void => {
     hits.add(index);
     const path = all[index] ?? '';
-    const root = isYaml.test(path) ? project.files.parseIf(path).root : undefined;
+    const root = yamlPath.test(path) ? project.files.parseIf(path).root : undefined;
     const byWord = root && indexDefinitions(root);
     const readers =
       name === undefined ? byWord?.all.filter(({ text }) => isIn(text)) : byWord?.find(name);
@@ -109,7 +110,7 @@ function createTemplateTest(
   paths: ReadonlySet<string>,
 ): (scope: TaskScope) => boolean {
   const templates = new Set(
-    [...paths].filter((path) => /[/\\]templates[/\\]/.test(path) || !isYaml.test(path)),
+    [...paths].filter((path) => /[/\\]templates[/\\]/.test(path) || !yamlPath.test(path)),
   );
   const folders = new Set([...templates].flatMap((path) => pathAndParents(path)));
   return (scope) =>

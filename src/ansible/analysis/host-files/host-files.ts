@@ -40,7 +40,7 @@ export interface FileQuestion extends SecretOptions {
   readonly edits?: Edits | undefined;
 }
 
-/** What Git ignores in a project. `files` are those of this machine, also for a revision. */
+/** What Git ignores in a project. A revision has nothing of that in its own repository. */
 export async function findIgnored(
   files: Files,
   { root, inventoryFolders }: Project,

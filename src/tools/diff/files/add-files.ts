@@ -13,7 +13,7 @@ import { displayName } from '../../../base/source/display-name.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
 import type { ChangedFile } from '../account/changed-files.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
 import type { Diff, SideKey } from '../model.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 import { describeChange, type Description } from './describe-change.js';
@@ -30,11 +30,11 @@ export async function addFiles(
   diff: Diff,
   { changed, all }: Readonly<Record<'changed' | 'all', readonly ChangedFile[]>>,
 ): Promise<Diff> {
-  const [question, prints] = [{ ignored: await listIgnored(sides) }, createFingerprints()];
+  const [ignored, prints] = [await listIgnored(sides), createFingerprints()];
   const edits = findEdits(sides, diff, all);
-  const questions = mapBoth(sides, () => ({ ...question, edits }));
+  const question = { ignored, edits };
   const list = (paths?: ReadonlySet<string>): Both<readonly HostFile[]> =>
-    mapBoth(sides, (side, key) => listHostFiles(side.plays(), questions[key], paths));
+    mapBoth(sides, (side) => listHostFiles(side.plays(), question, paths));
   const listPaths = ({ writes }: WritePair): string => (writes.new ?? writes.old)?.path ?? '';
   // A task that the edits do not reach may write the same file before or after one that they do.
   const files = list(edits && new Set(pairFiles(sides, list(), prints).map(listPaths)));
@@ -138,7 +138,7 @@ function openPublicity(
   );
   return {
     hiddenSides: new Set([...diff.hiddenSides, ...pairs.flatMap(listExposed)]),
-    isEdited: (text, key) => has[key](text) && !has[key === 'old' ? 'new' : 'old'](text),
+    isEdited: (text, key) => has[key](text) && !has[otherOf(key)](text),
     isName: (text) => names().has(text),
   };
 }
@@ -146,7 +146,7 @@ function openPublicity(
 /** A longer file is not searched for the strings that a change has touched. */
 const maxSearched = 1024 * 1024;
 
-/** The encrypted values that a file reads. Their places in lists and on other hosts do not count. */
+/** The encrypted values that a file reads. Their places in lists do not count. */
 const listSecrets = oncePerObject(({ content }: FileWrite): ReadonlySet<string> => {
   const inputs = listInputs('segments' in content ? inputsOf(content.segments) : []);
   return new Set(

@@ -16,7 +16,7 @@ import { listInputs } from '../../../inventory/expr/template-files.js';
 import { describeConditions } from '../../render/describe-conditions.js';
 import { showCode } from '../../render/show-content.js';
 import { listSome } from '../account/account-lines.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
 import { splitLines } from './file-lines.js';
 import { certainlyDiffer, type Fingerprints } from './fingerprints.js';
 import type { FileChange } from './model.js';
@@ -142,7 +142,7 @@ function compareHoles(contents: Both<readonly Segment[]>, prints: Fingerprints):
     );
     const keys = mapBoth(lists, (own) => new Set(own.map(prints.ofInputs)));
     const own = mapBoth(lists, (all, key) =>
-      all.filter((inputs) => !keys[key === 'old' ? 'new' : 'old'].has(prints.ofInputs(inputs))),
+      all.filter((inputs) => !keys[otherOf(key)].has(prints.ofInputs(inputs))),
     );
     return own.old.length > 0 && own.new.length > 0
       ? { written, reason: describeReason(own, prints) }

@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import {
   chooseTasks,
   listDefinitions,
+  yamlPath,
   type Sought,
   type TaskChoice,
 } from '../../../ansible/analysis/host-files/choose-tasks.js';
@@ -70,10 +71,10 @@ export function findEdits(
     if (!read.ok || isVaultText(read.value.text) || sources.some((source) => source.path === path))
       return false;
     const name = sides[key].identify(path);
-    if (/(?:^|[/\\])(?:templates|files)[/\\]|\.(?:j2|md)$/.test(name) && !isYamlName.test(name))
+    if (/(?:^|[/\\])(?:templates|files)[/\\]|\.(?:j2|md)$/.test(name) && !yamlPath.test(name))
       return true;
     return (
-      isYamlName.test(path) &&
+      yamlPath.test(path) &&
       !/\bmeta[/\\]/.test(name) &&
       plays().project.files.parseIf(path).root?.kind === 'map'
     );
@@ -90,8 +91,6 @@ export function findEdits(
     ? { names, paths: files.map((file) => system.realPath(file.new)) }
     : undefined;
 }
-
-const isYamlName = /\.(?:ya?ml|json)$|[/\\](?:main|(?:group|host)_vars[/\\].*)$/;
 
 function listChangedVariables(sides: Both<PlaySide>, { changes }: Diff): readonly string[] {
   const paths = changes.flatMap(({ subject, keys, derived = [] }) => [
@@ -131,7 +130,7 @@ function readsGroup(text: string, groups: readonly string[]): boolean {
 
 /** The variables that a changed file sets differently. */
 function listEdited(sides: Both<PlaySide>, file: ChangedFile): readonly string[] {
-  if (!isYamlName.test(file.new)) return [];
+  if (!yamlPath.test(file.new)) return [];
   const { old, new: current } = mapBoth(sides, (side, key) => {
     const { files } = side.plays().project;
     const root =

@@ -12,7 +12,7 @@ import { shorten } from '../../../base/text/shorten.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
 import { readsSecret, showCode } from '../../render/show-content.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
 import { contrast, type ChangeLine } from '../change-line.js';
 import type { SideKey } from '../model.js';
 import {
@@ -106,10 +106,6 @@ export function publishLines(contents: Both<readonly Segment[]>, publicity: Publ
   if (shownCount < changed.length)
     lines.push({ sign: ' ', text: `… and ${changed.length - shownCount} more` });
   return { lines, hiddenChanges: [...hiddenChanges], hasMoved };
-}
-
-function otherOf(key: SideKey): SideKey {
-  return key === 'old' ? 'new' : 'old';
 }
 
 function openSide(segments: readonly Segment[]): FileSide {
