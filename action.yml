@@ -1,10 +1,10 @@
 # Uses the runner's own Node.js and installs the program in its temporary folder, so that the PATH,
-# the environment and the checkout stay as they are for later steps. See docs/ci.md.
+# the environment and the checkout stay as they are for later steps. See docs/guides/ci.md.
 name: inventory-script
 description: Check the Ansible inventories that a change affects, and comment on what changes for their hosts
 inputs:
   file:
-    description: inventories, or folders that contain them, one on each line; each environment in a folder is checked on its own, and files in Ansible's own formats are merged into one
+    description: inventories, or folders that contain them, one on each line; each environment in a folder is checked on its own, and ordinary inventories that it names as files are merged into one
     default: .
   playbook:
     description: playbooks, one on each line; lint and the comment then use all variables of their plays and roles

@@ -1,4 +1,4 @@
-/** `explain` of an inventory in Ansible's own formats, beside `ansible-inventory --list`. */
+/** `explain` of an ordinary inventory, beside `ansible-inventory --list`. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';

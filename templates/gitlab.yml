@@ -1,6 +1,6 @@
 # A job for GitLab CI that checks the Ansible inventories that a merge request affects, and all of them in other pipelines.
 # It has no `rules`: they would start a second pipeline with only this job, which hides the result of the first.
-# See docs/ci.md.
+# See docs/guides/ci.md.
 spec:
   inputs:
     repository:
@@ -10,7 +10,7 @@ spec:
     stage:
       default: test
     image:
-      description: an image with Node.js, npm and Git, and with ansible-core or apt for an inventory in Ansible's own formats
+      description: an image with Node.js, npm and Git, and with ansible-core or apt for an ordinary inventory
       default: node:22
     file:
       description: inventories, or folders that contain them, one on each line

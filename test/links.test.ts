@@ -8,6 +8,7 @@ const folders = [
   '.',
   'docs',
   'docs/guides',
+  'docs/tutorials',
   'examples',
   'packages/jinja',
   'packages/report-page',
@@ -30,7 +31,7 @@ describe('links', () => {
   }
 });
 
-/** Targets of the links to files of the repository, such as `diff.md#in-a-review`. */
+/** Targets of the links to files of the repository, such as `diff.md#the-two-sides`. */
 function linksIn(page: string): readonly string[] {
   const text = withoutCode(readFileSync(join(projectRoot, page), 'utf8'));
   return Array.from(text.matchAll(/\]\(([^)\s]+)\)/g), ([, target = '']) => target).filter(

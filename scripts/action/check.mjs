@@ -35,7 +35,7 @@ const playFlags = new Map([
     ],
   ],
 ]);
-/** For an inventory in Ansible's own formats, `lint` reports all that `validate` does, and its unused files. */
+/** For an ordinary inventory, `lint` reports all that `validate` does, and its unused files. */
 const validate = isOrdinary ? 'lint' : 'validate';
 const strict = input('STRICT') === 'true' ? ['--strict'] : [];
 const annotations = isGithub ? ['--format', 'github'] : [];

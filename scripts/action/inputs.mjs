@@ -8,7 +8,7 @@ export const files = input('FILE')
   .map((line) => line.trim())
   .filter(Boolean);
 
-/** True if the inputs, or else `ansible.cfg`, name an inventory in Ansible's own formats, and none is typed. */
+/** True if the inputs, or else `ansible.cfg`, name an ordinary inventory, and none is typed. */
 export const isOrdinary = isOrdinaryInventory(nodeSystem, files);
 
 export const findFormats = () => findInventoryFormats(nodeSystem, files);

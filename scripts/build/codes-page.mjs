@@ -12,7 +12,7 @@ const sections = {
   lint: 'unused and suspicious configuration (`inventory-script lint` and the editor)',
   ansible: 'host patterns (`inventory-script hosts`)',
   report: 'lists, pages and files that commands write (`hosts`, `graph`, `report`)',
-  import: 'converting Ansible inventories to this format (`inventory-script import`)',
+  import: 'converting ordinary inventories to typed ones (`inventory-script import`)',
 };
 
 /**

@@ -12,7 +12,7 @@ export const commonFlags = {
     short: 'i',
     value: 'FILE',
     description:
-      "the inventory: a file or a folder; the commands that have --run-sources also read Ansible's own formats",
+      'the inventory: a file or a folder; the commands that have --run-sources also read ordinary inventories',
     offers: 'files',
   },
   verbose: {

@@ -90,7 +90,7 @@ describe('examples/company', () => {
   it('publishes from its workflow, with the vault password in a pipe', async () => {
     const workflow = readFileSync(join(cwd, '.github/workflows/publish.yml'), 'utf8');
     const { jobs } = parse(workflow) as { jobs: { publish: { steps: { env?: object }[] } } };
-    const [printed] = parse(testedBlock(import.meta.url, 'docs/secrets.md: In CI')) as [
+    const [printed] = parse(testedBlock(import.meta.url, 'docs/guides/secrets.md: In CI')) as [
       { run: string },
     ];
     expect(jobs.publish.steps.find((step) => step.env !== undefined)).to.deep.include(printed);

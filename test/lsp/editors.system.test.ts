@@ -1,4 +1,4 @@
-/** `docs/editors.md` is true: its recipes work in real editors, and its tables match the server. */
+/** The pages on editors are true: their recipes work in real editors, and their tables match the server. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { expect } from 'chai';
@@ -10,7 +10,9 @@ import { ansibleVersions, projectRoot, temporaryFolder, tool } from '../support/
 import { files } from '../support/editor-fleet.js';
 import { useEditors } from '../support/protocol-editor.js';
 
-const page = readFileSync(join(projectRoot, 'docs/editors.md'), 'utf8');
+const page = ['docs/guides/editors.md', 'docs/editors.md']
+  .map((path) => readFileSync(join(projectRoot, path), 'utf8'))
+  .join('\n');
 
 function sectionOf(heading: string): string {
   return page.split(`# ${heading}\n`)[1]?.split('\n##')[0] ?? expect.fail(`no section ${heading}`);
@@ -56,7 +58,7 @@ const hovers = {
   'site/roles/web/templates/index.html': 8003,
 };
 
-/** Runs an editor in a repository of three typed inventories and an unconverted project, with the files of `setUp`. */
+/** Runs an editor in a repository of three typed inventories and an ordinary project, with the files of `setUp`. */
 async function expectSession(
   { command, env }: Neovim,
   args: readonly string[],

@@ -169,7 +169,7 @@ describe('in the CI of examples/company,', function () {
     expect(isSarif(JSON.parse(textOf(repository.root, 'new/all.sarif')))).to.equal(true);
   });
 
-  it("GitHub lints and compares an inventory in Ansible's own formats", async () => {
+  it('GitHub lints and compares an ordinary inventory', async () => {
     const { programs, environment } = (await ansibleVersions())[0] ?? expect.fail('no Ansible');
     repository.git('rm', '-rq', '.');
     repository.commit({

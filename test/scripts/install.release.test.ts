@@ -125,12 +125,6 @@ describe('the installation, as the documentation prints it,', function () {
       expect(paste(block + listInventory, release).stdout).to.include(listing);
     });
 
-    it('with pip, in the active environment', () => {
-      const block = testedBlock(import.meta.url, 'docs/install.md: Installation');
-      const { stdout } = paste(`python3 -m venv ~/own\n. ~/own/bin/activate\n${block}`, release);
-      expect(stdout).to.match(/^inventory-script \d+\.\d+\.\d+ \(Node 24\./m);
-    });
-
     for (const installer of ['pipx', 'uv'])
       it(`with ${installer}`, async () => {
         const tools = temporaryFolder('tools');

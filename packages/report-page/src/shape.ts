@@ -23,7 +23,7 @@ export interface IndexedReport {
 export interface PageData {
   /** The relative URL of the index, if the report is part of one. */
   readonly indexLink?: string;
-  /** True for an inventory in Ansible's own formats: tags stand for groups, and orders for depths. */
+  /** True for an ordinary inventory: tags stand for groups, and orders for depths. */
   readonly isUnconverted?: boolean;
   /** The program and its version. */
   readonly tool: string;

@@ -6,7 +6,7 @@ import { folder, home, useWindow, workbench } from './support/window.js';
 import { eventually } from './support/workbench.js';
 import { createShop } from './support/workspaces.js';
 
-describe('the extension in an unconverted project', function () {
+describe('the extension in an ordinary project', function () {
   this.timeout(300_000);
   const template = 'roles/nginx/templates/nginx.conf.j2';
   const groupVars = 'group_vars/live';

@@ -1,5 +1,5 @@
 /**
- * Applies the limits on size, aliases and ranges to Ansible's own formats, before Ansible reads them. It
+ * Applies the limits on size, aliases and ranges to ordinary inventories, before Ansible reads them. It
  * has no limits itself, and would run until the memory ends.
  */
 import type { Source, Span } from '../../base/source/source.js';

@@ -19,7 +19,7 @@ import { readPluginConfig } from './plugin-use.js';
 import { listSourceFiles, readIgnoredNames } from './source-folders.js';
 
 /**
- * The absolute paths of the listed inventories in our format, in Ansible's order. One in an inner
+ * The absolute paths of the listed typed inventories, in Ansible's order. One in an inner
  * folder is no candidate for the default inventory.
  */
 export function findConfiguredInventories(system: System): readonly string[] {
@@ -29,7 +29,7 @@ export function findConfiguredInventories(system: System): readonly string[] {
   return listTypedSources(system, listSourceFiles(system, sources).filter(isOuter));
 }
 
-/** The inventories in our format that these sources are, hold or stand for. */
+/** The typed inventories that these sources are, hold or stand for. */
 export function listTypedSources(system: System, sources: readonly string[]): readonly string[] {
   const files = listSourceFiles(system, sources).flatMap((file) =>
     // A link to this program reads the inventory beside it.

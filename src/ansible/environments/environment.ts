@@ -5,7 +5,7 @@ import { displayName } from '../../base/source/display-name.js';
 export interface Environment {
   /** Absolute paths of files and folders, or lists of hosts, in Ansible's order. They need not exist. */
   readonly sources: readonly string[];
-  /** The inventories in our format among the sources, or in their folders. */
+  /** The typed inventories among the sources, or in their folders. */
   readonly typed: readonly string[];
   /** `named`: on the command line. `configured`: by Ansible's settings. `found`: by a search. */
   readonly origin: 'named' | 'configured' | 'found';

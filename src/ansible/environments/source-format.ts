@@ -1,5 +1,5 @@
 /**
- * Decides whether sources are in Ansible's own formats. Whatever may be a broken inventory in our
+ * Decides whether sources are ordinary. Whatever may be a broken inventory in our
  * format is not, so that its errors are still reported.
  */
 import { basename, join, resolve } from 'node:path';

@@ -11,7 +11,7 @@ import { hasOwnShape, isList, readSections, recognize } from '../../inventory/lo
 import { sections as ownSections } from '../../inventory/schema/sections.js';
 
 /**
- * `typed`: an inventory in our format, or a part of one. `static`: it has the form of an inventory in
+ * `typed`: a typed inventory, or a part of one. `static`: it has the form of an inventory in
  * INI, YAML, JSON or TOML. `dynamic`: an inventory script, or the configuration of a plugin.
  */
 export type FileKind = 'typed' | 'static' | 'dynamic' | 'encrypted' | 'playbook' | 'other';

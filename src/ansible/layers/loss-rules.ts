@@ -1,4 +1,4 @@
-/** Names the rule by which Ansible prefers one layer of an unconverted inventory to another. */
+/** Names the rule by which Ansible prefers one layer of an ordinary inventory to another. */
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { decidingIn, type Contribution, type Leaf } from './fold.js';
 
@@ -17,7 +17,7 @@ export interface AnsibleRule {
   readonly text: string;
 }
 
-/** Undefined for an inventory in our format, where the orders of the layers say why. */
+/** Undefined for a typed inventory, where the orders of the layers say why. */
 export function explainLoss(
   leaf: Leaf,
   { layer, node }: Contribution,

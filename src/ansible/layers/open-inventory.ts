@@ -151,7 +151,7 @@ export function sortDiagnostics(
   return withoutRepeats(inFileOrder(diagnostics, paths));
 }
 
-/** The source files in Ansible's own formats: all of them, or those beside a typed inventory. */
+/** The ordinary source files: all of them, or those beside a typed inventory. */
 export function listUnconvertedFiles({
   format,
   merged,

@@ -169,7 +169,7 @@ function finish(
   const arrange = createArranger(inventory, settings, files);
   const { respell, nameInAnsible } = findSpellings(resolved.inventory);
   const isTyped = inventory.format === 'typed';
-  // Any host of an unconverted inventory may set any variable itself, so they share one list of names.
+  // Any host of an ordinary inventory may set any variable itself, so they share one list of names.
   const allNames = new Map(isTyped ? [] : resolved.names.map((name) => [name, name]));
   const named = new Set<Layer['vars']>();
   const describe = (host: string, planned: HostPlan, play?: PlayLayers): HostFiles | undefined => {

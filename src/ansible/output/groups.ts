@@ -1,5 +1,5 @@
 /**
- * The groups that Ansible receives (`docs/format.md`, "What Ansible receives"):
+ * The groups that Ansible receives (`docs/ansible.md`, "Groups and variables"):
  * - a group for each tag, containing the hosts that list the tag;
  * - groups for each service, containing the hosts where it is present or absent;
  * - the groups created by expressions;

@@ -1,5 +1,5 @@
 /**
- * The output of `--list` and `--host` (`docs/format.md`, "What Ansible receives"). Only for
+ * The output of `--list` and `--host` (`docs/ansible.md`, "Groups and variables"). Only for
  * inventories that were resolved without errors. Returns the text in chunks, so that a large
  * inventory is never one string.
  */

@@ -1,5 +1,5 @@
 /**
- * Lets Ansible read an unconverted inventory, and reads the files that it has used. For a revision,
+ * Lets Ansible read an ordinary inventory, and reads the files that it has used. For a revision,
  * Ansible gets a private copy of the files.
  */
 import { isAbsolute, join, resolve } from 'node:path';

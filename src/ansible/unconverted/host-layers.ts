@@ -1,4 +1,4 @@
-/** The layers that an unconverted inventory sets inline. */
+/** The layers that an ordinary inventory sets inline. */
 import { memo } from '../../base/data/memo.js';
 import { nowhere, printed, readExactJson } from '../ask/exact-json.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';

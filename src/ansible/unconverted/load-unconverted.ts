@@ -1,7 +1,7 @@
 /**
- * Opens an inventory in Ansible's own formats for the commands: its hosts, groups and inline values as
+ * Opens an ordinary inventory for the commands: its hosts, groups and inline values as
  * Ansible has read them from the disk, and its variables files as they are now.
- * Loads late: only unconverted inventories need it.
+ * Loads late: only ordinary inventories need it.
  */
 import { once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';

@@ -1,5 +1,5 @@
 /**
- * The hosts and groups of an unconverted inventory in the form of a `ResolvedInventory`, a public type
+ * The hosts and groups of an ordinary inventory in the form of a `ResolvedInventory`, a public type
  * that calls a group a tag. Its order is its depth. Nothing has `vars`, because all values are layers.
  */
 import { memo } from '../../base/data/memo.js';

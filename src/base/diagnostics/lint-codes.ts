@@ -23,7 +23,7 @@ export function isLintCode(code: Code): boolean {
   return (code.startsWith('lint/') && codes[code].severity !== 'error') || adopted.has(code);
 }
 
-/** What `lint` reports only for an inventory in Ansible's own formats. */
+/** What `lint` reports only for an ordinary inventory. */
 const adoptedForUnconverted: ReadonlySet<Code> = new Set<Code>([
   'import/ansible-failed',
   'import/ansible-warning',

@@ -16,7 +16,7 @@ export function commandFor(file: string | undefined): CommandFor {
   return (words) => `${start} ${words}`;
 }
 
-/** Suggests `import` for a file in one of Ansible's own formats. */
+/** Suggests `import` for an ordinary inventory. */
 export function importHelp(name: string): string {
   return `if this is an Ansible inventory, \`lint\` checks it as it is; to convert it: \`inventory-script import -i ${fileWord(name)}\``;
 }

@@ -21,7 +21,7 @@ export interface CommandRequest {
   readonly takesHosts?: boolean;
   /** True if the command prints what is certain although a source was not read. It still fails. */
   readonly acceptsGaps?: boolean;
-  /** True if the command also reads Ansible's own formats. */
+  /** True if the command also reads ordinary inventories. */
   readonly takesUnconverted?: boolean;
   /** Set by `detectUnconverted` if it has found no inventory. */
   readonly isSearched?: boolean;
@@ -29,7 +29,7 @@ export interface CommandRequest {
   readonly environment?: Environment | undefined;
   /** Set by `detectUnconverted` if `environment` has a typed inventory and maybe other sources: how to read those. */
   readonly mixed?: OpenOptions | undefined;
-  /** Set by `detectUnconverted` for an inventory in Ansible's own formats. */
+  /** Set by `detectUnconverted` for an ordinary inventory. */
   readonly unconverted?: UnconvertedRequest & UnconvertedSources;
 }
 

@@ -74,7 +74,7 @@ function taskSections(commands: readonly CommandUsage[], width: number): readonl
   );
   const hint = 'Run `inventory-script help COMMAND` for the flags and examples of a command.';
   const general = named.filter(({ flags }) => 'run-sources' in flags).map(({ name }) => name);
-  const lead = `These commands work on any Ansible project, as it is: ${general.join(', ')}. The others need an inventory in inventory-script's format, or none.`;
+  const lead = `These commands work on any Ansible project, as it is: ${general.join(', ')}. The others need a typed inventory, or none.`;
   const leads = general.length === 0 ? [] : [`${wrap(lead, width, '')}\n`];
   return [...leads, ...sections, `${wrap(hint, width)}\n`];
 }

@@ -1,5 +1,5 @@
 /**
- * `import`: converts an Ansible inventory to this format and verifies the result. With `--output`,
+ * `import`: converts an ordinary inventory to a typed one and verifies the result. With `--output`,
  * the result is written to a new file and the report to standard output. Otherwise, the result
  * itself goes to standard output.
  */
@@ -15,7 +15,7 @@ import { isStandalone } from '../../base/platform/version.js';
 export const importCommand = defineCommand({
   name: 'import',
   summary:
-    'convert an Ansible inventory to this format, and verify that every host keeps its groups and variables',
+    'convert an ordinary inventory to a typed one, and verify that every host keeps its groups and variables',
   operands: {},
   flags: {
     inventory: {

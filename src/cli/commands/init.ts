@@ -114,7 +114,7 @@ function adviseOnExisting(system: System, { paths, areUnconverted }: Existing): 
   const name = escapeControls(displayName(system.cwd, skipped));
   return failureMessage(
     areUnconverted
-      ? `the plugin skips \`${name}\`, which is in one of Ansible's own formats; convert it with \`inventory-script import\``
+      ? `the plugin skips \`${name}\`, which is an ordinary inventory; convert it with \`inventory-script import\``
       : `the plugin skips \`${name}\`; add \`plugin: inventory-script\` as its first key`,
   );
 }

@@ -24,7 +24,7 @@ export const lintCommand = defineCommand({
   operands: {
     FILE: {
       ...filesOperand,
-      description: "one or more inventories, typed or in Ansible's own formats: files or folders",
+      description: 'one or more inventories, typed or ordinary: files or folders',
     },
   },
   flags: {

@@ -29,7 +29,7 @@ import {
 
 export interface SeveralSettings extends CompareSettings {
   readonly colour: boolean | undefined;
-  /** The sources in Ansible's formats that the command line or the settings in use name, if none is typed. */
+  /** The ordinary sources that the command line or the settings in use name, if none is typed. */
   readonly mainSources: readonly string[] | undefined;
   /** True if the output has the fields of a single diff for these sources. */
   readonly showsMain: boolean;

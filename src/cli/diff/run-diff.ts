@@ -72,7 +72,7 @@ export async function runDiff(
     : await runSeveral(machine, request, options, { sorted, main });
 }
 
-/** Sources in Ansible's formats are merged, except folders that are searched, and operands in different folders. */
+/** Ordinary sources are merged, except folders that are searched, and operands in different folders. */
 function isOneEnvironment(
   system: System,
   { paths, revisions }: SortedOperands,
@@ -157,7 +157,7 @@ function noteMissing({ cwd }: System, { missing }: Origins): string {
     .join('');
 }
 
-/** `main` has the sources in Ansible's formats that the command line or the settings name. */
+/** `main` has the ordinary sources that the command line or the settings name. */
 async function runSeveral(
   machine: Machine,
   { colour }: CommandRequest,

@@ -52,12 +52,12 @@ export async function runExplainAt(
   const { unconverted, ...own } = request;
   if (unconverted !== undefined && !isInventory)
     throw new Misuse(
-      "--at requires inventory-script's format; use `explain PATH --all` to see which hosts get a value",
+      '--at requires a typed inventory; use `explain PATH --all` to see which hosts get a value',
     );
   const named = isInventory ? { ...own, file: position.file } : own;
   return await withOpenInventory(system, named, async ({ value: inventory, diagnostics }) => {
     const { loaded } = inventory;
-    if (loaded === undefined) throw new Error('`explain --at` has opened an unconverted inventory');
+    if (loaded === undefined) throw new Error('`explain --at` has opened an ordinary inventory');
     const { value: listed, diagnostics: conflicts } = inventory.select(everything);
     const { value: resolved, diagnostics: unread } = await viewAsPlayDecrypted(
       inventory,

@@ -110,7 +110,7 @@ async function planAll(
 }
 
 function skip(file: string): InventoryReport {
-  const line = `${file}: skipped, because it is not in inventory-script's format`;
+  const line = `${file}: skipped, because it is not a typed inventory`;
   return { file, diagnostics: [], lines: [line], isSkipped: true };
 }
 

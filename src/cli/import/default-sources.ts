@@ -22,7 +22,7 @@ export function findDefaultSources(system: System): readonly string[] {
   }
   if (findFormat(system, setting.value) === 'typed')
     throw new Misuse(
-      `${missing}, because Ansible already reads inventory-script's format in ${describeSetting(system, setting)}`,
+      `${missing}, because Ansible already reads a typed inventory in ${describeSetting(system, setting)}`,
     );
   return setting.value.map((path) => (isAbsolute(path) ? displayName(system.cwd, path) : path));
 }

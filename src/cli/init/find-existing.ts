@@ -7,7 +7,7 @@ import { findEnvironment } from '../../tools/discover/find-environment.js';
 export interface Existing {
   /** The absolute paths of the inventories. */
   readonly paths: readonly string[];
-  /** True if they are in Ansible's own formats. */
+  /** True if they are ordinary. */
   readonly areUnconverted: boolean;
 }
 

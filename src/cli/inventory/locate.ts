@@ -198,7 +198,7 @@ function missingSource(system: System, request: FindRequest): Diagnostic | undef
 function unconvertedSetting(system: System): Diagnostic | undefined {
   const sources = describeUnconvertedSetting(system);
   if (sources === undefined) return undefined;
-  const message = `no inventory given, and this command cannot read Ansible's own formats, as in ${sources}`;
+  const message = `no inventory given, and this command cannot read an ordinary inventory, as in ${sources}`;
   const command = commandFor(undefined);
   return diagnostic('load/not-found', nowhere, message, {
     help: `check the inventory as it is with \`${command('lint')}\`, or convert it with \`${command('import -o inventory.yaml')}\``,

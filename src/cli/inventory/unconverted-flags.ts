@@ -1,4 +1,4 @@
-/** Lets a command accept an inventory in Ansible's own formats. */
+/** Lets a command accept an ordinary inventory. */
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import { dirname } from 'node:path';
 import { notify } from '../../base/platform/notices.js';
@@ -24,8 +24,7 @@ export const unconvertedFlags = {
   ...playFlags,
   'run-sources': {
     kind: 'switch',
-    description:
-      "for an inventory in Ansible's own formats: run its scripts, plugins and password scripts",
+    description: 'for an ordinary inventory: run its scripts, plugins and password scripts',
   },
 } as const satisfies Flags;
 

@@ -1,6 +1,6 @@
 /**
  * The preamble of `report`: an inventory with all that is known to be wrong with it. That is what
- * `validate` says about a typed inventory, and what `lint` says about one in Ansible's own formats.
+ * `validate` says about a typed inventory, and what `lint` says about an ordinary one.
  */
 import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';

@@ -1,4 +1,4 @@
-/** `lint` and `lint --fix` for inventories in our format. */
+/** `lint` and `lint --fix` for typed inventories. */
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import { isMixed, type Environment } from '../../ansible/environments/environment.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';

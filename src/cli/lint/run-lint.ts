@@ -122,5 +122,5 @@ function listFolders(system: System, operands: readonly string[]): readonly stri
 }
 
 function refuseFix({ fix }: LintRequest): void {
-  if (fix) throw new Misuse("--fix requires an inventory in inventory-script's format");
+  if (fix) throw new Misuse('--fix requires a typed inventory');
 }

@@ -1,5 +1,5 @@
 /**
- * The snapshot of a source: a JSON document with one record on each line (`docs/stability.md`).
+ * The snapshot of a source: a JSON document with one record on each line (`docs/json.md`).
  * A snapshot is untrusted like the records in it, and its values are checked whenever it is read.
  */
 import { fail, ok, type Result } from '../../base/data/result.js';

@@ -1,7 +1,7 @@
 /**
  * Names the variable that holds a service's definition:
- * `inventory_service_<name>_<digest of the definition>` (`docs/format.md`, "What Ansible
- * receives"). Ansible merges the `service_<name>` groups of several inventories, including their
+ * `inventory_service_<name>_<digest of the definition>` (`docs/services.md`, "A role of your
+ * own"). Ansible merges the `service_<name>` groups of several inventories, including their
  * variables. The digest keeps different definitions apart, and gives equal definitions the same
  * name everywhere.
  */

@@ -1,7 +1,7 @@
 /** Converts names to the forms that Ansible accepts. */
 
 /**
- * The safe form of a group or variable name (`docs/format.md`, "What Ansible receives"): every
+ * The safe form of a group or variable name (`docs/ansible.md`, "Groups and variables"): every
  * character but ASCII letters, digits and `_` becomes `_`, and a leading digit gets `_` before it.
  * An empty name becomes `_`, too.
  */

@@ -55,7 +55,7 @@ export interface Layer {
   readonly reduced?: readonly Entry[];
   /** True for a file that cannot be read, and may therefore set any variable. */
   readonly isUnread?: boolean;
-  /** Set in an unconverted Ansible inventory. `group` is undefined for the values of a host. */
+  /** Set in an ordinary inventory. `group` is undefined for the values of a host. */
   readonly rank?: { readonly group: RankedGroup | undefined };
   /** @deprecated Use `rank`. */
   readonly standing?: Layer['rank'];

@@ -69,11 +69,11 @@ export interface ResolvedInventory {
   readonly listed?: ResolvedInventory;
   /** True if a setting of Ansible replaces characters in the names of the groups that it receives. */
   readonly hasRenamedGroups?: boolean;
-  /** Set for an inventory in Ansible's own formats: its groups in Ansible's order, which the tags stand for. */
+  /** Set for an ordinary inventory: its groups in Ansible's order, which the tags stand for. */
   readonly ordinaryGroups?: readonly UnconvertedGroup[];
   /**
    * Set if Ansible merges a typed inventory with other sources. `typed` has all its own hosts. `whole`
-   * has the hosts and groups of all sources, as an inventory in Ansible's own formats.
+   * has the hosts and groups of all sources, as an ordinary inventory.
    */
   readonly merged?: { readonly typed: ResolvedInventory; readonly whole: ResolvedInventory };
 }

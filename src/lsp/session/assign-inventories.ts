@@ -188,7 +188,7 @@ function isNeeded(sessionState: SessionState, key: string): boolean {
 
 /**
  * Whether the name or the text of a file marks it as a typed inventory, even if others include it. The
- * setting `inventory` does too, unless the file is in one of Ansible's own formats.
+ * setting `inventory` does too, unless the file is ordinary.
  */
 function isExplicitEntry({ inventory }: SessionState, path: string, text: string): boolean {
   return (

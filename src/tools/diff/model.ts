@@ -271,7 +271,7 @@ export interface Diff extends FileChanges {
   readonly ownLookups?: readonly string[];
   /** True if the variables of plays and roles were compared. */
   readonly comparesPlays?: boolean;
-  /** True for an inventory in Ansible's own formats, which has groups in place of tags. */
+  /** True for an ordinary inventory, which has groups in place of tags. */
   readonly isUnconverted?: boolean;
   /** The sides on which values are hidden because the other side has a secret of its own. */
   readonly hiddenSides: readonly SideKey[];

@@ -1,5 +1,5 @@
 /**
- * Formats a diff as JSON, as documented in `docs/diff.md`. Numbers keep all digits. Secrets are `"<redacted>"` and
+ * Formats a diff as JSON, as documented in `docs/json.md`. Numbers keep all digits. Secrets are `"<redacted>"` and
  * marked with `redacted`. Each list of hosts is written once, and changes refer to it by index.
  */
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';

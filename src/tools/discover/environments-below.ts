@@ -73,14 +73,14 @@ export function suggestEnvironments(
   const usable = takesUnconverted ? all : all.filter(({ typed }) => typed.length > 0);
   if (all.length === 0) return undefined;
   if (usable.length === 0)
-    return `this command needs an inventory in inventory-script's format; convert ${all.length > 1 ? 'one of these' : 'this one'} with \`inventory-script import\`: ${listChoices(system, all)}`;
+    return `this command needs a typed inventory; convert ${all.length > 1 ? 'one of these' : 'this one'} with \`inventory-script import\`: ${listChoices(system, all)}`;
   const choices = listChoices(system, usable, commandLine);
   const isOne = usable.length === 1 && (usable[0]?.typed.length ?? 0) < 2;
   const lead = isOne ? 'specify' : 'specify one of these inventories:';
   return `${commandLine ? 'run' : lead} ${choices}${canRecurse && !isOne ? '; or use `--recursive` for all of them' : ''}`;
 }
 
-/** How to choose one of the unconverted environments below the working directory; undefined if there are none. */
+/** How to choose one of the ordinary inventories below the working directory; undefined if there are none. */
 export function suggestImports(system: System): string | undefined {
   const unconverted = listEnvironmentsBelow(system, system.cwd).filter(
     ({ typed }) => typed.length === 0,
@@ -145,7 +145,7 @@ function describeChoices(system: System, environment: Environment): readonly Cho
   return [choose(isFolder ? [dirname(sources[0] ?? '')] : sources)];
 }
 
-/** What Ansible's `inventory` setting names, if that is in Ansible's own formats. */
+/** What Ansible's `inventory` setting names, if that is ordinary. */
 export function describeUnconvertedSetting(system: System): string | undefined {
   const setting = readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST);
   return setting !== undefined && findFormat(system, setting.value) === 'unconverted'

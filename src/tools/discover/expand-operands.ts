@@ -19,7 +19,7 @@ import { findEnvironment, isLocked } from './find-environment.js';
 export interface Operands extends Pick<Targets, 'operands' | 'flagCount' | 'isRecursive'> {
   /** Finds the one typed inventory of an operand that is not searched. */
   readonly locate: (operand: string) => Result<string, Diagnostic>;
-  /** True if the command also works on environments in Ansible's own formats. */
+  /** True if the command also works on ordinary inventories. */
   readonly takesUnconverted?: boolean;
   /** Without a password, an encrypted `inventory.yaml` counts as ours. */
   readonly hasPassword?: boolean;

@@ -17,7 +17,7 @@ export interface FindRequest {
   readonly scriptPath: string;
   /** True if the command has `--recursive`, which a message can then suggest. */
   readonly canRecurse?: boolean;
-  /** True if the command also reads Ansible's own formats. */
+  /** True if the command also reads ordinary inventories. */
   readonly takesUnconverted?: boolean;
   /** True if the command has `--host`. A FILE that does not exist may then be a host name. */
   readonly takesHosts?: boolean;

@@ -11,9 +11,9 @@ import { expandOperands } from './expand-operands.js';
 import { locateQuietly } from './locate-quietly.js';
 
 export interface InventoryFormats {
-  /** True if an inventory is in inventory-script's format. */
+  /** True if an inventory is typed. */
   readonly hasTyped: boolean;
-  /** True if a source is in one of Ansible's own formats. */
+  /** True if a source is ordinary. */
   readonly needsAnsible: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Checks an environment in Ansible's own formats: whether Ansible can read its sources and variables files. */
+/** Checks an ordinary inventory: whether Ansible can read its sources and variables files. */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Severity } from '../../base/diagnostics/codes.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';

@@ -1,5 +1,5 @@
 /**
- * Lints a project whose inventory is in Ansible's own formats, or that has none.
+ * Lints a project whose inventory is ordinary, or that has none.
  * Loads late: `lint` of a typed inventory does not need it.
  */
 import type { Files } from '../../ansible/files/files.js';

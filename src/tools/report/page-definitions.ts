@@ -40,7 +40,7 @@ export interface DefinitionContext {
   readonly groupVars: ReturnType<typeof collectGroupVars>;
 }
 
-/** What each group of an unconverted inventory sets, inline and in files. Empty for our format. */
+/** What each group of an ordinary inventory sets, inline and in files. Empty for our format. */
 export function collectGroupVars({
   hosts,
   ordinaryGroups,

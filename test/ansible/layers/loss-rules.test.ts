@@ -1,4 +1,4 @@
-/** Why a value of an unconverted inventory loses to another. */
+/** Why a value of an ordinary inventory loses to another. */
 import { expect } from 'chai';
 import { explainLeaves } from '../../../src/ansible/layers/fold.js';
 import { explainLoss } from '../../../src/ansible/layers/loss-rules.js';

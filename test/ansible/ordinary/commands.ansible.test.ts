@@ -1,4 +1,4 @@
-/** The commands on inventories in Ansible's own formats. */
+/** The commands on ordinary inventories. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';

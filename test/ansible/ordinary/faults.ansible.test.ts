@@ -1,4 +1,4 @@
-/** Inventories in Ansible's own formats that cannot be read: the place, the cause and the limits. */
+/** Ordinary inventories that cannot be read: the place, the cause and the limits. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
@@ -79,7 +79,7 @@ describe('what Ansible tolerates or refuses', () => {
   });
 });
 
-describe("the limits for Ansible's own formats", () => {
+describe('the limits for ordinary inventories', () => {
   const aliases = Array.from({ length: 9 }, (_, level) => {
     const item = level === 0 ? 'x' : `*a${level - 1}`;
     return `a${level}: &a${level} [${Array<string>(10).fill(item).join(', ')}]\n`;

@@ -9,7 +9,7 @@ import { testRepository } from '../../support/repository.js';
 
 it('the README explains, lints and compares an existing project', async () => {
   const { root, git, commit } = testRepository();
-  cpSync(join(projectRoot, 'test/fixtures/pages/unconverted'), root, { recursive: true });
+  cpSync(join(projectRoot, 'test/fixtures/pages/ordinary'), root, { recursive: true });
   commit({});
   git('switch', '-qc', 'change');
   commit({ 'group_vars/web.yml': 'http_port: 8081\n', 'group_vars/wbe.yml': 'workers: 2\n' });

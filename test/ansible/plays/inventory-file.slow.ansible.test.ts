@@ -7,7 +7,7 @@ import { writeFiles } from '../../support/repository.js';
 
 const [oldest] = await importServers(1);
 
-it('a template reads the file of an unconverted inventory, not its folder, as `inventory_file`', async () => {
+it('a template reads the file of an ordinary inventory, not its folder, as `inventory_file`', async () => {
   const folder = temporaryFolder('inventory-file');
   writeFiles(folder, {
     'stage/hosts': 'web1\n',

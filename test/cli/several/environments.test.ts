@@ -1,4 +1,4 @@
-/** The commands for several inventories, on projects with environments in Ansible's own formats, but without Ansible. */
+/** The commands for several inventories, on projects with ordinary inventories, but without Ansible. */
 import { expect } from 'chai';
 import { chooseInventories } from '../../../src/cli/several/choose-inventories.js';
 import type { System } from '../../../src/base/platform/system.js';

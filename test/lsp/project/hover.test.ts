@@ -7,7 +7,7 @@ import { createDisk, ProjectEditor, useProjectEditors } from '../../support/proj
 import { defaults, shop, tasks, template } from './shop.js';
 
 /** The hover that the manual quotes. */
-const httpPort = readFileSync(new URL('../../../docs/editors.md', import.meta.url), 'utf8')
+const httpPort = readFileSync(new URL('../../../docs/guides/editors.md', import.meta.url), 'utf8')
   .split('\n')
   .flatMap((line) => (line.startsWith('>') ? line.slice(2) : []))
   .join('\n');

@@ -216,7 +216,7 @@ describe('without an inventory, the message', () => {
       `convert one of these with \`inventory-script import\`: ${choices})`,
     );
     expect((await run(unconverted, 'show')).stderr).to.contain(
-      "cannot read Ansible's own formats, as in `hosts.ini` (from `ansible.cfg`)",
+      'cannot read an ordinary inventory, as in `hosts.ini` (from `ansible.cfg`)',
     );
   });
 });

@@ -36,7 +36,7 @@ async function examine(project: Project, subject: CheckResult['subject'], args: 
   return { exitCode, text: lines.join('\n') };
 }
 
-describe('`doctor` with an unconverted inventory', () => {
+describe('`doctor` with an ordinary inventory', () => {
   const rows: readonly (readonly [string, Project, readonly string[], number, RegExp])[] = [
     ['passes a healthy one', { ...naming('hosts'), hosts: ini }, ['--strict'], 0, /^ok: .*1 host/],
     ['fails a broken one', { hosts: broken }, ['-i', 'hosts'], 1, /^error: .*missing/],

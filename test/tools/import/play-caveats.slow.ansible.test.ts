@@ -201,7 +201,7 @@ describe('`import` without -i', () => {
     const system = prepare({ ...naming('a.yaml'), 'a.yaml': 'plugin: inventory-script\n' });
     const { exitCode, stderr } = await importIn(system);
     expect(exitCode).to.equal(2);
-    expect(stderr).to.contain("already reads inventory-script's format in `a.yaml`");
+    expect(stderr).to.contain('already reads a typed inventory in `a.yaml`');
   });
 
   it('names the environments if none is configured', async () => {

@@ -1,4 +1,4 @@
-/** `lint` on inventories in Ansible's own formats. Each project has the inventory `hosts`, unless it names another. */
+/** `lint` on ordinary inventories. Each project has the inventory `hosts`, unless it names another. */
 import { expect } from 'chai';
 import type { System } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';

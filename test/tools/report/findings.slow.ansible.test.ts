@@ -1,4 +1,4 @@
-/** The report of an inventory in Ansible's own formats has the findings of `lint`. */
+/** The report of an ordinary inventory has the findings of `lint`. */
 import { chmodSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
@@ -29,7 +29,7 @@ const listCodes = ({
   diagnostics: readonly { severity: string; code: string }[];
 }) => diagnostics.map(({ severity, code }) => `${severity} ${code}`);
 
-describe('the report of an unconverted project', function () {
+describe('the report of an ordinary project', function () {
   this.timeout(60_000);
   const flawed = {
     'hosts.ini': '[web]\nweb1\nweb1\n[db]\ndb1\n',

@@ -1,4 +1,4 @@
-/** The report of an inventory in Ansible's own formats, in a real Chromium. */
+/** The report of an ordinary inventory, in a real Chromium. */
 import { expect } from 'chai';
 import { chromium } from 'playwright-core';
 import { findChromium } from '../../../scripts/tools/chromium.mjs';
@@ -9,7 +9,7 @@ import { writeFiles } from '../../support/repository.js';
 
 const [oldest] = await importServers(1);
 
-it('the page of an unconverted project shows its findings, and only the views that apply', async () => {
+it('the page of an ordinary project shows its findings, and only the views that apply', async () => {
   const folder = temporaryFolder('findings');
   writeFiles(folder, { 'hosts.ini': '[web]\nweb1\nweb2\nweb1\n', 'group_vars/wbe.yml': 'a: 1\n' });
   const html = await pageOf(oldest.systemIn(folder), 'hosts.ini');

@@ -2,7 +2,7 @@
 
 import/no-ansible:
   cause: >-
-    Ansible's programs cannot be started. They are needed to read an inventory in Ansible's own formats.
+    Ansible's programs cannot be started. They are needed to read an ordinary inventory.
   situation: >-
     Ansible is installed in a Python environment that is not active.
   fix: >-
@@ -92,7 +92,7 @@ import/json:
 
 import/name:
   cause: >-
-    A group or a host has a name that is not a valid tag or host name in this format.
+    A group or a host has a name that is not a valid tag or host name in a typed inventory.
   example:
     hosts.yml: |
       _web:

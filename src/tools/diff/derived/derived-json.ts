@@ -1,4 +1,4 @@
-/** Formats the values that change through templates as JSON, as documented in `docs/templates.md`. */
+/** Formats the values that change through templates as JSON, as documented in `docs/json.md`. */
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
 import { nodeToJson, type JsonStyle } from '../../../inventory/model/json.js';
 import { redactedDisplay } from '../display.js';

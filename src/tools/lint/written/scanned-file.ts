@@ -23,7 +23,7 @@ export interface LintedFile extends ScannedFile {
   readonly content: 'ini' | 'yaml' | 'vars' | 'tasks';
 }
 
-/** The files of an inventory in Ansible's own formats. */
+/** The files of an ordinary inventory. */
 export function scanInventories(inventory: OpenInventory): readonly LintedFile[] {
   return listUnconvertedFiles(inventory).flatMap((source) => {
     const content = classify(source);

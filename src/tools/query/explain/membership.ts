@@ -66,7 +66,7 @@ export function describeAssigner(through: readonly string[], isDefault: boolean)
   return isDefault ? `${tags} of host_defaults` : tags;
 }
 
-/** Describes why a host is in a group of an unconverted inventory. */
+/** Describes why a host is in a group of an ordinary inventory. */
 export function describeListing(through: readonly string[]): string {
   return through.length === 0
     ? 'listed in the group'
