@@ -16,6 +16,8 @@ interface Difference {
   readonly host?: string;
   /** Absent if any change for the host accounts for it. */
   readonly variable?: string;
+  /** True for the result of a template in `set_fact` or in a role, which `diff` need not follow. */
+  readonly isPassedOn?: boolean;
   readonly text: string;
 }
 
@@ -51,7 +53,8 @@ export function judgeEdit(
         (variable === undefined || (change.variable ?? variable) === variable),
     );
   const missed = differences.find((difference) => !isReported(difference));
-  const mustCompare = isDecided && edit.isOfVariable && !isBroken && versionsAgree(runs);
+  const mustCompare =
+    isDecided && isComparable(edit, differences) && !isBroken && versionsAgree(runs);
   if (mustCompare) count('law 3: decided edits of a variable');
   if (missed === undefined) {
     count('law 2: edits that a task sees, and compared');
@@ -66,6 +69,13 @@ export function judgeEdit(
     const fault = changes.length === 0 ? 'is silent on' : `misses ${lack} after`;
     fail(`law 2: diff ${fault} ${edit.kind}`, `${edit.path}: ${missed.text}`);
   }
+}
+
+/** A reordered map keeps its value, so nothing is left to compare if it only changes what is passed on. */
+function isComparable({ isOfVariable, kind }: Edit, differences: readonly Difference[]): boolean {
+  return (
+    isOfVariable && !(kind.includes('reordered') && differences.every((one) => one.isPassedOn))
+  );
 }
 
 /** Whether each playbook gives its tasks the same values on all versions, before and after the edit. */
@@ -104,7 +114,7 @@ function listDifferences(
         const isPassedOn = isResult && (isFact || readers.get(task)?.role !== undefined);
         const isNamed = 'host' in subject && before.project.draft.isDecided && !isPassedOn;
         const text = `${task} sees ${variable} of ${host} as ${show(to)}, not ${show(from)}, ${where}`;
-        return [{ ...subject, ...(isNamed && { variable }), text }];
+        return [{ ...subject, ...(isNamed && { variable }), isPassedOn, text }];
       }),
     );
   });

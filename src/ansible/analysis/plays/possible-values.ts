@@ -66,7 +66,10 @@ export function findUncertainty(
     ...(isAbove || step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged)),
     ...above.slice(above.findLastIndex(isWinner) + 1),
   ];
-  const values = rivals.toReversed().flatMap((layer) => fromLayer(layer, name));
+  const values = rivals
+    .filter((layer) => !isMerged || !isCovered(layer, above, name))
+    .toReversed()
+    .flatMap((layer) => fromLayer(layer, name));
   const ofTasks =
     winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host.host.name);
   const ofRivals = [...rivals, ...listInputs(winner, above)].flatMap(({ gap }) =>
@@ -90,6 +93,22 @@ export function findUncertainty(
     values: isSettled ? [] : others,
     gaps: ofRivals.length === 0 ? ofTasks : [...new Set([...ofRivals, ...ofTasks])],
   };
+}
+
+/** Whether certain layers above it replace each key of its map, so that merging it would change nothing. */
+function isCovered(layer: PlayLayer, above: readonly PlayLayer[], name: string): boolean {
+  const value = findEntry(layer.vars, name)?.value;
+  if (value?.kind !== 'map' || !above.includes(layer)) return false;
+  const maps = above
+    .slice(above.indexOf(layer) + 1)
+    .flatMap(({ condition, vars }) =>
+      condition === undefined ? (findEntry(vars, name)?.value ?? []) : [],
+    );
+  return value.entries.every(
+    (entry) =>
+      entry.value.kind !== 'map' &&
+      maps.some((map) => map.kind === 'map' && findEntry(map, entry.key)),
+  );
 }
 
 /** The layers that may have decided what the winning task has set. */
