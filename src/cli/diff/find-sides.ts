@@ -12,7 +12,7 @@ import {
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import { mapBoth, type Both } from '../../tools/diff/both.js';
+import { mapBoth, otherOf, type Both } from '../../tools/diff/both.js';
 import type { Comparison, DiffOperand } from '../../tools/diff/operands.js';
 import { commitsOf } from '../../tools/diff/revision-range.js';
 import {
@@ -108,7 +108,7 @@ async function findPlaces(
     mapBoth(own, (path, key): Place => {
       const snapshot = snapshots.value[key];
       if (path !== undefined) return { snapshot, target: path, others: [] };
-      const other = own[key === 'old' ? 'new' : 'old'] ?? shared;
+      const other = own[otherOf(key)] ?? shared;
       // An ignored inventory is only read if the revision's side names another path.
       const isNamed = snapshot.kind === 'working tree' && other !== shared && isIgnored(shared);
       return {
@@ -153,7 +153,7 @@ function openPlaces(
   const environments = { old: located.old.value, new: located.new.value };
   const origins = mapBoth(places, ({ snapshot, target, others }, key) => {
     const { files } = snapshot.analysis;
-    const [own, other] = [environments[key], environments[key === 'old' ? 'new' : 'old']];
+    const [own, other] = [environments[key], environments[otherOf(key)]];
     const sources = others.length > 0 ? others : [target];
     // A file that says nothing about its format, such as an empty one, has that of the other side.
     const isUnclear =

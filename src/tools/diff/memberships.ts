@@ -9,7 +9,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { startOf, type Span } from '../../base/source/source.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { mapBoth, type Both } from './both.js';
+import { mapBoth, otherOf, type Both } from './both.js';
 import type { HostPair } from './match-hosts.js';
 import { addedOrRemoved, type Change } from './model.js';
 
@@ -41,7 +41,7 @@ export function compareMemberships(
       own.membersOf(group).flatMap((host) => byName[key].get(host) ?? []),
     );
     return mapBoth(members, (own, key) => {
-      const others = new Set(members[key === 'old' ? 'new' : 'old']);
+      const others = new Set(members[otherOf(key)]);
       return own.filter((pair) => !others.has(pair));
     });
   };

@@ -3,10 +3,9 @@ import { basename } from 'node:path';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
-import { findLoop } from '../../playbooks/tasks.js';
+import { isFixed } from '../../plays/actions/include.js';
 import { hasFlag, ownDoubt } from '../../plays/conditions.js';
 import type { Condition, Step, Viewpoint } from '../../plays/trace.js';
-import { containsTemplate } from '../../templates/convert-value.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import type { OpenCondition } from './model.js';
 import type { Scopes } from './scopes.js';
@@ -101,9 +100,5 @@ function listReasons({ task, node, scope }: Step): readonly string[] {
 }
 
 function mayVary(step: Step): boolean {
-  const { task } = step;
-  if (task === undefined) return false;
-  const isFixed =
-    findLoop(task) === undefined && !containsTemplate(task.args) && !task.operand?.includes('{');
-  return !isFixed || hasFlag(step, 'run_once');
+  return step.task !== undefined && (!isFixed(step.task) || hasFlag(step, 'run_once'));
 }

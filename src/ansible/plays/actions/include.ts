@@ -78,7 +78,8 @@ function choose(step: TaskStep, isImport: boolean): Decided<Choice> {
   );
 }
 
-const isFixed = oncePerObject(
+/** Whether a task names the same file or role for every host. */
+export const isFixed = oncePerObject(
   (task: Task) =>
     findLoop(task) === undefined &&
     !isTemplated(task.operand ?? '') &&

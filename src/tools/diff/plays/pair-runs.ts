@@ -4,7 +4,7 @@ import { appliesTo } from '../../../ansible/analysis/plays/open-plays.js';
 import type { PlannedPlay } from '../../../ansible/analysis/plays/steps.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import { relativePath } from '../../../base/source/relative-path.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
 import type { HostPair } from '../match-hosts.js';
 import { pairBy, pairPlays } from './pair-plays.js';
 import type { PlaySide } from './play-side.js';
@@ -26,7 +26,7 @@ export function pairRuns(
 ): readonly RunPair[] {
   return pairPlays(sides, isCompared).flatMap((plays) => {
     const folders = mapBoth(plays, (play, key) => {
-      const other = key === 'old' ? 'new' : 'old';
+      const other = otherOf(key);
       const path = relativePath(sides[other].root, plays[other]?.folder.path ?? '');
       return play?.folder.path ?? resolve(sides[key].root, path);
     });

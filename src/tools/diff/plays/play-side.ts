@@ -16,7 +16,7 @@ import type { RevisionTree } from '../../../base/git/revision-tree.js';
 import type { System } from '../../../base/platform/system.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
 import type { Side, SideKey } from '../model.js';
 
 export interface OpenSide {
@@ -54,7 +54,7 @@ export function openPlaySides(
   return mapBoth(sides, (open, key) => {
     const { inventory, side } = open;
     const root = roots[key];
-    const otherRoot = roots[key === 'old' ? 'new' : 'old'];
+    const otherRoot = roots[otherOf(key)];
     const own = named.map((path) =>
       !isWithin(root, path) && isWithin(otherRoot, path)
         ? join(root, relativePath(otherRoot, path))
