@@ -81,7 +81,10 @@ describe('the extension in an ordinary project', function () {
       const item = workbench.page.locator('.statusbar-item[id$="inventoryScript.environment"]');
       await workbench.open(template, '{{ nginx_w');
       await item.getByText('All environments').click();
-      await workbench.page.locator('.quick-input-list').getByText('staging').click();
+      await workbench.page
+        .locator('.quick-input-list')
+        .getByText('staging', { exact: true })
+        .click();
       await item.getByText('staging').waitFor();
       const settings = readFileSync(join(folder, '.vscode/settings.json'), 'utf8');
       expect(settings).to.contain('"inventoryScript.environment": "staging"');

@@ -86,7 +86,7 @@ export class Reader {
     const args = (await this.runInShell(`printf '%s\\0' ${words}`)).output.split('\0').slice(0, -1);
     const system = { ...nodeSystem, cwd: this.cwd, env: this.env };
     const { exitCode, stdout, stderr } = await runCommandLine(system, args, tool);
-    return { exitCode, output: stderr + stdout };
+    return { exitCode, output: stdout + stderr };
   }
 
   private async runInShell(command: string): Promise<Result> {
