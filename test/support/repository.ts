@@ -33,11 +33,14 @@ const environment = {
   GIT_COMMITTER_DATE: '2024-01-02T03:04:05Z',
 };
 
+/** Maintenance would start another process after each commit. */
+const settings = ['-c', 'protocol.file.allow=always', '-c', 'maintenance.auto=false'];
+
 /** A new repository whose branch is `main`, with one commit of `files`, if there are any. */
 export function testRepository(files?: Files): TestRepository {
   const root = temporaryFolder('repository');
   const git = (...args: readonly string[]): string =>
-    execFileSync('git', ['-c', 'protocol.file.allow=always', ...args], {
+    execFileSync('git', [...settings, ...args], {
       cwd: root,
       env: environment,
       encoding: 'utf8',
@@ -46,7 +49,7 @@ export function testRepository(files?: Files): TestRepository {
   const write = (changed: Files): void => {
     writeFiles(root, changed);
   };
-  git('init', '--quiet', '--initial-branch=main');
+  git('init', '--quiet', '--initial-branch=main', '--template=');
   const repository: TestRepository = {
     root,
     git,
