@@ -100,7 +100,8 @@ function present(state: State): Files {
   const readFile = (path: string): FileRead => readKeepingYaml(state, path);
   const saved = overlay(disk, { cwd: disk.cwd, listFolder, kindOf, realPath, readFile });
   const system = withUnsavedTexts(saved, unsaved);
-  const kept = new Map<object, Map<string, unknown>>();
+  // Ansible's answer keeps its files for many edits, while each edit brings new owners.
+  const kept = new WeakMap<object, Map<string, unknown>>();
   const toSource = (path: string, text: string): Source =>
     texts.share({ path, name: displayName(system.cwd, path), text });
   const files: Files = {

@@ -1,6 +1,9 @@
 /** The laws of the analysis for an inventory that real Ansible reads, and when it is started. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { createAnalysis, type Analysis } from '../../../src/ansible/analysis/analysis.js';
@@ -98,6 +101,27 @@ async function checkEdits(
 
 describe('an analysis of an INI inventory', function () {
   this.timeout(600_000);
+
+  it('does not keep the analyses of earlier edits alive', async () => {
+    const folder = create({
+      'inventory/hosts.ini': 'web1\n',
+      'inventory/group_vars/all.yml': 'port: 0\n',
+    });
+    let analysis = start(folder);
+    await open(analysis);
+    const earlier: WeakRef<object>[] = [];
+    for (let port = 1; port <= 10; port++) {
+      analysis = analysis.change(join(folder, 'inventory/group_vars/all.yml'), `port: ${port}\n`);
+      const { hosts, inventory } = (await open(analysis)).value.select(everything).value;
+      expect(hosts.flatMap((host) => layersOf(host, inventory))).to.not.be.empty;
+      earlier.push(new WeakRef(analysis.files));
+    }
+    await nextTurn();
+    setFlagsFromString('--expose-gc');
+    (runInNewContext('gc') as () => void)();
+    expect(earlier.filter((files) => files.deref() !== undefined).length).to.be.below(5);
+    expect(earlier.at(-1)?.deref()).to.equal(analysis.files);
+  });
 
   it('gives the same answers whatever was asked before', async () => {
     const questions = fc.array(question, { minLength: 3, maxLength: 3 });
