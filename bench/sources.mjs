@@ -102,8 +102,9 @@ hosts:
       play,
       '- {hosts: "all[0]", gather_facts: false, tasks: [debug: {msg: started}]}\n',
     );
-    const playEnv = ansibleEnv({ ...env, ...ec2.env });
-    execFileSync(tool, ['-i', inventory, 'refresh'], { env: playEnv, stdio: 'ignore' });
+    // The folder of Node.js may hold another Ansible, without the plugin.
+    const playEnv = { ...ansibleEnv(env), ...ec2.env };
+    execFileSync(tool, ['-i', inventory, 'refresh'], { env: playEnv });
     const [live, stored] = measureInTurn(
       [plugin, inventory].map((source) => ({
         command: ['ansible-playbook', '-i', source, play],
