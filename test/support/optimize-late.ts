@@ -1,4 +1,4 @@
-/** The tests run much code a few times, as the program does. Its setting saves them a fifth of their processor time. */
+/** Like the program, the tests run much code only a few times, so optimizing it early wastes processor time. */
 import { optimizeLate } from '../../src/cli/optimize-late.js';
 
 optimizeLate();

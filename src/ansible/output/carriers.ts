@@ -1,6 +1,6 @@
 /**
  * Finds carriers: groups that exist only to hold shared values under `variables: groups`
- * (`docs/ansible.md`, "Groups and variables"). A carrier lists exactly the hosts that have all of
+ * (`docs/ansible.md`, "Shared values in groups"). A carrier lists exactly the hosts that have all of
  * its values. Two carriers can therefore never disagree about a host, and the order in which Ansible
  * merges groups does not matter.
  */

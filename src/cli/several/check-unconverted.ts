@@ -1,5 +1,5 @@
 /**
- * Opens the ordinary inventories among several inventories, and decides how much
+ * Opens the ordinary ones among several inventories, and decides how much
  * their findings count. Beside a typed inventory, a check must not start to fail because of files that
  * nobody has named.
  * Loads late: most projects with typed inventories have no such environment.

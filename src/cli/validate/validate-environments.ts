@@ -1,5 +1,5 @@
 /**
- * `validate` for the ordinary inventories among several inventories: whether Ansible
+ * `validate` for the ordinary ones among several inventories: whether Ansible
  * can read their sources and variables files.
  * Loads late: most projects with typed inventories have no such environment.
  */

@@ -20,6 +20,7 @@ import {
   parseTemplate,
 } from '../../../inventory/expr/expressions.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
+import { otherOf } from '../both.js';
 import type { HostPair } from '../match-hosts.js';
 import type { SideKey } from '../model.js';
 import { findChangeAt, type ChangeIndex } from './change-index.js';
@@ -49,7 +50,7 @@ export function createPublisher(
   key: SideKey,
   index: ChangeIndex,
 ): Publisher {
-  const [own, other] = [sides[key], sides[key === 'old' ? 'new' : 'old']];
+  const [own, other] = [sides[key], sides[otherOf(key)]];
   const markHost = (host: string, scope: TemplateScope, otherScope: TemplateScope | undefined) =>
     markUntouched({
       own: sideOf(own, scope),
@@ -67,7 +68,7 @@ export function createPublisher(
     { interpreter: createInterpreter(), reveals: true },
   );
   const scopeOf = oncePerObject((pair: HostPair) => {
-    const otherScope = other.openScope(pair[key === 'old' ? 'new' : 'old']);
+    const otherScope = other.openScope(pair[otherOf(key)]);
     const variables = markHost(pair.new.host.name, own.openScope(pair[key]), otherScope);
     return evaluator.openScope(pair[key].host.name, variables);
   });
