@@ -2,8 +2,8 @@
  * The order in which Ansible applies the defaults, variables and parameters of roles. Where its
  * versions differ, a source has a condition. Opens no variables file.
  * They differ about `{role: app, vars: …}`, `private_role_vars`, a dependency that a role names twice, the
- * `import_role` tasks of a role that a play uses twice, and what an imported or included role gets from roles
- * more than two levels above it. The parameters of a role beat the `vars` of an `include_role` in its tasks.
+ * `import_role` tasks of a role that a play uses twice, and what an imported or included role gets from the roles
+ * above the one that calls it. The parameters of a role beat the `vars` of an `include_role` in its tasks.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { MapNode } from '../../formats/yaml/node.js';
@@ -16,6 +16,7 @@ import { isTemplated } from './name-pattern.js';
 import { mapAt, undecidedAt } from './nodes.js';
 import type { Gap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
+import { describeEntry, listDependents } from './role-entries.js';
 import { findRoleFiles } from './roles.js';
 import { keepLast, linksOf, type Links } from './scopes.js';
 import type { Value } from './value.js';
@@ -90,12 +91,9 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
     ownSources(project, play, user, part);
   const chain = [...parents, use];
   const inherited = dependencySources(project, play, use, 0);
-  // Older versions give a role that a task calls only the values of the two roles above it.
-  const firstCertain = chain.findLastIndex(isCall) - 2;
+  const above = listAbove(project, play, chain);
   const handDown = (read: (user: RoleUse) => readonly VarsSource[]): readonly VarsSource[] =>
-    parents.flatMap((user, index) =>
-      onCondition(read(user), index < firstCertain ? byVersion : undefined),
-    );
+    above.flatMap(({ user, condition }) => onCondition(read(user), condition));
   return {
     defaults: [
       ...inherited.defaults,
@@ -112,6 +110,33 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
     ],
     params: [...handDown(parameters), ...parameters(use)],
   };
+}
+
+interface RoleAbove {
+  readonly user: RoleUse;
+  readonly condition?: string;
+}
+
+/**
+ * The roles that hand their values down to the last of a chain. Older versions give a role that a task calls only those
+ * of the two roles above it. The oldest add those of all other roles in the play that depend on the calling one.
+ */
+function listAbove(project: Project, play: Play, chain: readonly RoleUse[]): readonly RoleAbove[] {
+  const certain = (user: RoleUse): RoleAbove => ({ user });
+  const possible = (user: RoleUse): RoleAbove => ({ user, condition: byVersion });
+  const index = chain.findLastIndex(isCall) - 1;
+  const [parent, caller] = [chain[index - 1], chain[index]];
+  if (caller === undefined) return chain.slice(0, -1).map(certain);
+  const dependents = isCall(caller) ? [] : listDependents(project, play, caller);
+  const place = parent ? dependents.map(describeEntry).indexOf(describeEntry(parent)) : -1;
+  const [earlier, later] =
+    place < 0 ? [dependents, []] : [dependents.slice(0, place), dependents.slice(place + 1)];
+  return [
+    ...[...chain.slice(0, Math.max(index - 1, 0)), ...earlier].map(possible),
+    ...(parent ? [certain(parent)] : []),
+    ...later.map(possible),
+    ...chain.slice(index, -1).map(certain),
+  ];
 }
 
 function isCall({ how, isOfService }: RoleUse): boolean {

@@ -1,9 +1,8 @@
 /** Ansible runs a role once in a play, unless its entries differ or it allows duplicates. */
-import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { flagOf } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
-import { keyOfValue } from '../playbooks/nodes.js';
+import { describeEntry } from '../playbooks/role-entries.js';
 import { findRoleFiles } from '../playbooks/roles.js';
 import { linksOf } from '../playbooks/scopes.js';
 import { isInclude, readTasks, type Task } from '../playbooks/tasks.js';
@@ -32,14 +31,6 @@ export function createRepeatTest(): RepeatTest {
     return wasPlain && isPlain && countsAsRun(parent, use) ? 'no' : 'may';
   };
 }
-
-const describeEntry = oncePerObject(({ role, node }: RoleUse): string => {
-  const entries = node.kind === 'map' ? node.entries : [];
-  const given = entries
-    .filter(({ key }) => key !== 'role' && key !== 'name')
-    .map(({ key, value }) => `${key} ${keyOfValue(value)}`);
-  return [role.path, ...given.sort()].join('\n');
-});
 
 function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
   const { files } = run.interpreter.project;

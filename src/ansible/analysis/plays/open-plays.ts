@@ -28,6 +28,8 @@ import { findMembership, listLayers, type ScopeLayers } from './values.js';
 export interface Plays {
   readonly project: Project;
   readonly inventory: OpenInventory;
+  /** Whether a map with its keys in another order is another value, as it is for a template. */
+  readonly countsKeyOrder?: boolean;
   /** For the questions in this folder. */
   interpreter(): Interpreter;
   /** A typed inventory may spell a variable differently. */

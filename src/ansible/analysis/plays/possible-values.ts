@@ -1,6 +1,7 @@
 /** What may override the value that the layers of a play give a host: all that only a run decides. */
 import type { Span } from '../../../base/source/source.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
+import { isSameInOrder } from '../../../inventory/resolve/key-order.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import { identical } from '../../../inventory/resolve/unify.js';
@@ -67,7 +68,7 @@ export function findUncertainty(
     ...above.slice(above.findLastIndex(isWinner) + 1),
   ];
   const values = rivals
-    .filter((layer) => !isMerged || !isCovered(layer, above, name))
+    .filter((layer) => !isMerged || plays.countsKeyOrder === true || !isCovered(layer, above, name))
     .toReversed()
     .flatMap((layer) => fromLayer(layer, name));
   const ofTasks =
@@ -75,8 +76,9 @@ export function findUncertainty(
   const ofRivals = [...rivals, ...listInputs(winner, above)].flatMap(({ gap }) =>
     gap === undefined || ofTasks.includes(gap) ? [] : gap,
   );
+  const isSame = plays.countsKeyOrder ? isSameInOrder : identical;
   const isOther = (value: Node | undefined): boolean =>
-    value === undefined || result === undefined || !identical(value, result);
+    value === undefined || result === undefined || !isSame(value, result);
   const others = values.filter(({ value }) => isOther(value));
   // What a task sets may be replaced again, or outranked, before any other sees it.
   const isSeen = (own: Step): boolean => {

@@ -120,12 +120,16 @@ interface HostInPlay {
   readonly variables: HostVariables;
 }
 
+function forTemplates(plays: Plays): Plays {
+  return { ...asAgreeing(plays), countsKeyOrder: true };
+}
+
 function listWhole(
   whole: Plays,
   hosts: readonly ResolvedHost[],
   notes: PlayNotes,
 ): readonly HostInPlay[] {
-  const plays = asAgreeing(whole);
+  const plays = forTemplates(whole);
   return viewEachPlay(plays, hosts).flatMap(({ scope: play, value: view }) =>
     view.hosts.map((host) => {
       const listNotes = notes.inPlay((name) => findUncertainty(plays, play, host, name));
@@ -143,7 +147,7 @@ function listByName(
   return hosts.flatMap((host) => {
     const asked = new Map<string, VariableInPlays>();
     const ask = (name: string): VariableInPlays =>
-      memo(asked, name, () => askPlays(plays, host, [name], asAgreeing));
+      memo(asked, name, () => askPlays(plays, host, [name], forTemplates));
     return plays.listStarts(host.host.name).map((play): HostInPlay => {
       const own = (name: string): HostVariables => ask(name).variablesAt(play);
       const listNotes = notes.inPlay((name) => ask(name).findUncertainty(play));

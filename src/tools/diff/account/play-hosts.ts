@@ -1,4 +1,5 @@
 /** Finds the plays that gain or lose hosts, also because they were added or removed. */
+import { couplesHosts } from '../../../ansible/analysis/plays/steps.js';
 import { matchHosts as selectHosts } from '../../../ansible/output/host-pattern.js';
 import { splitPattern } from '../../../ansible/output/split-pattern.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
@@ -58,7 +59,10 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
 }
 
-/** False if a pattern in the file may put its hosts in another order, or select others that `add_host` creates. */
+/**
+ * False if a pattern in the file may put its hosts in another order, or select others that `add_host` creates, or if
+ * the hosts that it gains or loses may change the play for others, as with `run_once`.
+ */
 export function showsAllOfPatterns(sides: Both<PlaySide>, file: ChangedFile): boolean {
   const addsHosts = [sides.old, sides.new].some((side) =>
     listCreated(side.plays().project).some(({ how }) => how === 'add_host'),
@@ -71,13 +75,23 @@ export function showsAllOfPatterns(sides: Both<PlaySide>, file: ChangedFile): bo
   };
   const listShared = (own: ReadonlySet<string>, other: ReadonlySet<string>): string =>
     [...own].filter((host) => other.has(host)).join();
+  const isCoupled = (side: PlaySide, play: Play): boolean =>
+    side
+      .plays()
+      .listPlanned(play)
+      .some((planned) => couplesHosts(planned.run()));
   const isInFile = ({ node }: Play): boolean => [file.old, file.new].includes(node.source.path);
   return (
     !addsHosts &&
     pairPlays(sides, isInFile).every(({ old, new: current }) => {
       if (old === undefined || current === undefined) return true;
       const [before, after] = [select(old), select(current)];
-      return listShared(before, after) === listShared(after, before);
+      if ([...before].join() === [...after].join()) return true;
+      return (
+        listShared(before, after) === listShared(after, before) &&
+        !isCoupled(sides.old, old) &&
+        !isCoupled(sides.new, current)
+      );
     })
   );
 }
