@@ -432,7 +432,7 @@ lint/duplicate-key:
 
 lint/ignored-port:
   cause: >-
-    One address is listed with two ports. Ansible identifies a host by its name, and uses only the port of its first mention.
+    One host is listed twice as `name:port`. Ansible identifies a host by its name, and uses only the port of its first mention.
   example:
     hosts: |
       127.0.0.1:2223
