@@ -15,7 +15,7 @@ const maxRepeats = 8;
 /** Whether the tasks of a role run at this entry, or undefined if not even its dependencies need to be entered again. */
 export type RepeatTest = (parent: Step, use: RoleUse, isPlain: boolean) => Verdict | undefined;
 
-/** `isPlain` says that no condition and no task leads to the entry. */
+/** `isPlain` says that every host of the play gets to the entry. */
 export function createRepeatTest(): RepeatTest {
   const counts = new Map<RoleUse, number>();
   const firsts = new Map<string, boolean>();

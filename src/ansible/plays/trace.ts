@@ -124,6 +124,8 @@ export interface Condition {
   readonly enters?: ByHost<Doubts>;
   /** True if it leads to a candidate of a name that is not known, and so is a doubt for every host. */
   readonly isGuess?: boolean;
+  /** True for an include that every host takes which gets to it. */
+  readonly isForAll?: boolean;
   /** The part of the run that it leads into. Conditions that share one are rivals: a host takes at most one. */
   readonly stretch?: Stretch;
 }

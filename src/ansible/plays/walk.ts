@@ -212,9 +212,9 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   if (gap !== undefined) noteGap(parent, gap);
   const inherited = use.args === undefined ? withKeywords(outer, use.node) : outer;
   const isPlain =
-    inherited.conditions.length === 1 &&
-    parents.every(({ args }) => args === undefined) &&
-    !inherited.keywords.slice(1).some((node) => nodeAt(node, 'tags'));
+    inherited.conditions.slice(1).every(({ isForAll }) => isForAll) &&
+    !run.mayHaveLeftRole &&
+    !inherited.keywords.slice(1).some((node) => nodeAt(node, 'tags') ?? nodeAt(node, 'run_once'));
   const runs =
     gap === undefined && !walk.isFull() ? walk.runsAgain(parent, use, isPlain) : undefined;
   if (runs === undefined) return;

@@ -296,8 +296,8 @@ const order = [
     after(setFact, 'roles: [a]'),
   ),
   row(
-    'a dependency of an included role may run again',
-    'between or a: between',
+    'a dependency of an included role does not run again',
+    'between',
     tasks('a', set('a')),
     needs('b', 'a'),
     after(`${set('between')}, {include_role: {name: b}}`, 'roles: [a]'),

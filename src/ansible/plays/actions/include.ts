@@ -8,7 +8,13 @@ import { isTemplated } from '../../playbooks/name-pattern.js';
 import { keyOfValue } from '../../playbooks/nodes.js';
 import { parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { searchBelow } from '../../playbooks/roles.js';
-import { findLoop, listLoopVariables, nameOfFile, type Task } from '../../playbooks/tasks.js';
+import {
+  isOptional,
+  findLoop,
+  listLoopVariables,
+  nameOfFile,
+  type Task,
+} from '../../playbooks/tasks.js';
 import { unknownValue } from '../../playbooks/value.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import type { ByHost } from '../by-host.js';
@@ -170,7 +176,14 @@ function withEntry(
     return isOpen ? withDoubt(others, itemAt(scope.conditions, -1)) : others;
   }, keyOfDoubts);
   const isGuess = [...branch.choices.values()].every(({ isKnown }) => !isKnown);
-  const scope = withCondition(step.scope, { enters, stretch, isGuess });
+  const isForAll =
+    !isForFirstHost &&
+    !branch.isGuess &&
+    !branch.repeats &&
+    branch.hosts === undefined &&
+    nodeAt(step.node, 'when') === undefined &&
+    !isOptional(step.node);
+  const scope = withCondition(step.scope, { enters, stretch, isGuess, isForAll });
   return { ...scope, hosts: branch.hosts ?? scope.hosts };
 }
 
