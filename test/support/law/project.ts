@@ -72,7 +72,11 @@ export function buildProject(seed: number): Project {
       ([path, data]) =>
         /group_vars\/(?!all|web|db)/.test(path) && JSON.stringify(data).includes('"size"'),
     );
-  const isDecided = draft.isDecided && !isMixed && !isShared && !isRenamed;
+  // Only older versions expose the `vars` of a role's task to the play, so they may load other files.
+  const isExposed = draft.sites.some(
+    ({ idiom, vars }) => /^(?:import|include)_role\.vars$/.test(idiom) && 'size' in vars,
+  );
+  const isDecided = draft.isDecided && !isMixed && !isShared && !isRenamed && !isExposed;
   return { seed, draft: { ...draft, isDecided }, inventory, hosts, settings, playbooks };
 }
 
