@@ -13,6 +13,8 @@
   name: lint Ansible inventories
   description: report unused and redundant configuration in the inventories that depend on the changed files
   entry: inventory-script lint --changed
+  # Warnings do not fail the hook, and pre-commit hides the output of a hook that passes.
+  verbose: true
   language: node
   types: []
   always_run: true

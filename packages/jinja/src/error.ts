@@ -41,6 +41,8 @@ export class JinjaError extends Error {
   subject: string | undefined;
   /** Set if the limit that was exceeded is one on nesting. */
   isTooDeep = false;
+  /** Set if the error is about a statement that an extension of Jinja could add. */
+  isUnknownStatement = false;
   readonly kind: ErrorKind;
 
   constructor(kind: ErrorKind, message: string, span?: Span, help?: string) {

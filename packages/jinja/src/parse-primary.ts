@@ -112,7 +112,11 @@ export function parseSubscript(cursor: Cursor, object: Node): Node {
   expect(cursor, '[');
   const inner = parseIndex(cursor, object);
   if (is(cursor, 'operator', ','))
-    throw new JinjaError('syntax', 'multiple indexes in one `[]` are not supported', peek(cursor));
+    throw new JinjaError(
+      'unsupported',
+      'multiple indexes in one `[]` are not supported',
+      peek(cursor),
+    );
   const { end } = expect(cursor, ']');
   // In `a[b[1:]]`, the slice is the key.
   return inner.type === 'slice' && inner.object === object
@@ -122,7 +126,7 @@ export function parseSubscript(cursor: Cursor, object: Node): Node {
 
 function parseIndex(cursor: Cursor, object: Node): Node {
   if (is(cursor, 'operator', ']'))
-    throw new JinjaError('syntax', 'expected an index, got `]`', peek(cursor));
+    throw new JinjaError('unsupported', 'an empty index is not supported', peek(cursor));
   const from = is(cursor, 'operator', ':') ? undefined : cursor.expression();
   if (!skip(cursor, 'operator', ':') && from !== undefined) return from;
   const part = (): Node | undefined =>

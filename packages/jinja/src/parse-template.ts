@@ -96,7 +96,7 @@ export function parseBody(
 /** As in Python, a colon may end the line that opens a block. */
 function withoutColon(tokens: readonly Token[]): readonly Token[] {
   const last = tokens.at(-2);
-  const isOpening = /^(?:if|elif|else|for)$/.test(tokens[0]?.text ?? '');
+  const isOpening = /^(?:if|elif|else|for|macro|block|set|filter)$/.test(tokens[0]?.text ?? '');
   return isOpening && last?.kind === 'operator' && last.text === ':'
     ? tokens.toSpliced(-2, 1)
     : tokens;
@@ -138,7 +138,9 @@ function parseStatement(source: Source, cursor: Cursor, word: Token): readonly S
           `the statement \`${word.text}\` is not supported`,
           word,
         );
-      throw new JinjaError('syntax', `unexpected \`${word.text}\``, word);
+      const error = new JinjaError('syntax', `unexpected \`${word.text}\``, word);
+      error.isUnknownStatement = !/^(?:end|el)/.test(word.text);
+      throw error;
     }
   }
 }

@@ -15,7 +15,20 @@ export interface Layout {
   /** `trim_blocks` removes the newline after a block or comment, and `lstrip_blocks` the indentation before it. */
   readonly trimsBlocks: boolean;
   readonly stripsBlocks: boolean;
+  readonly delimiters?: Delimiters;
 }
+
+/** The keys are the names of Jinja's options. */
+export const usualDelimiters = {
+  variable_start_string: '{{',
+  variable_end_string: '}}',
+  block_start_string: '{%',
+  block_end_string: '%}',
+  comment_start_string: '{#',
+  comment_end_string: '#}',
+};
+
+export type Delimiters = Readonly<typeof usualDelimiters>;
 
 /** The whitespace to remove after a tag: all of it (`-`), one newline, or none. */
 type Trim = '' | '-' | '\n';
@@ -26,11 +39,33 @@ function trimOf(sign: string | undefined): Trim {
   return sign === '+' ? '' : '\n';
 }
 
-const opening = /\{\{|\{%|\{#/g;
-const raw = /\{%[-+]?\s*raw\s*([-+]?)%\}/y;
-const endraw = /\{%([-+]?)\s*endraw\s*([-+]?)%\}/g;
+type Patterns = Readonly<Record<'opening' | 'raw' | 'endraw', RegExp>>;
+
+function compilePatterns(delimiters: Delimiters): Patterns {
+  const escape = (text: string): string => text.replaceAll(/\W/g, String.raw`\$&`);
+  const { variable_start_string, block_start_string, comment_start_string } = delimiters;
+  const starts = [variable_start_string, block_start_string, comment_start_string];
+  const open = escape(block_start_string);
+  const close = escape(delimiters.block_end_string);
+  return {
+    // The longest comes first, since one delimiter may start with another.
+    opening: new RegExp(
+      starts
+        .sort((a, b) => b.length - a.length)
+        .map(escape)
+        .join('|'),
+      'g',
+    ),
+    raw: new RegExp(String.raw`${open}[-+]?\s*raw\s*([-+]?)${close}`, 'y'),
+    endraw: new RegExp(String.raw`${open}([-+]?)\s*endraw\s*([-+]?)${close}`, 'g'),
+  };
+}
+
+const usualPatterns = /* @__PURE__ */ compilePatterns(usualDelimiters);
 
 export function splitTemplate(text: string, layout: Layout): Piece[] {
+  const { delimiters = usualDelimiters } = layout;
+  const { opening, raw, endraw } = layout.delimiters ? compilePatterns(delimiters) : usualPatterns;
   const result: Piece[] = [];
   let position = 0;
   let trim: Trim = '';
@@ -43,31 +78,31 @@ export function splitTemplate(text: string, layout: Layout): Piece[] {
   };
   for (;;) {
     opening.lastIndex = position;
-    const start = opening.exec(text)?.index ?? text.length;
-    const sign = text[start + 2] ?? '';
-    const strips = layout.stripsBlocks && sign !== '+' && /[%#]/.test(text[start + 1] ?? '');
+    const { 0: mark, index: start } = opening.exec(text) ?? { 0: '', index: text.length };
+    const sign = text[start + mark.length] ?? '';
+    const output = mark === delimiters.variable_start_string;
+    const strips = layout.stripsBlocks && sign !== '+' && mark !== '' && !output;
     addText(text.slice(position, strips ? startOfIndent(text, start) : start), sign === '-');
     if (start === text.length) return result;
-    const from = start + (sign === '-' || sign === '+' ? 3 : 2);
-    if (text[start + 1] === '#') {
-      ({ position, trim } = comment(text, start));
+    const from = start + mark.length + Number(sign === '-' || sign === '+');
+    if (mark === delimiters.comment_start_string) {
+      ({ position, trim } = comment(text, start, delimiters));
       continue;
     }
     raw.lastIndex = start;
     const opened = raw.exec(text);
     if (opened !== null) {
       trim = opened[1] === '-' ? '-' : '';
-      const verbatim = rawBlock(text, start, start + opened[0].length);
+      const verbatim = rawBlock(text, start, start + opened[0].length, endraw);
       addText(verbatim.text, verbatim.trimEnd);
       ({ position, trim } = verbatim);
       continue;
     }
-    const output = text[start + 1] === '{';
     const lexed = tokenize(
       text,
       from,
       output ? layout.backslashes : 'escape',
-      output ? '}}' : '%}',
+      output ? delimiters.variable_end_string : delimiters.block_end_string,
     );
     result.push({ kind: output ? 'output' : 'block', tokens: lexed.tokens });
     position = lexed.next;
@@ -82,20 +117,25 @@ function startOfIndent(text: string, tag: number): number {
   return start === 0 || text[start - 1] === '\n' ? start : tag;
 }
 
-function comment(text: string, start: number): { position: number; trim: Trim } {
-  const end = text.indexOf('#}', start + 2);
+function comment(
+  text: string,
+  start: number,
+  { comment_start_string: open, comment_end_string: close }: Delimiters,
+): { position: number; trim: Trim } {
+  const end = text.indexOf(close, start + open.length);
   if (end < 0)
-    throw new JinjaError('syntax', 'the comment is not closed with `#}`', {
+    throw new JinjaError('syntax', `the comment is not closed with \`${close}\``, {
       start,
       end: text.length,
     });
-  return { position: end + 2, trim: trimOf(text[end - 1]) };
+  return { position: end + close.length, trim: trimOf(text[end - 1]) };
 }
 
 function rawBlock(
   text: string,
   start: number,
   from: number,
+  endraw: RegExp,
 ): { text: string; trimEnd: boolean; position: number; trim: Trim } {
   endraw.lastIndex = from;
   const closed = endraw.exec(text);

@@ -43,7 +43,7 @@ export function tokenize(
   text: string,
   from: number,
   backslashes: Backslashes,
-  delimiter?: '}}' | '%}',
+  delimiter?: string,
 ): Lexed {
   const tokens: Token[] = [];
   const open: { bracket: string; start: number }[] = [];
@@ -73,7 +73,7 @@ function endAt(
   if (text.startsWith(delimiter, position)) return { next: position + delimiter.length, trim: '' };
   const sign = text[position];
   if (
-    (sign === '-' || (sign === '+' && delimiter === '%}')) &&
+    (sign === '-' || (sign === '+' && delimiter !== '}}')) &&
     text.startsWith(delimiter, position + 1)
   ) {
     return { next: position + 1 + delimiter.length, trim: sign };
@@ -145,7 +145,9 @@ function stringValue(
   if (backslashes === 'literal' || !body.includes('\\')) return body;
   const value = unescapePython(body, backslashes === 'references');
   if (value === undefined)
-    throw new JinjaError('syntax', 'the string contains an invalid escape sequence', token);
+    throw body.includes('\\N{')
+      ? new JinjaError('unsupported', 'named characters in a string are not supported', token)
+      : new JinjaError('syntax', 'the string contains an invalid escape sequence', token);
   return value;
 }
 

@@ -3,12 +3,12 @@ import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { itemsOf, stringsIn } from './fields.js';
+import { itemsOf, stringsIn, textOf } from './fields.js';
 import type { Place } from './locate-files.js';
-import type { Play, Project, TaskScope } from './model.js';
+import type { Play, Project, TaskScope, RoleUse } from './model.js';
 import { isTemplated, mayBe } from './name-pattern.js';
-import { listPart } from './roles.js';
-import { keyOfFiles, listDistinctScopes } from './scope-files.js';
+import { listPart, findRoleFiles } from './roles.js';
+import { keyOfFiles } from './scope-files.js';
 import { linksOf, contentsOf, isTaskFile, locateTasks } from './scopes.js';
 import { includesTasks, readTasks } from './tasks.js';
 
@@ -23,16 +23,23 @@ const anyName = '{{ any }}';
 
 /** With those of all roles that the play may lead to. */
 export function handlersOfPlay(project: Project, play: Play): Handlers {
-  const scopes = listDistinctScopes(project, [play]);
-  const names = scopes.flatMap((scope) => [...handlersOfScope(project, scope).names]);
+  const scopes = contentsOf(project, play).scopes;
+  const names = [...new Set(scopes.map((scope) => handlersOfScope(project, scope)))].flatMap(
+    (handlers) => [...handlers.names],
+  );
   return toHandlers(contentsOf(project, play).gaps.length > 0 ? [anyName] : names);
 }
 
-const ofScopes = oncePerObject((_project: Project) => new Map<unknown, Handlers>());
+const ofScopes = oncePerObject(
+  (_project: Project) => new Map<unknown, Map<string | undefined, Handlers>>(),
+);
 
 /** Those of one role, or those that the play has itself. */
 export function handlersOfScope(project: Project, scope: TaskScope): Handlers {
-  return memo(ofScopes(project), keyOfFiles(scope), () => toHandlers(listNames(project, scope)));
+  const byFile = memo(ofScopes(project), keyOfFiles(scope), () => new Map());
+  return memo(byFile, textOf(nodeAt(scope.use?.args, 'handlers_from')), () =>
+    toHandlers(listNames(project, scope)),
+  );
 }
 
 function toHandlers(written: readonly string[]): Handlers {
@@ -53,7 +60,7 @@ function withShortRole(name: string): string {
 function listNames(project: Project, { play, use }: TaskScope): readonly string[] {
   const role = use?.role;
   const place = { project, folder: play.folder, role, file: play.node.source.path };
-  const { names, isComplete } = readHandlers(place, play);
+  const { names, isComplete } = readHandlers(place, play, use);
   const own = stringsIn(names);
   const qualified = role ? own.map((name) => withShortRole(`${role.name} : ${name}`)) : [];
   return [...own, ...qualified, ...(isComplete ? [] : [anyName])];
@@ -66,23 +73,29 @@ export interface WrittenHandlers {
   readonly isComplete: boolean;
 }
 
-/** Those of the role of the place, or else of the play, or else of the file; with the files that they import. */
-export function readHandlers(place: Place, play: Play | undefined): WrittenHandlers {
+/**
+ * Those of the role of the place, or else of the play, or else of the file; with the files that they import.
+ * With a `use` of the role, only the file that this use loads counts. Ansible finds no handler by the name of a
+ * block or an import, and none behind `include_tasks`, which is a handler itself.
+ */
+export function readHandlers(place: Place, play: Play | undefined, use?: RoleUse): WrittenHandlers {
   const { project, role, file } = place;
   const { files } = project;
-  const inRole = role && listPart(files, role, 'handlers').filter(isTaskFile);
+  const isChosen =
+    use !== undefined && !isTemplated(textOf(nodeAt(use.args, 'handlers_from')) ?? '');
+  const inRole = isChosen
+    ? findRoleFiles(files, use.role, 'handlers', use.args)
+    : role && listPart(files, role, 'handlers').filter(isTaskFile);
   const paths = new Set(inRole ?? (play ? [] : [file]));
   const resolve = play && linksOf(project, play, undefined).search.resolve;
   const names: Node[] = [];
   let isComplete = true;
   const add = (list: Node | undefined): void => {
     for (const task of list ? readTasks(list) : []) {
-      for (const key of ['name', 'listen'])
-        pushAll(
-          names,
-          [...task.blocks, task.node].flatMap((owner) => itemsOf(nodeAt(owner, key))),
-        );
-      if (!includesTasks(task)) continue;
+      if (task.action !== 'import_tasks') pushAll(names, itemsOf(nodeAt(task.node, 'name')));
+      for (const owner of [...task.blocks, task.node])
+        pushAll(names, itemsOf(nodeAt(owner, 'listen')));
+      if (!includesTasks(task) || task.action === 'include_tasks') continue;
       const located = locateTasks({ ...place, file: task.node.source.path }, task, resolve);
       isComplete &&= located.gap === undefined;
       for (const path of located.paths) paths.add(files.system.realPath(path));

@@ -7,6 +7,7 @@ import { codes, type Code } from './codes.js';
 const adopted: ReadonlySet<Code> = new Set<Code>([
   'upstream/unused',
   'source/not-checked',
+  'source/null-field',
   'resolve/marker-no-effect',
   'resolve/expression-skipped',
   'check/similar-variable',

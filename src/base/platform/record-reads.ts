@@ -22,8 +22,8 @@ export interface Read {
 /** Returns a system that calls `onRead` after each read. For content, `file` is what was read. */
 export function recordReads(system: System, onRead: (read: Read, file?: FileRead) => void): System {
   return overlay(system, {
-    readFile(path) {
-      const file = system.readFile(path);
+    readFile(path, maxBytes) {
+      const file = system.readFile(path, maxBytes);
       const answer = identifyContent('failure' in file ? file : file.stamp);
       onRead({ question: 'content', path, answer }, file);
       return file;

@@ -121,9 +121,9 @@ export interface System {
   readonly env: Readonly<Record<string, string | undefined>>;
   /**
    * Reads a whole file. Fails if the file changes during the read, rather than returning mixed
-   * content.
+   * content. With `maxBytes`, it may stop after that many bytes.
    */
-  readFile(path: string): FileRead;
+  readFile(path: string, maxBytes?: number): FileRead;
   /** Returns the stamp of a file without reading it, or the reason why it cannot be read. */
   stampOf(path: string): Stamp | Unreadable;
   /** The names in a folder, sorted by code unit; undefined if it is not a readable folder. */
@@ -178,7 +178,10 @@ export const nodeSystem: System = {
   get env() {
     return process.env;
   },
-  readFile: (path) => withFile(path, readOpen),
+  readFile: (path, maxBytes = Infinity) =>
+    withFile(path, (descriptor, stats) =>
+      stats.size > maxBytes ? readHead(descriptor, stats, maxBytes) : readOpen(descriptor, stats),
+    ),
   stampOf: (path) => withFile(path, (_descriptor, stats) => stampFrom(stats)),
   listFolder(path) {
     try {
@@ -392,6 +395,11 @@ function readOpen(descriptor: number, before: BigIntStats): FileRead {
     return { failure: 'changed-while-read', detail: 'it changed while it was being read' };
   }
   return { bytes: bytes.subarray(0, length), stamp: stampFrom(before) };
+}
+
+function readHead(descriptor: number, stats: BigIntStats, length: number): FileRead {
+  const bytes = new Uint8Array(length);
+  return { bytes: bytes.subarray(0, readSync(descriptor, bytes)), stamp: stampFrom(stats) };
 }
 
 function stampFrom({ dev, ino, size, mtimeNs, ctimeNs }: BigIntStats): Stamp {

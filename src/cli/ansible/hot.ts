@@ -5,6 +5,7 @@
  */
 import { emitHost, emitListChunks } from '../../ansible/output/list.js';
 import { emitForPlugin } from '../../ansible/output/plugin-output.js';
+import type { RecordContext } from '../../inventory/host-sources/load-records.js';
 import { planCache, recordList, type CacheSetting } from '../../tools/cache/cache.js';
 import { nodeDisk, type Disk } from '../../tools/cache/disk.js';
 import { observe, type Observer } from '../../tools/cache/observe.js';
@@ -17,6 +18,7 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { System } from '../../base/platform/system.js';
 import { suggestion } from '../../base/text/suggest.js';
+import { findNewerStates } from '../../tools/refresh/newer-states.js';
 import { answerLive } from './answer-live.js';
 import type { HostRequest, HotRequest, ListRequest } from './hot-arguments.js';
 import { locateForAnsible } from '../inventory/locate.js';
@@ -154,6 +156,8 @@ function answer(
   const faults = hasErrors(combined) ? combined : unknownValueErrors(resolved);
   if (faults.length > 0) return failure(system, inReadingOrder(loaded.value, faults));
   const chunks = plugin ? emitForPlugin(resolved) : emitListChunks(resolved, compact);
+  const context = { system: observer?.system ?? system, outside: system, inventory: path };
+  const warnings = listWarnings(context, loaded.value, combined);
   const run = {
     setting: cacheSettingOf(resolved, loaded.value, request),
     observations: observer?.observations(),
@@ -165,10 +169,6 @@ function answer(
       digest: environment,
     })),
   };
-  const { hostSources, workspace } = loaded.value;
-  const warnings = hostSources
-    ? listSourceWarnings(hostSources, workspace.documents, combined)
-    : [];
   // A cached output would lose the warnings.
   const plan = warnings.length === 0 ? planCache(system, cache) : undefined;
   const recording =
@@ -180,6 +180,18 @@ function answer(
       stderr: diagnosticsText(system, warnings, undefined, maxWarnings),
     };
   return { exitCode: 0, stdout: recording.output, stderr: '', onDelivered: recording.finish };
+}
+
+/** This reads the states of sources through `context`, so that a change of one ends the cached output. */
+function listWarnings(
+  context: RecordContext,
+  { hostSources, workspace }: LoadedInventory,
+  diagnostics: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  if (hostSources === undefined) return [];
+  const { sources } = hostSources;
+  const newer = sources.some(({ state }) => state) ? findNewerStates(context, sources) : [];
+  return listSourceWarnings(hostSources, workspace.documents, [...newer, ...diagnostics]);
 }
 
 /** Errors for unknown values, if the inventory requires all values to be known. */

@@ -14,7 +14,7 @@ import { validatePath, type Resolution } from '../../pipeline.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { editedFiles, type EditedFiles } from '../../tools/fix/edited-files.js';
 import { adaptRules } from '../../tools/lint/adapt-rules.js';
-import { fixInventory, type FixRun } from '../../tools/lint/fix.js';
+import { fixInventory, type Fixed } from '../../tools/lint/fix.js';
 import { findingsWithAdopted } from '../../tools/lint/lint.js';
 import type { Neighbours, ProjectRules } from '../../tools/lint/linted.js';
 import {
@@ -60,16 +60,11 @@ export async function lintTyped(
 ): Promise<LintReport> {
   const options = { ...settings, files, project: openProjectRules(files, [path], settings) };
   if (settings.keyring) await options.project.decrypt(validatePath(system, path), settings.keyring);
-  if (!settings.fix) return await check(system, validatePath(system, path), options);
-  const { report, edited } = planFixes(system, path, options);
-  const failure = await write(system, edited, settings);
-  return failure === undefined ? report : notFixed(report.file, failure);
+  const [report] = await lintMembers(system, { system }, [{ path, open: () => options }], settings);
+  if (report === undefined) throw new Error('an inventory has no report');
+  return report;
 }
 
-/**
- * With `--fix`, each inventory sees the fixes of the previous ones. At the end, either all files
- * are written or none.
- */
 export async function lintAllTyped(
   system: System,
   inventories: Inventories,
@@ -81,20 +76,49 @@ export async function lintAllTyped(
   if (settings.keyring)
     for (const { path, open } of members)
       await open().project.decrypt(peers.resolve(path), settings.keyring);
-  if (!settings.fix) {
-    const checked: LintReport[] = [];
-    for (const { path, open } of members)
-      checked.push(await check(store.system, peers.resolve(path), open(), peers));
-    return checked;
+  return await lintMembers(system, { system: store.system, peers }, members, settings);
+}
+
+interface TypedMember {
+  readonly path: string;
+  readonly open: () => TypedOptions;
+}
+
+/** The files before or after some fixes. `peers` is set if several inventories are linted. */
+interface Version {
+  readonly system: System;
+  readonly peers?: RelatedInventories | undefined;
+}
+
+/**
+ * With `--fix`, each inventory sees the fixes of the previous ones, and the result is then linted as without
+ * the flag. At the end, either all files are written to `disk` or none.
+ */
+async function lintMembers(
+  disk: System,
+  original: Version,
+  members: readonly TypedMember[],
+  settings: TypedSettings,
+): Promise<readonly LintReport[]> {
+  let version = original;
+  let edited = editedFiles(original.system);
+  const removals = new Map<string, Fixed['done']>();
+  for (const { path, open } of settings.fix ? members : []) {
+    const { system, peers } = version;
+    const run = peers && { peers, edited };
+    const fixed = fixInventory(system, path, settings.consumers, { run, project: open().project });
+    removals.set(path, fixed.done);
+    if (fixed.done.length === 0) continue;
+    edited = fixed.edited;
+    version = {
+      system: edited.system,
+      peers: peers && peersOf(createFileStore(edited.system), peers.paths),
+    };
   }
-  let run: FixRun = { peers, edited: editedFiles(store.system) };
-  const reports = members.map(({ path, open }) => {
-    const { report, edited } = planFixes(run.peers.system, path, open(), run);
-    if (edited !== run.edited)
-      run = { peers: peersOf(createFileStore(edited.system), allPaths), edited };
-    return report;
-  });
-  const failure = await write(system, run.edited, settings);
+  const reports: LintReport[] = [];
+  for (const { path, open } of members)
+    reports.push(await check(version, path, open(), removals.get(path)));
+  const failure = await write(disk, edited, settings);
   return failure === undefined ? reports : reports.map(({ file }) => notFixed(file, failure));
 }
 
@@ -102,7 +126,7 @@ export async function lintAllTyped(
 function listTypedMembers(
   { files: general, members }: Inventories,
   settings: TypedSettings,
-): readonly { readonly path: string; readonly open: () => TypedOptions }[] {
+): readonly TypedMember[] {
   const typed = members.flatMap(({ path, environment }) => {
     const { config } = environment;
     const isGeneral = config === undefined || config === general.config().file?.path;
@@ -136,12 +160,14 @@ function peersOf(store: FileStore, paths: readonly string[]): RelatedInventories
   };
 }
 
+/** `removed` is undefined without `--fix`. */
 async function check(
-  system: System,
-  resolution: Resolution,
-  { consumers, strict, project, files, environment, reading }: TypedOptions,
-  peers?: RelatedInventories,
+  { system, peers }: Version,
+  path: string,
+  { consumers, strict, dryRun, project, files, environment, reading }: TypedOptions,
+  removed: Fixed['done'] | undefined,
 ): Promise<LintReport> {
+  const resolution = peers?.resolve(path) ?? validatePath(system, path);
   const { valid, loaded } = resolution;
   const others =
     valid && environment && isMixed(environment)
@@ -152,7 +178,7 @@ async function check(
   const findings = findingsWithAdopted(resolution, { ...options, project: adapted.project });
   const removable = findings.filter(({ fix }) => fix !== undefined).length;
   const hint =
-    (removable === 0 ? '' : `; --fix may remove ${removable}`) +
+    (removable === 0 || removed ? '' : `; --fix may remove ${removable}`) +
     describeSkipped(system, options.neighbours);
   const file = displayName(system.cwd, loaded.workspace.path);
   const name = [
@@ -160,10 +186,18 @@ async function check(
     ...(others?.merged?.merged?.sourceFiles ?? []).map((source) => source.name),
   ].join(', ');
   const diagnostics = [...findings.map(({ diagnostic }) => diagnostic), ...(others?.gaps ?? [])];
+  const verb = dryRun ? 'would remove' : 'removed';
+  const head = removed?.length ? `${verb} ${removed.length}; remaining: ` : 'nothing to remove; ';
   return {
     file,
     diagnostics: applyStrict(diagnostics, strict),
-    describe: (left) => [`${name}: ${summarize(valid, left)}${valid ? hint : ''}`],
+    describe: (left) => [
+      ...(removed ?? []).map(
+        ({ span, title }) => `${formatLocation(span)}: ${title.replace(/^Remove/, verb)}`,
+      ),
+      `${name}: ${valid && removed ? head : ''}${summarize(valid, left)}${valid ? hint : ''}`,
+    ],
+    ...(removed && { fixed: removed.length }),
     varsFiles: adapted.list(),
   };
 }
@@ -175,34 +209,6 @@ function describeSkipped(system: System, { broken, isCutShort = false }: Neighbo
     (names === '' ? '' : `; skipped anything that ${names} may use, because it has errors`) +
     (isCutShort ? `; ${cutShortNote}` : '')
   );
-}
-
-/** Computes the fixed files, and the report to print once they are written. */
-function planFixes(
-  system: System,
-  path: string,
-  { consumers, strict, dryRun, project }: TypedOptions,
-  run?: FixRun,
-): { readonly report: LintReport; readonly edited: EditedFiles } {
-  const adapted = adaptRules(project);
-  const {
-    edited,
-    done,
-    resolution: { valid },
-    left,
-    neighbours,
-  } = fixInventory(system, path, consumers, { run, project: adapted.project });
-  const file = displayName(system.cwd, path);
-  const findings = left.map(({ diagnostic }) => diagnostic);
-  const verb = dryRun ? 'would remove' : 'removed';
-  const head = done.length === 0 ? 'nothing to remove; ' : `${verb} ${done.length}; remaining: `;
-  const describe: LintReport['describe'] = (diagnostics) => [
-    ...done.map(({ span, title }) => `${formatLocation(span)}: ${title.replace(/^Remove/, verb)}`),
-    `${file}: ${valid ? head : ''}${summarize(valid, diagnostics)}${valid ? describeSkipped(system, neighbours) : ''}`,
-  ];
-  const diagnostics = applyStrict(findings, strict);
-  const report = { file, diagnostics, describe, fixed: done.length, varsFiles: adapted.list() };
-  return { report, edited };
 }
 
 async function write(

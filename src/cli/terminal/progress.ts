@@ -61,9 +61,9 @@ function stopPainter(cells: Int32Array): void {
 
 function observedSystem(system: System, cells: Int32Array): System {
   return overlay(system, {
-    readFile(path) {
+    readFile(path, maxBytes) {
       Atomics.add(cells, filesRead, 1);
-      return system.readFile(path);
+      return system.readFile(path, maxBytes);
     },
     // Drawing the progress line would erase a prompt, including that of a password script.
     machine() {

@@ -36,6 +36,7 @@ export const settings = {
   DEFAULT_ASK_VAULT_PASS: inDefaults('boolean', 'ask_vault_pass'),
   DEFAULT_HASH_BEHAVIOUR: inDefaults('string', 'hash_behaviour'),
   DEFAULT_HOST_LIST: inDefaults('pathlist', 'inventory'),
+  DEFAULT_JINJA2_EXTENSIONS: inDefaults('list', 'jinja2_extensions'),
   DEFAULT_JINJA2_NATIVE: inDefaults('boolean', 'jinja2_native'),
   DEFAULT_REMOTE_PORT: inDefaults('integer', 'remote_port'),
   DEFAULT_VAULT_ENCRYPT_IDENTITY: inDefaults('string', 'vault_encrypt_identity'),

@@ -4,10 +4,11 @@
  * collide with another name.
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Advice } from '../../base/diagnostics/suggestion.js';
 import type { FileDefinitions, Transport } from '../model/inventory.js';
 import { variableLayers } from '../model/variable-layers.js';
 import { safeName } from '../model/safe-name.js';
-import { writeName } from '../../formats/yaml/advice.js';
+import { writeName, writeText } from '../../formats/yaml/advice.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
 import { isReservedKey } from '../../base/text/reserved-keys.js';
@@ -180,6 +181,14 @@ function checkIgnored(entry: Entry): Diagnostic[] {
   ];
 }
 
+/** YAML reads `{workers=1}` and `{workers:1}` as a key without a value. */
+function adviseColon({ key, value }: Entry): Advice | undefined {
+  const [, name, rest = ''] = /^([\w.-]+) *[=:](.+)$/.exec(key) ?? [];
+  return name === undefined || value.kind !== 'null'
+    ? undefined
+    : writeText(`${name}: ${rest.trim()}`);
+}
+
 function checkSafeNames(first: ReadonlyMap<string, Entry>): Diagnostic[] {
   const taken = new Map<string, Span & { readonly key: string }>();
   for (const [name, entry] of first) if (safeName(name) === name) taken.set(name, entry);
@@ -195,7 +204,7 @@ function checkSafeNames(first: ReadonlyMap<string, Entry>): Diagnostic[] {
           `\`${name}\` and \`${conflicting.key}\` both become \`${safe}\` in Ansible`,
           {
             related: [{ span: conflicting, message: `\`${conflicting.key}\` is set here` }],
-            help: 'rename one of them',
+            help: adviseColon(entry) ?? 'rename one of them',
           },
         ),
       ];
@@ -207,7 +216,7 @@ function checkSafeNames(first: ReadonlyMap<string, Entry>): Diagnostic[] {
         'check/variable-name',
         entry,
         `\`${name}\` becomes \`${safe}\` in Ansible, where variable names contain only letters, digits and \`_\``,
-        { help: writeName(name, safe) },
+        { help: adviseColon(entry) ?? writeName(name, safe) },
       ),
     ];
   });

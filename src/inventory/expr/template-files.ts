@@ -1,6 +1,8 @@
 /** The part of the Jinja engine that renders template files with holes. Only modules that load late import it. */
 export {
+  checkSyntax,
   createFileInterpreter,
+  isTemplateOption,
   inputsOf,
   listInputs,
   parseVariable,
@@ -12,5 +14,8 @@ export {
   type NamedText,
   type ParsedFiles,
   type Segment,
+  type SyntaxCheck,
+  type TemplateForm,
+  type TemplateOptions,
   type Use,
 } from '@inventory-script/jinja/files';

@@ -198,7 +198,12 @@ function listNameOwners(written: Inventory): ReadonlyMap<string, NameOwner> {
 /** Checks `expect.min`. Skipped records do not count. */
 function finishSource(
   { lost, broken, diagnostics }: Expansion,
-  { hostSource, records, snapshot }: LoadedRecords & { readonly hostSource: HostSource },
+  {
+    hostSource,
+    records,
+    snapshot,
+    nullFields,
+  }: LoadedRecords & { readonly hostSource: HostSource },
 ): LoadedSource {
   const { name, minRecords } = hostSource;
   const count = records?.filter((record) => !lost.has(record)).length;
@@ -216,5 +221,6 @@ function finishSource(
       ),
     );
   }
-  return { hostSource, count, time: snapshot?.time, environment: snapshot?.environment };
+  const { time, environment, state } = snapshot ?? {};
+  return { hostSource, count, time, environment, state, nullFields };
 }

@@ -20,11 +20,13 @@ import { displayName } from '../../base/source/display-name.js';
 import { spanOf } from '../../base/source/source.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { commandFor } from '../../base/text/own-command.js';
+import type { RawRecord } from './answer.js';
 import { nullNode } from './field-values.js';
 import { describeAge, findLiveFolder } from './live-snapshots.js';
+import { findNullFields } from './null-fields.js';
 import { pickFields } from './pick-fields.js';
 import { readFileAnswer } from './read-file-answer.js';
-import { readSnapshot, type Snapshot, salvageSnapshot } from './snapshot.js';
+import { readSnapshot, salvageSnapshot, type Snapshot } from './snapshot.js';
 import { digestDeclaration, digestPluginFile } from './source-digest.js';
 import { isFromOtherEnvironment } from './fetch-environment.js';
 
@@ -39,6 +41,7 @@ export interface LoadedRecords {
   readonly records: readonly HostRecord[] | undefined;
   /** The snapshot without its records, if it could be read. */
   readonly snapshot?: Omit<Snapshot, 'records'>;
+  readonly nullFields?: readonly Diagnostic[];
 }
 
 export function loadRecords(
@@ -56,16 +59,21 @@ export function loadRecords(
   }
   if (directFile === undefined) return loadSnapshot(context, hostSource);
   const answer = readFileAnswer(context.system, hostSource, directFile);
-  return answer.ok ? asLoaded(pickFields(hostSource, answer.value)) : unread(answer.error);
+  if (!answer.ok) return unread(answer.error);
+  return asLoaded(hostSource, pickFields(hostSource, answer.value), answer.value.records);
 }
 
 function unread(fault: Diagnostic): Outcome<LoadedRecords> {
   return { value: { records: undefined }, diagnostics: [fault] };
 }
 
-function asLoaded({ value, diagnostics }: Outcome<HostRecord[]>): Outcome<LoadedRecords> {
+function asLoaded(
+  hostSource: HostSource,
+  { value, diagnostics }: Outcome<HostRecord[]>,
+  raws?: readonly RawRecord[],
+): Outcome<LoadedRecords> {
   const records = value.length === 0 && hasErrors(diagnostics) ? undefined : value;
-  return { value: { records }, diagnostics };
+  return { value: { records, nullFields: findNullFields(hostSource, value, raws) }, diagnostics };
 }
 
 function loadSnapshot(context: RecordContext, hostSource: HostSource): Outcome<LoadedRecords> {
@@ -98,7 +106,7 @@ function loadSnapshot(context: RecordContext, hostSource: HostSource): Outcome<L
   }
   const fields = hostSource.fields.map((field) => ({ ...field, from: undefined }));
   const picked = pickFields(hostSource, { records }, { fields, where: undefined });
-  const { value, diagnostics } = asLoaded(picked);
+  const { value, diagnostics } = asLoaded(hostSource, picked);
   return { value: { ...value, snapshot }, diagnostics };
 }
 

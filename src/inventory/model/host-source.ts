@@ -1,5 +1,6 @@
 /** Host sources: their declarations, their records, and the entries of `hosts` that use them. */
 import { basename, dirname, extname, join } from 'node:path';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { Source, Span, Spanned } from '../../base/source/source.js';
 import type { MapNode, Node, StringNode, UnknownNode } from '../../formats/yaml/node.js';
@@ -52,6 +53,10 @@ export interface LoadedSource {
   readonly time: string | undefined;
   /** The digest of the environment in which a live snapshot was fetched. */
   readonly environment?: string | undefined;
+  /** The version of the Terraform state that the snapshot was taken from. */
+  readonly state?: { readonly lineage: string; readonly serial: number } | undefined;
+  /** The findings of `lint` about fields that are null in every record. */
+  readonly nullFields?: readonly Diagnostic[] | undefined;
 }
 
 /** The host sources of an inventory. */

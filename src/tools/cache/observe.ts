@@ -69,7 +69,7 @@ export function observe(system: System): Observer {
 function guardSystem(system: System, unrepeatable: () => System): System {
   return {
     cwd: system.cwd,
-    readFile: (path) => system.readFile(path),
+    readFile: (path, maxBytes) => system.readFile(path, maxBytes),
     listFolder: (path) => system.listFolder(path),
     kindOf: (path) => system.kindOf(path),
     realPath: (path) => system.realPath(path),

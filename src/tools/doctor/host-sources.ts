@@ -1,10 +1,15 @@
 /** Checks whether each host source has the snapshot that `--list` needs. Fetches nothing. */
+import type { System } from '../../base/platform/system.js';
 import type { Resolution } from '../../pipeline.js';
 import type { Span } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
+import { findNewerStates } from '../refresh/newer-states.js';
 import { ok, type CheckResult } from './finding.js';
 
-export function inspectHostSources({ loaded, diagnostics }: Resolution): CheckResult[] {
+export function inspectHostSources(
+  system: System,
+  { loaded, diagnostics }: Resolution,
+): CheckResult[] {
   const sources = loaded.hostSources?.sources ?? [];
   const isLive = ({ source, start }: Span): boolean =>
     sources.some(
@@ -29,5 +34,13 @@ export function inspectHostSources({ loaded, diagnostics }: Resolution): CheckRe
       `source \`${hostSource.name}\` has ${counted(count, 'record')} from ${origin}`,
     );
   });
-  return [...absent, ...present];
+  const newer = findNewerStates({ system, inventory: loaded.workspace.path }, sources).map(
+    ({ message, help }): CheckResult => ({
+      subject: 'host-sources',
+      level: 'warning',
+      message,
+      ...(help !== undefined && { remedy: help }),
+    }),
+  );
+  return [...absent, ...newer, ...present];
 }

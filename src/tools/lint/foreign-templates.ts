@@ -1,4 +1,5 @@
 /** Finds templates of services that are written for another engine: plays render them as Jinja. */
+import { looksLikeGo } from '../../ansible/templates/syntax-errors.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Template } from '../../inventory/model/inventory.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
@@ -13,9 +14,6 @@ const enginesBySuffix: ReadonlyMap<string, string> = new Map([
   ['erb', 'ERB'],
   ['epp', 'Puppet'],
 ]);
-
-/** `{{ .Name }}`, `{{ range .Items }}` and `{{ end }}` are not Jinja. */
-const goAction = /\{\{-? {0,4}(?:\.[A-Za-z]|(?:if|range|with) [.$]|end -?\}\})/;
 
 export function findForeignTemplates(linted: Linted): Finding[] {
   const templates = [...inventoryOf(linted).services.values()].flatMap(({ components }) =>
@@ -40,5 +38,5 @@ export function findForeignTemplates(linted: Linted): Finding[] {
 function findEngine({ file, inline }: Template): string | undefined {
   if (file !== undefined) return enginesBySuffix.get(file.value.split('.').at(-1) ?? '');
   const text = inline?.value ?? '';
-  return goAction.test(text) && !text.includes('endraw') ? 'Go' : undefined;
+  return looksLikeGo(text) && !text.includes('endraw') ? 'Go' : undefined;
 }

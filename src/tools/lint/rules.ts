@@ -9,9 +9,12 @@ import { findForeignTemplates } from './foreign-templates.js';
 import { findIdleValues } from './idle-values.js';
 import type { ProjectInputs } from './inputs.js';
 import type { Linted } from './linted.js';
+import { findLiteralJinja } from './literal-jinja.js';
 import { findMissingTemplates } from './missing-templates.js';
 import { findMixedScripts } from './mixed-scripts.js';
 import { findNamedJumpHosts } from './named-jump-hosts.js';
+import { findNotExecutable } from './not-executable.js';
+import { listNullFields } from './null-fields.js';
 import { findHostlessReads } from './plays/hostless-reads.js';
 import { findLostKeywords } from './plays/lost-keywords.js';
 import { findMisdirectedTasks } from './plays/misdirected-tasks.js';
@@ -32,6 +35,7 @@ import { findSameAddresses } from './same-address.js';
 import { findUnusedSecretSources } from './secret-sources.js';
 import { findSharedValues } from './shared-values.js';
 import { findSimilarKeys } from './similar-keys.js';
+import { findBrokenJinja } from './syntax/broken-jinja.js';
 import { findSelfReferences } from './templates/self-references.js';
 import { findUndefinedVariables } from './templates/undefined-variables.js';
 import { findUnknownNames } from './unknown-names.js';
@@ -81,7 +85,10 @@ export const lintRules: readonly LintRule[] = [
     findMixedScripts,
     findNamedJumpHosts,
     findForeignTemplates,
+    findLiteralJinja,
+    listNullFields,
   ].map((find) => rule(['typed'], find)),
+  rule(['typed', 'files'], findNotExecutable),
   rule(['files', 'hosts'], findUnmatchedNames),
   rule(['files', 'hosts'], findIgnoredPorts),
   rule(['files'], findMisplacedPriorities),
@@ -97,6 +104,7 @@ export const lintRules: readonly LintRule[] = [
   rule(['files', 'hosts'], findSelfReferences),
   rule(['files', 'hosts'], findUndefinedVariables),
   rule(['files'], findBrokenConditions),
+  rule(['files'], findBrokenJinja),
   rule(['files'], findMissingHandlers),
   rule(['files'], findNeverSet),
   rule(['files'], findOverwrittenResults),

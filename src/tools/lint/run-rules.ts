@@ -98,6 +98,9 @@ const needingFiles: readonly (Code | undefined)[] = [
   'import/replaced-map',
   'lint/missing-prefix',
   'lint/misspelled-key',
+  'lint/broken-jinja',
+  'lint/literal-jinja',
+  'lint/not-executable',
   'lint/replaced-by-ansible',
 ];
 
@@ -116,6 +119,8 @@ function elsewhereTester({ typed, files, hosts, playbooks }: LintInputs): (code:
   const hasAllHosts = hosts !== undefined && hosts.unread === undefined;
   const hasAllPlays = playbooks === undefined || playbooks === files?.use.project;
   const unchecked = [
+    // Only `--list` reports it.
+    'source/newer-state',
     ...(files === undefined ? needingFiles : []),
     ...(hasAllPlays && hosts?.inventory.unreadSources.length === 0 ? [] : needingPlaybooks),
     ...(hasAllHosts || files === undefined ? [] : needingAllHosts),

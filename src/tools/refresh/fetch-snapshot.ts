@@ -7,6 +7,7 @@ import {
   locateSnapshot,
   type RecordContext,
 } from '../../inventory/host-sources/load-records.js';
+import { findNullFields } from '../../inventory/host-sources/null-fields.js';
 import { pickFields } from '../../inventory/host-sources/pick-fields.js';
 import {
   writeFields,
@@ -14,11 +15,7 @@ import {
   type Snapshot,
 } from '../../inventory/host-sources/snapshot.js';
 import { digestDeclaration, digestPluginFile } from '../../inventory/host-sources/source-digest.js';
-import {
-  type HostRecord,
-  type HostSource,
-  type RecordId,
-} from '../../inventory/model/host-source.js';
+import type { HostRecord, HostSource, RecordId } from '../../inventory/model/host-source.js';
 import { displayName } from '../../base/source/display-name.js';
 import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import { isolateFetch } from './isolate-fetch.js';
@@ -66,8 +63,15 @@ export async function fetchSnapshot(
     earlier.state?.lineage !== state?.lineage ||
     (earlier.state?.serial ?? 0) > (state?.serial ?? 0) ||
     !haveSameRecords(hostSource, earlier.records, picked.value);
+  // Every play would print them for a live source, so only a likely mistake counts there.
+  const nullFields = findNullFields(hostSource, picked.value, fetched.value?.records).filter(
+    ({ severity }) => !isLive || severity !== 'hint',
+  );
   const file = { path, name: displayName(system.cwd, path), text };
-  return { value: { file, isChanged, count: picked.value.length, state }, diagnostics };
+  return {
+    value: { file, isChanged, count: picked.value.length, state },
+    diagnostics: [...diagnostics, ...nullFields],
+  };
 }
 
 /** Moves a diagnostic to the declaration if it points into text that the user cannot open. */
@@ -97,7 +101,7 @@ function sortKey(id: RecordId): string {
 }
 
 /** A position does not identify a record, so a list that was only shuffled is not a change. */
-function haveSameRecords(
+export function haveSameRecords(
   { fields }: HostSource,
   earlier: readonly RawRecord[],
   current: readonly HostRecord[],

@@ -133,10 +133,14 @@ function listNewSnapshot({ hostSource, draft }: Attempt): NewSnapshot[] {
 }
 
 function listFindings(
-  { diagnostics }: Resolution,
+  { diagnostics, loaded }: Resolution,
   unwritten: readonly NewSnapshot[],
 ): Diagnostic[] {
-  return diagnostics
+  // The fetch has reported the null fields of the other sources.
+  const ofFiles = (loaded.hostSources?.sources ?? []).flatMap(({ hostSource, nullFields = [] }) =>
+    hostSource.directFile ? nullFields : [],
+  );
+  return [...diagnostics, ...ofFiles]
     .filter(({ code, severity }) => severity === 'error' || code.startsWith('source/'))
     .map((fault) =>
       unwritten.reduce(

@@ -48,7 +48,13 @@ export async function fetchTerraform(system: System, hostSource: HostSource): Pr
   if (!text.ok) return failedFetch(text.error);
   const state = readState(whollySecret(text.value), hostSource);
   if (!state.ok) return failedFetch(reportUnreadable(hostSource, state.error));
-  const { root, ...version } = state.value;
+  return listStateRecords(state.value, hostSource);
+}
+
+export function listStateRecords(
+  { root, ...version }: StateDocument,
+  hostSource: HostSource,
+): Fetched {
   const output = textAt(hostSource.options, 'output');
   const holdsSecret = findSecrets(root);
   const records = output
@@ -75,7 +81,7 @@ interface StateDocument {
 const pullHelp =
   'use `command: [tofu, state, pull]`, or the same with `terraform`, instead of `file`';
 
-function readState(source: Source, declaration: Span): Result<StateDocument, TextFault> {
+export function readState(source: Source, declaration: Span): Result<StateDocument, TextFault> {
   const failed = (message: string, help?: string): Result<never, TextFault> =>
     fail({ span: declaration, message, help });
   if (source.text.trim() === '')

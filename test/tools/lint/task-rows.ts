@@ -32,6 +32,10 @@ const reload = '{name: Reload, ping: {}}';
 const noHandler = (severity: string, text = 'no handler `Reload`'): string =>
   `${main}:1 ${severity} lint/missing-handler: ${text}`;
 const proxy = { ...notify('Reload'), 'roles/proxy/handlers/main.yml': lines(reload) };
+const moreHandlers = {
+  'roles/app/handlers/more.yml': lines(reload),
+  'roles/app/handlers/other.yml': lines('ping:'),
+};
 const withProxy = play('roles: [proxy]');
 const inOtherPlay = { ...proxy, ...site(play('roles: [app]'), withProxy) };
 
@@ -62,6 +66,36 @@ export const missingHandlers: readonly LintRow[] = [
     'two tasks of one file',
     tasks('{ping: {}, notify: Reload}', '{ping: {}, notify: Reload}'),
     [noHandler('warning')],
+  ],
+  ...(
+    [
+      ['a handler behind an include', 'include_tasks: more.yml'],
+      ['a handler in a file that nothing loads', 'ping:'],
+      ['the name of a block', '{name: Reload, block: [ping: {}]}'],
+      ['the name of an import', '{name: Reload, import_tasks: other.yml}'],
+    ] as const
+  ).map(([title, handler]): LintRow => [
+    title,
+    { ...notify('Reload'), ...handlers(handler), ...moreHandlers },
+    [noHandler('warning')],
+  ]),
+  [
+    'the name of an include',
+    {
+      ...notify('Reload'),
+      ...handlers('{name: Reload, include_tasks: other.yml}'),
+      ...moreHandlers,
+    },
+    [],
+  ],
+  [
+    'the file of `handlers_from`',
+    {
+      ...notify('Reload'),
+      ...moreHandlers,
+      ...site(play('roles: [app], tasks: [import_role: {name: app, handlers_from: more}]')),
+    },
+    [],
   ],
   ['a handler of the role', { ...notify('Reload'), ...handlers(reload) }, []],
   ['a topic', { ...notify('Reload'), ...handlers('{ping: {}, listen: [Stop, Reload]}') }, []],

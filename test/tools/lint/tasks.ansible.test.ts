@@ -49,6 +49,22 @@ const rows: readonly LintRow[] = [
   ],
 ];
 
+describe('lint --fix beside another source', () => {
+  for (const args of [[], ['--recursive'], ['--dry-run']])
+    it(`reports what lint then reports, with [${args.join()}]`, async () => {
+      const system = oldest.systemIn(
+        createProject({
+          ...sources('inventory.yaml,hosts.ini'),
+          'inventory.yaml': 'plugin: inventory-script\ninclude: []\nhosts: [{name: web1}]\n',
+          'hosts.ini': '[db]\ndb1 port=1\ndb1 port=2\n',
+        }),
+      );
+      const env = { ...system.env, ANSIBLE_CONFIG: undefined };
+      const findings = await listFindings({ ...system, env }, ['--fix', '--strict', ...args]);
+      expectFindings(findings, ['hosts.ini:3 error lint/duplicate-host: `db1`']);
+    });
+});
+
 describe('lint about tasks, with sources in the formats of Ansible', () => {
   for (const [title, files, expected] of rows)
     it(title, async () => {

@@ -4,12 +4,15 @@ import { expectFindings, listFindings, systemWith } from '../../support/lint-fin
 import { runCommandLine } from '../../support/command-line.js';
 import { missingFiles } from './file-rows.js';
 import * as ofHosts from './host-rows.js';
+import { brokenJinja, literalJinja } from './jinja-rows.js';
 import * as ofNames from './name-rows.js';
 import * as ofTasks from './task-rows.js';
 
 const { base, play, site } = ofTasks;
 
 const rowsByCode = {
+  'lint/broken-jinja': brokenJinja,
+  'lint/literal-jinja': literalJinja,
   'lint/missing-handler': ofTasks.missingHandlers,
   'lint/overwritten-result': ofTasks.overwrittenResults,
   'lint/missing-file': missingFiles,

@@ -39,6 +39,8 @@ export {
   type NamedText,
   type Segment,
 } from './segments.js';
+export { checkSyntax, type SyntaxCheck, type TemplateForm } from './check-syntax.js';
+export { isTemplateOption, type TemplateOptions } from './options.js';
 export type { Captured, Use };
 
 export interface FileFailure {
@@ -126,7 +128,7 @@ function withYaml(run: Run): Run {
 }
 
 function parseOnce(parsed: ParsedFiles, text: string, layout: Layout): FileText {
-  const key = Object.values(layout).join();
+  const key = JSON.stringify(layout);
   const byText = parsed.get(key) ?? new Map<string, FileText>();
   const file = byText.get(text) ?? parseFile(text, layout);
   parsed.set(key, byText.set(text, file));

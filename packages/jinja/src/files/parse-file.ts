@@ -15,6 +15,7 @@ import {
 import { parseExpressionAt } from '../parser.js';
 import type { Layout } from '../split-template.js';
 import type { Token } from '../tokens.js';
+import { applyOptions, readHeader } from './options.js';
 
 export const fileLayout: Layout = {
   backslashes: 'escape',
@@ -32,25 +33,17 @@ export interface FileText extends TemplateText {
 export function parseFile(whole: string, given: Layout): FileText {
   checkText(whole.length);
   const header = /^#jinja2:(.*)\r?\n/.exec(whole);
-  const layout = header ? readHeader(header[1] ?? '', given) : given;
-  const text = whole.slice(header?.[0].length ?? 0);
-  return { text, layout, statements: parseInDialect(text, { ...layout, parseOwn }) };
-}
-
-/** Only old versions of Ansible accept quotes, and for them every such text is true. */
-function readHeader(header: string, given: Layout): Layout {
-  let layout = given;
-  for (const setting of header.split(',').filter((text) => text.trim() !== '')) {
-    const [, key, value] =
-      /^\s*(trim|lstrip)_blocks\s*:\s*(True|False|["']\w+["'])\s*$/.exec(setting) ?? [];
-    if (key === undefined)
-      throw new JinjaError(
-        'unsupported',
-        'a `#jinja2:` header may only set `trim_blocks` and `lstrip_blocks`',
-      );
-    layout = { ...layout, [key === 'trim' ? 'trimsBlocks' : 'stripsBlocks']: value !== 'False' };
+  const layout = header ? applyOptions(given, readHeader(header[1] ?? '')) : given;
+  const skipped = header?.[0].length ?? 0;
+  const text = whole.slice(skipped);
+  try {
+    return { text, layout, statements: parseInDialect(text, { ...layout, parseOwn }) };
+  } catch (error) {
+    // The caller has only the whole text.
+    if (error instanceof JinjaError && error.span)
+      error.span = { start: error.span.start + skipped, end: error.span.end + skipped };
+    throw error;
   }
-  return layout;
 }
 
 function parseOwn(source: Source, cursor: Cursor, word: Token): Statement | undefined {
@@ -126,6 +119,7 @@ function parseImport(cursor: Cursor, hasNames: boolean): FileStatement {
   if (!skip(cursor, 'name', hasNames ? 'import' : 'as'))
     throw new JinjaError('syntax', `expected \`${hasNames ? 'import' : 'as'}\``, peek(cursor));
   do {
+    if (is(cursor, 'name', 'context', 1) && names.length > 0) break;
     const name = expectName(cursor).text;
     const alias = skip(cursor, 'name', 'as') ? expectName(cursor).text : name;
     names.push(hasNames ? { name, alias } : { alias });

@@ -1,6 +1,6 @@
 /** The content of one file: a template that is rendered, a file that is copied, or an argument of a task. */
 import { relativePath } from '../../../base/source/relative-path.js';
-import type { Span } from '../../../base/source/source.js';
+import { nowhere, type Span } from '../../../base/source/source.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import {
   listInputs,
@@ -9,8 +9,8 @@ import {
 } from '../../../inventory/expr/template-files.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { templateAt } from '../../playbooks/nodes.js';
-import { nowhere } from '../../../base/source/source.js';
 import type { TemplateScope } from '../../templates/scopes.js';
+import { isGoAt, withoutQuotedWords } from '../../templates/syntax-errors.js';
 import { givenName, type Engine } from './engine.js';
 import {
   decisive,
@@ -150,7 +150,11 @@ export function describeFailure(
   const isWritten = (name: string): boolean =>
     place?.text.includes(name) === true || engine.isWritten(name);
   if (kind === 'limit') return 'it exceeds the limits on the work and size of templates';
-  if (kind === 'syntax' || (isSafeToShow && subject === undefined)) return message;
+  if (kind === 'syntax') {
+    const isGo = place !== undefined && isGoAt(place.text, place.offset);
+    return `syntax error: ${isGo ? 'this looks like a Go template, not Jinja' : withoutQuotedWords(message)}`;
+  }
+  if (isSafeToShow && subject === undefined) return message;
   if (kind !== 'undefined') return 'an expression fails';
   if (subject !== undefined && isWritten(subject))
     return `\`${subject}\` is not defined; if a run gives it, add -e ${subject}=VALUE`;

@@ -761,6 +761,48 @@ lint/misdirected-task:
         compose: {ansible_host: "inventory_hostname ~ '.example.org'"}
       hosts: [{name: web1}, {name: db1}]
 
+lint/broken-jinja:
+  cause: >-
+    Jinja cannot parse a template, a condition, an argument or a variable, so the task that uses it fails. Text of another
+    language is a common cause, such as `${#list[@]}` in a shell script, in which `{#` opens a comment.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {domain: example.org, site: "shop.{{ domain }"}}]
+    site.yml: |
+      - hosts: all
+        tasks: [debug: {var: site}]
+  fix: >-
+    Correct the syntax. Put text that is not Jinja between `{% raw %}` and `{% endraw %}`, or mark the value as `!unsafe`.
+  corrected:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {domain: example.org, site: "shop.{{ domain }}"}}]
+
+lint/literal-jinja:
+  cause: >-
+    A field that is plain text has Jinja that names a variable. The values of exports and the fields of services, such as
+    `path`, keep their braces.
+  example: |
+    vars: {domain: example.org}
+    hosts: [{name: dns1}]
+    exports:
+      domain: {value: "{{ domain }}"}
+  fix: >-
+    Write the value itself, or share it through a YAML anchor. A file whose path differs between hosts needs one service
+    for each path, or a task in `post_tasks`.
+  corrected: |
+    vars: {domain: &domain example.org}
+    hosts: [{name: dns1}]
+    exports:
+      domain: {value: *domain}
+
+lint/not-executable:
+  cause: >-
+    The inventory has a shebang, but is not executable, and the inventory plugin is not enabled. Ansible cannot read it.
+  situation: >-
+    The file has lost its mode in an archive or a copy.
+  fix: >-
+    Run `chmod +x inventory.yaml`, and commit the new mode.
+
 lint/broken-condition:
   cause: >-
     A condition gives a list, a string or another value that is not a boolean, which is an error since ansible-core 2.19. It is

@@ -256,6 +256,31 @@ source/similar-key:
   fix: >-
     Correct the name of the key.
 
+source/null-field:
+  cause: >-
+    The `from` of an optional field gives null for every record. A `-` or `/` in a key is read as arithmetic, unless the key
+    is in brackets. Without a sign of that mistake, this is a hint. `lint` and `refresh` report it.
+  example:
+    inventory.yaml: |
+      host_sources:
+        cmdb: {type: json, file: hosts.json, fields: {name: hostname, team: {type: string | null, from: tags.on-call}}}
+      hosts:
+        - {each: cmdb, name: "${cmdb.name}", vars: {team: "${cmdb.team}"}}
+    hosts.json: |
+      [{"name": "web1", "tags": {"on-call": "shop"}}]
+  command: lint
+  fix: >-
+    Write such a key in brackets: `tags["on-call"]`.
+
+source/newer-state:
+  cause: >-
+    The Terraform state in a source's `file` has a higher serial than the snapshot, and gives other records. Plays go on with the
+    hosts of the snapshot, although Ansible labels the warning of a script as an error.
+  situation: >-
+    `terraform apply` has replaced a machine, and nobody has run `refresh` since.
+  fix: >-
+    Run `inventory-script refresh`, and commit the snapshot.
+
 source/comparison:
   cause: >-
     A comparison in `where` or `from` misses records that it seems to mean. Their value has another letter case or

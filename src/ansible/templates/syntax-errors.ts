@@ -1,0 +1,25 @@
+/** The words for a template that Jinja cannot parse. */
+
+/** `{{ .Name }}`, `{{ $value }}`, `{{ range .Items }}` and `{{ end }}` are not Jinja. */
+const goAction =
+  /\{\{-? {0,4}(?:[.$][A-Za-z]|(?:if|range|with) [.$]|(?:define|template) "|end -?\}\})/;
+
+export function looksLikeGo(text: string): boolean {
+  return goAction.test(text);
+}
+
+/** Whether the line of an error has an action of Go's templates. */
+export function isGoAt(text: string, offset: number): boolean {
+  const end = text.indexOf('\n', offset);
+  return looksLikeGo(text.slice(text.lastIndexOf('\n', offset) + 1, end < 0 ? undefined : end));
+}
+
+const keyword =
+  /^(?:(?:end)?(?:if|for|set|raw|macro|block|filter)|el(?:se|if|seif|sif)|end|in|is|as|import|and|or|not)$/;
+
+/** The message of the parser without the words that it quotes from the text, which may be parts of a password. */
+export function withoutQuotedWords(message: string): string {
+  return message.replaceAll(/`[^`]+`/g, (quoted) =>
+    /^`[\p{L}\p{N}_]/u.test(quoted) && !keyword.test(quoted.slice(1, -1)) ? 'text' : quoted,
+  );
+}

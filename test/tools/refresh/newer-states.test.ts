@@ -1,0 +1,123 @@
+/** The warnings about a state that is newer than its snapshot, and about a field that is null in every record. */
+import { rmSync } from 'node:fs';
+import { expect } from 'chai';
+import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { sourceProject } from '../../support/sources.js';
+import { temporaryFolder } from '../../support/temporary-folder.js';
+
+const inventory = (from: string, source = 'type: terraform, resource: server') => `
+host_sources:
+  vms: {${source}, file: state.json, fields: {name: hostname, ip: {type: ip | null, from: "${from}"}}}
+hosts: [{each: vms, name: "\${vms.name}", vars: {ansible_host: "\${vms.ip}"}}]
+`;
+const record = (ip: string) => ({
+  name: 'web1',
+  ip,
+  spare: null,
+  nic: { 'all-ips': [ip], 'k8s.io/ip': ip },
+  notes: 'x'.repeat(5000),
+});
+const state = (serial: number, ip: string, more = {}) =>
+  JSON.stringify({
+    version: 4,
+    serial,
+    lineage: 'one',
+    resources: [
+      { mode: 'managed', type: 'server', name: 'web', instances: [{ attributes: record(ip) }] },
+    ],
+    ...more,
+  });
+const first = '192.0.2.1';
+const moved = '192.0.2.2';
+
+async function refreshed(from = 'ip') {
+  const env = { INVENTORY_SCRIPT_CACHE: '1', INVENTORY_SCRIPT_CACHE_DIR: temporaryFolder('cache') };
+  const project = sourceProject(
+    { 'inventory.yaml': inventory(from), 'state.json': state(3, first) },
+    env,
+  );
+  const { exitCode, stderr } = await project.run('refresh');
+  expect(exitCode, stderr).to.equal(0);
+  return { ...project, stderr };
+}
+
+describe('a state beside its snapshot', () => {
+  for (const [title, text, warns] of [
+    ['a higher serial and another address', state(4, moved), true],
+    [
+      'a serial after the resources',
+      JSON.stringify({ resources: [], ...JSON.parse(state(4, moved)) }),
+      true,
+    ],
+    ['no resources', state(4, first, { resources: [] }), true],
+    ['a higher serial and the same records', state(4, first), false],
+    ['a lower serial', state(2, moved), false],
+    ['another lineage', state(4, moved, { lineage: 'two' }), false],
+    ['half of its text', state(4, moved).slice(0, 2000), false],
+    ['no file', undefined, false],
+  ] as const)
+    it(`${warns ? 'gives a' : 'gives no'} warning with ${title}`, async () => {
+      const { run, write, cwd } = await refreshed();
+      const calls = [['--list'], ['--list', '--plugin-format', '1']];
+      for (const args of calls) expect((await run(...args)).stdout).to.include(first);
+      if (text === undefined) rmSync(`${cwd}/state.json`);
+      else write('state.json', text);
+      for (const args of [...calls, ...calls]) {
+        const { exitCode, stdout, stderr } = await run(...args);
+        expect(exitCode).to.equal(0);
+        expect(stdout).to.include(first);
+        expect(stderr)
+          .to.match(warns ? /a play goes on.*refresh vms/ : /^$/)
+          .and.not.include(moved);
+      }
+      const { stdout } = await run('doctor');
+      expect(stdout).to.match(
+        warns ? /^warning.*newer than its snapshot/m : /^ok.*from a snapshot/m,
+      );
+    });
+
+  it('is read only at its head if the serial is equal', async () => {
+    const { cwd } = await refreshed();
+    const lengths: number[] = [];
+    const system = overlay(nodeSystem, {
+      cwd,
+      readFile(path, maxBytes) {
+        const read = nodeSystem.readFile(path, maxBytes);
+        if (path.endsWith('/state.json') && 'bytes' in read) lengths.push(read.bytes.length);
+        return read;
+      },
+    });
+    expect((await runCommandLine(system, ['--list'])).stdout).to.include(first);
+    expect(lengths).to.deep.equal([1024]);
+  });
+});
+
+describe('a field that is null in every record', () => {
+  for (const [from, expected] of [
+    ['nic.all-ips[0]', /warning: the field `ip`.*write `nic\["all-ips"\]\[0\]`/],
+    ['nic.k8s.io/ip | trim', /warning: .*write `nic\["k8s.io\/ip"\] \| trim`/],
+    ['nic.no-such', /warning: .*are arithmetic/],
+    ['address', /hint: .*check the keys/],
+    ['spare', /^$/],
+    ['ip', /^$/],
+  ] as const)
+    it(`from ${from}`, async () => {
+      expect((await refreshed(from)).stderr).to.match(expected);
+      const { run } = sourceProject({
+        'inventory.yaml': inventory(from, 'type: json'),
+        'state.json': JSON.stringify([record(first)]),
+      });
+      for (const command of ['lint', 'refresh']) {
+        const { exitCode, stderr } = await run(command);
+        expect(exitCode).to.equal(0);
+        expect(stderr).to.match(expected);
+      }
+    });
+
+  it('fails lint --strict with a snapshot too', async () => {
+    const { exitCode, stderr } = await (await refreshed('nic.all-ips[0]')).run('lint', '--strict');
+    expect(stderr).to.include('[source/null-field]');
+    expect(exitCode).to.equal(1);
+  });
+});
