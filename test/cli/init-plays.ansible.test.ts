@@ -1,4 +1,5 @@
 /** Plays that run on the controller work in a project that `init` has made. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ansibleVersions, quietly } from '../support/ansible.js';
@@ -27,6 +28,16 @@ const plays = `- hosts: localhost
 for (const ansible of await ansibleVersions())
   describe(`a new project with ${ansible.label}`, function () {
     this.timeout(60_000);
+
+    it('needs no -i for a playbook that is written later', async () => {
+      const cwd = writeFolder({});
+      expect(await runIn(cwd, 'init')).to.include({ exitCode: 0 });
+      writeFileSync(join(cwd, 'site.yml'), plays);
+      const env = { ...withoutSsh, ANSIBLE_CONFIG: join(cwd, 'ansible.cfg') };
+      expect(await quietly(ansible, 'ansible-playbook', ['site.yml'], { cwd, env })).to.include(
+        '"web1 is in Europe/Berlin"',
+      );
+    });
 
     for (const command of ['init', 'init --plugin'])
       it(`from \`${command}\` gives \`vars\` to localhost, and obeys \`connection: local\``, async () => {

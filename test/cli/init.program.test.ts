@@ -3,7 +3,12 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { runInit } from '../../src/cli/commands/init.js';
-import { starterConfig, starterIgnore, starterInventory } from '../../src/cli/init/starter.js';
+import {
+  newProjectConfig,
+  starterConfig,
+  starterIgnore,
+  starterInventory,
+} from '../../src/cli/init/starter.js';
 import { renderText } from '../../src/base/diagnostics/render-text.js';
 import { validatePath } from '../../src/pipeline.js';
 import { nodeSystem } from '../../src/base/platform/system.js';
@@ -120,7 +125,7 @@ describe('runInit', () => {
       `wrote the net/inventory.yaml\nwrote the net/ansible.cfg\nwrote the net/.gitignore\n${next.replace('next:\n', "next:\n  cd 'the net'\n")}`,
     );
     expect(system.files.get('/fleet/the net/inventory.yaml')).to.equal(starterInventory);
-    expect(system.files.get('/fleet/the net/ansible.cfg')).to.equal(starterConfig);
+    expect(system.files.get('/fleet/the net/ansible.cfg')).to.equal(newProjectConfig);
     expect(system.files.get('/fleet/the net/.gitignore')).to.equal(starterIgnore);
     expect(system.modes.get('/fleet/the net/inventory.yaml')).to.equal(0o755);
     expect(system.modes.get('/fleet/the net/ansible.cfg')).to.equal(0o644);

@@ -21,7 +21,12 @@ import { linkProgram } from '../init/link-program.js';
 import { setUpPlugin } from '../init/set-up-plugin.js';
 import { excludeFromLint } from '../init/exclude-from-lint.js';
 import { defineCommand } from '../arguments/define-command.js';
-import { choosePlayFolder, warnOfNewConfig, warnOfOtherInventory } from '../init/choose-config.js';
+import {
+  choosePlayFolder,
+  chooseSettings,
+  warnOfNewConfig,
+  warnOfOtherInventory,
+} from '../init/choose-config.js';
 import { findExistingInventories, type Existing } from '../init/find-existing.js';
 import { failureMessage } from '../terminal/report-failure.js';
 
@@ -65,6 +70,7 @@ export const initCommand = defineCommand({
     const setUp = await setUpPlugin(
       system,
       choosePlayFolder(system, folder, existing !== undefined),
+      existing === undefined ? chooseSettings(system, folder) : starterConfig,
     );
     if (existing === undefined) return combine(setUp, await init());
     const linked = link ? [linkProgram(system, folder, scriptPath)] : [];
@@ -131,13 +137,14 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
       `folder \`${escapeControls(directory)}\` cannot be created: ${failure.detail}`,
     );
   const existing = findExisting(system, folder);
+  const isNewConfig = system.kindOf(join(folder, configName)) === undefined;
+  const configText = isNewConfig ? chooseSettings(system, folder) : starterConfig;
   const inventory =
     existing === undefined
       ? write(system, join(folder, inventoryNames[0]), starterInventory, 0o755)
       : 'kept';
-  const isNewConfig = system.kindOf(join(folder, configName)) === undefined;
   const warnings = isNewConfig ? warnOfNewConfig(system, folder) : '';
-  const config = write(system, join(folder, configName), starterConfig, 0o644);
+  const config = write(system, join(folder, configName), configText, 0o644);
   const ignore = write(system, join(folder, ignoreName), starterIgnore, 0o644);
   const nameOf = (name: string): string =>
     escapeControls(displayName(system.cwd, join(folder, name)));
@@ -162,12 +169,11 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
   const lint = isInventoryScriptFile(system, inventoryPath)
     ? await excludeFromLint(system, inventoryPath)
     : undefined;
-  if (lint?.failure !== undefined) {
-    const name = escapeControls(displayName(system.cwd, lint.settings));
+  const lintName = lint ? escapeControls(displayName(system.cwd, lint.settings)) : '';
+  if (lint?.failure !== undefined)
     notes.push(
-      `\`${name}\` cannot be changed: ${lint.failure}; add to it: exclude_paths: [${escapeControls(lint.added)}]`,
+      `\`${lintName}\` cannot be changed: ${lint.failure}; add to it: exclude_paths: [${escapeControls(lint.added)}]`,
     );
-  }
   const otherInventory = inventory === 'written' ? warnOfOtherInventory(system, inventoryPath) : '';
   const createdFiles = results.flatMap(([name, result]) => (result === 'written' ? name : []));
   return {
@@ -176,7 +182,7 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
       createdFiles.map((name) => `wrote ${name}\n`).join('') +
       (lint === undefined || lint.failure !== undefined
         ? ''
-        : `added ${escapeControls(lint.added)} to exclude_paths in ${escapeControls(displayName(system.cwd, lint.settings))}\n`) +
+        : `added ${escapeControls(lint.added)} to exclude_paths in ${lintName}\n`) +
       (inventory === 'written'
         ? (ignore === 'kept' ? ignoreAdvice(system, folder) : '') + nextSteps(system, folder)
         : ''),

@@ -12,8 +12,15 @@ import {
   describeSetting,
   findReplacingSetting,
 } from '../../ansible/environments/inventory-setting.js';
+import { isNewProject } from './is-new-project.js';
+import { newProjectConfig, starterConfig } from './starter.js';
 
 const configName = 'ansible.cfg';
+
+/** The text of a new `ansible.cfg` in `folder`. Call it before the inventory is written. */
+export function chooseSettings(system: System, folder: string): string {
+  return isNewProject(system, folder) ? newProjectConfig : starterConfig;
+}
 
 /** Plays for an existing inventory run in the working directory, if only that has settings. */
 export function choosePlayFolder(system: System, folder: string, hasInventory: boolean): string {

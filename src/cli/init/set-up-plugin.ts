@@ -19,18 +19,23 @@ import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { runInstall } from '../commands/collection.js';
 import type { TextResult } from '../terminal/output.js';
-import { starterConfig } from './starter.js';
 import { chooseConfig, warnOfNewConfig, explainIgnored } from './choose-config.js';
 
 const enablingLine = `enable_plugins = ${pluginName}, host_list, script, auto, yaml, ini, toml`;
 
-/** `folder` is the absolute path of the folder in which plays run. */
-export async function setUpPlugin(system: System, folder: string): Promise<TextResult> {
+/** `folder` is the absolute path of the folder in which plays run. A new file of settings starts with `base`. */
+export async function setUpPlugin(
+  system: System,
+  folder: string,
+  base: string,
+): Promise<TextResult> {
   const path = chooseConfig(system, folder);
   const name = escapeControls(displayName(system.cwd, path));
   const isNew = system.kindOf(path) === undefined;
   const warnings = isNew ? warnOfNewConfig(system, folder) : '';
-  const written = isNew ? createConfig(system, path, name) : await extendConfig(system, path, name);
+  const written = isNew
+    ? createConfig(system, path, name, base)
+    : await extendConfig(system, path, name);
   const config = readAnsibleConfig(overlay(system, { cwd: folder }));
   const installed = runInstall(system, config, { keepsNewer: true });
   const problem = written.ok
@@ -50,8 +55,8 @@ function explainOverride(config: AnsibleConfig): string | undefined {
     : `${escapeControls(origin)} overrides \`enable_plugins\`; remove it, or put \`${pluginName}\` first in its list`;
 }
 
-function createConfig(system: System, path: string, name: string): Result<string> {
-  const text = `${starterConfig}# Read the inventory through its plugin. The other names are Ansible's default.\n${enablingLine}\n`;
+function createConfig(system: System, path: string, name: string, base: string): Result<string> {
+  const text = `${base}# Read the inventory through its plugin. The other names are Ansible's default.\n${enablingLine}\n`;
   const failure = system.createFile(path, text, 0o644);
   return failure === undefined ? ok(`wrote ${name}\n`) : fail(failure.detail);
 }

@@ -90,6 +90,13 @@ export const starterConfig = `[inventory]
 any_unparsed_is_failed = true
 `;
 
+/** The settings for a folder that has no playbook and no other inventory. */
+export const newProjectConfig = `[defaults]
+# The inventory of commands without -i.
+inventory = inventory.yaml
+
+${starterConfig}`;
+
 /** The `.gitignore` patterns for state files with their default names. */
 export const stateIgnore = ['.*.state.json*', '.*.state.history/'] as const;
 
@@ -101,6 +108,6 @@ export const starterIgnore = `# Files that Ansible creates.
 .vault_pass*
 # Applied values, which may contain secrets. Remove these lines to commit a state without secrets.
 ${stateIgnore.map((line) => `${line}\n`).join('')}# Temporary files.
-*.lock
+*state.json.lock
 *~
 `;

@@ -1,5 +1,5 @@
 /** Checks whether Ansible's `inventory` setting names a typed inventory, or still the one that it was imported from. */
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import {
@@ -12,7 +12,7 @@ import { readSourceNames, type SourceNames } from '../../ansible/file-use/source
 import { findKindOfSource } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
 import { displayName } from '../../base/source/display-name.js';
-import { relativePath } from '../../base/source/relative-path.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { someNames } from '../../base/text/some-names.js';
 import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
@@ -29,7 +29,7 @@ export function inspectInventorySetting(
   const { system } = files;
   const config = chooseConfig(files, path);
   const listed = config.get(settings.DEFAULT_HOST_LIST);
-  if (listed === undefined) return [];
+  if (listed === undefined || listed.value.length === 0) return reportUnset(files, config, path);
   const hosts = hostNames.filter((host) => !controllerNames.has(host));
   const name = displayName(system.cwd, path);
   const others = listStaticSources(files, listed.value);
@@ -63,6 +63,30 @@ export function inspectInventorySetting(
       ? `to switch, set \`${setting.origin}\` to \`${name}\``
       : `to switch, set \`inventory = ${relativePath(dirname(configFile), path)}\` in the section \`[defaults]\` of \`${displayName(system.cwd, configFile)}\``,
   );
+}
+
+/** Many projects always pass `-i`, so this is only a note. */
+function reportUnset(
+  { system }: Files,
+  { file }: AnsibleConfig,
+  path: string,
+): readonly CheckResult[] {
+  if (system.realPath(path) === system.realPath('/etc/ansible/hosts')) return [];
+  const own =
+    file !== undefined &&
+    basename(file.path) === 'ansible.cfg' &&
+    isWithin(dirname(file.path), path)
+      ? file.path
+      : join(system.cwd, 'ansible.cfg');
+  return [
+    {
+      subject: 'ansible-cfg',
+      level: 'note',
+      message:
+        'no `inventory` is set, so without -i, Ansible looks for hosts only in `/etc/ansible/hosts`',
+      remedy: `pass -i, or set \`inventory = ${relativePath(dirname(own), path)}\` in the section \`[defaults]\` of \`${displayName(system.cwd, own)}\``,
+    },
+  ];
 }
 
 /** The settings in use if they name an inventory, or else those nearest to it. */
