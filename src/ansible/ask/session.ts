@@ -91,6 +91,15 @@ export interface LayersRequest {
   readonly stand_ins?: Readonly<Record<string, StandIn>>;
 }
 
+export interface MarkedRequest {
+  /** Maps the real path of a variables file to the text that replaces each of its values. */
+  readonly marks: Readonly<Record<string, string>>;
+  /** The real paths of the variables files that count as empty. */
+  readonly hidden: readonly string[];
+  /** An executable inventory to read instead of the sources, as if it were at `target`. */
+  readonly result?: { readonly copy: string; readonly target: string };
+}
+
 /** What Ansible gets in place of a source, which it then does not open. */
 export interface StandIn {
   /** In the order in which Ansible would read them. */
@@ -104,8 +113,13 @@ export interface AnsibleSession {
   readonly settings: AnsibleSettings;
   /** A private folder that is removed with the session. */
   readonly folder: string;
-  /** Reads the sources as `--list` and `--list --export` do. */
-  readSources(args: readonly string[]): Promise<DriverAnswer<AnsibleReading>>;
+  /** Reads the sources as `--list` and `--list --export` do. The files with the real paths `hidden` count as empty. */
+  readSources(
+    args: readonly string[],
+    hidden?: readonly string[],
+  ): Promise<DriverAnswer<AnsibleReading>>;
+  /** Runs `--list` with variables files, after `readSources` has hidden some. Returns the JSON. */
+  readMarked(request: MarkedRequest): Promise<DriverAnswer<string>>;
   /** Reads the sources with every value that they set. A variables file that stays encrypted is empty. */
   readLayers(args: readonly string[], request: LayersRequest): Promise<DriverAnswer<DriverReading>>;
   /** Returns the JSON of each host's variables, without vars plugins and cached results. */
@@ -184,7 +198,8 @@ function createSession(
   return {
     settings,
     folder,
-    readSources: (args) => ask({ method: 'read_sources', arguments: args }),
+    readSources: (args, hidden) => ask({ method: 'read_sources', arguments: args, hidden }),
+    readMarked: (request) => ask({ method: 'read_marked', ...request }),
     readLayers: (args, request) => ask({ method: 'read_layers', arguments: args, ...request }),
     readRecords: (args) => ask({ method: 'read_records', arguments: args }),
     addGroups: (names) => ask({ method: 'add_groups', names }),

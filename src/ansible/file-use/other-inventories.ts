@@ -92,11 +92,19 @@ function lookalikeTester(
   return (path) => {
     const isForeign = foreignFolder.test(relativePath(root, path)) && !besideOwn.has(dirname(path));
     const source = isForeign || isNeverInventory(path) ? undefined : files.readIf(path, () => true);
-    const kind = source === undefined ? 'other' : findKind(source);
+    const kind = source === undefined || isPasswordFile(source) ? 'other' : findKind(source);
     return kind === 'encrypted'
       ? isNamedLikeInventory(path, besideOwn)
       : kind !== 'other' && kind !== 'playbook';
   };
+}
+
+/** A password is one word, and so has the form of an inventory with one host. */
+function isPasswordFile({ path, text }: Source): boolean {
+  return (
+    /(?:^|[._-]|vault)(?:pass(?:word|wd)?|pw|key)(?:$|[._-])/i.test(basename(path)) &&
+    /^\S+\s*$/.test(text)
+  );
 }
 
 /** Nothing else shows whether an encrypted file is an inventory. Passwords and keys have no extension either. */

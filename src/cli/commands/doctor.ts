@@ -22,6 +22,8 @@ import { totalOf } from '../terminal/check-result.js';
 import { nodeVersion } from '../../base/platform/version.js';
 import { counted } from '../../base/text/counted.js';
 import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { readPlayFlags } from '../inventory/play-flags.js';
+import type { Keyring } from '../../formats/vault/keyring.js';
 import { openAnalysis, type Analysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
 import { findEnvironment } from '../../tools/discover/find-environment.js';
 import { unconvertedMember, type Member } from '../../tools/discover/member.js';
@@ -58,6 +60,7 @@ export const doctorCommand = defineCommand({
       ...context,
       ...options,
       reading: readOpenOptions(context.system, options),
+      openKeyring: readPlayFlags(context.system, options).openKeyring,
       playbookFolder: options['playbook-dir'],
       otherInventories: options['with-inventory'],
     };
@@ -71,6 +74,7 @@ export const doctorCommand = defineCommand({
 /** The request of `doctor`. */
 interface DoctorCommandRequest extends Context {
   readonly reading: OpenOptions;
+  readonly openKeyring: () => Keyring;
   readonly playbookFolder: string | undefined;
   readonly otherInventories: readonly string[];
   readonly strict: boolean;

@@ -80,6 +80,11 @@ export const importCommand = defineCommand({
       kind: 'switch',
       description: 'rename variables whose names Ansible cannot use, such as my-var',
     },
+    'keep-encrypted': {
+      kind: 'switch',
+      description:
+        'leave encrypted group_vars and host_vars in place, for ansible-vault edit and rekey, instead of copying their values',
+    },
     'allow-decrypted': {
       kind: 'switch',
       description: 'write numbers, booleans and templates from encrypted files as plain text',
@@ -108,6 +113,7 @@ export const importCommand = defineCommand({
       ],
       renameVariables: options['rename-variables'],
       allowDecrypted: options['allow-decrypted'],
+      keepEncrypted: options['keep-encrypted'],
       dropLosing: options['drop-losing'],
       // The standalone binary does not have a script.
       program: isStandalone() ? [process.execPath] : [process.execPath, scriptPath],
@@ -128,6 +134,8 @@ function misuseOf(options: ImportOptions): string | undefined {
     return `--check does not write an inventory; remove ${split ? '--split' : '--drop-losing'}`;
   if (output !== undefined)
     return output === report ? '--report and --output must be different files' : undefined;
+  if (options.keepEncrypted)
+    return '--keep-encrypted requires --output FILE, because Ansible looks for the encrypted files beside it';
   if (split) return '--split requires --output FILE, because it writes several files';
   return options.format === 'json'
     ? '--format json requires --output FILE, because the report goes to standard output'

@@ -121,6 +121,7 @@ function print(system: System, options: ImportOptions, result: ImportResult): Co
         tags,
         encrypted,
         omitted,
+        files: inventory === undefined ? [] : (result.oldFiles ?? []),
       }),
       stderr: '',
     };

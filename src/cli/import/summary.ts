@@ -7,8 +7,9 @@ import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { ImportOptions } from './request.js';
 import { someNames } from '../../base/text/some-names.js';
+import type { FileStatus } from '../../tools/import/old-files.js';
 
-/** Returns one line for the result, and one each for groups of plays, encrypted values, omissions and a long file. */
+/** Returns one line for the result, and one each for groups of plays, encrypted values, omissions, each kind of old file and a long file. */
 export function summaryOf(options: ImportOptions, result: ImportResult): readonly string[] {
   const { output, check, report } = options;
   const { inventory, isEqual, hosts, tags, encrypted, playGroups = [], diagnostics } = result;
@@ -41,8 +42,33 @@ export function summaryOf(options: ImportOptions, result: ImportResult): readonl
       : [
           `not imported: ${omitted}${report === undefined ? ' (for a list, use --report FILE)' : ''}`,
         ]),
+    ...describeOldFiles(output === undefined ? 'the new inventory' : name, result),
     ...suggestSplit(options, inventory.text),
   ];
+}
+
+/** Says of each variables file whether editing it still has an effect, and where its values are changed now. */
+function describeOldFiles(
+  name: string,
+  { inventory, oldFiles = [] }: ImportResult,
+): readonly string[] {
+  const place = inventory?.included.size === 0 ? name : `${name} and its included files`;
+  const change = `change their values in ${place} from now on`;
+  const labels: Readonly<Record<FileStatus, string>> = {
+    overridden: `files that the inventory overrides (${change})`,
+    localhost: `overridden files that only the implicit localhost still reads (${change})`,
+    unloaded: `files that Ansible does not load with this inventory (${change})`,
+    overriding: `files that override the inventory until they are removed (then change their values in ${place})`,
+    kept: 'encrypted files that stay in place (change their values with ansible-vault edit)',
+  };
+  return Object.entries(labels).flatMap(([status, label]) => {
+    const files = oldFiles.filter((old) => old.status === status).map(({ file }) => file);
+    if (files.length === 0) return [];
+    // There may be one for each host, and an edit of these still takes effect.
+    const names =
+      status === 'overriding' ? someNames(files) : files.map((file) => `\`${file}\``).join(', ');
+    return `${label}: ${escapeControls(names)}`;
+  });
 }
 
 function describeProof(result: ImportResult): string {
@@ -84,6 +110,7 @@ export function nextSteps(
     ...playbookFlag,
     ...options.vault.map(shellWord),
     ...(options.renameVariables ? ['--rename-variables'] : []),
+    ...(options.keepEncrypted ? ['--keep-encrypted'] : []),
     ...(options.force ? ['--force'] : []),
   ];
   return [
@@ -91,7 +118,7 @@ export function nextSteps(
       ? ['# check the new file', command('validate')]
       : ['# see where the values of a host come from', command(`explain ${shellWord(host)}`)]),
     "# check Ansible's settings, and find old variables files that still apply",
-    command(['doctor', ...playbookFlag].join(' ')),
+    command(['doctor', ...playbookFlag, ...options.vault.map(shellWord)].join(' ')),
     '# in CI, until you remove the sources: report drift',
     `inventory-script import --check ${sourceFlags.join(' ')} -o ${fileWord(output)}`,
   ];

@@ -25,9 +25,9 @@ import { inspectConnections } from './connections.js';
 import { readPluginConfig } from '../../ansible/environments/plugin-use.js';
 import { refusePluginConfig } from './plugin.js';
 import { openTyped } from '../../ansible/layers/open-inventory.js';
-import { viewAsPlay } from '../../ansible/layers/play-view.js';
+import { viewDecrypted } from './encrypted-files.js';
 import { inspectSlowPlays } from './slow-plays.js';
-import { openFiles, type Files } from '../../ansible/files/files.js';
+import { openFiles, type Decrypter, type Files } from '../../ansible/files/files.js';
 import { inspectInventorySetting } from './inventory-setting.js';
 
 export interface DoctorRequest {
@@ -43,6 +43,8 @@ export interface DoctorRequest {
   /** The values of `--playbook-dir` and `--with-inventory`. */
   readonly playbookFolder?: string | undefined;
   readonly otherInventories?: readonly string[];
+  /** Gives the passwords of encrypted variables files. */
+  readonly openKeyring?: (() => Decrypter) | undefined;
   /** The version of the running Node.js. */
   readonly node: string;
   readonly disk: Disk;
@@ -96,6 +98,7 @@ export async function examineInventory(
     named,
     playbookFolder,
     otherInventories = [],
+    openKeyring,
   }: Omit<DoctorRequest, 'inventory' | 'node' | 'disk'>,
 ): Promise<readonly CheckResult[]> {
   const store = files.store();
@@ -104,7 +107,7 @@ export async function examineInventory(
   if (pluginConfig !== undefined) {
     const refusal = refusePluginConfig(system, pluginConfig);
     if (refusal !== undefined) return [refusal];
-    const request = { named: undefined, playbookFolder, otherInventories };
+    const request = { named: undefined, playbookFolder, otherInventories, openKeyring };
     return examineInventory(files, pluginConfig.inventory, request);
   }
   const settings = readPlaySettings(system, [path], playbookFolder);
@@ -113,7 +116,9 @@ export async function examineInventory(
   const resolution = validatePath(system, path, everything, { store });
   const { loaded, resolved, valid } = resolution;
   const inventory = openTyped(files, loaded, { whole: resolved, settings });
-  const inPlay = valid ? { inventory, view: viewAsPlay(inventory, resolved).value } : undefined;
+  const inPlay = valid
+    ? { inventory, view: await viewDecrypted(inventory, resolved, openKeyring) }
+    : undefined;
   return [
     inspectValidity(
       displayName(system.cwd, path),

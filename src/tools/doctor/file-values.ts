@@ -11,6 +11,7 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
+import { listVaultTexts } from '../../ansible/file-use/vault-copies.js';
 
 export interface FileValue {
   readonly file: FileLayer;
@@ -23,6 +24,12 @@ export interface FileValue {
   readonly losesFor: string[];
   /** The hosts for which it overrides the inventory. */
   readonly winsFor: string[];
+  /** The names of the inventory's files that set the variable for these hosts. */
+  readonly places: Set<string>;
+  /** Whether the file is encrypted, and the inventory sets the variable to vault text at the same level. */
+  hasVaultCopy: boolean;
+  /** Whether the implicit `localhost` is the only host that still gets the value. */
+  reachesOnlyLocalhost: boolean;
   /** Whether the inventory has this value, or the one from a file that overrides it, for all hosts. */
   isRepeated: boolean;
   /** Whether no host would notice its removal, whichever of the other such values are removed too. */
@@ -51,10 +58,18 @@ export function compareFileValues(
         compare(value, host.name, layers, file);
       }
   }
-  for (const value of values.values())
-    value.isRemovable =
-      (value.isRepeated || value.losesFor.length === value.hosts.length) &&
-      !hasOtherUse(value.file);
+  const ofLocalhost = listLocalhostLayers(view);
+  const copied = new Set(
+    [...values.values()].filter((value) => value.hasVaultCopy).map(({ file }) => file),
+  );
+  for (const value of values.values()) {
+    const { file, losesFor, hosts } = value;
+    // An encrypted file that no import has copied is the home of its secrets.
+    const isKept = file.isEncrypted && !copied.has(file);
+    const isLost = losesFor.length === hosts.length;
+    value.isRemovable = !isKept && (value.isRepeated || isLost) && !hasOtherUse(file);
+    value.reachesOnlyLocalhost = isLost && ofLocalhost.includes(file) && !hasOtherUse(file);
+  }
   const keepNeeded = (layers: readonly Layer[]): readonly FileValue[] => {
     const isRemovable = (entry: Entry): boolean =>
       values.get(identify(entry))?.isRemovable === true;
@@ -65,13 +80,19 @@ export function compareFileValues(
     return needed;
   };
   for (const { files } of view.hosts) keepNeeded(files?.listLayers() ?? []);
-  for (const value of keepNeeded(listLocalhostLayers(view))) value.isForLocalhost = true;
+  for (const value of keepNeeded(ofLocalhost)) value.isForLocalhost = true;
   return [...values.values()];
 }
 
 function createFileValue(file: FileLayer, entry: Entry, name: string): FileValue {
-  const verdict = { isRepeated: true, isRemovable: false, isForLocalhost: false };
-  return { file, entry, name, hosts: [], losesFor: [], winsFor: [], ...verdict };
+  const verdict = {
+    isRepeated: true,
+    isRemovable: false,
+    isForLocalhost: false,
+    hasVaultCopy: false,
+    reachesOnlyLocalhost: false,
+  };
+  return { file, entry, name, hosts: [], losesFor: [], winsFor: [], places: new Set(), ...verdict };
 }
 
 function compare(value: FileValue, host: string, layers: readonly Layer[], file: Layer): void {
@@ -86,8 +107,19 @@ function compare(value: FileValue, host: string, layers: readonly Layer[], file:
     .slice(position)
     .some((layer) => layer.combines && isInInventory(layer));
   if (listed === undefined || top === undefined) return;
+  value.places.add((findEntry(top.vars, key) ?? listed).source.name);
+  value.hasVaultCopy ||=
+    value.file.isEncrypted && own.some((layer) => holdsVaultCopy(layer, value));
   if (layers.indexOf(top) < position) value.winsFor.push(host);
   else if (isSameWithout(layers, key, [file])) value.losesFor.push(host);
+}
+
+/** An import writes the secrets of a host to that host, those of a group to a tag, and those of `all` to `vars`. */
+function holdsVaultCopy({ kind, vars }: Layer, { file, entry }: FileValue): boolean {
+  const ofGroup = file.owner === 'all' ? 'inventory' : 'tag';
+  const level = file.kind === 'host_vars' || file.owner === 'ungrouped' ? 'host' : ofGroup;
+  const copy = findEntry(vars, entry.key);
+  return kind === level && copy !== undefined && listVaultTexts(copy.value).length > 0;
 }
 
 /** Whether `value` equals `container` or, for maps, is a subset of it. */

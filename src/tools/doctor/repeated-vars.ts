@@ -1,7 +1,7 @@
 /** Reports the variables files that only repeat the inventory, as is usual right after an import. */
 import { dirname, basename } from 'node:path';
-import { readVarsFile } from '../../ansible/vars-files/read-vars-file.js';
 import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { shellWord } from '../../base/text/shell-word.js';
@@ -11,7 +11,7 @@ import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import type { FileValue } from './file-values.js';
 import type { CheckResult } from './finding.js';
-import type { Files } from '../../ansible/files/files.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 
 export function isReportedAsRepeated({
   isRepeated,
@@ -23,11 +23,11 @@ export function isReportedAsRepeated({
 
 /** One finding for all files that can be deleted, and one for each other file with repeated variables. */
 export function inspectRepeated(
-  files: Files,
+  { varsFiles }: OpenInventory,
   folders: readonly VarsFolder[],
   values: readonly FileValue[],
 ): readonly CheckResult[] {
-  const redundant: FileLayer[] = [];
+  const redundant: FileValue[] = [];
   const findings: CheckResult[] = [];
   const byFile = groupedBy(values, ({ entry }) => entry.source.path);
   for (const [, ofFile] of [...byFile].sort(([a], [b]) => byCodePoint(a, b))) {
@@ -36,24 +36,46 @@ export function inspectRepeated(
     if (repeated.length === 0) continue;
     const removable = repeated.filter(({ isRemovable }) => isRemovable);
     // A layer may show fewer variables than its file has.
-    const written = readVarsFile(files, { ...file, path: file.vars.source.path }).vars.entries;
-    if (removable.length === written.length && !hidesAnother(folders, file)) redundant.push(file);
+    const written = varsFiles.get(file.vars.source.path)?.vars.entries;
+    if (removable.length === written?.length && !hidesAnother(folders, file))
+      pushAll(redundant, removable);
     else {
       const single = removable.filter(({ entry }) => !hasAnchor(entry));
       if (single.length > 0) findings.push(reportVariables(single));
+      const anchored = removable.filter(({ entry }) => hasAnchor(entry));
+      if (anchored.length > 0)
+        findings.push({
+          ...describeVariables(anchored),
+          level: 'note',
+          remedy: adviseChange(anchored),
+        });
       const forLocalhost = repeated.filter(({ isForLocalhost }) => isForLocalhost);
       if (forLocalhost.length > 0) findings.push(reportForLocalhost(forLocalhost));
     }
   }
   const [first] = redundant;
   if (first === undefined) return findings;
-  const names = redundant.map(({ vars }) => vars.source.name);
-  const message = `${someNames(names)} ${agreeing(names, 'repeats', 'repeat')} ${alreadySet}`;
-  const remedy = `remove ${agreeing(names, 'it', 'them')}, so that each value has a single source: rm ${names.map(shellWord).join(' ')}`;
-  return [{ subject: subjectOf(first), level: 'warning', message, remedy }, ...findings];
+  const names = [...new Set(redundant.map(({ file }) => file.vars.source.name))];
+  const message = `${someNames(names)} ${agreeing(names, 'repeats', 'repeat')} ${alreadySet}${describeLocalhost(redundant)}`;
+  const remedy = `remove ${agreeing(names, 'it', 'them')}, and ${adviseChange(redundant)}: rm ${names.map(shellWord).join(' ')}`;
+  return [{ subject: subjectOf(first.file), level: 'warning', message, remedy }, ...findings];
 }
 
 const alreadySet = 'values that the inventory already sets';
+
+/** Says in which files of the inventory the values are changed. */
+export function adviseChange(values: readonly FileValue[]): string {
+  const places = someNames(values.flatMap((value) => [...value.places]));
+  return `change the ${values.length === 1 ? 'value' : 'values'} in ${places || 'the inventory'} from now on`;
+}
+
+/** The end of a message, if only the implicit `localhost` gets some of the values. */
+export function describeLocalhost(values: readonly FileValue[]): string {
+  const read = values.filter((value) => value.reachesOnlyLocalhost);
+  if (read.length === 0) return '';
+  const files = someNames(read.map(({ entry }) => entry.source.name));
+  return `; only the implicit \`localhost\` still reads ${values.length === 1 ? 'it' : `those in ${files}`}`;
+}
 
 /** Of `web.yml` and `web.json`, Ansible reads only the first, and would read the second without it. */
 function hidesAnother(
@@ -83,8 +105,9 @@ function describeVariables(values: readonly FileValue[]): Pick<CheckResult, 'sub
 }
 
 function reportVariables(values: readonly FileValue[]): CheckResult {
-  const remedy = `remove ${values.length === 1 ? 'it' : 'them'} there, so that each value has a single source`;
-  return { ...describeVariables(values), level: 'warning', remedy };
+  const remedy = `remove ${values.length === 1 ? 'it' : 'them'} there, and ${adviseChange(values)}`;
+  const { subject, message } = describeVariables(values);
+  return { subject, message: message + describeLocalhost(values), level: 'warning', remedy };
 }
 
 function reportForLocalhost(values: readonly FileValue[]): CheckResult {
@@ -93,6 +116,7 @@ function reportForLocalhost(values: readonly FileValue[]): CheckResult {
     subject,
     level: 'note',
     message: `${message}, but the implicit \`localhost\` gets its values from this file`,
+    remedy: `${adviseChange(values)}; an edit here reaches only \`localhost\``,
   };
 }
 

@@ -3,7 +3,7 @@
  * variables are host variables: they override every `group_vars` file, and every `host_vars` file
  * overrides them. Variables stored in groups (`variables: groups`) are overridden by both.
  */
-import { allVarsFiles } from '../../ansible/ask/source-files.js';
+import { allVarsFiles, vaultedFiles } from '../../ansible/ask/source-files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
@@ -17,7 +17,15 @@ import { positionAt } from '../../base/source/position.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { compareFileValues, type FileValue } from './file-values.js';
 import { ok, type CheckResult } from './finding.js';
-import { inspectRepeated, subjectOf, isReportedAsRepeated, hasAnchor } from './repeated-vars.js';
+import { inspectUnchecked } from './encrypted-files.js';
+import {
+  adviseChange,
+  describeLocalhost,
+  inspectRepeated,
+  subjectOf,
+  isReportedAsRepeated,
+  hasAnchor,
+} from './repeated-vars.js';
 import { openFileUse, type FileUse } from '../../ansible/file-use/file-use.js';
 import { relateGroups, hasOtherUse } from '../../ansible/file-use/other-uses.js';
 import { findUnusedVarsFiles } from '../../ansible/file-use/unused-vars-files.js';
@@ -53,8 +61,9 @@ export function inspectVarsFiles(
   byPath.sort((a, b) => rankOf(a.path) - rankOf(b.path) || byCodePoint(a.path, b.path));
   const findings = [
     ...unreadable,
-    ...inspectRepeated(files, folders, values),
+    ...inspectRepeated(inPlay.inventory, folders, values),
     ...byPath.map(({ finding }) => finding),
+    ...inspectUnchecked(files, inPlay.view),
   ].map((finding) => withCondition(finding, folders, use));
   const hasGroupVars = folders.some(
     ({ kind, entries }) => kind === 'group_vars' && entries.length > 0,
@@ -109,6 +118,8 @@ function inspectUnused(
       if (missingOwner === undefined) return [];
       const { kind } = folder;
       const message = `\`${kind}/${missingOwner}\` is unused: the ${kind.replace('_vars', '')} is not in this inventory`;
+      const isEncrypted =
+        vaultedFiles(inventory.files.system, folder.findFiles(missingOwner)).length > 0;
       const finding: CheckResult =
         kind === 'group_vars'
           ? { subject: 'group-vars', level: 'note', message }
@@ -116,7 +127,7 @@ function inspectUnused(
               subject: 'host-vars',
               level: 'warning',
               message,
-              remedy: 'rename it to match a host, or remove it',
+              remedy: `rename it to match a host${isEncrypted ? '' : ', or remove it'}`,
             };
       return { path: span.source.path, finding };
     }),
@@ -136,8 +147,8 @@ function inspectValue(value: FileValue): readonly CheckResult[] {
   const overridden: CheckResult = {
     subject,
     level: 'warning',
-    message: `${start} is overridden by the inventory for ${describe(losesFor)}`,
-    remedy: `${value.isRemovable && !hasAnchor(entry) ? 'remove it, or ' : 'if it should win, '}${move} or to \`host_vars\` (which overrides the inventory)`,
+    message: `${start} is overridden by the inventory for ${describe(losesFor)}${describeLocalhost([value])}`,
+    remedy: `${value.isRemovable && !file.isEncrypted && !hasAnchor(entry) ? 'remove it, and ' : ''}${adviseChange([value])}; if this one should win, ${move} or to \`host_vars\` (which overrides the inventory)`,
   };
   const message = `${start} overrides the inventory for ${describe(winsFor)}`;
   const overriding: CheckResult =

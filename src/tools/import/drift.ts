@@ -10,7 +10,7 @@ import {
   type Variables,
 } from '../../ansible/ask/ansible-document.js';
 import { findDifferences, type ImportDifference } from './compare.js';
-import { mapAllLeaves } from './leaves.js';
+import { mapAllLeaves } from '../../ansible/ask/leaves.js';
 import { launcher, mismatches, readCopy, writeCopy, type Proof } from './proof.js';
 import { compareKeyOrder, comparePlays, reportUnknownPlays } from './play-proof.js';
 

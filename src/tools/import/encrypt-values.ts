@@ -16,7 +16,7 @@ import {
   type AnsibleInventory,
 } from '../../ansible/ask/ansible-document.js';
 import type { AnsibleSession } from '../../ansible/ask/session.js';
-import { mapAllLeaves, mapLeaves } from './leaves.js';
+import { mapAllLeaves, mapLeaves } from '../../ansible/ask/leaves.js';
 import { hasValue } from '../../ansible/ask/outline/notation.js';
 import type { Owner } from '../../ansible/ask/outline/outline.js';
 import type { EncryptedFile } from '../../ansible/ask/outline/read-outline.js';

@@ -129,7 +129,7 @@ function reportUncompared(migration: Migration, folders: readonly PlayFolder[]):
   ];
 }
 
-const joinedHelp = 'give the tag to these hosts, or use `set_fact`';
+export const joinedHelp = 'give the tag to these hosts, or use `set_fact`';
 
 function reportUnknown({ source }: Span, reason: string): Diagnostic {
   return diagnostic(

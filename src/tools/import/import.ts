@@ -29,6 +29,8 @@ import { loadInventory } from '../../pipeline.js';
 import { findLostOverrides } from './lost-overrides.js';
 import { findEncryptedAgain, findMovedPaths } from './play-caveats.js';
 import { findProjectCaveats } from './project-caveats.js';
+import { proveKept } from './kept-proof.js';
+import { listOldFiles, locateResult, refuseUnloaded, type OldFile } from './old-files.js';
 
 export interface ImportRequest extends SourcesRequest {
   /**
@@ -51,6 +53,8 @@ export interface ImportResult {
   readonly plan?: Plan;
   /** The tags for groups that only a play creates. */
   readonly playGroups?: readonly string[];
+  /** The variables files of the sources. Absent for a check. */
+  readonly oldFiles?: readonly OldFile[];
   readonly isEqual: boolean;
   readonly hosts: number;
   readonly tags: number;
@@ -99,6 +103,11 @@ async function importWith(
   const { check, program, renameVariables } = request;
   const reading = await readWithPlays(system, session, request);
   if (reading.value === undefined) return failedImport(reading.diagnostics);
+  const original = { system, session, sources: reading.value, program };
+  const refusals = request.keepEncrypted
+    ? refuseUnloaded(original, locateResult(original, request.output), request.playbookDir)
+    : [];
+  if (refusals.length > 0) return failedImport(refusals);
   const encryption = await encryptValues(
     session,
     reading.value,
@@ -116,27 +125,14 @@ async function importWith(
     ...reading.value,
     inventory: renameVariables ? withSafeNames(inventory) : inventory,
   };
-  const proof = { system, session, sources, program };
+  const proof = { ...original, sources };
   const facts = {
     hosts: inventory.hosts.length,
     tags: inventory.groups.size - ['all', 'ungrouped'].length,
     origin,
   };
-  if (check !== undefined) {
-    const drift = [...sources.complaints, ...(await findDrift(proof, check))];
-    const isEqual = sources.complaints.length === 0 && !hasErrors(drift);
-    const conversion = { sources: reading.value, output: check, written: undefined };
-    const caveats = isEqual
-      ? [
-          ...findMovedPaths(system, sources, check),
-          ...(await findProjectCaveats(system, request, {
-            ...conversion,
-            reportedGroups: new Set(),
-          })),
-        ]
-      : [];
-    return { ...failedImport([...drift, ...caveats]), ...facts, isEqual };
-  }
+  if (check !== undefined)
+    return { ...(await compareWith(check, proof, request, reading.value)), ...facts };
   const conversion = await convert(proof, request, reading.value);
   return {
     ...conversion,
@@ -144,6 +140,39 @@ async function importWith(
     encrypted: count,
     diagnostics: [...diagnostics, ...conversion.diagnostics],
   };
+}
+
+/** Compares the sources with the existing inventory at `path`. In the `original`, no variable is renamed. */
+async function compareWith(
+  path: string,
+  proof: Proof,
+  request: ImportRequest,
+  original: Sources,
+): Promise<ImportResult> {
+  const { system, sources } = proof;
+  const drift = await completeProof(proof, request, await findDrift(proof, path));
+  if (sources.complaints.length > 0 || hasErrors(drift)) return failedImport(drift);
+  const caveats = await findProjectCaveats(system, request, {
+    sources: original,
+    output: path,
+    written: undefined,
+    reportedGroups: new Set(),
+  });
+  return {
+    ...failedImport([...drift, ...findMovedPaths(system, sources, path), ...caveats]),
+    isEqual: true,
+  };
+}
+
+/** Adds the complaints of plugins, and the proof for kept files, to the differences in the imported values. */
+async function completeProof(
+  proof: Proof,
+  request: ImportRequest,
+  differences: readonly Diagnostic[],
+): Promise<readonly Diagnostic[]> {
+  const target = locateResult(proof, request.output);
+  const ofKept = hasErrors(differences) ? [] : await proveKept(proof, request, target);
+  return [...proof.sources.complaints, ...differences, ...ofKept];
 }
 
 /** A check ignores the groups that only a play creates, unless the inventory has them. */
@@ -177,7 +206,7 @@ async function convert(
   const plan = planImport(sources.inventory, hashBehaviour, request.dropLosing);
   const layout = { sources: request.sources.concat(request.json ?? []), split: request.split };
   const inventory = writeInventory(plan, sources.outline, layout);
-  const differences = [...sources.complaints, ...(await proveEqual(proof, inventory))];
+  const differences = await completeProof(proof, request, await proveEqual(proof, inventory));
   const findings = [findingsOf(plan, sources), overwrittenValues(sources, hashBehaviour)];
   const isEqual = !hasErrors(differences);
   const warning = 'NOT verified: the result differs from what Ansible reads from the sources.';
@@ -196,6 +225,7 @@ async function convert(
     inventory: isEqual ? inventory : forced,
     plan,
     playGroups: sources.playGroups,
+    oldFiles: listOldFiles(proof, locateResult(proof, request.output)),
     isEqual,
     omissions: [...findings.flatMap(({ value }) => value), ...sources.omissions],
     diagnostics: [

@@ -4,7 +4,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
-import { mapLeaves } from './leaves.js';
+import { mapLeaves } from '../../ansible/ask/leaves.js';
 import type { Sources } from './read-sources.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { spanIn } from './source-spans.js';
@@ -65,13 +65,13 @@ export function findMovedPaths(
 
 /** Inline vault text is decrypted where it is used as a string, but not where a value is written as YAML. */
 export function findEncryptedAgain({ encrypted }: Sources): Diagnostic[] {
-  return encrypted.map(({ span }) =>
+  return encrypted.map(({ span, owner }) =>
     diagnostic(
       'import/play-differs',
       span,
       `the strings of \`${span.source.name}\` become inline vault text, which \`to_yaml\` and \`to_nice_yaml\` may write encrypted`,
       {
-        help: 'in such templates, apply `| string` to each secret, or keep these values in the encrypted file',
+        help: `in such templates, apply \`| string\` to each secret, or keep these values in the encrypted file${owner ? ' with `--keep-encrypted`' : ''}`,
       },
     ),
   );

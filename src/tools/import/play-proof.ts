@@ -48,7 +48,11 @@ export function comparePlays(sources: Sources, actual: PlayFacts): Diagnostic[] 
   ];
 }
 
-function compareAddedHosts(sources: Sources, expected: PlayFacts, actual: PlayFacts): Diagnostic[] {
+export function compareAddedHosts(
+  sources: Sources,
+  expected: PlayFacts,
+  actual: PlayFacts,
+): Diagnostic[] {
   const changes = [...expected.added]
     .map(([group, values]) => ({ group, names: findChanged(values, actual.added.get(group)) }))
     .filter(({ names }) => names.length > 0);

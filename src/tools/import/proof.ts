@@ -111,12 +111,17 @@ export function launcher(command: readonly string[]): string {
   return `#!/bin/sh\nexec ${command.map(shellWord).join(' ')} "$@"\n`;
 }
 
+/** The path of the inventory that `writeCopy` writes. */
+export function locateCopy({ session }: Pick<Proof, 'session'>): string {
+  return join(session.folder, 'copy', 'inventory.yaml');
+}
+
 /** Writes an executable inventory to the folder of the session, and returns its path. */
 export function writeCopy(
   { system, session, program }: Proof,
   { text, included }: WrittenInventory,
 ): Outcome<string> {
-  const folder = join(session.folder, 'copy');
+  const folder = dirname(locateCopy({ session }));
   const files = new Map([
     ['../programs/inventory-script', launcher(program)],
     ['inventory.yaml', text],
@@ -127,7 +132,7 @@ export function writeCopy(
     return system.makeFolder(dirname(path)) ?? system.createFile(path, content, 0o700) ?? [];
   });
   return {
-    value: join(folder, 'inventory.yaml'),
+    value: locateCopy({ session }),
     diagnostics: failures.slice(0, 1).map(temporaryFileFault),
   };
 }
@@ -179,6 +184,7 @@ export function mismatches(
 ): Diagnostic[] {
   if (differences.length === 0) return [];
   const tree = buildGroupTree(sources.inventory);
+  const encryptedNames = new Set(sources.encrypted.flatMap(({ variables = [] }) => [...variables]));
   const sourceSpan = ({ owner, variable, group }: ImportDifference): Span => {
     if (variable !== undefined) return hostValueSpan(sources, tree, owner.name, variable);
     const { mentions } = sources.outline.of(owner);
@@ -196,7 +202,11 @@ export function mismatches(
       if (span !== undefined && first.onlyIn === 'inventory')
         return diagnostic('import/mismatch', span, message);
       const related: Related[] = span === undefined ? [] : [{ span, message: 'in the inventory' }];
-      return diagnostic('import/mismatch', sourceSpan(first), message, { related });
+      const help =
+        first.onlyIn === 'sources' && encryptedNames.has(first.variable)
+          ? 'if the import left the encrypted files in place, pass `--keep-encrypted` here too'
+          : undefined;
+      return diagnostic('import/mismatch', sourceSpan(first), message, { related, help });
     },
   );
 }

@@ -27,7 +27,7 @@ import {
   logDiagnostics,
 } from '../../ansible/ask/log-diagnostics.js';
 import type { Omission } from '../../ansible/ask/omission.js';
-import { Outline } from '../../ansible/ask/outline/outline.js';
+import { Outline, type Owner } from '../../ansible/ask/outline/outline.js';
 import {
   readOutline,
   type EncryptedFile,
@@ -35,9 +35,15 @@ import {
 } from '../../ansible/ask/outline/read-outline.js';
 import { serveJson } from './serve-json.js';
 import { emptyFolders, skippedFiles } from '../../ansible/ask/unused-files.js';
-import { findSourceFiles, findVarsFiles, type VarsFiles } from '../../ansible/ask/source-files.js';
+import {
+  allVarsFiles,
+  findSourceFiles,
+  findVarsFiles,
+  vaultedFiles,
+  type VarsFiles,
+} from '../../ansible/ask/source-files.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
-import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
+import { openVarsFolders, type VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { addPlayGroups, findMisspeltGroups } from './play-groups.js';
 import { checkLimits } from '../../ansible/ask/check-limits.js';
 import { reportUnimportedFiles } from './unimported-files.js';
@@ -48,14 +54,24 @@ export interface SourcesRequest extends NamedSources {
   /** Continue if Ansible skips files, and return a result even if it differs from the sources. */
   readonly force: boolean;
   readonly renameVariables: boolean;
+  /** Leave encrypted variables files in place, and import none of their values. */
+  readonly keepEncrypted?: boolean;
   /** Selects the groups to add among those that have `group_vars`, but are not in the sources. */
   readonly keepsGroup?: (name: string) => boolean;
+}
+
+/** A variables file whose values are imported. */
+export interface ImportedFile extends InputFile {
+  readonly content: Owner;
 }
 
 export interface Sources {
   readonly inventory: AnsibleInventory;
   readonly outline: Outline;
   readonly encrypted: readonly EncryptedFile[];
+  readonly varsFiles: readonly ImportedFile[];
+  /** The absolute paths of the encrypted files that stay in place. The other fields ignore them. */
+  readonly kept: readonly string[];
   readonly origin: ImportOrigin;
   /** The groups that were added because of their `group_vars`. */
   readonly playGroups: readonly string[];
@@ -86,11 +102,18 @@ export async function readSources(
   const script = join(session.folder, 'script');
   const served = json === undefined ? undefined : serveJson(system, json, script);
   if (served !== undefined && served.value === undefined) return { ...served, value: undefined };
-  const { result, log: rawLog } = await session.readSources([
+  const folders = foldersOf(system, session, request);
+  const varsFolders = openVarsFolders(system, folders, session.settings.varsExtensions);
+  const kept = new Set(
+    request.keepEncrypted ? vaultedFiles(system, allVarsFiles(varsFolders)) : [],
+  );
+  const args = [
     ...[...sources, ...(served ? [script] : [])].map((source) => `--inventory=${source}`),
     ...(playbookDir === undefined ? [] : [`--playbook-dir=${playbookDir}`]),
     ...request.vault,
-  ]);
+  ];
+  const hidden = [...kept].map((path) => system.realPath(path));
+  const { result, log: rawLog } = await session.readSources(args, hidden);
   const log = rawLog.map((entry): LogEntry =>
     entry.source === script
       ? { ...entry, source: resolve(system.cwd, json ?? ''), isServed: true }
@@ -105,24 +128,26 @@ export async function readSources(
   )
     return { value: undefined, diagnostics: failureDiagnostics(system, session, request, log) };
   const inventory = joinDocuments(listed, exported, result);
-  const { value, diagnostics } = await readFiles(system, session, request, { inventory, log });
+  const reading = { inventory, log, folders, varsFolders, kept };
+  const { value, diagnostics } = await readFiles(system, session, request, reading);
   return { value, diagnostics: [...(served?.diagnostics ?? []), ...diagnostics] };
 }
 
 interface Reading {
   readonly inventory: AnsibleInventory;
   readonly log: readonly LogEntry[];
+  readonly folders: readonly string[];
+  readonly varsFolders: readonly VarsFolder[];
+  readonly kept: ReadonlySet<string>;
 }
 
 async function readFiles(
   system: System,
   session: AnsibleSession,
   request: SourcesRequest,
-  { inventory: original, log }: Reading,
+  { inventory: original, log, folders, varsFolders, kept }: Reading,
 ): Promise<Outcome<Sources>> {
   const { settings } = session;
-  const folders = foldersOf(system, session, request);
-  const varsFolders = openVarsFolders(system, folders, settings.varsExtensions);
   const inventory = await addPlayGroups(
     session,
     original,
@@ -132,7 +157,7 @@ async function readFiles(
   const vars = findVarsFiles(varsFolders, inventory);
   const { read, skipped } = findSourceFiles(system, request.sources, settings);
   const plugins = new Map(log.map(({ source, plugin }) => [source, plugin]));
-  const varsInputs = inputsOf(vars);
+  const varsInputs = inputsOf(vars).filter(({ path }) => !kept.has(path));
   const { files, encrypted, omissions } = await readOutline(system, session, [
     ...[...new Set(read)].map((path) => ({ path, content: plugins.get(path) ?? 'unknown' })),
     ...varsInputs,
@@ -155,6 +180,8 @@ async function readFiles(
       inventory,
       outline,
       encrypted,
+      varsFiles: varsInputs,
+      kept: [...kept],
       origin,
       omissions,
       span,
@@ -174,7 +201,7 @@ async function readFiles(
   };
 }
 
-function inputsOf({ byGroup, byHost }: VarsFiles): InputFile[] {
+function inputsOf({ byGroup, byHost }: VarsFiles): ImportedFile[] {
   return (['group', 'host'] as const).flatMap((kind) =>
     [...(kind === 'group' ? byGroup : byHost)].flatMap(([name, paths]) =>
       paths.map((path) => ({ path, content: { kind, name } })),

@@ -110,6 +110,7 @@ describe('doctor, checking variable files next to the inventory,', () => {
       'note: `group_vars/attic` is unused: the group is not in this inventory',
       'warning: `ntp` at group_vars/home/main.yaml:3 is overridden by the inventory for every host of the group',
       'warning: `zone_name` at group_vars/home/main.yaml:4 is overridden by the inventory for every host of the group',
+      'note: `group_vars/ungrouped.yml` is encrypted, and may override values of the group `ungrouped`; it was not checked whether the inventory sets its variables too',
       'note: `rack` at host_vars/lanst.yml:1 overrides the inventory for `lanst`',
       'warning: `host_vars/pe2` is unused: the host is not in this inventory',
     ]);
@@ -215,25 +216,25 @@ ansible: {variables: groups}
         'warning: `group_vars/web/main.yml`, `group_vars/web/tls.yml` and `host_vars/w2` repeat values that the inventory already sets',
         'note: `tz` in `group_vars/all.yml` repeats values that the inventory already sets, but the implicit `localhost` gets its values from this file',
       ],
-      'remove them, so that each value has a single source: rm group_vars/web/main.yml group_vars/web/tls.yml host_vars/w2',
+      'remove them, and change the values in `inventory.yaml` from now on: rm group_vars/web/main.yml group_vars/web/tls.yml host_vars/w2',
     ],
     [
       'a file of a host',
       { 'host_vars/w2.yml': 'port: 81\n' },
       ['warning: `host_vars/w2.yml` repeats values that the inventory already sets'],
-      'remove it, so that each value has a single source: rm host_vars/w2.yml',
+      'remove it, and change the value in `inventory.yaml` from now on: rm host_vars/w2.yml',
     ],
     [
       'a file with a variable of its own',
       { 'host_vars/w2.yml': 'port: 81\nrack: a\n' },
       ['warning: `port` in `host_vars/w2.yml` repeats values that the inventory already sets'],
-      'remove it there, so that each value has a single source',
+      'remove it there, and change the value in `inventory.yaml` from now on',
     ],
     [
       'a file with a value that differs',
       { 'group_vars/all.yml': 'tz: CET\n', 'host_vars/w1.yml': 'port: 8080\ntz: UTC\n' },
       [
-        'warning: `tz` at group_vars/all.yml:1 is overridden by the inventory for every host of the group',
+        'warning: `tz` at group_vars/all.yml:1 is overridden by the inventory for every host of the group; only the implicit `localhost` still reads it',
         'warning: `tz` in `host_vars/w1.yml` repeats values that the inventory already sets',
         'note: `port` at host_vars/w1.yml:1 overrides the inventory for `w1`',
       ],
@@ -275,7 +276,10 @@ ansible: {variables: groups}
         'host_vars/w2/a.yml': '$ANSIBLE_VAULT;1.1;AES256\n31\n',
         'host_vars/w2/b.yml': 'port: 81\n',
       },
-      ['note: `port` at host_vars/w2/b.yml:1 overrides the inventory for `w2`'],
+      [
+        'note: `port` at host_vars/w2/b.yml:1 overrides the inventory for `w2`',
+        'note: `host_vars/w2/a.yml` is encrypted, and may override values of the host `w2`; it was not checked whether the inventory sets its variables too',
+      ],
     ],
     [
       'nothing',
@@ -324,7 +328,7 @@ describe('doctor, after an import,', () => {
     expect(imported.code, imported.stderr).to.equal(0);
     const findings = (await findingsIn(folder)).filter(({ subject }) => subject.endsWith('-vars'));
     expect(findings.map(({ level, message }) => `${level} ${message}`)).to.deep.equal([
-      'warning `group_vars/all.yml`, `group_vars/prod.yml`, `group_vars/web/main.yml` and 1 more repeat values that the inventory already sets',
+      'warning `group_vars/all.yml`, `group_vars/prod.yml`, `group_vars/web/main.yml` and 1 more repeat values that the inventory already sets; only the implicit `localhost` still reads those in `group_vars/all.yml`',
     ]);
     expect(findings[0]?.remedy).to.match(/^if `hosts` is no longer in use, remove them/);
   });

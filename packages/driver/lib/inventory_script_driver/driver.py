@@ -117,6 +117,17 @@ def source_variables(host: Any) -> Any:
     return combine_vars(get_group_vars(host.get_groups()), host.get_vars())
 
 
+def parse_in_place(loader: Any, copy: str, target: str) -> Any:
+    """Parses the inventory `copy`, with the variables folders that it would have at `target`."""
+    folder = os.path.dirname(target)
+    # Ansible takes a missing path with a comma for a list of hosts.
+    manager = InventoryManager(loader, [folder if os.path.isdir(folder) else target], parse=False)
+    parse = manager.parse_source
+    with replaced(manager, "parse_source", lambda *_, **__: parse(copy)):
+        manager.parse_sources()
+    return manager
+
+
 class Driver(InventoryCLI):
     # What precedes the absolute path of each file, if the sources are the copy of a revision.
     copy_root = ""
@@ -141,8 +152,20 @@ class Driver(InventoryCLI):
         with exporting(export):
             return self.to_json(self.json_inventory(self.inventory.groups["all"]))
 
-    def read_sources(self) -> object:
+    def load_sources_without(self, hidden: list[str]) -> None:
+        from . import masks
+
+        masks.hidden = set(hidden)
         self.load_sources()
+        # Sources that have asked for a hidden file must be parsed again to see its values.
+        self.whole_sources = None if masks.missed else self.inventory
+        self.source_paths = self.inventory._sources
+
+    def read_sources(self, hidden: list[str] | None = None) -> object:
+        if hidden:
+            self.load_sources_without(hidden)
+        else:
+            self.load_sources()
         return {
             "listed": self.document(export=False),
             "exported": self.document(export=True),
@@ -237,6 +260,21 @@ class Driver(InventoryCLI):
             return self.document(export=False)
         with replaced(self, "_get_host_variables", lambda h: self._remove_internal(h.get_vars())):
             return self.document(export=False)
+
+    def read_marked(
+        self, marks: dict[str, str], hidden: list[str], result: dict[str, str] | None = None
+    ) -> str:
+        from . import masks
+
+        masks.marks, masks.hidden = marks, set(hidden)
+        if result is None:
+            self.inventory = self.whole_sources or InventoryManager(self.loader, self.source_paths)
+        else:
+            self.inventory = parse_in_place(self.loader, **result)
+        self.vm._inventory = self.inventory
+        # Lets vars plugins run again after `read_result`.
+        vars(self).pop("_get_host_variables", None)
+        return self.document(export=False)
 
     def decrypt(self, texts: list[str]) -> list[str | None]:
         return [self.plaintext(text) for text in texts]

@@ -6,6 +6,7 @@ import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listWarningsOfCopies } from '../written/duplicate-hosts.js';
 import { openDoubts } from './doubts.js';
+import { typedOverrideChecker } from './overridden-by-typed.js';
 import { identify } from './overrides.js';
 import { findReplacedMaps } from './replaced-maps.js';
 import { checkAlphabet } from './alphabetical-order.js';
@@ -26,8 +27,9 @@ export function findLosingValues(files: LintedFiles, hosts: LintedHosts): readon
     return byAlphabet;
   });
   const checkUnused = unusedValueChecker(context);
+  const checkTyped = typedOverrideChecker(context, inventory.listHosts());
   const losses = unused.flatMap((value) =>
-    checkUnused(value).map((finding) => ({
+    (checkTyped(value) ?? checkUnused(value)).map((finding) => ({
       ...finding,
       explainedBy: [
         ...(alphabetical.get(identify(value)) ?? []),

@@ -70,7 +70,7 @@ function varsFolderOf(layer: Layer): string | undefined {
 const hasAliases = oncePerObject(({ text }: Source) => /[\s[,]\*\w/.test(text));
 
 /** Whether an alias or a merge key may copy the value to another place. */
-function isAliased({ layer, entry }: Setting): boolean {
+export function isAliased({ layer, entry }: Setting): boolean {
   if (!hasAliases(entry.source)) return false;
   const isInherited = layer.vars.entries.some(
     ({ value }) =>
@@ -105,7 +105,7 @@ function report(
   ];
 }
 
-function judge(
+export function judge(
   variable: string,
   { kind }: Layer,
   outcome: 'lost' | 'repeated' | 'default',

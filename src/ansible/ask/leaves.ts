@@ -1,6 +1,6 @@
 /** Visits and replaces the scalars in the values of an inventory. */
 import type { Node } from '../../formats/yaml/node.js';
-import type { Variables } from '../../ansible/ask/ansible-document.js';
+import type { Variables } from './ansible-document.js';
 
 /** Returns the replacement for a scalar. `path` looks like `users[0].password`. */
 export type ReplaceLeaf = (leaf: Node, path: string) => Node;

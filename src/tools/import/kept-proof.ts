@@ -1,0 +1,180 @@
+/**
+ * The part of the proof for encrypted files that stay in place, which the rest of the import takes for empty.
+ * Ansible reads them with the sources, and then with the result. Both times, each of their values is replaced by
+ * a mark of its file, so the same file must win even if a rival has the same value today. No message shows a value.
+ */
+import { dirname } from 'node:path';
+import {
+  noVariables,
+  parseAnsibleDocument,
+  parsePlayFacts,
+  type AnsibleDocument,
+  type PlayFacts,
+  type Variables,
+} from '../../ansible/ask/ansible-document.js';
+import { failureDiagnostics, type NamedSources } from '../../ansible/ask/failure-diagnostics.js';
+import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import type { MarkedRequest } from '../../ansible/ask/session.js';
+import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { findDifferences } from './compare.js';
+import { joinedHelp } from './folder-caveats.js';
+import { listFilesBeside } from './old-files.js';
+import { compareAddedHosts, compareKeyOrder } from './play-proof.js';
+import { locateCopy, type Proof } from './proof.js';
+
+interface MarkedReading extends AnsibleDocument {
+  readonly plays: PlayFacts;
+}
+
+/** What precedes the path of a file in its mark. */
+const markPrefix = 'inventory-script keeps ';
+
+/** Call it after the rest of the proof has passed. `target` is the absolute path of the new inventory. */
+export async function proveKept(
+  proof: Proof,
+  request: NamedSources,
+  target: string,
+): Promise<readonly Diagnostic[]> {
+  const { system, sources } = proof;
+  if (sources.kept.length === 0) return [];
+  const marks = Object.fromEntries(
+    sources.kept.map((path) => [system.realPath(path), markPrefix + path]),
+  );
+  const before = await readMarked(proof, request, { marks, hidden: [] });
+  if (!before.ok) return before.error;
+  const lostOnJoining = await findLostOnJoining(proof, before.value.plays);
+  const loaded = listFilesBeside(proof, [dirname(target), sources.playbookFolder]);
+  const after = await readMarked(proof, request, {
+    marks,
+    hidden: [...loaded].filter((path) => !(path in marks)),
+    result: { copy: locateCopy(proof), target },
+  });
+  if (!after.ok) return after.error;
+  const errors = compareWinners(proof, before.value, after.value);
+  return errors.length > 0
+    ? errors
+    : [...lostOnJoining, ...compareInPlays(proof, before.value, after.value)];
+}
+
+async function readMarked(
+  { system, session }: Proof,
+  request: NamedSources,
+  marked: MarkedRequest,
+): Promise<Result<MarkedReading, readonly Diagnostic[]>> {
+  const { result, log } = await session.readMarked(marked);
+  const document = parseAnsibleDocument(result);
+  const plays = document && parsePlayFacts((await session.readPlays()).result);
+  return document && plays
+    ? ok({ ...document, plays })
+    : fail(failureDiagnostics(system, session, request, log));
+}
+
+/** The path of a kept file from which the value, or a part of it, comes. */
+function findKeptFile(value: Node | undefined): string | undefined {
+  if (value?.kind === 'map')
+    return value.entries.map((entry) => findKeptFile(entry.value)).find(Boolean);
+  return (value?.kind === 'string' || value?.kind === 'unsafe') &&
+    value.value.startsWith(markPrefix)
+    ? value.value.slice(markPrefix.length)
+    : undefined;
+}
+
+function compareWinners(
+  { system, sources }: Proof,
+  before: AnsibleDocument,
+  after: AnsibleDocument,
+): readonly Diagnostic[] {
+  const groups = new Map([...sources.inventory.groups, ...before.groups]);
+  const expected = { ...sources.inventory, groups, final: before.hostvars };
+  const changes = findDifferences(expected, after).map(({ owner, variable = '' }) => ({
+    host: owner.name,
+    variable,
+    loser: findKeptFile(before.hostvars.get(owner.name)?.get(variable)),
+    winner: findKeptFile(after.hostvars.get(owner.name)?.get(variable)),
+  }));
+  const causes = groupedBy(changes, ({ variable, loser, winner }) =>
+    [variable, loser, winner].join('\n'),
+  );
+  return [...causes.values()].map((cause) => {
+    const [{ variable, loser, winner }] = cause;
+    const path = loser ?? winner;
+    if (path === undefined) {
+      const message = `a plugin computes ${variable === '' ? 'groups' : `\`${variable}\``} from an encrypted file, which therefore cannot be kept`;
+      return diagnostic('import/mismatch', sources.span, message, {
+        help: 'omit `--keep-encrypted`',
+      });
+    }
+    const span = fileStart(system, path);
+    const hosts = someNames(cause.map(({ host }) => host));
+    return diagnostic(
+      'import/mismatch',
+      span,
+      `\`${span.source.name}\` cannot be kept, because another definition of \`${variable}\` would win on ${hosts}`,
+      {
+        help: `remove the definition that loses today, or omit \`--keep-encrypted\`; the inventory wins over \`group_vars\`, and loses to \`host_vars\``,
+      },
+    );
+  });
+}
+
+/** Compares the order of keys, and the values of unlisted hosts, for the variables of the kept files. */
+function compareInPlays(
+  { sources }: Proof,
+  before: MarkedReading,
+  after: MarkedReading,
+): readonly Diagnostic[] {
+  const names = new Set(
+    [before.hostvars, before.plays.added, after.plays.added].flatMap((owners) =>
+      [...owners.values()].flatMap(listKeptNames),
+    ),
+  );
+  const narrow = (owners: ReadonlyMap<string, Variables>): ReadonlyMap<string, Variables> =>
+    new Map(
+      [...owners].map(([owner, vars]) => [
+        owner,
+        new Map([...vars].filter(([name]) => names.has(name))),
+      ]),
+    );
+  const inventory = { ...sources.inventory, final: narrow(before.hostvars) };
+  return [
+    ...compareAddedHosts(
+      sources,
+      { ...before.plays, added: narrow(before.plays.added) },
+      { ...after.plays, added: narrow(after.plays.added) },
+    ),
+    ...compareKeyOrder({ ...sources, inventory }, after),
+  ];
+}
+
+function listKeptNames(vars: Variables = noVariables): readonly string[] {
+  return [...vars].flatMap(([name, value]) => (findKeptFile(value) === undefined ? [] : name));
+}
+
+/** Warns about the kept values of groups that only a play fills, if an imported group sets them too. */
+async function findLostOnJoining(
+  { system, session, sources }: Proof,
+  { members }: PlayFacts,
+): Promise<readonly Diagnostic[]> {
+  const empty = openVarsFolders(system, sources.varsParents, session.settings.varsExtensions)
+    .filter(({ kind }) => kind === 'group_vars')
+    .flatMap((folder) => folder.entries.map((entry) => folder.findOwner(entry)))
+    .filter((group) => (members.get(group) ?? []).length === 0);
+  const imported = new Set(
+    [...sources.inventory.groupVars.values()].flatMap((vars) => [...vars.keys()]),
+  );
+  const { result } = await session.addGroups([...new Set(empty)]);
+  return [...(parseAnsibleDocument(result)?.groupVars ?? [])].flatMap(([group, vars]) => {
+    const names = listKeptNames(vars).filter((name) => imported.has(name));
+    const path = findKeptFile(vars.get(names[0] ?? ''));
+    if (path === undefined) return [];
+    const message = `if a play puts a listed host into \`${group}\`, the group's ${agreeing(names, 'value', 'values')} of ${someNames(names)} will not override the inventory`;
+    return diagnostic('import/play-differs', fileStart(system, path), message, {
+      help: joinedHelp,
+    });
+  });
+}
