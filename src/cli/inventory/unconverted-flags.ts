@@ -45,8 +45,8 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   const vault = listVaultOptions(options);
   let last: readonly [path: string, read: FileRead] | undefined;
   const recording = overlay(system, {
-    readFile(path) {
-      if (path.endsWith('.cfg')) return system.readFile(path);
+    readFile(path, maxBytes) {
+      if (path.endsWith('.cfg') || maxBytes !== undefined) return system.readFile(path, maxBytes);
       if (last?.[0] !== path) last = [path, system.readFile(path)];
       return last[1];
     },

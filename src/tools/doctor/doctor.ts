@@ -140,7 +140,7 @@ export async function examineInventory(
     ...(inPlay ? inspectConnections(resolution.resolved, inPlay.view) : []),
     ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
     ...inspectInventorySetting(files, path, inventory.listHosts()),
-    ...inspectHostSources(resolution),
+    ...inspectHostSources(system, resolution),
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),
   ];

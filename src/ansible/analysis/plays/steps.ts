@@ -7,6 +7,7 @@ import type { Verdict } from '../../playbooks/value.js';
 import type { Variables } from '../../playbooks/variables.js';
 import { findEntryDoubts, hasFlag, toVerdict } from '../../plays/conditions.js';
 import { findNamed } from '../../plays/find-files.js';
+import { otherHost } from '../../plays/hosts.js';
 import { isWork, listSteps, type FileTest } from '../../plays/list-steps.js';
 import { listIterations, withItem } from '../../plays/loops.js';
 import { listOwnItems, listTaskVars } from '../../plays/ranks.js';
@@ -14,7 +15,7 @@ import { variablesAt } from '../../plays/read.js';
 import type { PlannedPlay } from '../../plays/run-playbooks.js';
 import type { Condition, PlayRun, Scope, Step, TaskStep } from '../../plays/trace.js';
 
-export { isWork, listSteps, type PlannedPlay, type PlayRun, type Step };
+export { isWork, listSteps, otherHost, type PlannedPlay, type PlayRun, type Step };
 
 /** Whether the host gets into the play and the includes around a step. */
 export function getsTo(step: Step, host: string): Verdict {

@@ -70,7 +70,8 @@ import/needs-running:
 import/encrypted-file:
   cause: >-
     A file is encrypted as a whole with Ansible Vault. Either its password is missing, or `import` finds values that inline
-    vault text cannot hold: numbers, booleans, null and templates.
+    vault text cannot hold: numbers, booleans, null and templates. With `--keep-encrypted`, Ansible would not load the file
+    beside the new inventory.
   situation: >-
     The encrypted file `group_vars/web.yml` sets `pin: 1234`.
   fix: >-
@@ -138,6 +139,7 @@ import/value:
 import/mismatch:
   cause: >-
     The imported inventory does not give every host exactly what the sources give it. The message lists the differences.
+    With `--keep-encrypted`, another definition of a variable would win.
   situation: >-
     A host was added to the sources after the import, and `import --check` compares both.
   fix: >-

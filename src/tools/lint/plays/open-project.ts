@@ -7,6 +7,7 @@ import { openFileUse, type FileUse } from '../../../ansible/file-use/file-use.js
 import { openTyped, type OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { openProject, withServices } from '../../../ansible/playbooks/project.js';
 import { isFileLayer } from '../../../ansible/file-use/other-uses.js';
+import { openVaultCopies } from '../../../ansible/file-use/vault-copies.js';
 import { withoutText } from '../../../ansible/unconverted/used-files.js';
 import { decryptVarsFile } from '../../../ansible/vars-files/read-vars-file.js';
 import type { VarsFile } from '../../../inventory/resolve/host-files.js';
@@ -61,10 +62,13 @@ export function openProjectRules(
     openInputs: open,
     async decrypt(resolution, keyring) {
       const layers = resolution.valid ? open(resolution).files.listLayers() : [];
+      const matchCopies = openVaultCopies(resolution.resolved.inventory, keyring);
       for (const file of layers.filter(isFileLayer)) {
         const { path } = file.vars.source;
-        if (file.isEncrypted && !decrypted.has(path))
-          decrypted.set(path, withoutText(await decryptVarsFile(files, file, keyring)));
+        if (!file.isEncrypted) continue;
+        const opened =
+          decrypted.get(path) ?? withoutText(await decryptVarsFile(files, file, keyring));
+        decrypted.set(path, await matchCopies(opened));
       }
     },
   };

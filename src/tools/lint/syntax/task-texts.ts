@@ -1,7 +1,7 @@
 /** The Jinja of plays and tasks: their conditions, keywords and arguments, and the files that `template` renders. */
 import { basename } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { listRounds, type Step } from '../../../ansible/analysis/plays/steps.js';
+import { listRounds, otherHost, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { indexPossibleSteps } from '../../../ansible/analysis/plays/written-scopes.js';
 import { itemsOf, textOf, mapsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { listSpellings, locate } from '../../../ansible/playbooks/locate-files.js';
@@ -11,7 +11,7 @@ import { keyOfFiles, listTasks, type PlacedTask } from '../../../ansible/playboo
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { taskSections } from '../../../ansible/playbooks/tasks.js';
 import { nodeOf } from '../../../ansible/playbooks/value.js';
-import { otherHost } from '../../../ansible/plays/hosts.js';
+
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
