@@ -27,6 +27,11 @@ const newChecks: readonly Code[] = [
   'lint/unlisted-host',
   'lint/lost-keyword',
   'lint/misdirected-task',
+  'lint/broken-jinja',
+  'lint/literal-jinja',
+  'lint/not-executable',
+  'source/null-field',
+  'source/newer-state',
 ];
 
 type Texts = Readonly<Record<string, string>>;

@@ -45,8 +45,8 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   const vault = listVaultOptions(options);
   let last: readonly [path: string, read: FileRead] | undefined;
   const recording = overlay(system, {
-    readFile(path, maxBytes) {
-      if (path.endsWith('.cfg') || maxBytes !== undefined) return system.readFile(path, maxBytes);
+    readFile(path) {
+      if (path.endsWith('.cfg')) return system.readFile(path);
       if (last?.[0] !== path) last = [path, system.readFile(path)];
       return last[1];
     },
@@ -69,8 +69,8 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   if (files.length > 1 && !canRecurse)
     throw new Misuse(`expected one inventory, got ${files.join(' and ')}`);
   // The file that was recognized as ours is not read again for loading it.
-  const readFile = (path: string): FileRead => {
-    if (last?.[0] !== path) return system.readFile(path);
+  const readFile = (path: string, maxBytes?: number): FileRead => {
+    if (last?.[0] !== path) return system.readFile(path, maxBytes);
     const [, read] = last;
     last = undefined;
     return read;
