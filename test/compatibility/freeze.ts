@@ -1,6 +1,7 @@
 /**
  * `node --import ./scripts/typescript.mjs test/compatibility/freeze.ts FOLDER CHECKOUT`: lets the
  * built CHECKOUT of a release run `store.sh` in FOLDER, and writes its public names to `names.txt`.
+ * `ansible-playbook` must be on the PATH.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
