@@ -58,6 +58,13 @@ export const invalidRows: readonly Row[] = [
     'missing comma between two entries in brackets',
     'put `,` between the entries, or quote the value',
   ],
+  ['a: [b # c\n  ‹d›]\n', 'syntax/invalid', 'missing comma between two entries in brackets'],
+  [
+    'a: [\n  b\n  # c\n  ‹"›d"\n]\n',
+    'syntax/invalid',
+    'missing comma between two entries in brackets',
+  ],
+  ['a: {k: b # c\r\n  ‹d›}\r\n', 'syntax/invalid', 'missing comma between two entries in brackets'],
   ['a: [1,‹,› 2]\n', 'syntax/invalid', 'expected a value, got a comma'],
   [
     'a: {‹b\n  c›: 1}\n',

@@ -40,7 +40,9 @@ export function unfoldFlow(text: string, isLenient = false): FlowLayout {
     replace(last.end, ' '.repeat(end - last.end));
   };
   for (const token of streamTokens(text, { isStrict: true })) {
-    blankGap(token.start);
+    // In brackets, a comment is a part of the gap.
+    if (token.kind === 'comment' && token.depth > 0) continue;
+    if (!lacksComma(last, token)) blankGap(token.start);
     replace(token.start, replacementOf(text, token, isLenient));
     matchBracket(brackets, text, token);
     last = token;
@@ -53,6 +55,14 @@ export function unfoldFlow(text: string, isLenient = false): FlowLayout {
     strayBracket: brackets.stray ?? -1,
     mismatch: brackets.mismatch,
   };
+}
+
+/**
+ * Whether an entry in brackets follows a plain scalar without a comma. The comment that ended the
+ * scalar must then stay, or the two would be read as one string.
+ */
+function lacksComma(last: Token | undefined, { kind, depth }: Token): boolean {
+  return depth > 0 && last?.kind === 'plain' && ![',', ':', 'open', 'close'].includes(kind);
 }
 
 /** The start of the quoted scalar that `offset` lies in, its quotes included; -1 if it lies in none. */
@@ -74,8 +84,7 @@ function replacementOf(
   // A document marker ends even a quoted scalar.
   if (kind === 'quoted' && isLenient)
     return text.slice(start, end).replace(/[\r\n](?!(?:---|\.\.\.)\s)/g, ' ');
-  if (kind === 'comment' && (depth > 0 || !isSpace(text, start - 1)))
-    return ' '.repeat(end - start);
+  if (kind === 'comment' && !isSpace(text, start - 1)) return ' '.repeat(end - start);
   if (kind !== 'plain' || depth === 0) return '';
   if (text[start] === '-' && isFlowIndicator(text, start + 1)) return loneDash;
   return text.slice(start, end).replace(/[\r\n\t]/g, ' ');
