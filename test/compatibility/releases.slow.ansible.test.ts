@@ -18,14 +18,9 @@ import {
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { run } from '../../scripts/tools/ansible-core.mjs';
-import {
-  ansibleVersions,
-  projectRoot,
-  quietly,
-  temporaryFolder,
-  tool,
-} from '../support/ansible.js';
+import { ansibleVersions, projectRoot, temporaryFolder, tool } from '../support/ansible.js';
 import { withCollection } from '../support/plugin.js';
+import { edit } from '../support/services.js';
 import { runInProcess } from '../support/tool.js';
 import { listPublicNames, runCheckout } from './public-names.js';
 
@@ -76,6 +71,16 @@ function addPossibleFact(project: string): void {
   const path = join(project, 'plays/roles/app/tasks/main.yml');
   const task = '- {set_fact: {app_port: 1}, when: ansible_os_family == "Debian"}\n';
   if (existsSync(path)) writeFileSync(path, task + readFileSync(path, 'utf8'));
+}
+
+/**
+ * Releases deleted a file without a record if it had the service's content, which lost files of the
+ * host. The upgrade note asks for `state: absent` on such a config.
+ */
+function markUnrecordedFile(project: string): void {
+  if (existsSync(join(project, 'root/var/lib/inventory-script/files'))) return;
+  const path = 'path: /etc/legacy.conf';
+  edit(join(project, 'cloud/inventory.yaml'), path, `${path}, state: absent`);
 }
 
 it('every frozen release has a digest', () => {
@@ -141,14 +146,20 @@ for (const [name, digest] of Object.entries(digests)) {
       it('its play reads a snapshot through the plugin, and applies services with the role', async () => {
         for (const ansible of await ansibleVersions()) {
           const cwd = copyRelease(name);
+          markUnrecordedFile(cwd);
           // Without the source, the hosts can only come from the snapshot.
           rmSync(join(cwd, 'cloud/machines.json'));
           const args = ['-i', 'cloud/plugin.yml', 'deploy.yml', '-e', 'ansible_connection=local'];
-          const output = await quietly(ansible, 'ansible-playbook', args, {
+          const { code, stdout, stderr } = await ansible.run('ansible-playbook', args, {
             cwd,
             env: withCollection,
           });
-          expect(output).to.match(/^web1 +: ok=\d+ +changed=[1-9]/m);
+          expect(code, stdout + stderr).to.equal(0);
+          // The records of bc254e18 do not say who created a file.
+          expect(stderr).to.match(
+            name === 'bc254e18' ? /^\[WARNING\]: legacy, config.main: \S+ is deleted,[^[]*$/ : /^$/,
+          );
+          expect(stdout).to.match(/^web1 +: ok=\d+ +changed=[1-9]/m);
         }
       });
     }

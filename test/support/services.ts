@@ -16,12 +16,12 @@ export function installCollection(): string {
   return collections;
 }
 
-/** A collections path with the output of `git archive 42e0bf04:packages/collection`, which a shallow clone could not make. */
-export function unpackReleasedCollection(): string {
+/** A collections path with the output of `git archive RELEASE:packages/collection`, which a shallow clone could not make. */
+export function unpackReleasedCollection(release: '42e0bf04' | 'bc254e18'): string {
   const path = temporaryFolder('collections');
   const folder = join(path, 'ansible_collections/inventory_script/core');
   mkdirSync(folder, { recursive: true });
-  const archive = join(projectRoot, 'test/fixtures/services/collection-42e0bf04.tar.gz');
+  const archive = join(projectRoot, `test/fixtures/services/collection-${release}.tar.gz`);
   execFileSync('tar', ['-xzf', archive, '-C', folder]);
   return path;
 }

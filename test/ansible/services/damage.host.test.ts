@@ -16,7 +16,7 @@ for (const ansible of await exampleVersions()) {
       expect(steps).to.have.members([
         'keep /etc/ssh/sshd_config, which belongs to openssh-server',
         'keep /etc/default/ssh, which belongs to openssh-server',
-        'remove /etc/ssh/banner',
+        'keep /etc/ssh/banner, which is not known to come from the service',
       ]);
       expect(output, output).to.include('[WARNING]: sshd, config.main: /etc/ssh/sshd_config stays');
       await shell('test -s /etc/ssh/sshd_config; test -s /etc/default/ssh');
@@ -40,9 +40,9 @@ for (const ansible of await exampleVersions()) {
       expect(await snapshot()).to.equal(before);
     });
 
-    it('loses a file of the release 42e0bf04 only if it has the content of the service', async () => {
+    it('keeps the files of the release 42e0bf04, even those with the content of the service', async () => {
       await deploy(0, ['-l', 'first', ...only('legacy'), '-e', 'word=old'], {
-        ANSIBLE_COLLECTIONS_PATH: unpackReleasedCollection(),
+        ANSIBLE_COLLECTIONS_PATH: unpackReleasedCollection('42e0bf04'),
       });
       change('legacy: {}', 'legacy: {state: absent}');
       const { steps, output } = await apply(0, 'legacy');
@@ -50,14 +50,13 @@ for (const ansible of await exampleVersions()) {
         'legacy.service: stop',
         'keep /etc/legacy.env, which is not known to come from the service',
         'keep /etc/systemd/system/legacy.service, which is not known to come from the service',
-        'remove /etc/systemd/system/legacy.service.d/limits.conf',
-        'remove /etc/legacy.conf',
-        'reload systemd',
+        'keep /etc/systemd/system/legacy.service.d/limits.conf, which is not known to come from the service',
+        'keep /etc/legacy.conf, which is not known to come from the service',
       ]);
       expect(output.replace(/\s+/g, ' '))
         .to.include('write `state: absent` on the config')
         .and.to.include('replace `unit_file` with a config that has this path and `state: absent`');
-      expect(await shell('cat /etc/legacy.*')).to.equal('old\n');
+      expect(await shell('cat /etc/legacy.*')).to.equal('first\nold\n');
     });
 
     it('gets a deleted file back if its shared unit fails without it', async () => {

@@ -36,19 +36,20 @@ for (const ansible of await ansibleVersions()) {
       expect((await apply(0, 'new-agent')).steps).to.deep.equal(plan);
     });
 
-    it('spares the files of packages under any path, unless the package goes too', async () => {
+    it('names the package of a file under any path, unless the package goes too', async () => {
       await shell('touch "/etc/default/ss?"');
       const socket = 'keep /usr/lib/systemd/system/ssh.socket, which belongs to openssh-server';
       expect((await apply(0, 'tuning')).steps).to.have.members([
         'keep /etc/new-agent.conf, which belongs to new-agent',
         socket,
-        'remove /etc/default/ss?',
+        'keep /etc/default/ss?, which is not known to come from the service',
       ]);
       change('new-agent: {}', 'new-agent: {state: absent}');
       expect((await apply(0, 'new-agent,tuning', '--check')).steps).to.have.members([
         'uninstall new-agent',
         socket,
-        'remove /etc/new-agent.conf',
+        'keep /etc/default/ss?, which is not known to come from the service',
+        'keep /etc/new-agent.conf, which is not known to come from the service',
       ]);
     });
 

@@ -30,6 +30,8 @@ interface Row {
   readonly atLast?: object;
   readonly left: Entry;
   readonly warning?: string;
+  /** Whether the removal warns that an earlier release may have written what is left. */
+  readonly isAdopted?: true;
 }
 
 const never = { first: null, second: null };
@@ -52,6 +54,7 @@ const rows: readonly Row[] = [
     title: 'restores a file of which it changed only the mode',
     config: { ...fixed, mode: '0644' },
     put: { first: 'fixed\n' },
+    isAdopted: true,
     left: 'fixed\n',
   },
   {
@@ -59,18 +62,27 @@ const rows: readonly Row[] = [
     services: { first: null },
     config: fixed,
     put: { second: 'fixed\n' },
+    isAdopted: true,
     left: 'fixed\n',
   },
   {
-    title: 'deletes a file of an earlier release that it has changed since',
+    title: 'restores a file that had the content of its first deployment',
     put: { first: 'first' },
-    left: null,
+    isAdopted: true,
+    left: 'first',
   },
   {
-    title: 'deletes a file without a record that has its content',
+    title: 'takes no edit of such a file for its original',
+    put: { first: 'first', second: 'edit' },
+    isAdopted: true,
+    left: 'first',
+  },
+  {
+    title: 'keeps a file without a record that has its content',
     services: never,
     put: { removal: 'removal' },
-    left: null,
+    left: 'removal',
+    warning: unknown,
   },
   ...[original, link].map((entry) => ({
     title: `keeps ${typeof entry === 'string' ? 'a file' : 'a link'} that it never wrote`,
@@ -215,11 +227,12 @@ for (const ansible of await exampleVersions())
       removal = await run('removal', 0);
     });
 
-    for (const [index, { title, left, warning }] of rows.entries())
+    for (const [index, { title, left, warning, isAdopted = false }] of rows.entries())
       it(title, () => {
         expect(read(join(root, `f${index}`))).to.deep.equal(left);
         const pattern = `/f${index} stays as it is, because it ([^;]+);[^\\[]*? \`state: absent\``;
         expect(new RegExp(pattern).exec(removal.text)?.[1]).to.equal(warning);
+        expect(removal.text.includes(`/f${index} is left as it was`)).to.equal(isAdopted);
       });
 
     it('restores the mode too', () => {

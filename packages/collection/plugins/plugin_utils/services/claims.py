@@ -17,10 +17,6 @@ def claim_files(run: Run, service: Service) -> None:
     """Call this before any file of the service is written, with a fresh state of the host."""
     claims: dict[str, Claim | None] = {}
     saved = []
-    is_known = any(
-        claim is not None and claim.service == service.name
-        for claim in (run.host.claims[file.path] for file in service.files)
-    )
     for file in service.present_files:
         state, claim = run.host.files[file.path], run.host.claims[file.path]
         if claim is not None and claim.is_damaged:
@@ -32,17 +28,21 @@ def claim_files(run: Run, service: Service) -> None:
                 # If the new content is rejected, the present one stays.
                 present = [each for each in claim.checksums if each == state.checksum]
                 claim = replace(claim, checksums=[*present, checksum])
-        elif claim is None and not is_known and is_current(run, file):
-            # Releases that kept no claims may have written it.
-            claim = Claim(service.name, file.path, [checksum], is_confirmed=True)
         elif state.exists:
-            claim = Claim(service.name, file.path, [checksum], original=describe_original(state))
+            claim = Claim(
+                service.name,
+                file.path,
+                [checksum],
+                original=describe_original(state),
+                is_confirmed=is_current(run, file),
+                is_adopted=state.checksum == checksum,
+            )
             saved.append(file.path)
         else:
-            claim = Claim(service.name, file.path, [checksum])
+            claim = Claim(service.name, file.path, [checksum], is_created=True)
         claims[file.path] = claim
         if file.drop_in_folder and not state.has_folder:
-            claims[file.drop_in_folder] = Claim(service.name, file.drop_in_folder)
+            claims[file.drop_in_folder] = Claim(service.name, file.drop_in_folder, is_created=True)
     store_claims(run, claims, saved)
 
 

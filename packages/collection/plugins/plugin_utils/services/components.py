@@ -59,11 +59,6 @@ class File:
         return self.is_absent and not self.is_declared_absent
 
     @property
-    def has_source(self) -> bool:
-        """False if its content comes from an upstream that does not know it yet."""
-        return (self.copy_file, self.template_file, self.template_text) != (None, None, None)
-
-    @property
     def is_unit_file(self) -> bool:
         return self.component.startswith("process.") and self.component.endswith(".unit_file")
 

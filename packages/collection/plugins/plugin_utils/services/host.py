@@ -32,6 +32,10 @@ class Claim:
     """False until the file is known to have been written."""
     is_returned: bool = False
     """Whether the original is back. It is then not the service's, whatever its content."""
+    is_created: bool = False
+    """Whether nothing was at the path before. Records of the release bc254e18 do not say."""
+    is_adopted: bool = False
+    """Whether the original had the content that the service first wrote."""
 
     @property
     def is_damaged(self) -> bool:

@@ -1,13 +1,14 @@
-"""Removes files. One that goes with its service is deleted only if the service created it."""
+"""Removes files. One that goes with its service is deleted only if the service created it.
+
+If its record does not tell, a copy is saved first. Equal content is no evidence of ownership.
+"""
 
 from __future__ import annotations
 
-from contextlib import suppress
 from dataclasses import dataclass, field
 
-from .claims import store_claims
+from .claims import describe_original, store_claims
 from .components import File, Service
-from .failure import ServiceError
 from .files import is_mask
 from .host import Claim
 from .run import Run
@@ -18,6 +19,8 @@ class Removal:
     files: list[File] = field(default_factory=list)
     """Those that are deleted, or replaced by their originals."""
     restored: list[File] = field(default_factory=list)
+    undecided: list[File] = field(default_factory=list)
+    """Those that are deleted although they may have been there before the service."""
     claims: dict[str, Claim | None] = field(default_factory=dict)
     """What the host remembers afterwards."""
 
@@ -38,6 +41,8 @@ def plan_removal(run: Run, service: Service, leaving: set[str]) -> Removal:
         else:
             if state.exists and may_delete(run, service, file, leaving):
                 removal.files.append(file)
+                if claim is not None and not claim.is_created:
+                    removal.undecided.append(file)
             if is_own:
                 removal.claims[file.path] = None
     return removal
@@ -48,12 +53,21 @@ def plan_restoration(run: Run, file: File, claim: Claim, removal: Removal) -> No
     if original is None or not state.has_folder:
         return
     is_back = (state.checksum, state.link) == (original["checksum"], original["link"])
-    if state.checksum in claim.checksums or (claim.is_confirmed and not state.exists):
+    # A record has no SELinux context, so only the copy can bring that back.
+    if claim.is_adopted and describe_original(state) == original and not file.selinux:
+        run.report.append(f"keep the original {run.settings.root}{file.path}")
+    elif state.checksum in claim.checksums or (claim.is_confirmed and not state.exists):
         removal.files.append(file)
         removal.restored.append(file)
     elif state.exists and not is_back:
         keep(run, claim.service, file, "has changed since the service replaced it")
         return
+    if claim.is_adopted:
+        run.warn(
+            f"{claim.service}, {file.component}: {file.path} is left as it was before the first "
+            "recorded deployment; it already had the service's content then, so an earlier release "
+            f"may have written it; to delete it, {describe_deletion(file)}"
+        )
     removal.claims[file.path] = Claim(claim.service, file.path, is_returned=True)
 
 
@@ -67,7 +81,7 @@ def may_delete(run: Run, service: Service, file: File, leaving: set[str]) -> boo
         reason = "has a damaged record"
     elif claim is not None and claim.service != service.name:
         reason = f"was last managed by the service {claim.service}"
-    elif is_claimed(run, file) or has_planned_content(run, file):
+    elif is_claimed(run, file):
         return True
     elif claim is not None and claim.is_confirmed:
         reason = "has changed since the service wrote it"
@@ -82,43 +96,43 @@ def is_claimed(run: Run, file: File) -> bool:
     return claim is not None and run.host.files[file.path].checksum in claim.checksums
 
 
-def has_planned_content(run: Run, file: File) -> bool:
-    """Whether the file is what the service would write, with or without a final newline.
-
-    The secrets and variables of an absent service may be gone, which is no error.
-    """
-    if run.host.files[file.path].kind == "file" and file.has_source:
-        with suppress(ServiceError):
-            data = run.render(file).data.removesuffix(b"\n")
-            return run.host.has_content(file, data) or run.host.has_content(file, data + b"\n")
-    return False
-
-
-def render_unclaimed(run: Run, services: list[Service]) -> None:
-    """As for present services, this must happen before roles change any variable."""
-    for file in (file for service in services for file in service.files):
-        if file.goes_with_service and run.host.claims[file.path] is None:
-            has_planned_content(run, file)
+def describe_deletion(file: File) -> str:
+    if file.is_unit_file:
+        return "replace `unit_file` with a config that has this path and `state: absent`"
+    return "write `state: absent` on the config"
 
 
 def keep(run: Run, service: str, file: File, reason: str) -> None:
-    fix = "write `state: absent` on the config"
-    if file.is_unit_file:
-        fix = "replace `unit_file` with a config that has this path and `state: absent`"
     run.report.append(f"keep {run.settings.root}{file.path}, which {reason}")
     run.warn(
         f"{service}, {file.component}: {file.path} stays as it is, because it {reason}; "
-        f"take it out of the service, or, to delete it, {fix}"
+        f"take it out of the service, or, to delete it, {describe_deletion(file)}"
     )
 
 
-def remove_files(run: Run, removal: Removal) -> None:
+def remove_files(run: Run, service: Service, removal: Removal) -> None:
+    for file in removal.undecided:
+        save_copy(run, service, file)
     for file in reversed(removal.files):
         if file in removal.restored:
             restore_file(run, file)
         else:
             delete_file(run, file)
         run.changed_keys.add(file.key)
+
+
+def save_copy(run: Run, service: Service, file: File) -> None:
+    saved = run.modules.run(
+        "inventory_script.core.save_copy", {"root": run.settings.root, "path": file.path}
+    )
+    run.report_change(f"save a copy of {run.settings.root}{file.path} as {saved['copy']}")
+    verb = "would be" if run.modules.is_check else "is"
+    run.warn(
+        f"{service.name}, {file.component}: {file.path} {verb} deleted, but its record is from an "
+        "earlier release, and does not say whether the service created it; "
+        f"a copy {verb} saved as {saved['copy']}; if the host needs the file, put it back with "
+        f"owner {saved['owner']}, group {saved['group']} and mode {saved['mode']}"
+    )
 
 
 def delete_file(run: Run, file: File) -> None:

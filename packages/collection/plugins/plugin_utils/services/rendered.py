@@ -24,10 +24,10 @@ from .templates import Content
 def save_rendered(run: Run, services: list[Service]) -> dict[str, str]:
     """Returns what `load_rendered` needs."""
     contents = {
-        file.path: run.contents[file.path]
+        file.path: run.render(file)
         for service in services
-        for file in service.files
-        if file.path in run.contents and file.copy_file is None
+        for file in service.present_files
+        if file.copy_file is None
     }
     if not contents:
         return {}

@@ -20,7 +20,7 @@ from .packages import (
 )
 from .pending import delete_record, record_triggers
 from .recovery import find_endangered, recovering
-from .removal import finish_removal, plan_removal, remove_files, render_unclaimed
+from .removal import finish_removal, plan_removal, remove_files
 from .run import Run
 from .settle import settle
 from .tasks import report_skipped_tasks
@@ -35,7 +35,6 @@ def plan_services(run: Run, services: list[Service]) -> None:
     run.inspect(services)
     restore_unchecked(run, services)
     render_all(run, services)
-    render_unclaimed(run, services)
     run.report += [f"to be checked {line}" for line in check_services(run, services)]
     if run.modules.is_check:
         run.report += [f"not known with --check: {line}" for line in list_unknowns(run, services)]
@@ -73,7 +72,7 @@ def install_service(run: Run, service: Service, earlier: list[Service]) -> None:
         record_triggers(run, [service])
         with validating(run, service, outdated + removal.files, keeps_copies=bool(endangered)):
             write_files(run, service, outdated)
-            remove_files(run, removal)
+            remove_files(run, service, removal)
         # A shared unit that fails also puts back the files that were written.
         if not endangered:
             confirm_claims(run, outdated)
@@ -123,7 +122,7 @@ def remove_service(run: Run, service: Service, services: list[Service]) -> None:
     endangered = find_endangered(run, service, obsolete)
     validation = validating(run, service, obsolete, keeps_copies=bool(endangered))
     with validation if obsolete and is_read else nullcontext():
-        remove_files(run, removal)
+        remove_files(run, service, removal)
     with recovering(run, service, endangered):
         if run.settings.manages_units:
             reload_systemd(run, service)
