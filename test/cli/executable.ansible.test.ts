@@ -305,6 +305,9 @@ describe('a failing run of bin/inventory-script under Ansible', () => {
         { cwd },
       );
       expect(run.code, ansible.label).to.not.equal(0);
+      expect(run.stderr.replaceAll(/\s+/g, ' '), ansible.label).to.include(
+        'the program is not built',
+      );
     }
   });
 });

@@ -39,7 +39,9 @@ describe('the template of a sensitive file is redacted', () => {
         { cwd: '/w' },
       );
       for (const command of commands) {
-        const { stdout, stderr } = await runCommandLine(system, command.split(' '));
+        const { exitCode, stdout, stderr } = await runCommandLine(system, command.split(' '));
+        expect(exitCode, stderr).to.be.oneOf(name === 'valid' ? [0] : [0, 1]);
+        expect(stdout + stderr, command).to.match(/inventory\.yaml|sarif-2|@service_app/);
         expect(
           (stdout + stderr)
             .split('\n')

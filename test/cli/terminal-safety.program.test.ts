@@ -157,7 +157,9 @@ describe('user text in human-readable output', function () {
 
   for (const question of questions) {
     it(`is escaped by \`${question.map((word) => (word.includes(evil) ? word.replaceAll(evil, 'EVIL') : word)).join(' ')}\``, async () => {
-      const { stdout, stderr } = await runCommandLine(system, question);
+      const { exitCode, stdout, stderr } = await runCommandLine(system, question);
+      // Only the user's text may be a reason for incorrect usage.
+      expect(exitCode, stderr).to.be.at.most(stderr.includes('[31mb') ? 2 : 1);
       expect(stdout + stderr).to.not.equal('');
       expect(badLines(stdout)).to.deep.equal([]);
       expect(badLines(stderr)).to.deep.equal([]);

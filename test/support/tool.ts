@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { run, type RunResult } from '../../scripts/tools/ansible-core.mjs';
 import { nodeSystem, overlay } from '../../src/base/platform/system.js';
 import { tool } from './ansible.js';
-import { runCommandLine } from './command-line.js';
+import { rejectCrash, runCommandLine } from './command-line.js';
 
 /**
  * Runs `bin/inventory-script` without the user's settings, and without extra certificates, which
@@ -14,7 +14,9 @@ export async function runTool(args: readonly string[], cwd?: string): Promise<Ru
   const env = Object.entries(process.env).filter(
     ([name]) => !/^(?:INVENTORY_SCRIPT_|NODE_EXTRA_CA_CERTS)/.test(name),
   );
-  return await run(tool, args, { cwd, env: Object.fromEntries(env) });
+  const result = await run(tool, args, { cwd, env: Object.fromEntries(env) });
+  rejectCrash(args, result.code, result.stderr);
+  return result;
 }
 
 /** Like `runTool`, but in this process, which is much cheaper. For tests whose subject is not the process. */

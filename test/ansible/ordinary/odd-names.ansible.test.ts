@@ -53,7 +53,11 @@ describe('names that look like syntax', () => {
   });
 
   it('stay on their line in a list and in an explanation', async () => {
-    expect((await run('hosts')).stdout).to.not.match(/^Host/m);
-    expect((await run('explain', 'ansible_host', '--all')).stdout).to.not.match(/^Host/m);
+    expect((await run('hosts')).stdout)
+      .to.include('Host db1')
+      .and.not.match(/^Host/m);
+    expect((await run('explain', 'ansible_host', '--all')).stdout)
+      .to.include('192.0.2.99')
+      .and.not.match(/^Host/m);
   });
 });

@@ -57,7 +57,9 @@ describe('a sensitive value with a mistake', () => {
         'report net -o -',
       ]) {
         const { text } = await printed(system, ...line.split(' '));
-        expect(text, line).to.not.match(/zqv|--help\)/);
+        expect(text, line)
+          .to.match(/inventory\.yaml|"errors": 0/)
+          .and.not.match(/zqv|--help\)/);
       }
     });
 

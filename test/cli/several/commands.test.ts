@@ -308,7 +308,9 @@ describe('report --index', () => {
       await run(system, 'report --index out');
       disk.delete('/c/inventory.yaml');
       change?.(disk);
-      return { system, ...(await run(system, 'report --index out')) };
+      const { stdout } = await run(system, 'report --index out');
+      expect(stdout).to.include('out/index.html');
+      return { system, stdout };
     }
 
     it('removes its page and the empty folder', async () => {

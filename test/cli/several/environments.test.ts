@@ -201,7 +201,9 @@ describe('lint without any inventory', () => {
   });
 
   it('checks nothing else if a named file is missing', async () => {
-    expect((await run(open(project), 'lint gone.ini')).stderr).to.not.include('duplicate-key');
+    expect((await run(open(project), 'lint gone.ini')).stderr)
+      .to.include('gone.ini')
+      .and.not.include('duplicate-key');
   });
 });
 

@@ -61,7 +61,9 @@ hosts: [{name: web1}]
         const system = await secretFleet(declared + twin, consumer);
         const { text } = await printed(system, command[0] ?? '', '-i', 'web', ...command.slice(1));
         expect(text).to.not.match(/topsecret|hidden_(?:one|two|top|deep)/);
-        if (command[0] !== 'lint') expect(text).to.match(expected);
+        expect(text).to.match(
+          command[0] === 'lint' ? /^web\/inventory.yaml: (?:no findings|\d)/m : expected,
+        );
       });
     }
   }

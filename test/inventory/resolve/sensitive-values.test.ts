@@ -51,6 +51,8 @@ const columns = [
   ...['items', 'text', 'field', 'spelled.port', 'gone.hidden_one'],
 ].map((path) => `vars.${path}`);
 
+const unknownPaths = ['items[0]', 'gone.hidden_on'];
+
 const questions: readonly (readonly string[])[] = [
   ['validate'],
   ['show'],
@@ -104,13 +106,16 @@ for (const [origin, upstream] of [
 
     for (const question of questions) {
       it(`do not appear in the output of \`${question.join(' ')}\``, async () => {
-        const { text } = await printed(
+        const { exitCode, text } = await printed(
           system,
           question[0] ?? '',
           '-i',
           'web',
           ...question.slice(1),
         );
+        const isUnknown = question.some((word) => unknownPaths.includes(word));
+        expect(exitCode, text).to.equal(isUnknown ? 1 : 0);
+        expect(text).to.match(isUnknown ? /has no variable/ : /<redacted>|web|"errors": 0/);
         expect(text).to.not.match(/topsecret/);
         const queriedPaths = question
           .flatMap((word) => word.split(','))

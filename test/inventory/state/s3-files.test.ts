@@ -195,7 +195,8 @@ describe('doctor compares the login with that of the AWS CLI:', () => {
           env: { HOME: '/home', AWS_MAX_ATTEMPTS: '1', ...env },
         });
         const { stdout } = await runCommandLine(system, ['doctor', '--json']);
-        if (expected === undefined) expect(stdout).not.to.include('AWS CLI');
+        if (expected === undefined)
+          expect(stdout).to.include('"findings"').and.not.include('AWS CLI');
         else
           expect(stdout).to.include(
             `keys of the AWS profile \`default\`, but the AWS CLI uses ${expected}`,

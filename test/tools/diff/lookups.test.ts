@@ -68,6 +68,7 @@ describe('a template with a lookup', () => {
     it(code, async () => {
       const run = open(`{{ ${code} }}`, {}, { port_live: 81 });
       const { stdout } = await run('diff', 'inventory.yaml', '/new/inventory.yaml');
+      expect(stdout).to.match(/port_live.*80 → 81/);
       const line = stdout.split('\n').find((text) => text.startsWith('~   reader'));
       if (expected === undefined) expect(line, stdout).to.equal(undefined);
       else expect(line, stdout).to.match(expected);
@@ -80,6 +81,7 @@ describe('a template with a lookup', () => {
         '--all',
         'port_live',
       ]);
+      expect(explained.exitCode, explained.stderr).to.equal(0);
       expect(explained.stdout.includes('reader.j2'), explained.stdout).to.equal(isReader);
     });
 

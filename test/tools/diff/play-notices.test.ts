@@ -140,6 +140,6 @@ describeBothWays('diff, about the last reader of a variable', (diff) => {
       [conf]: '{{ ansible_user }} {{ limits.port }}\n',
     };
     const { stdout } = await diff(files, { [conf]: '\n' }, []);
-    expect(stdout).not.to.include(title);
+    expect(stdout).to.include('app.conf').and.not.include(title);
   });
 });

@@ -138,7 +138,9 @@ describe('if Ansible would use another inventory,', () => {
 
   for (const command of ['--list', '--host typed1', 'hosts -i inventory.yaml', 'validate -r'])
     it(`\`${command}\` does not mention it`, async () => {
-      expect((await run(both, ...command.split(' '))).stderr).to.not.contain('Ansible uses');
+      const { exitCode, stderr } = await run(both, ...command.split(' '));
+      expect(exitCode, stderr).to.equal(0);
+      expect(stderr).to.not.contain('Ansible uses');
     });
 
   it('`init` warns', async () => {
@@ -153,7 +155,8 @@ describe('if Ansible would use another inventory,', () => {
     'a script that runs it': { ...naming('inv'), inv: '#!/bin/sh\nexec ./inventory.yaml "$@"\n' },
   }))
     it(`nothing is said if the setting names ${title}`, async () => {
-      const { stderr } = await run({ ...project, 'inventory.yaml': typed }, 'validate');
+      const { stdout, stderr } = await run({ ...project, 'inventory.yaml': typed }, 'validate');
+      expect(stdout).to.contain(': valid');
       expect(stderr).to.not.contain('Ansible uses');
     });
 

@@ -16,7 +16,8 @@ hosts:
 
 async function fix(files: Files): Promise<string> {
   const system = systemWith({ 'inventory.yaml': inventory, ...files });
-  await runCommandLine(system, ['lint', '--fix']);
+  const { exitCode, stderr } = await runCommandLine(system, ['lint', '--fix']);
+  expect(exitCode, stderr).to.equal(0);
   return readFileSync(join(system.cwd, 'inventory.yaml'), 'utf8');
 }
 

@@ -109,7 +109,10 @@ hosts:
           const results = isShown ? [{ id: 1, name: 'box1' }] : [];
           response.end(JSON.stringify({ next: null, results }));
         });
-        const { stderr } = await fleetAt(url, `20s, filter: {cf_retired: ${value}}`).run('--list');
+        const { exitCode, stderr } = await fleetAt(url, `20s, filter: {cf_retired: ${value}}`).run(
+          '--list',
+        );
+        expect(exitCode, stderr).to.equal(stored !== undefined && /[Tt]rue/.test(value) ? 0 : 1);
         expect(stderr.includes('ignores the filter')).to.equal(!/[Tt]rue/.test(value));
       });
 
