@@ -251,6 +251,7 @@ for (const ansible of await ansibleVersions())
         ['stdout', 'diff inventory.yaml new.yaml --markdown'],
       ] as const) {
         const output = await run(...line.split(' '));
+        expect(output.stdout, output.stderr).to.include('3');
         expect(output[stream].match(note) ?? [], line).to.have.length(isOld ? 1 : 0);
       }
     });

@@ -144,6 +144,7 @@ describe('the cache between processes', () => {
     const sandbox = createSandbox('hosts: [{name: gena}]\n');
     const args = ['--list', '--refresh-cache'];
     const first = start(sandbox, args);
+    expect(first.stdout, first.stderr).to.include('"gena"');
     const files = filesIn(sandbox.cache)
       .filter((name) => name.startsWith('v8'))
       .map((name) => join(sandbox.cache, name))

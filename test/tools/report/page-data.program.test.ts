@@ -167,7 +167,9 @@ services:
 
   it('does not depend on the time', async () => {
     const [first, second] = await Promise.all([fleet(), fleet()]);
-    expect(await pageOf(first)).to.equal(await pageOf({ ...second, now: () => 0 }));
+    expect(await pageOf(first))
+      .to.include('<!doctype html>')
+      .and.equal(await pageOf({ ...second, now: () => 0 }));
   });
 
   it('shows how up to date upstreams and exports are', async () => {
