@@ -285,6 +285,7 @@ for (const ansible of await exampleVersions()) {
         edit(join(cwd, 'inventory.yaml'), '\ntags:', `\n${change}\ntags:`);
         const { code, output } = await deploy(ansible, cwd, ...args);
         expect(output).to.include(message);
+        if (change === 'hots: []') expect(output).to.include('`hots`');
         expect(code).to.not.equal(0);
       });
   });

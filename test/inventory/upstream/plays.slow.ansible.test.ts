@@ -251,5 +251,7 @@ async function play(
     ['-i', inventory, playbook],
     { env: { ANSIBLE_SSH_EXECUTABLE: join(folder, 'ssh') } },
   );
+  // Ansible also succeeds if the inventory gives no host.
+  expect(stdout, stderr).to.match(new RegExp(`^${hosts} +: ok=`, 'm'));
   return { code, stdout: stdout + stderr };
 }
