@@ -25,7 +25,7 @@ describe('unencrypted secrets', () => {
     ['- token: &t !unsafe "{{ x"\n  user: x', '{{ x'],
     ['a:\n  secret: |\n    one\n\n    two\n  b: x', 'one\n\n    two'],
     ['pass: "open\nb: 1', '"open'],
-    ['secret:\n  token: one\n  b: 2\npass: {token: two}', 'one', 'two'],
+    ['secret:\n  token: one\n  b: 2\npass: {token: two}', 'one', '2', 'two'],
     ['pass: "{{ x }}"\ntoken: !vault |\n  00\nsecret: no\nbypass: x\nx: &a 1\ny: *a\npasswd:'],
     ['a: x\rtokens:\r- one\r\n- two\rb: x', 'one', 'two'],
     ['x: &a one\napikey: *a', 'one'],

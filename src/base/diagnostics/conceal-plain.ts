@@ -12,6 +12,7 @@ import { lineRange, positionAt } from '../source/position.js';
 import { overlapTest, overlappingRanges, type OffsetRange } from '../source/ranges.js';
 import { textAt, type Source, type Span } from '../source/source.js';
 import { scanSections } from '../yaml-tokens/sections.js';
+import { withoutOwnWords } from '../secrecy/own-words.js';
 
 /** A message may quote what stands on the lines of its span, up to this distance from its start. */
 const reach = 1000;
@@ -41,7 +42,9 @@ function conceal(diagnostic: Diagnostic): Diagnostic {
   if (files.length === 0) return diagnostic;
   const secrets = [...(diagnostic.secrets ?? []), ...files];
   const near = places.flatMap(findNear);
-  if (near.length === 0) return { ...diagnostic, secrets };
+  // This finding quotes only the key.
+  if (near.length === 0 || diagnostic.code === 'lint/plain-secret')
+    return { ...diagnostic, secrets };
   const isSecret = overlapTest(near);
   const redact = createRedactor(
     near,
@@ -57,7 +60,7 @@ function conceal(diagnostic: Diagnostic): Diagnostic {
       suggestions: suggestions.filter(
         (edit) =>
           edit.replacement === '' ||
-          (!isSecret(edit.span) && redact(edit.replacement) === edit.replacement),
+          (!isSecret(edit.span) && redact(`\`${edit.replacement}\``) === `\`${edit.replacement}\``),
       ),
     }),
   };
@@ -116,8 +119,9 @@ function createRedactor(secrets: readonly Span[], isAboutValue: boolean): (text:
       for (let start = message.indexOf(text); start >= 0; start = message.indexOf(text, start + 1))
         if (!isName(message[start - 1]) && !isName(message[start + text.length]))
           ranges.push({ start, end: start + text.length });
-    const hidden = redactRanges(message, ranges).replace(/`[^`]*`/g, (quote) =>
-      quote.includes('…') ? withoutWrittenSecrets(quote.slice(0, -1)) + '`' : quote,
+    const hidden = redactRanges(message, withoutOwnWords(message, ranges)).replace(
+      /`[^`]*`/g,
+      (quote) => (quote.includes('…') ? withoutWrittenSecrets(quote.slice(0, -1)) + '`' : quote),
     );
     return isAboutValue
       ? hidden.replace(/`[^`]*…[^`]*`|(?<![\w.:/])-?\d[\d.e+]*(?![\w:])/g, (part) =>

@@ -9,6 +9,7 @@ import { overlapTest } from '../source/ranges.js';
 import { type Span, textAt } from '../source/source.js';
 import type { Diagnostic } from './diagnostic.js';
 import { withoutPlainSecrets } from './conceal-plain.js';
+import { withoutOwnWords } from '../secrecy/own-words.js';
 
 export interface Secrets {
   /** The parts of files that no excerpt may show. */
@@ -26,7 +27,7 @@ export function withoutSecrets(
 ): readonly Diagnostic[] {
   if (diagnostics.length === 0 || spans.length + texts.size === 0) return diagnostics;
   const isSecret = overlapTest(spans);
-  const redact = textRedactor(texts);
+  const redact = textRedactor(texts, withoutOwnWords);
   const isTemplate = overlapTest(templates);
   return diagnostics
     .map((diagnostic) => withoutReadings(diagnostic, isSecret))

@@ -1,13 +1,19 @@
 /** Hides what may be an unencrypted secret in a value, for reports and the text of `diff`. */
 import { memo, oncePerObject } from '../data/memo.js';
-import { overlappingRanges } from '../source/ranges.js';
+import { overlappingRanges, type OffsetRange } from '../source/ranges.js';
 import type { Source, Span } from '../source/source.js';
-import { takesValue } from './inline-secrets.js';
-import { findLabel, findLabelledValues, isValueKey } from './labelled-values.js';
-import { canBeSecret, mayBePlainSecret, type KeyedValue } from './plain-secrets.js';
+import { findNestedSecrets } from './nested-secrets.js';
+import type { KeyedValue } from './plain-secrets.js';
 import { redactRanges } from './redact-text.js';
 import { asSensitive, isRedacted, redacted } from './secrecy.js';
-import { classifyName, isDescription } from './secret-names.js';
+import {
+  holderBelow,
+  isSecretAt,
+  isValueKey,
+  nameParts,
+  placeAt,
+  type Place,
+} from './secret-places.js';
 import { findSecretsInString, findWrittenSecrets } from './written-secrets.js';
 
 type Value = KeyedValue & Partial<Span>;
@@ -26,34 +32,22 @@ const hiddenValues = {
  * and maps keep their shape.
  */
 export function hidePlainSecrets<T extends Value>(node: T, keys: Keys = []): T {
-  const names = keys.filter((key) => typeof key === 'string');
-  const isInside = (typeof keys.at(-1) === 'number' ? names : names.slice(0, -1)).some(
-    holdsSecrets,
-  );
-  return hide(node, names.at(-1) ?? '', isInside) as T;
+  return hide(node, placeAt(keys)) as T;
 }
 
-function holdsSecrets(key: string): boolean {
-  const name = classifyName(key);
-  return name === 'secret' || name === 'secrets' || name === 'vaulted' || /credentials$/i.test(key);
-}
-
-/** `isInside` is true below a key such as `db_passwords`. */
-function hide(node: Value, key: string, isInside: boolean): Value {
+function hide(node: Value, place: Place): Value {
   const { items, entries } = node;
   if (isRedacted(node)) return node;
-  if ((items ?? entries) === undefined) return hideScalar(node, key, isInside);
-  const isAmong = isInside || holdsSecrets(key);
-  return memo(hiddenValues[isAmong ? 'amongSecrets' : 'other'], node, () => {
+  if ((items ?? entries) === undefined) return hideScalar(node, place);
+  const holder = holderBelow(place);
+  return memo(hiddenValues[holder === undefined ? 'other' : 'amongSecrets'], node, () => {
     const parts = entries ?? items?.map((value) => ({ key: '', value })) ?? [];
-    const label = entries && findLabel(entries);
-    const nameOf = (own: string, index: number): string => {
-      if (items !== undefined) return findFlag(items, index) ?? '';
-      return label !== undefined && isValueKey(own) ? label : own;
-    };
+    const names = nameParts(
+      parts.map(({ key, value }) => ({ key: entries && key, scalar: value.value })),
+    );
     const hidden = parts.map((part, index) => ({
       ...part,
-      value: hide(part.value, nameOf(part.key, index), isAmong),
+      value: hide(part.value, { name: names[index] ?? '', holder }),
     }));
     if (hidden.every(({ value }, index) => value === parts[index]?.value)) return node;
     return entries
@@ -62,17 +56,12 @@ function hide(node: Value, key: string, isInside: boolean): Value {
   });
 }
 
-/** The name that an item has from the one before it, as in `[--password, hunter2]`. */
-function findFlag(items: readonly Value[], index: number): string | undefined {
-  const [flag, own] = [items[index - 1]?.value, items[index]?.value];
-  const isArgument = typeof flag === 'string' && takesValue(flag) && !String(own).startsWith('-');
-  return isArgument ? flag.replace(/^-+/, '') : undefined;
-}
-
-function hideScalar(node: Value, key: string, isInside: boolean): Value {
-  const name = (isValueKey(key) ? findWrittenLabel(node) : undefined) ?? key;
-  if (mayBePlainSecret(name, node) || isAliasOfSecret(node)) return asSensitive(node);
-  if (isInside && !isDescription(key) && canBeSecret(node)) return asSensitive(node);
+function hideScalar(node: Value, place: Place): Value {
+  // A value may be shown without the map around it, so its label is looked up where it is written.
+  const isLabelled = isValueKey(place.name) && isWrittenSecret(node, nestedSecrets);
+  // An alias has the position of its anchor.
+  if (isLabelled || isSecretAt(place, node) || isWrittenSecret(node, secretsBesideAliases))
+    return asSensitive(node);
   return typeof node.value === 'string' ? hideInString(node) : node;
 }
 
@@ -84,16 +73,7 @@ const hideInString = /* @__PURE__ */ oncePerObject((node: Value): Value => {
   return value.trim() === redacted ? asSensitive(node) : { ...node, value };
 });
 
-const labelsOf = /* @__PURE__ */ oncePerObject(({ text }: Source) => findLabelledValues(text));
-
-/** A value may be shown without the map around it, so its label is looked up where it is written. */
-function findWrittenLabel({ source, start = 0 }: Value): string | undefined {
-  const labels = source && labelsOf(source);
-  if (source === undefined || labels?.size === 0) return undefined;
-  const before = source.text.slice(Math.max(0, start - 100), start);
-  const key = /\b\w+["']?[ \t]*:[^:]*$/.exec(before)?.[0];
-  return key === undefined ? undefined : labels?.get(start - key.length);
-}
+const nestedSecrets = /* @__PURE__ */ oncePerObject(({ text }: Source) => findNestedSecrets(text));
 
 const secretsBesideAliases = /* @__PURE__ */ oncePerObject(({ text }: Source) =>
   /&[\w-]/.test(text) && /\*[\w-]/.test(text)
@@ -101,10 +81,13 @@ const secretsBesideAliases = /* @__PURE__ */ oncePerObject(({ text }: Source) =>
     : [],
 );
 
-/** An alias has the position of its anchor, so the text there tells whether it is a secret. */
-function isAliasOfSecret({ kind, value, source, start = 0, end = 0 }: Value): boolean {
+/** Whether the text of a scalar is one of the secrets in its file. */
+function isWrittenSecret(
+  { kind, value, source, start = 0, end = 0 }: Value,
+  listSecrets: (source: Source) => readonly OffsetRange[],
+): boolean {
   if (source === undefined || value === undefined || kind === 'bool') return false;
-  const secrets = secretsBesideAliases(source);
+  const secrets = listSecrets(source);
   const [secret] = secrets.length === 0 ? [] : overlappingRanges(secrets, { start, end });
   return (
     secret !== undefined &&

@@ -14,9 +14,12 @@ const minBareLength = 4;
 
 /**
  * Returns a function that redacts all `secrets` in a message; overlapping secrets are redacted together. It looks up
- * substrings of the message, so a call does not iterate over the secrets.
+ * substrings of the message, so a call does not iterate over the secrets. `choose` can spare some matches.
  */
-export function textRedactor(secrets: ReadonlySet<string>): (text: string) => string {
+export function textRedactor(
+  secrets: ReadonlySet<string>,
+  choose = (_text: string, matches: readonly OffsetRange[]): readonly OffsetRange[] => matches,
+): (text: string) => string {
   if (secrets.size === 0) return (text) => text;
   const lengthsByPrefix = new Map<string, Set<number>>();
   for (const secret of secrets)
@@ -34,7 +37,7 @@ export function textRedactor(secrets: ReadonlySet<string>): (text: string) => st
       for (let end = start + 1; end < start + minBareLength; end++)
         if (text[end] === '`') match(start, end);
     }
-    return redactRanges(text, matches);
+    return redactRanges(text, choose(text, matches));
   };
 }
 

@@ -1,16 +1,12 @@
 /** Recognises unencrypted secrets in text: in a file that may not parse, in a message, or inside a string. */
 import { overlappingRanges, type OffsetRange } from '../source/ranges.js';
 import { findInlineSecrets } from './inline-secrets.js';
-import { findLabelledValues } from './labelled-values.js';
-import { canBeSecret, isPlainSecret, mayBePlainSecret } from './plain-secrets.js';
-import { classifyName, isDescription, secretHint } from './secret-names.js';
+import { findNestedSecrets, isLiteralText, type WrittenSecret } from './nested-secrets.js';
+import { isPlainSecret } from './plain-secrets.js';
+import { classifyName, secretHint } from './secret-names.js';
 import { findEncodedSecrets, findShapedSecrets } from './shaped-secrets.js';
 import { findUrlPasswords } from './url-passwords.js';
-
-/** The value of a secret in a text, without its quotes. */
-export interface WrittenSecret extends OffsetRange {
-  readonly key: string;
-}
+import { isSecretAt } from './secret-places.js';
 
 /** A name with its `:` or `=`, and the anchor and tag of the value. */
 const assignment =
@@ -19,25 +15,20 @@ const word = String.raw`"[^"\\\r\n]*(?:\\.[^"\\\r\n]*)*"|'[^'\r\n]*(?:''[^'\r\n]
 const quoted = new RegExp(String.raw`(?:${word})(?![^\s,}\]])`, 'y');
 /** A bracket that is not just the first character of a word. */
 const collection = /^[[{](?![^\s,:\]}]+(?:[\r\n]|$))/;
-/** Such as `${network.token}`, which names an export. */
-const reference = /^\$\{[\w-]+\.[^{}]*\}$/;
-const notSecret = /^(?:true|false|yes|no|on|off|null|none|~|[[{]|\$(?:\{|ANSIBLE_VAULT).*)$/is;
 
 /** A line of INI that lacks its `=`, also as Ansible quotes it. */
 const withoutSign = /(?:^[ \t]*|got: )(\w+_\w+)[ \t]+([^\s=:#]\S*)(?=[ \t]*$)/dgm;
-
-/** A name whose value is an alias. */
-const aliasing = /(?<![\w-])([\w-]+)["']?[ \t]*:[ \t]*\*([\w-]+)/g;
 
 /**
  * Finds the secrets in YAML, JSON, INI or a message, from `NAME: VALUE` and `NAME=VALUE`, and inside
  * values. In case of doubt, a value extends to the end of its line.
  */
 export function findWrittenSecrets(text: string): readonly WrittenSecret[] {
-  const named = [...findWithoutSign(text), ...findAssigned(text)];
-  const others = [...findOnLines(text), ...findInEscapedStrings(text)]
-    .filter((range) => !overlappingRanges(named, range).some((own) => covers(own, range)))
-    .map((range) => ({ ...range, key: '' }));
+  const assigned = [...findWithoutSign(text), ...findAssigned(text)];
+  const named = [...assigned, ...withoutCovered(findNestedSecrets(text), assigned)];
+  const others = withoutCovered([...findOnLines(text), ...findInEscapedStrings(text)], named).map(
+    (range) => ({ ...range, key: '' }),
+  );
   return [...named, ...others].sort((left, right) => left.start - right.start);
 }
 
@@ -46,8 +37,9 @@ export function findSecretsInString(text: string): readonly OffsetRange[] {
   // Most strings are one short word.
   if (!/[^\w.-]|^.{20}/.test(text)) return [];
   const isStructured = /[\n[{]/.test(text) && secretHint.test(text);
-  const blocks = isStructured ? findAssigned(text).filter(({ isNested }) => isNested) : [];
-  return [...findOnLines(text), ...blocks];
+  if (!isStructured) return findOnLines(text);
+  const blocks = findAssigned(text).filter(({ isBelowKey }) => isBelowKey);
+  return [...findOnLines(text), ...blocks, ...findNestedSecrets(text)];
 }
 
 function findOnLines(text: string): readonly OffsetRange[] {
@@ -72,54 +64,40 @@ function findInEscapedStrings(text: string): readonly OffsetRange[] {
   );
 }
 
-function covers(outer: OffsetRange, inner: OffsetRange): boolean {
-  return outer.start <= inner.start && inner.end <= outer.end;
+function withoutCovered<T extends OffsetRange>(
+  ranges: readonly T[],
+  others: readonly OffsetRange[],
+): readonly T[] {
+  return ranges.filter(
+    (range) =>
+      !overlappingRanges(others, range).some(
+        ({ start, end }) => start <= range.start && range.end <= end,
+      ),
+  );
 }
 
 interface AssignedSecret extends WrittenSecret {
-  /** True if it takes the structure of YAML or JSON to tell that the name belongs to it. */
-  readonly isNested: boolean;
+  /** True if it starts on a later line than its name. */
+  readonly isBelowKey: boolean;
 }
 
+/** The scalars directly after the name of a secret, in text of any format. */
 function findAssigned(text: string): readonly AssignedSecret[] {
   const secrets: AssignedSecret[] = [];
-  const labels = findLabelledValues(text);
-  const anchors = new Set(text.match(/&[\w-]+/g)?.map((anchor) => `*${anchor.slice(1)}`));
-  const isLiteral = ({ start, end, isQuoted }: WrittenValue): boolean => {
-    const value = text.slice(start, end);
-    return isQuoted ? !reference.test(value) : !(notSecret.test(value) || anchors.has(value));
-  };
-  const keysOfAnchors = findKeysOfAnchors(anchors.size === 0 ? '' : text);
+  const aliases = new Set(text.match(/&[\w-]+/g)?.map((anchor) => `*${anchor.slice(1)}`));
   const pattern = new RegExp(assignment);
   for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
-    const [, own = '', sign = '', properties = ''] = match;
-    const isNamed = classifyName(own) !== undefined;
-    const label = labels.get(match.index);
-    const key = isNamed ? own : (label ?? keysOfAnchors.get(/&([\w-]+)/.exec(properties)?.[1]));
-    if (key === undefined || properties.includes('!vault')) continue;
+    const [, key = '', sign = '', properties = ''] = match;
+    if (classifyName(key) === undefined || properties.includes('!vault')) continue;
     const kind = properties.includes('!unsafe') ? 'unsafe' : 'string';
-    const members = listMembers(text, key, match.index, pattern.lastIndex);
-    for (const { start, end } of members.filter(isLiteral))
-      if (canBeSecret({ kind, value: text.slice(start, end) }))
-        secrets.push({ key, start, end, isNested: true });
-    if (members.length > 0) continue;
-    const value = findValue(text, match.index, pattern.lastIndex, sign);
-    const { start, end } = value;
-    const isSecret =
-      isLiteral(value) && mayBePlainSecret(key, { kind, value: text.slice(start, end) });
-    const isNested = label !== undefined || text.slice(match.index, start).includes('\n');
-    if (isSecret) secrets.push({ key, start, end, isNested });
+    const { start, end, isQuoted } = findValue(text, match.index, pattern.lastIndex, sign);
+    const value = text.slice(start, end);
+    const isLiteral = isLiteralText(value, isQuoted) && (isQuoted || !aliases.has(value));
+    if (isLiteral && isSecretAt({ name: key }, { kind, value }))
+      secrets.push({ key, start, end, isBelowKey: text.slice(match.index, start).includes('\n') });
     pattern.lastIndex = Math.max(end, pattern.lastIndex);
   }
   return secrets;
-}
-
-/** The names of secrets whose value is an alias, by its anchor. */
-function findKeysOfAnchors(text: string): ReadonlyMap<string | undefined, string> {
-  const keys = new Map<string | undefined, string>();
-  for (const [, key = '', anchor] of text.matchAll(aliasing))
-    if (classifyName(key) !== undefined) keys.set(anchor, key);
-  return keys;
 }
 
 function findWithoutSign(text: string): readonly WrittenSecret[] {
@@ -131,61 +109,6 @@ function findWithoutSign(text: string): readonly WrittenSecret[] {
 
 interface WrittenValue extends OffsetRange {
   readonly isQuoted: boolean;
-}
-
-const label = String.raw`["']?([\w.-]+)(?:["']:[ \t]*|:[ \t]+)`;
-const anchor = String.raw`(?:&[\w-]+[ \t]+)?`;
-const flowMember = new RegExp(
-  String.raw`\s*(?:${label})?${anchor}(${word}|[^\s"',[\]{}]+)\s*(?:,|(?=[\]}]))`,
-  'dy',
-);
-const blockMember = new RegExp(
-  String.raw`(?:- +|${label})${anchor}(${word}|[^\s"'[{!|>#&]\S*)(?<!:)(?=[ \t]+#|[ \t]*$)`,
-  'dmy',
-);
-/** The indentation of the next line that is neither empty nor a comment. */
-const nextLine = /[\r\n]( *)(?=[^\s#])/g;
-
-/** The scalars directly in the list that begins at `start`, or in the map if `key` is a plural. */
-function listMembers(
-  text: string,
-  key: string,
-  keyStart: number,
-  start: number,
-): readonly WrittenValue[] {
-  const name = classifyName(key);
-  if (name === 'possible' || name === 'likely') return [];
-  const matches: RegExpExecArray[] = [];
-  if (text[start] === '[' || text[start] === '{') {
-    flowMember.lastIndex = start + 1;
-    for (let match = flowMember.exec(text); match !== null; match = flowMember.exec(text))
-      matches.push(match);
-  } else if (/^[\r\n#]/.test(text.charAt(start)))
-    for (const offset of listChildLines(text, keyStart)) {
-      blockMember.lastIndex = offset;
-      const match = blockMember.exec(text);
-      if (match !== null) matches.push(match);
-    }
-  return matches.flatMap(({ 1: own, 2: value = '', indices }) => {
-    if (own !== undefined && (name === 'secret' || isDescription(own))) return [];
-    const [from = 0, to = 0] = indices?.[2] ?? [];
-    const quotes = Number(/^["']/.test(value));
-    return { start: from + quotes, end: to - quotes, isQuoted: quotes > 0 };
-  });
-}
-
-/** Where the items or entries begin that are directly below a key in block style. */
-function* listChildLines(text: string, keyStart: number): Generator<number> {
-  const column = textBeforeKey(text, keyStart).length;
-  if (column >= maxKeyColumn) return;
-  let depth: number | undefined;
-  nextLine.lastIndex = keyStart;
-  for (let match = nextLine.exec(text); match !== null; match = nextLine.exec(text)) {
-    const indent = match[1]?.length ?? 0;
-    const isItem = text.startsWith('- ', nextLine.lastIndex);
-    if (indent < column || (indent === column && !isItem)) return;
-    if (indent === (depth ??= indent)) yield nextLine.lastIndex;
-  }
 }
 
 function textBeforeKey(text: string, keyStart: number): string {
@@ -213,9 +136,11 @@ function findValue(text: string, keyStart: number, start: number, sign: string):
   let last = end;
   for (continuation.lastIndex = end; continuation.test(text);) last = continuation.lastIndex;
   const value = text.slice(start, last);
-  const isCollection = start === end && /^\s*(?:[-#[{!]|\S+:(?:\s|$))/.test(value);
+  const isCollection =
+    (start === end || text[start] === '#') &&
+    /^\s*(?:[-#[{!]|\S+:(?:\s|$))/.test(text.slice(end, last));
   const [header = ''] = /^(?:[|>][-+\d]*(?=\s))?\s*/.exec(value) ?? [];
   return isCollection
-    ? { start, end, isQuoted: false }
+    ? { start, end: start, isQuoted: false }
     : { start: start + header.length, end: last, isQuoted: false };
 }

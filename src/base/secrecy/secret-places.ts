@@ -1,0 +1,74 @@
+/** Decides from the keys around a value whether it is a secret. Parsed values and text both ask here. */
+import { takesValue } from './inline-secrets.js';
+import { canBeSecret, mayBePlainSecret } from './plain-secrets.js';
+import type { InspectedValue } from './secrecy.js';
+import { classifyName, isDescription } from './secret-names.js';
+
+/** Where a value stands. */
+export interface Place {
+  /** Its key, or the name that a neighbour gives it. Empty if it has neither. */
+  readonly name: string;
+  /** The key above it whose values are all secrets, such as `db_passwords`. */
+  readonly holder?: string | undefined;
+}
+
+/** An entry of a map, or an item of a list, which has no key. `scalar` is its value, unless that has parts. */
+interface Part {
+  readonly key: string | undefined;
+  readonly scalar: unknown;
+}
+
+export function isSecretAt({ name, holder }: Place, scalar: InspectedValue): boolean {
+  return (
+    mayBePlainSecret(name, scalar) ||
+    (holder !== undefined && !isDescription(name) && canBeSecret(scalar))
+  );
+}
+
+/** The place to which keys and list indexes lead. */
+export function placeAt(keys: readonly (string | number)[]): Place {
+  const names = keys.filter((key) => typeof key === 'string');
+  const above = typeof keys.at(-1) === 'number' ? names : names.slice(0, -1);
+  return { name: names.at(-1) ?? '', holder: above.find(holdsSecrets) };
+}
+
+/** The `holder` of the parts of a list or map. */
+export function holderBelow({ name, holder }: Place): string | undefined {
+  return holder ?? (holdsSecrets(name) ? name : undefined);
+}
+
+function holdsSecrets(key: string): boolean {
+  const name = classifyName(key);
+  return name === 'secret' || name === 'secrets' || name === 'vaulted' || /credentials$/i.test(key);
+}
+
+/** The `name` of each part of a list or map. */
+export function nameParts(parts: readonly Part[]): readonly string[] {
+  const label = findLabel(parts);
+  return parts.map(({ key, scalar }, index) => {
+    if (key === undefined) return findFlag(parts[index - 1]?.scalar, scalar) ?? '';
+    return label !== undefined && isValueKey(key) ? label : key;
+  });
+}
+
+const labelKey =
+  /^(?:name|key|option|variable|var|env|param|parameter|parameter_?key|setting|property|header|field)$/i;
+
+export function isValueKey(key: string): boolean {
+  return /^(?:value|val|parameter_?value|content|data)$/i.test(key);
+}
+
+/** The name that a value has from the entry beside it, as in `{name: DB_PASSWORD, value: hunter2}`. */
+function findLabel(parts: readonly Part[]): string | undefined {
+  return parts
+    .flatMap(({ key = '', scalar }) =>
+      typeof scalar === 'string' && labelKey.test(key) ? scalar : [],
+    )
+    .find((name) => /^[\w./-]+$/.test(name) && classifyName(name) !== undefined);
+}
+
+/** The name that an item has from the one before it, as in `[--password, hunter2]`. */
+function findFlag(flag: unknown, item: unknown): string | undefined {
+  const isArgument = typeof flag === 'string' && takesValue(flag) && !String(item).startsWith('-');
+  return isArgument ? flag.replace(/^-+/, '') : undefined;
+}
