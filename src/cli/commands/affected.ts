@@ -7,6 +7,9 @@ import { defineCommand } from '../arguments/define-command.js';
 import { flags, printsByJson } from '../flags.js';
 import { chooseInventories } from '../several/choose-inventories.js';
 import { failure } from '../terminal/report-failure.js';
+import { someNames } from '../../base/text/some-names.js';
+import type { Inventories } from '../../tools/discover/choose-inventories.js';
+import { hasPlaybooks } from '../../tools/discover/play-dependencies.js';
 
 export const affectedCommand = defineCommand({
   name: 'affected',
@@ -28,19 +31,27 @@ export const affectedCommand = defineCommand({
       description: 'the folder to search for inventories; defaults to the working directory',
       offers: 'folders',
     },
+    plays: {
+      kind: 'switch',
+      description: 'count changed playbooks, roles and templates too, as lint --affected does',
+    },
     why: { kind: 'switch', description: 'list the changed files below each inventory' },
     json: flags.json,
   },
-  examples: ['inventory-script affected main...HEAD --why'],
+  examples: [
+    'inventory-script affected main...HEAD --why',
+    'inventory-script affected main...HEAD --plays',
+  ],
   prints: printsByJson,
   isAboutInventory: false,
-  async run({ system, colour }, { REVISIONS: revisions, inventory: folders, why, json }) {
+  async run({ system, colour }, { REVISIONS: revisions, inventory: folders, plays, why, json }) {
     const operands = folders.length === 0 ? ['.'] : folders;
-    const { causes = [], errors } = await chooseInventories(
+    const chosen = await chooseInventories(
       system,
       { operands, isRecursive: true, revisions },
-      { takesUnconverted: true },
+      { takesUnconverted: true, readsPlays: plays },
     );
+    const { causes = [], errors } = chosen;
     if (errors.length > 0) return failure(system, errors, colour);
     const inventories = [...causes].map(([{ name, path, environment }, changes]) => ({
       file: name,
@@ -49,7 +60,14 @@ export const affectedCommand = defineCommand({
       }),
       causes: changes,
     }));
-    if (json) return { exitCode: 0, stdout: `${jsonForTerminals({ inventories })}\n`, stderr: '' };
+    const leftOut = plays ? undefined : findLeftOut(chosen);
+    const stderr = leftOut ? `inventory-script: ${escapeControls(leftOut.message)}\n` : '';
+    if (json)
+      return {
+        exitCode: 0,
+        stdout: `${jsonForTerminals({ inventories, left_out: leftOut })}\n`,
+        stderr,
+      };
     // Several environments can share a source.
     const reasonsByPath = new Map<string, Set<string>>();
     for (const inventory of inventories)
@@ -62,7 +80,40 @@ export const affectedCommand = defineCommand({
     return {
       exitCode: 0,
       stdout: lines.map((line) => `${escapeControls(line)}\n`).join(''),
-      stderr: '',
+      stderr,
     };
   },
 });
+
+/** What only `--plays` counts. It is the field `left_out` of the JSON output. */
+interface LeftOut {
+  readonly message: string;
+  readonly files: readonly string[];
+  /** The inventories that the flag would add. */
+  readonly inventories: readonly string[];
+}
+
+/** In a project without playbooks, other files are selected only because they are links or were removed. */
+const ofRole = /(?:^|\/)(?:roles|tasks|templates)\/|\.j2$/;
+
+function findLeftOut({
+  causes,
+  findCausesWithPlays,
+  files: all,
+}: Inventories): LeftOut | undefined {
+  const withPlays = [...findCausesWithPlays()];
+  const uncounted = withPlays.flatMap(([member, changes]) => {
+    const counted = new Set(causes?.get(member)?.map(({ file }) => file));
+    return changes.flatMap(({ file }) => (counted.has(file) ? [] : file));
+  });
+  if (uncounted.length === 0) return undefined;
+  const files = [...new Set(uncounted)];
+  const environments = withPlays.map(([{ environment }]) => environment);
+  if (!files.some((file) => ofRole.test(file)) && !hasPlaybooks(all, environments))
+    return undefined;
+  return {
+    message: `a playbook, role or template changed too (${someNames(files)}); pass --plays to list the inventories that it can affect`,
+    files,
+    inventories: withPlays.flatMap(([member]) => (causes?.has(member) ? [] : member.name)),
+  };
+}

@@ -19,6 +19,8 @@ export interface Inventories {
   readonly allPaths: readonly string[];
   /** Why each member is affected; undefined unless the choice is limited to a change. */
   readonly causes: ReadonlyMap<Member, readonly AffectingFile[]> | undefined;
+  /** Computes what `causes` would be with `readsPlays`. */
+  readonly findCausesWithPlays: () => ReadonlyMap<Member, readonly AffectingFile[]>;
   /** One error for each operand that does not lead to an inventory. */
   readonly errors: readonly Diagnostic[];
   readonly analysis: Analysis;
@@ -44,7 +46,20 @@ export async function chooseInventories(analysis: Analysis, choice: Choice): Pro
   const members = causes ? [...causes.keys()] : allMembers;
   const [paths, allPaths] = [listPaths(members), listPaths(allMembers)];
   const store = files.store();
-  return { members, allMembers, paths, allPaths, causes, errors, analysis, files, store };
+  const findCausesWithPlays: Inventories['findCausesWithPlays'] = () =>
+    findCauses(files, alike, choice.changedPaths ?? [], { ...choice, readsPlays: true });
+  return {
+    members,
+    allMembers,
+    paths,
+    allPaths,
+    causes,
+    findCausesWithPlays,
+    errors,
+    analysis,
+    files,
+    store,
+  };
 }
 
 function listPaths(members: readonly Member[]): readonly string[] {

@@ -1,6 +1,6 @@
 /** The files and folders through which the playbooks of a project change what its hosts get. */
 import { basename, dirname, join, sep } from 'node:path';
-import { maxQuickFiles, mayBeReached } from '../../ansible/analysis/may-be-reached.js';
+import { isPlaybook, maxQuickFiles, mayBeReached } from '../../ansible/analysis/may-be-reached.js';
 import { findRoot } from '../../ansible/playbooks/find-playbooks.js';
 import { isSkippedFolder, outlineProject } from '../../ansible/playbooks/project-walk.js';
 import { listLoadedFiles } from '../../ansible/playbooks/loaded-files.js';
@@ -99,6 +99,18 @@ export function playDependencyLister(
       return listPlayFiles(openProject(all, request));
     },
   };
+}
+
+/** Whether the project of any of the environments has a playbook. */
+export function hasPlaybooks(all: Files, environments: readonly Environment[]): boolean {
+  const { system } = all;
+  const roots = environments.map(({ sources, config }) => {
+    const folder = system.realPath(findSourceFolders(system, sources)[0] ?? system.cwd);
+    return findRoot(system, folder, (config === undefined ? all : all.withConfig(config)).config());
+  });
+  return [...new Set(roots)].some((root) =>
+    outlineProject(all, root).files.some((path) => isPlaybook(all, path)),
+  );
 }
 
 /** The files are listed beside their folders, because a link among them can lead elsewhere. */
