@@ -2,7 +2,6 @@
  * The arguments of `-e`, in Ansible's three forms: `KEY=VALUE`, JSON or YAML, and `@FILE`. Like the
  * environment, they travel with the `System`, so that every reader of a project has the same.
  */
-import { resolve } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { overlay, type System } from '../../base/platform/system.js';
@@ -12,12 +11,13 @@ import { positionAt } from '../../base/source/position.js';
 import { startOf, type Source } from '../../base/source/source.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { openFiles, type Files } from '../files/files.js';
+import { expandPath } from '../../formats/ansible-config/expand-path.js';
 
 const given = Symbol('extra vars');
 
 type WithExtraVars = System & { readonly [given]?: readonly string[] };
 
-/** The path of an `@FILE` starts in the working directory. */
+/** The path of an `@FILE` starts in the working directory. Ansible expands `~` and `$NAME` in it. */
 export function withExtraVars(system: System, args: readonly string[]): System {
   const changes: Partial<WithExtraVars> = { [given]: args };
   return args.length === 0 ? system : overlay(system, changes);
@@ -34,7 +34,9 @@ export function listExtraVars(files: Files): readonly ExtraVars[] {
 /** The paths after `@`, whether or not they exist. */
 export function listExtraFiles({ machine, system }: Files): readonly string[] {
   const { [given]: args = [] }: WithExtraVars = machine;
-  return args.flatMap((text) => (text.startsWith('@') ? resolve(system.cwd, text.slice(1)) : []));
+  return args.flatMap((text) =>
+    text.startsWith('@') ? expandPath(machine, system.cwd, text.slice(1)) : [],
+  );
 }
 
 /** The value that wins, if no encrypted file has another. */
@@ -58,12 +60,9 @@ const readArguments = oncePerObject((files: Files): readonly Result<ExtraVars>[]
   });
 });
 
-/** A file that Git ignores is the same in every revision. */
 function readFile(files: Files, name: string): Result<ExtraVars> {
-  const path = resolve(files.system.cwd, name);
-  const { revision, texts } = files;
-  const isIgnored = revision?.isIgnored?.(path) === true && files.system.kindOf(path) === undefined;
-  const read = (isIgnored ? openFiles(revision.withUntracked, texts) : files).read(path);
+  const path = expandPath(files.machine, files.system.cwd, name);
+  const read = files.read(path);
   if (read.ok) return isVaultText(read.value.text) ? ok(path) : readYaml(files, read.value);
   const reason = read.error.failure === 'missing' ? 'does not exist' : 'cannot be read';
   return fail(`-e names the file ${JSON.stringify(name)}, which ${reason}`);

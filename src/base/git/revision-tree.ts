@@ -11,8 +11,6 @@ export interface RevisionTree {
   readonly system: System;
   /** Like `system`, but files that are not in the commit are read from disk. */
   readonly withUntracked: System;
-  /** Whether Git ignores a path, if that is known. */
-  readonly isIgnored?: ((path: string) => boolean) | undefined;
 }
 
 /** Commits that share their `blobs` fetch an equal file once. */

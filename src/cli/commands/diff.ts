@@ -87,7 +87,12 @@ export const diffCommand = defineCommand({
       hasPassword: open.vault.length > 0 || open.runsSources,
       open,
       format,
-      play: { ...readPlayFlags(context.system, options), takesAll, comparesFiles: options.files },
+      play: {
+        ...readPlayFlags(context.system, options),
+        takesAll,
+        comparesFiles: options.files,
+        keepsValues: format === 'json',
+      },
       consumers: consumers.length === 0 ? undefined : consumers,
     });
   },

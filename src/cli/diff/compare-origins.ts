@@ -8,7 +8,7 @@ import { isNowhere, startOf } from '../../base/source/source.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { onBothSides } from '../../tools/diff/account/changed-files.js';
 import type { Claims } from '../../tools/diff/account/unclaimed-files.js';
-import { awaitBoth, type Both } from '../../tools/diff/both.js';
+import { awaitBoth, mapBoth, type Both } from '../../tools/diff/both.js';
 import { compareInventories } from '../../tools/diff/compare.js';
 import { findUses } from '../../tools/diff/consumers.js';
 import { addPlays, type DiffPlayOptions } from '../../tools/diff/add-plays.js';
@@ -23,6 +23,7 @@ import {
 import type { Machine } from '../../tools/diff/snapshots.js';
 import { listMissingValues, notAppliedText } from '../terminal/beside-values.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
+import { checkExtraFiles } from '../../tools/diff/extra-files.js';
 
 export interface CompareSettings extends LoadOptions {
   /** Folders of inventories that may use the exports; undefined if not requested. */
@@ -78,10 +79,18 @@ export async function compareOrigins(
           value: { diff: listed, claims: claimOwnFiles([before, after], inGit.value) },
           diagnostics: [],
         };
-  const all = [...sides, { name: after.name, valid: true, diagnostics, unreadSources: [] }];
+  const warnings = [
+    ...diagnostics,
+    ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
+  ];
+  const all = [
+    ...sides,
+    { name: after.name, valid: true, diagnostics: warnings, unreadSources: [] },
+  ];
   const unread = listMissingValues(distinctWarnings(all)).map(describeWarning);
   const names = { old: before.name, new: after.name };
-  const result = { diff: value.diff, names, unread, hosts: after.inventory?.listHosts() ?? [] };
+  const diff = unread.length === 0 ? value.diff : { ...value.diff, hasUnread: true };
+  const result = { diff, names, unread, hosts: after.inventory?.listHosts() ?? [] };
   return ok({ result, claims: value.claims, sides: all });
 }
 

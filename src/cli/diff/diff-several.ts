@@ -26,6 +26,7 @@ import {
   type CompareSettings,
   type SideOutcome,
 } from './compare-origins.js';
+import { hideVariables } from '../../tools/diff/secrets/hide-variables.js';
 
 export interface SeveralSettings extends CompareSettings {
   readonly colour: boolean | undefined;
@@ -82,7 +83,25 @@ export async function diffSeveral(
   const messages = [sides.counted, sides.advisory].map((own) =>
     sideMessages(system, own, settings.colour),
   );
-  return ok({ inventories, rest: accountForFiles(system, claimants), stderr: messages.join('') });
+  return ok({
+    inventories: hideInAll(inventories),
+    rest: accountForFiles(system, claimants),
+    stderr: messages.join(''),
+  });
+}
+
+/** The inventories share one output, so a variable that is a secret in one of them is hidden in all. */
+function hideInAll(inventories: readonly InventoryDiff[]): readonly InventoryDiff[] {
+  const secrets = inventories.flatMap(({ result }) =>
+    result && 'diff' in result ? (result.diff.secrets ?? []) : [],
+  );
+  return inventories.map(({ result, ...inventory }) => ({
+    ...inventory,
+    result:
+      result && 'diff' in result
+        ? { ...result, diff: hideVariables(result.diff, secrets) }
+        : result,
+  }));
 }
 
 /** The line of an inventory that is not compared names the files that affect it. */

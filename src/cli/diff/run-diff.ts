@@ -50,6 +50,7 @@ import { compareOrigins, sideMessages, type CompareSettings } from './compare-or
 import { diffSeveral, listLeftOut } from './diff-several.js';
 import { findSides } from './find-sides.js';
 import { noteOtherEnvironments } from './note-other-environments.js';
+import { hideVariables } from '../../tools/diff/secrets/hide-variables.js';
 
 export interface DiffOptions extends PairOptions, CompareSettings {
   readonly format: 'text' | 'json' | 'markdown';
@@ -126,7 +127,7 @@ async function runSingle(
   const { names, unread, hosts } = result;
   const rest = accountForFiles(system, claims ? [{ origins: origins.value, claims }] : [], hosts);
   const notCompared = [...(result.diff.notCompared ?? []), ...rest.notCompared];
-  const diff = { ...result.diff, notCompared, otherFiles: rest.otherFiles };
+  const diff = { ...hideVariables(result.diff), notCompared, otherFiles: rest.otherFiles };
   const leftOut = listLeftOut(machine, origins.value, sides);
   const render = {
     text: () => renderDiffText(diff, names, painter(system, request.colour)),

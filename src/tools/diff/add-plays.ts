@@ -29,12 +29,17 @@ import type { Change, Diff } from './model.js';
 import { findChangedOwners } from './plays/changed-folders.js';
 import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
 import { openPlaySides, type OpenSide, type PlaySide } from './plays/play-side.js';
+import { findLabelledVariables } from './secrets/find-labelled.js';
+import { listTemplates } from './secrets/list-templates.js';
+import { listMissing } from '../../ansible/analysis/project-gaps.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--all-playbooks`. */
   readonly takesAll: boolean;
   /** True for `--files`. */
   readonly comparesFiles?: boolean;
+  /** True for JSON, which has the values of unencrypted secrets. */
+  readonly keepsValues?: boolean;
 }
 
 export interface DiffWithPlays {
@@ -71,6 +76,13 @@ export async function addPlays(
         : addReorderedFiles(sides.new, reordered, notCompared)),
     ],
     ownLookups: changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project),
+    secrets: options.keepsValues
+      ? undefined
+      : findLabelledVariables(changes, () => listTemplates(sides, all)),
+    hasUnread:
+      options.comparesFiles === true &&
+      changes.length > 0 &&
+      listMissing(sides.new.plays().project).length > 0,
   };
   const claims = findClaims(sides, changed, () => inPlays?.coverage());
   const onHosts = options.comparesFiles

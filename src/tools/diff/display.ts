@@ -21,14 +21,22 @@ export const redactedDisplay: DisplayValue = {
   isSecret: true,
 };
 
-/** Formats a merged value, to which `keys` lead. Only its words hide unencrypted secrets. */
-export function displayNode(node: Node, keys?: readonly string[]): DisplayValue {
+/**
+ * Formats a merged value, to which `keys` lead. Only its words hide unencrypted secrets, and the parts that
+ * are sensitive in `shown`.
+ */
+export function displayNode(
+  node: Node,
+  keys?: readonly string[],
+  shown: Node = node,
+): DisplayValue {
   const isSecret = holdsRedacted(node);
-  const hidden = hidePlainSecrets(node, keys);
+  const hidden = hidePlainSecrets(shown, keys);
   return {
     json: nodeToJson(node, json, ''),
     words: wordsOf(hidden),
     isSecret,
+    origin: keys && { node, keys },
     holdsPlainText: holdsPlainText(node),
     parts: isSecret || isRedacted(hidden) ? undefined : partsOf(hidden),
     ...(node.kind === 'list' &&

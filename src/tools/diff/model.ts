@@ -14,6 +14,7 @@ import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
 import type { FileChanges } from './files/model.js';
 import type { ResultNote } from '../../ansible/templates/notes.js';
+import type { SecretPath, SecretTest } from './secrets/secret-paths.js';
 
 /** One of the two inventories. */
 export interface Side {
@@ -85,6 +86,8 @@ export interface DisplayValue {
   readonly parts?: Parts | undefined;
   /** The items of a list, unless it is redacted as a whole. */
   readonly listItems?: () => ListItems;
+  /** The value and its path, so that more of it can be hidden later. It is never printed. */
+  readonly origin?: { readonly node: Node; readonly keys: readonly string[] } | undefined;
 }
 
 export interface ListItems {
@@ -209,8 +212,16 @@ export interface DerivedResult {
  * any variable. Text and Markdown show what `publish` returns.
  */
 export type TemplateResult =
-  | { readonly kind: 'value'; readonly node: Node; readonly publish: () => Node }
-  | { readonly kind: 'unknown'; readonly reason: string; readonly publish: () => string }
+  | {
+      readonly kind: 'value';
+      readonly node: Node;
+      readonly publish: (isSecret?: SecretTest) => Node;
+    }
+  | {
+      readonly kind: 'unknown';
+      readonly reason: string;
+      readonly publish: (isSecret?: SecretTest) => string;
+    }
   | { readonly kind: 'too-large' }
   | { readonly kind: 'omit' }
   | { readonly kind: 'secret' };
@@ -269,6 +280,10 @@ export interface Diff extends FileChanges {
   readonly otherFiles?: readonly OtherFile[];
   /** The project's own lookup plugins, which may read what changed. */
   readonly ownLookups?: readonly string[];
+  /** The variables that templates use as secrets. Only text and Markdown have them, and pass them to `hideVariables`. */
+  readonly secrets?: readonly SecretPath[] | undefined;
+  /** True if something could not be read that a change may reach, such as a role or an encrypted file. */
+  readonly hasUnread?: boolean;
   /** True if the variables of plays and roles were compared. */
   readonly comparesPlays?: boolean;
   /** True for an ordinary inventory, which has groups in place of tags. */

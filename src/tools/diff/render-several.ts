@@ -9,7 +9,7 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { listClosingLines, listFileSections } from './account/account-lines.js';
 import type { Rest } from './account/other-files.js';
 import { sectionsOf } from './lines.js';
-import { hasNews, summaryOf } from './summary.js';
+import { hasNews, mayChangeMore, summaryOf } from './summary.js';
 import { hasDifferences, type Diff, type UncomparedFile } from './model.js';
 import { createAllowance } from './derived/allowance.js';
 import { listDiffFields, otherFilesJson, renderDiffJson, uncomparedJson } from './render-json.js';
@@ -243,12 +243,26 @@ function resultText(result: InventoryDiff['result'], mark: (text: string) => str
   return summaryOf(diff, sectionsOf(diff));
 }
 
+/** Whether the change reaches an inventory without differences, and not all of its effect is known. */
+function mayChange({ result, causes, isReached, leftOut }: InventoryDiff): boolean {
+  if (!isCompared(result)) return false;
+  const isAffected = causes.length > 0 || isReached || hasNews(result.diff);
+  return isAffected && (mayChangeMore(result.diff) || leftOut.length > 0);
+}
+
 function totalOf(inventories: readonly InventoryDiff[], rest: Rest): string {
   const count = (status: Status): number =>
     inventories.filter((inventory) => statusOf(inventory) === status).length;
+  const others = inventories.filter((inventory) =>
+    ['equal', 'unaffected'].includes(statusOf(inventory)),
+  );
+  // A file that no inventory is known to use may be meant for any of them.
+  const open = (rest.notCompared.length > 0 ? others : others.filter(mayChange)).length;
+  const unchanged = others.length - open;
   const counts = [
     `${count('changed')} changed`,
-    `${count('equal') + count('unaffected')} unchanged`,
+    ...(open === 0 ? [] : [`${open} may change`]),
+    ...(open > 0 && unchanged === 0 ? [] : [`${unchanged} unchanged`]),
     ...(count('errors') === 0 ? [] : [`${count('errors')} with errors`]),
     ...(count('not_compared') === 0 ? [] : [`${count('not_compared')} not compared`]),
   ];

@@ -9,6 +9,8 @@ import type { System } from '../../base/platform/system.js';
 import { addInstalledRoles } from './installed-roles.js';
 import type { Both } from './both.js';
 import type { SideName } from './render-text.js';
+import { listUntrackedExtraFiles, withFilesOfDisk } from './extra-files.js';
+import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
 
 export interface Snapshot extends Pick<SideName, 'kind' | 'name' | 'commit'> {
   /** Undefined to read all files on this machine. */
@@ -46,31 +48,31 @@ export async function openSnapshots(
   const { system } = machine;
   const disk = machine.analysis.files.system;
   const isIgnored = await readIgnored(system, repository);
-  const present = (own: RevisionTree, commit: Commit | undefined): Snapshot => {
+  const blobs: Blobs = new Map();
+  const [before, after] = await Promise.all(
+    [commits.old, commits.new].map(
+      async (commit) => commit && (await openRevision(system, repository, commit, blobs)),
+    ),
+  );
+  if (before?.ok === false) return before;
+  if (after?.ok === false) return after;
+  const revisions = [before, after].flatMap((opened) => opened?.value ?? []);
+  const untracked = await listUntrackedExtraFiles(machine.analysis.files, revisions);
+  const present = (revision: RevisionTree | undefined, commit: Commit | undefined): Snapshot => {
+    const visible = revision ?? (isIgnored && hideIgnored(disk, isIgnored));
+    if (visible === undefined) return snapshotOfDisk(machine, 'working tree');
+    const fromDisk = revision ? untracked : new Set(listExtraFiles(machine.analysis.files));
+    const own = withFilesOfDisk(visible, disk, fromDisk);
     const { tree, isInstalled } = isIgnored
       ? addInstalledRoles(own, disk, isIgnored)
       : { tree: own, isInstalled: never };
     const kind = commit ? 'revision' : 'working tree';
-    const analysis = createAnalysis(
-      system,
-      machine.analysis.files.atRevision({ ...tree, isIgnored }),
-    );
+    const analysis = createAnalysis(system, machine.analysis.files.atRevision(tree));
     return { kind, name: commit?.revision ?? '', commit: commit?.id, tree, isInstalled, analysis };
   };
-  const blobs: Blobs = new Map();
-  const open = async (commit: Commit | undefined): Promise<Result<Snapshot, GitFailure>> => {
-    if (commit === undefined)
-      return ok(
-        isIgnored
-          ? present(hideIgnored(disk, isIgnored), commit)
-          : snapshotOfDisk(machine, 'working tree'),
-      );
-    const tree = await openRevision(system, repository, commit, blobs);
-    return tree.ok ? ok(present(tree.value, commit)) : tree;
-  };
-  const [before, after] = await Promise.all([open(commits.old), open(commits.new)]);
-  if (!before.ok) return before;
-  return after.ok
-    ? ok({ old: before.value, new: after.value, isIgnored: isIgnored ?? never })
-    : after;
+  return ok({
+    old: present(before?.value, commits.old),
+    new: present(after?.value, commits.new),
+    isIgnored: isIgnored ?? never,
+  });
 }

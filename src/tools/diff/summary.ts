@@ -14,11 +14,33 @@ export function summaryOf(diff: Diff, sections: readonly DiffSection[]): string 
   const files =
     notCompared.length === 0 ? [] : [`${counted(notCompared.length, 'changed file')} not compared`];
   const onHosts = summarizeFiles(diff);
-  const noFile = diff.hostFiles?.length === 0 && hasNews(diff) ? ['no file on a host changes'] : [];
+  const noFile = leavesFilesAlone(diff) ? ['no file on a host changes'] : [];
   if (changes.length > 0)
     return [countChanges(diff, sections), ...noFile, ...onHosts, ...files].join('; ');
   const equal = hasNews(diff) ? 'the compared values are the same' : 'no differences';
-  return [...noFile, ...onHosts, ...files, ...(onHosts.length === 0 ? [equal] : [])].join('; ');
+  return [...onHosts, ...files, ...(onHosts.length === 0 ? [equal] : [])].join('; ');
+}
+
+/**
+ * Whether it is certain that no file on a host changes. Any task can change one, as `lineinfile` does, and
+ * so can a new host, play or service.
+ */
+function leavesFilesAlone(diff: Diff): boolean {
+  const { hostFiles, changes } = diff;
+  return (
+    hostFiles?.length === 0 &&
+    !mayChangeMore(diff) &&
+    changes.every(({ subject }) => subject === 'variable')
+  );
+}
+
+/** Whether a run may change in a way that the differences do not show. */
+export function mayChangeMore(diff: Diff): boolean {
+  const { notices = [], notCompared = [], otherTasks = [], ownLookups = [] } = diff;
+  return (
+    diff.hasUnread === true ||
+    [notices, notCompared, otherTasks, ownLookups].some(({ length }) => length > 0)
+  );
 }
 
 /** Whether there is more to show than "no differences". */

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { testRepository, type Files } from '../../support/repository.js';
+import { testRepository, type Files, type TestRepository } from '../../support/repository.js';
 
 const project = {
   '.gitignore': 'ignored.yml\n',
@@ -33,8 +33,70 @@ describe('diff with -e', () => {
     it(title, async () => {
       const repository = testRepository(project);
       repository.write(edit);
+      repository.git('add', '--all');
       const system = { ...nodeSystem, cwd: repository.root };
       const { stdout, stderr } = await runCommandLine(system, ['diff', ...flags.split(' ')]);
       expect(stdout, stderr).to.include(expected).and.not.include('ot compared');
     });
+});
+
+describe('diff with a file of -e that a side lacks', () => {
+  /** The last commit edits a line that is written only with `cache`. */
+  function prepare(committed: Files = {}): TestRepository {
+    const template = (size: number): string =>
+      `{% if cache | default(false) %}\nsize ${size}\n{% endif %}\n`;
+    const repository = testRepository({
+      ...project,
+      'site.yml': '- {hosts: all, tasks: [template: {src: a.j2, dest: /etc/a}]}\n',
+      'templates/a.j2': template(1),
+    });
+    repository.commit({ 'templates/a.j2': template(2), ...committed });
+    repository.write({ 'ci/job.yml': 'cache: true\n' });
+    return repository;
+  }
+
+  function diff(repository: TestRepository, flags: string): ReturnType<typeof runCommandLine> {
+    const system = repository.system();
+    const env = { ...system.env, HOME: `${repository.root}/ci`, JOB: 'job' };
+    return runCommandLine({ ...system, env }, `diff --files ${flags}`.split(' '));
+  }
+
+  for (const flags of [
+    'HEAD~1 HEAD -e @ci/job.yml',
+    'HEAD~1 -e @ci/job.yml',
+    '-r HEAD~1 HEAD -e @ci/job.yml',
+    'HEAD~1 HEAD -e @~/$JOB.yml',
+  ])
+    it(`uses an untracked one for both sides of ${flags}`, async () => {
+      const { stdout, stderr } = await diff(prepare(), flags);
+      expect(stdout)
+        .to.match(/- +size 1\n\+ +size 2/)
+        .and.not.include('job.yml');
+      expect(stderr).to.equal('');
+    });
+
+  it('says that an untracked one is encrypted', async () => {
+    const repository = prepare();
+    repository.write({ 'ci/job.yml': '$ANSIBLE_VAULT;1.1;AES256\n6162\n' });
+    const { stderr } = await diff(repository, 'HEAD~1 HEAD -e @ci/job.yml');
+    expect(stderr).to.include('job.yml` is encrypted');
+  });
+
+  for (const [revisions, side] of [
+    ['HEAD~1 HEAD', 'new'],
+    ['HEAD HEAD~1', 'old'],
+  ] as const)
+    it(`says that only the ${side} side has it, also to a reviewer`, async () => {
+      const repository = prepare({ 'ci/job.yml': 'cache: true\n' });
+      const { stdout, stderr } = await diff(repository, `${revisions} -e @ci/job.yml --markdown`);
+      for (const text of [stdout, stderr])
+        expect(text).to.include(`only the ${side} side has \`ci/job.yml\``);
+    });
+
+  it('says that neither side has one that is only in the index', async () => {
+    const repository = prepare();
+    repository.git('add', '--all');
+    const { stderr } = await diff(repository, 'HEAD~1 HEAD -e @ci/job.yml');
+    expect(stderr).to.include('neither side has `ci/job.yml`');
+  });
 });

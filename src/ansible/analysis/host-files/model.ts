@@ -11,6 +11,8 @@ export type { Input, Inputs, Segment };
 export interface FileWrite {
   /** The destination, with its holes in brackets. */
   readonly path: string;
+  /** The `dest` of a task, from which `path` is made. */
+  readonly dest?: readonly Segment[];
   /** The host of `delegate_to`, likewise. */
   readonly target: string | undefined;
   /** The task or the config. */

@@ -135,6 +135,7 @@ function writeRound(job: Job, round: Round, more: readonly OpenCondition[]): rea
   };
   return wanted.map(({ path, source, condition, read }) => ({
     path,
+    dest,
     target: target === undefined || knownText(target) === '' ? undefined : nameOf(target),
     span: node,
     name: textOf(nodeAt(node, 'name')),

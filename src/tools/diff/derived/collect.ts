@@ -14,6 +14,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { redacted } from '../../../base/secrecy/secrecy.js';
 import type { Allowance } from './allowance.js';
 import type { Publisher, WrittenValue } from './publish.js';
+import { noSecrets, type SecretTest } from '../secrets/secret-paths.js';
 
 /** A value of a host on one side, with its result. */
 export interface EvaluatedValue extends WrittenValue {
@@ -24,7 +25,7 @@ export interface CollectorContext {
   /** Every value gets these notes. */
   readonly notes: readonly ResultNote[];
   readonly allowance: Allowance;
-  readonly publishers: Readonly<Record<SideKey, () => Publisher>>;
+  readonly publishers: Readonly<Record<SideKey, (isSecret: SecretTest) => Publisher>>;
   readonly isWritten: (name: string) => boolean;
 }
 
@@ -103,7 +104,7 @@ function involvesSecret(evaluation: Evaluation): boolean {
 
 function toResult(
   { evaluation, ...written }: EvaluatedValue,
-  publisher: () => Publisher,
+  publisher: (isSecret: SecretTest) => Publisher,
   readsHidden: boolean,
 ): TemplateResult {
   if (evaluation.kind === 'omit') return omitted;
@@ -111,13 +112,13 @@ function toResult(
     return {
       kind: 'value',
       node: evaluation.value,
-      publish: () => publisher().outline(written, readsHidden),
+      publish: (isSecret = noSecrets) => publisher(isSecret).outline(written, readsHidden),
     };
   const { obstacle } = evaluation;
   return {
     kind: 'unknown',
     reason: obstacle.message,
-    publish: () => publisher().explain(written, obstacle),
+    publish: (isSecret = noSecrets) => publisher(isSecret).explain(written, obstacle),
   };
 }
 

@@ -29,7 +29,7 @@ import { createCollector, type Collector } from './collect.js';
 import { chargingOmitted, createAllowance, type Allowance } from './allowance.js';
 import { createPublisher, type EvaluatedSide } from './publish.js';
 import { findReaders, followReaders, type Readers } from './reach.js';
-import { once } from '../../../base/data/memo.js';
+import { once, oncePerObject } from '../../../base/data/memo.js';
 import type { ResultNote } from '../../../ansible/templates/notes.js';
 
 export interface DerivedRequest {
@@ -94,8 +94,8 @@ export function withDerivedValues(
     notes: request.notes ?? [],
     allowance: chargingOmitted(request.allowance ?? createAllowance(), interpreter),
     publishers: {
-      old: once(() => createPublisher(sides, 'old', index)),
-      new: once(() => createPublisher(sides, 'new', index)),
+      old: oncePerObject((isSecret) => createPublisher(sides, 'old', index, isSecret)),
+      new: oncePerObject((isSecret) => createPublisher(sides, 'new', index, isSecret)),
     },
     isWritten: sides.new.evaluator.isWritten,
   });

@@ -18,6 +18,7 @@ import { collectFromNodes, listParts, mapParts } from '../../../formats/yaml/wal
 import { displayNode } from '../display.js';
 import { sameValue } from '../node-differences.js';
 import { maxShortChange, partDifference } from '../part-differences.js';
+import type { SecretTest } from '../secrets/secret-paths.js';
 
 /** A host on one side. */
 export interface HostSide {
@@ -31,6 +32,7 @@ export interface HostSides {
   readonly other: HostSide | undefined;
   /** Whether the diff lists a change of the host at, above or below a path. */
   readonly isListed: (path: Path) => boolean;
+  readonly isSecret: SecretTest;
 }
 
 export function markUntouched(sides: HostSides): HostVariables {
@@ -62,7 +64,9 @@ function mark(sides: HostSides, path: Path, node: Node, counterpart: Node | unde
     return { ...node, entries };
   }
   const isUntouched = isText(node) && !(sides.isListed(path) && isPrinted(node, counterpart));
-  return isUntouched || hidePlainSecrets(node, path) !== node ? asSensitive(node) : node;
+  return isUntouched || sides.isSecret(path, node) || hidePlainSecrets(node, path) !== node
+    ? asSensitive(node)
+    : node;
 }
 
 /** Items move, so a string counts as the same wherever the other list has it. */
@@ -85,7 +89,7 @@ function markList(sides: HostSides, path: Path, list: Node, counterpart: Node | 
 
 /** A template whose result stays the same counts like a value that is written that way. */
 function markTemplate(
-  { own, other, isListed }: HostSides,
+  { own, other, isListed, isSecret }: HostSides,
   path: Path,
   node: StringNode,
   counterpart: Node | undefined,
@@ -100,7 +104,8 @@ function markTemplate(
       : !isLimited(compared) &&
         !compared.isSecret &&
         !(compared.kind === 'value' && sameValue(compared.value, result.value));
-  if (result.readsHidden || (!isChanged && holdsText(result.value))) return asSensitive(node);
+  if (result.readsHidden || isSecret(path, result.value) || (!isChanged && holdsText(result.value)))
+    return asSensitive(node);
   return isChanged && result.value.kind !== 'bool' ? node : result.value;
 }
 

@@ -25,6 +25,7 @@ import type { HostPair } from '../match-hosts.js';
 import type { SideKey } from '../model.js';
 import { findChangeAt, type ChangeIndex } from './change-index.js';
 import { isLimited, markUntouched, type HostSide } from './mark-untouched.js';
+import type { SecretTest } from '../secrets/secret-paths.js';
 
 export interface EvaluatedSide {
   readonly evaluator: Evaluator;
@@ -49,12 +50,14 @@ export function createPublisher(
   sides: Readonly<Record<SideKey, EvaluatedSide>>,
   key: SideKey,
   index: ChangeIndex,
+  isSecret: SecretTest,
 ): Publisher {
   const [own, other] = [sides[key], sides[otherOf(key)]];
   const markHost = (host: string, scope: TemplateScope, otherScope: TemplateScope | undefined) =>
     markUntouched({
       own: sideOf(own, scope),
       other: otherScope && sideOf(other, otherScope),
+      isSecret,
       isListed: (path) => findChangeAt(index, host, path) !== undefined,
     });
   const variablesOf = (host: string) => {

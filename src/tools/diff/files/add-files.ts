@@ -4,7 +4,7 @@
  */
 import type { TaskChoice } from '../../../ansible/analysis/host-files/choose-tasks.js';
 import { findIgnored, listHostFiles } from '../../../ansible/analysis/host-files/host-files.js';
-import type { FileWrite, HostFile } from '../../../ansible/analysis/host-files/model.js';
+import type { FileWrite, HostFile, Segment } from '../../../ansible/analysis/host-files/model.js';
 import { listOtherTasks } from '../../../ansible/analysis/host-files/other-tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
@@ -23,6 +23,8 @@ import type { FileChange, TaskChange } from './model.js';
 import { compareTasks, pairFiles, type WritePair } from './pair-files.js';
 import type { Publicity } from './publish-lines.js';
 import { listStillUncompared } from './still-uncompared.js';
+import { isSecretInput, listRenderedSecrets, publishPath } from '../secrets/rendered-secrets.js';
+import { createSecretTest } from '../secrets/secret-paths.js';
 
 /** `changed` has the changed files apart from those of the inventory, and `all` has these too. */
 export async function addFiles(
@@ -45,15 +47,33 @@ export async function addFiles(
   );
   const isOnBoth = (host: string): boolean =>
     readInventory(sides.old).hosts.has(host) === readInventory(sides.new).hosts.has(host);
+  const secrets = diff.secrets && [
+    ...diff.secrets,
+    ...listContents(pairs).flatMap(listRenderedSecrets),
+  ];
   return {
     ...diff,
-    hostFiles: describeAll(sides, pairs, { ...openPublicity(sides, diff, all, pairs), prints }),
+    secrets,
+    hostFiles: describeAll(sides, pairs, {
+      ...openPublicity(sides, { ...diff, secrets }, all, pairs),
+      prints,
+    }),
     otherTasks: compareTasks(tasks, isOnBoth, prints).map((task) => ({
       ...task,
       hosts: inOrder(sides.new, task.hosts),
     })),
     notCompared: listStillUncompared(sides, diff.notCompared ?? [], files, tasks),
   };
+}
+
+/** The distinct contents that may have the values of variables. */
+function listContents(pairs: readonly WritePair[]): readonly (readonly Segment[])[] {
+  const contents = new Set(
+    pairs.flatMap(({ writes }) => [writes.old?.content, writes.new?.content]),
+  );
+  return [...contents].flatMap((content) =>
+    content && 'segments' in content && content.kind !== 'copy' ? [content.segments] : [],
+  );
 }
 
 /** The files and tasks that change on hosts which the diff does not name. */
@@ -136,7 +156,9 @@ function openPublicity(
           .flatMap(({ hosts, groups }) => [...hosts, ...groups.keys()]),
       ),
   );
+  const isSecret = createSecretTest(diff.secrets ?? []);
   return {
+    isSecret: oncePerObject((input) => isSecretInput(input, isSecret)),
     hiddenSides: new Set([...diff.hiddenSides, ...pairs.flatMap(listExposed)]),
     isEdited: (text, key) => has[key](text) && !has[otherOf(key)](text),
     isName: (text) => names().has(text),
@@ -187,7 +209,7 @@ function describeAll(
     const own = memo(byNew, writes.new, () => describeChange(writes, tools));
     const write = writes.new ?? writes.old;
     if (own === undefined || write === undefined) continue;
-    const { path, span, source, notifies } = write;
+    const { span, source, notifies } = write;
     const status = hasRivals && own.status !== 'fails' ? 'may change' : own.status;
     const isLone = status !== own.status && own.status !== 'changed';
     const remarks = isLone
@@ -197,7 +219,7 @@ function describeAll(
       ...own,
       status,
       remarks,
-      path,
+      path: publishPath(write, tools.isSecret),
       notifies,
       conditions: write.conditions.map(({ written }) => written),
     };

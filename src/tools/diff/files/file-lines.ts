@@ -3,6 +3,7 @@ import { inBrackets, type Segment } from '../../../ansible/analysis/host-files/m
 import type { OffsetRange } from '../../../base/source/ranges.js';
 import { createSecretFinder, cutRanges } from '../../render/show-content.js';
 import type { SideKey } from '../model.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 
 /** The part of a segment that lies on one line, or the marker of a hole or a block. */
 export interface Piece {
@@ -18,7 +19,9 @@ export interface FileLine {
   readonly pieces: readonly Piece[];
 }
 
-export function splitLines(all: readonly Segment[]): readonly FileLine[] {
+export const splitLines = /* @__PURE__ */ oncePerObject(split);
+
+function split(all: readonly Segment[]): readonly FileLine[] {
   const findSecrets = createSecretFinder(all);
   const lines: Piece[][] = [[]];
   const mark = (segment: Segment, written: string): void => {

@@ -30,6 +30,8 @@ export interface Publicity {
   readonly isEdited: (text: string, key: SideKey) => boolean;
   /** The names of hosts and groups are no secrets. */
   readonly isName: (text: string) => boolean;
+  /** Whether any template uses it as a secret. */
+  readonly isSecret: (input: Input) => boolean;
 }
 
 export interface Published {
@@ -166,6 +168,7 @@ function createValueTest(
     const { value, text } = segment;
     const inputs = listInputs(segment.inputs);
     if (readsSecret(segment) || inputs.some(({ kind }) => kind === 'file')) return false;
+    if (inputs.some(publicity.isSecret)) return false;
     if (typeof value === 'boolean' || publicity.isName(text)) return true;
     return (
       inputs.some((one) => isWritten(one) && one.text === text && mayBeShown(one)) ||

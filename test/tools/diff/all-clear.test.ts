@@ -1,0 +1,58 @@
+/** `diff` says that nothing changes only if nothing can. */
+import { expect } from 'chai';
+import { runCommandLine } from '../../support/command-line.js';
+import { testRepository, type Files } from '../../support/repository.js';
+
+const play = (line: string): Files => ({
+  'site.yml': `- {hosts: all, tasks: [lineinfile: {path: /etc/a, line: "${line}"}]}\n`,
+});
+const port = (value: number): Files => ({ 'group_vars/all.yml': `port: ${value}\n` });
+
+async function diff(files: Files, edit: Files, flags: string): Promise<string> {
+  const inventory = 'plugin: inventory-script\nhosts: [{name: web1}]\n';
+  const repository = testRepository({
+    'inventory.yaml': inventory,
+    ...play('a'),
+    ...port(1),
+    ...files,
+  });
+  repository.write(edit);
+  return (await runCommandLine(repository.system(), `diff ${flags}`.split(' '))).stdout;
+}
+
+describe('the summary of diff, with Git', () => {
+  it('says that no file changes if nothing reads the changed variable', async () => {
+    expect(await diff({}, port(2), '--files')).to.include('1 change; no file on a host changes\n');
+  });
+
+  for (const [title, files, edit, summary] of [
+    ['another task is edited', {}, play('b'), '1 other task may change'],
+    ['another task reads the variable', play('{{ port }}'), port(2), '1 other task may change'],
+    ['a role is missing', { 'site.yml': '- {hosts: all, roles: [absent]}\n' }, port(2), '1 change'],
+    [
+      'a file is encrypted',
+      { 'host_vars/web1.yml': '$ANSIBLE_VAULT;1.1;AES256\n6162\n' },
+      port(2),
+      '1 change',
+    ],
+    [
+      'a file is not compared',
+      {},
+      { ...port(2), 'library/lineinfile.py': 'pass\n' },
+      'not compared',
+    ],
+  ] as const)
+    it(`does not say so if ${title}`, async () => {
+      expect(await diff(files, edit, '--files'))
+        .to.include(summary)
+        .and.not.include('no file');
+    });
+
+  for (const flags of ['-r --markdown', '-r --files --markdown'])
+    it(`calls an inventory unchanged only without an edited task, with ${flags}`, async () => {
+      expect(await diff({}, play('b'), flags))
+        .to.include('0 changed, 1 may change')
+        .and.not.include('unchanged');
+      expect(await diff({}, { 'README.md': 'a\n' }, flags)).to.include('0 changed, 1 unchanged');
+    });
+});
