@@ -126,7 +126,7 @@ export function parseSubscript(cursor: Cursor, object: Node): Node {
 
 function parseIndex(cursor: Cursor, object: Node): Node {
   if (is(cursor, 'operator', ']'))
-    throw new JinjaError('unsupported', 'an empty index is not supported', peek(cursor));
+    throw new JinjaError('syntax', 'expected an index, got `]`', peek(cursor));
   const from = is(cursor, 'operator', ':') ? undefined : cursor.expression();
   if (!skip(cursor, 'operator', ':') && from !== undefined) return from;
   const part = (): Node | undefined =>

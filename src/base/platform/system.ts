@@ -179,9 +179,7 @@ export const nodeSystem: System = {
     return process.env;
   },
   readFile: (path, maxBytes = Infinity) =>
-    withFile(path, (descriptor, stats) =>
-      stats.size > maxBytes ? readHead(descriptor, stats, maxBytes) : readOpen(descriptor, stats),
-    ),
+    withFile(path, (descriptor, stats) => readOpen(descriptor, stats, maxBytes)),
   stampOf: (path) => withFile(path, (_descriptor, stats) => stampFrom(stats)),
   listFolder(path) {
     try {
@@ -378,8 +376,8 @@ function refuse(stats: BigIntStats): Unreadable | undefined {
   };
 }
 
-function readOpen(descriptor: number, before: BigIntStats): FileRead {
-  const bytes = new Uint8Array(Number(before.size) + 1);
+function readOpen(descriptor: number, before: BigIntStats, maxBytes: number): FileRead {
+  const bytes = new Uint8Array(Math.min(Number(before.size) + 1, maxBytes));
   let length = 0;
   for (;;) {
     const read = readSync(descriptor, bytes, length, bytes.length - length, null);
@@ -388,18 +386,13 @@ function readOpen(descriptor: number, before: BigIntStats): FileRead {
   }
   const after = fstatSync(descriptor, { bigint: true });
   if (
-    length !== Number(before.size) ||
+    length !== Math.min(Number(before.size), maxBytes) ||
     after.size !== before.size ||
     after.mtimeNs !== before.mtimeNs
   ) {
     return { failure: 'changed-while-read', detail: 'it changed while it was being read' };
   }
   return { bytes: bytes.subarray(0, length), stamp: stampFrom(before) };
-}
-
-function readHead(descriptor: number, stats: BigIntStats, length: number): FileRead {
-  const bytes = new Uint8Array(length);
-  return { bytes: bytes.subarray(0, readSync(descriptor, bytes)), stamp: stampFrom(stats) };
 }
 
 function stampFrom({ dev, ino, size, mtimeNs, ctimeNs }: BigIntStats): Stamp {

@@ -36,7 +36,7 @@ export function displayNode(
     json: nodeToJson(node, json, ''),
     words: wordsOf(hidden),
     isSecret,
-    origin: keys && { node, keys },
+    origin: keys && (() => ({ node, keys })),
     holdsPlainText: holdsPlainText(node),
     parts: isSecret || isRedacted(hidden) ? undefined : partsOf(hidden),
     ...(node.kind === 'list' &&

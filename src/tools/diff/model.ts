@@ -87,7 +87,7 @@ export interface DisplayValue {
   /** The items of a list, unless it is redacted as a whole. */
   readonly listItems?: () => ListItems;
   /** The value and its path, so that more of it can be hidden later. It is never printed. */
-  readonly origin?: { readonly node: Node; readonly keys: readonly string[] } | undefined;
+  readonly origin?: (() => { readonly node: Node; readonly keys: readonly string[] }) | undefined;
 }
 
 export interface ListItems {

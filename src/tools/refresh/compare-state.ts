@@ -22,8 +22,8 @@ export function hasOtherRecords(
   const state = text.ok ? readState(whollySecret(text.value), hostSource) : text;
   const opened = openSnapshot(context, hostSource);
   if (!state.ok || !opened.ok || opened.value?.state === undefined) return false;
-  const { state: known, records } = opened.value;
-  if (state.value.lineage !== known.lineage || state.value.serial <= known.serial) return false;
+  const { state: stored, records } = opened.value;
+  if (state.value.lineage !== stored.lineage || state.value.serial <= stored.serial) return false;
   const answer = listStateRecords(state.value, hostSource).value;
   // There is no answer if the last resource of the type, or the output, is gone.
   if (answer === undefined) return records.length > 0;

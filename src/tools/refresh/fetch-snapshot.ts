@@ -45,12 +45,14 @@ export async function fetchSnapshot(
   const pluginDigest = digestPluginFile(system, hostSource);
   const start = new Date(system.now()).toISOString();
   const fetched = await fetchAnswer(isolateFetch(system, inventory), hostSource);
-  const picked = fetched.value && pickFields(hostSource, sortedById(fetched.value));
+  const answer = fetched.value;
+  const picked = answer && pickFields(hostSource, sortedById(answer));
   const diagnostics = [...fetched.diagnostics, ...(picked?.diagnostics ?? [])].map((fault) =>
     withoutPlacesIn(fault, ({ path }) => path === '', hostSource),
   );
-  if (picked === undefined || hasErrors(diagnostics)) return { value: undefined, diagnostics };
-  const state = fetched.value?.state;
+  if (answer === undefined || picked === undefined || hasErrors(diagnostics))
+    return { value: undefined, diagnostics };
+  const { state } = answer;
   const isLive = hostSource.maxAgeMilliseconds !== undefined;
   const time = isLive ? start : start.replace(/\.\d+Z$/, 'Z');
   const environment = isLive ? digestEnvironment(system, hostSource) : undefined;
@@ -64,7 +66,7 @@ export async function fetchSnapshot(
     (earlier.state?.serial ?? 0) > (state?.serial ?? 0) ||
     !haveSameRecords(hostSource, earlier.records, picked.value);
   // Every play would print them for a live source, so only a likely mistake counts there.
-  const nullFields = findNullFields(hostSource, picked.value, fetched.value?.records).filter(
+  const nullFields = findNullFields(hostSource, picked.value, answer.records).filter(
     ({ severity }) => !isLive || severity !== 'hint',
   );
   const file = { path, name: displayName(system.cwd, path), text };

@@ -22,7 +22,7 @@ export function hideMachineFiles(): void {
   const hide = (path: string): string => (isMachineFile(path) ? `/nonexistent${path}` : path);
   const listFolder: System['listFolder'] = (path) => real.listFolder(hide(path));
   const changes: Partial<System> = {
-    readFile: (path) => real.readFile(hide(path)),
+    readFile: (path, maxBytes) => real.readFile(hide(path), maxBytes),
     stampOf: (path) => real.stampOf(hide(path)),
     kindOf: (path) => real.kindOf(hide(path)),
     // The program reads folders faster if this function has the mark of the real one.

@@ -40,7 +40,7 @@ const rows: readonly LintRow[] = [
   [
     'the same, if a task adds hosts to the group',
     { ...tagWins, 'site.yml': task('add_host: {name: new, groups: web}') },
-    [],
+    ['group_vars/web.yml:1 warning import/unused-value: a host that a play adds may still use'],
   ],
   [
     'a value that the inventory repeats',
@@ -63,7 +63,10 @@ const rows: readonly LintRow[] = [
       ...inventory('web: {vars: {limits: {a: 2}}}', 'vars: {limits: {b: 2}}\n'),
       'group_vars/all.yml': 'limits: {a: 1, b: 1, c: 1}\n',
     },
-    ['inventory.yaml:1 hint import/replaced-map: drops `c` on'],
+    [
+      'group_vars/all.yml:1 hint import/unused-value: `localhost` may still use',
+      'inventory.yaml:1 hint import/replaced-map: drops `c` on',
+    ],
   ],
   [
     'a file that is broken, and one that is encrypted',

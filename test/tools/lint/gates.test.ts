@@ -2,13 +2,19 @@
 import { chmodSync } from 'node:fs';
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
-import { listFindings, systemWith } from '../../support/lint-findings.js';
+import { expectFindings, listFindings, systemWith } from '../../support/lint-findings.js';
 
 describe('lint/not-executable', () => {
   const shebang = '#!/usr/bin/env inventory-script\nplugin: inventory-script\n';
   const plugin = '[inventory]\nenable_plugins = inventory_script.core.inventory\n';
   for (const [title, head, mode, config, expected] of [
-    ['a shebang without the mode', shebang, 0o644, '', ['lint/not-executable']],
+    [
+      'a shebang without the mode',
+      shebang,
+      0o644,
+      '',
+      ['inventory.yaml:1 warning lint/not-executable: chmod +x inventory.yaml'],
+    ],
     ['an executable file', shebang, 0o755, '', []],
     ['a file without a shebang', '', 0o644, '', []],
     ['the plugin', shebang, 0o644, plugin, []],
@@ -19,7 +25,7 @@ describe('lint/not-executable', () => {
         'ansible.cfg': config,
       });
       chmodSync(`${system.cwd}/inventory.yaml`, mode);
-      expect((await listFindings(system, [])).map(({ code }) => code)).to.deep.equal(expected);
+      expectFindings(await listFindings(system, []), expected);
     });
 });
 

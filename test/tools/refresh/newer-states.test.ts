@@ -68,7 +68,7 @@ describe('a state beside its snapshot', () => {
         expect(exitCode).to.equal(0);
         expect(stdout).to.include(first);
         expect(stderr)
-          .to.match(warns ? /a play goes on.*refresh vms/ : /^$/)
+          .to.match(warns ? /a play goes on.*refresh vms.*\[source\/newer-state\]/ : /^$/)
           .and.not.include(moved);
       }
       const { stdout } = await run('doctor');

@@ -259,7 +259,7 @@ source/similar-key:
 source/null-field:
   cause: >-
     The `from` of an optional field gives null for every record. A `-` or `/` in a key is read as arithmetic, unless the key
-    is in brackets. Without a sign of that mistake, this is a hint. `lint` and `refresh` report it.
+    is in brackets. Without a sign of that mistake, this is a hint.
   example:
     inventory.yaml: |
       host_sources:

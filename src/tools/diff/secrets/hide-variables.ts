@@ -28,13 +28,13 @@ export function variablePathOf(
   { origin }: DisplayValue,
 ): readonly string[] {
   if (origin === undefined || reorders !== undefined) return [];
-  return subject === 'group' ? origin.keys.slice(1) : origin.keys;
+  return origin().keys.slice(subject === 'group' ? 1 : 0);
 }
 
 function hideAspect(change: Change, aspect: Aspect, isSecret: SecretTest): Aspect {
   const { value } = aspect;
   if (value?.origin === undefined) return aspect;
-  const { node, keys } = value.origin;
+  const { node, keys } = value.origin();
   const hidden = hideNode(node, variablePathOf(change, value), isSecret);
   return hidden === node ? aspect : { ...aspect, value: displayNode(node, keys, hidden) };
 }
