@@ -273,7 +273,7 @@ class Driver(InventoryCLI):
             self.inventory = parse_in_place(self.loader, **result)
         self.vm._inventory = self.inventory
         # Lets vars plugins run again after `read_result`.
-        vars(self).pop("_get_host_variables", None)
+        self.__dict__.pop("_get_host_variables", None)
         return self.document(export=False)
 
     def decrypt(self, texts: list[str]) -> list[str | None]:
