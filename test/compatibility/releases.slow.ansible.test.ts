@@ -34,7 +34,7 @@ const digests = {
   '194a1258': '1fc497693049ddfbcc615eededa8b752',
   '636b1fe3': '3d3909aaee5aa0b641ed1c0d02f7af08',
   '42e0bf04': '51b5144b887c7bc0a7b4704938180d01',
-  bc254e18: '9dd7d90963c76b7ddff76473dd21f0b1',
+  bc254e18: 'd2eb961046c67a28c05f81a8828a239e',
 };
 
 const newest = Object.keys(digests).at(-1);

@@ -1,8 +1,9 @@
 /** What the transcripts of `render` and `diff --files` cannot show: passwords, bytes, and the examples. */
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
-import { projectRoot } from '../../support/ansible.js';
+import { projectRoot, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { describeBothWays, diffWorkingTree } from '../../support/diff-edits.js';
 import { memorySystem } from '../../support/memory-system.js';
@@ -118,7 +119,10 @@ describe('encrypted values in files', () => {
 
 describe('the files of services', () => {
   it('examples/stack renders whole', async () => {
-    const system = { ...nodeSystem, cwd: join(projectRoot, 'examples/stack') };
+    // In place, the playbooks among the fixtures of this repository would count too.
+    const cwd = temporaryFolder('stack');
+    cpSync(join(projectRoot, 'examples/stack'), cwd, { recursive: true });
+    const system = { ...nodeSystem, cwd };
     const all = await runCommandLine(system, ['render', 'web1', '--strict']);
     expect(all).to.include({ exitCode: 0, stderr: '' });
     expect(all.stdout).to.match(/^\/opt\/app\/app.py +services\/files\/app.py$/m);
