@@ -233,7 +233,7 @@ function parseDottedName(cursor: Cursor): {
   return { name, nameSpan: { start: first.start, end } };
 }
 
-function parseFilter(cursor: Cursor, value: Node): Node {
+export function parseFilter(cursor: Cursor, value: Node): Node {
   const { name, nameSpan } = parseDottedName(cursor);
   const args = is(cursor, 'operator', '(') ? parseCallArguments(cursor) : noCallArguments;
   return {

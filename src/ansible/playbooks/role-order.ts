@@ -29,11 +29,18 @@ export interface VarsSource {
   readonly from: string | MapNode;
   /** Set if the source only may apply. It completes "may apply …". */
   readonly condition?: string | undefined;
+  /** Set if `condition` only says that the source applies in these versions of ansible-core. */
+  readonly onlyIn?: Versions | undefined;
+  /** Set if it never applies in these versions. */
+  readonly neverIn?: Versions | undefined;
   /** Set if its values are not known. `from` then has what is written. */
   readonly result?: Value | undefined;
   /** Set if it cannot be read. `from` is then only where it is named. */
   readonly gap?: Gap | undefined;
 }
+
+/** ansible-core 2.15 has changed what the `vars` of a role's entry reach and beat. */
+export type Versions = 'up to 2.14' | 'from 2.15';
 
 /** Each list has its lowest source first. */
 export interface RoleSources {
@@ -105,7 +112,7 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
       ...inherited.vars,
       ...entryVars(use),
       ...own('vars', use),
-      ...onCondition(entryVars(use), byVersion),
+      ...inVersions(entryVars(use), 'from 2.15'),
       ...chain.filter(isCall).flatMap(entryVars),
     ],
     params: [...handDown(parameters), ...parameters(use)],
@@ -204,7 +211,7 @@ function sourcesOf(project: Project, play: Play, use: RoleUse, depth = 0): RoleS
       defaults: dropRepeats([...defaults, ...ownSources(project, play, use, 'defaults')]),
       vars: dropRepeats([
         ...vars,
-        ...onCondition(exposedVars(use), byVersion),
+        ...inVersions(exposedVars(use), 'up to 2.14'),
         ...ownSources(project, play, use, 'vars'),
       ]),
     };
@@ -286,7 +293,16 @@ export function onCondition(
   condition: string | undefined,
 ): readonly VarsSource[] {
   if (condition === undefined) return sources;
-  return sources.map((source) => ({ ...source, condition: source.condition ?? condition }));
+  return sources.map((source) => ({
+    ...source,
+    condition: source.condition ?? condition,
+    onlyIn: undefined,
+  }));
+}
+
+function inVersions(sources: readonly VarsSource[], onlyIn: Versions): readonly VarsSource[] {
+  const neverIn = onlyIn === 'from 2.15' ? 'up to 2.14' : 'from 2.15';
+  return sources.map((source) => ({ ...source, condition: byVersion, onlyIn, neverIn }));
 }
 
 /** Drops each source that is applied again later, unless that only may happen. */

@@ -14,6 +14,8 @@ export interface Sharing {
   readonly share: <T>(compute: ByHost<T>, keyOf?: (result: T) => string) => ByHost<T>;
   /** For a result that is the same for all hosts, although it may look at any of them. */
   readonly once: <T>(compute: () => T) => () => T;
+  /** Computes something about another host. Its questions say nothing about the host of the computation around it. */
+  readonly apart: <T>(compute: () => T) => T;
   /** Answers are compared by identity. */
   readonly ask: <T>(question: ByHost<T>, host: string) => T;
   /** The hosts for each result. If nothing depends on the host, there is one result, without hosts. */
@@ -101,6 +103,7 @@ export function createSharing(isShared = true): Sharing {
       const result = share((host) => record(undefined, compute, host));
       return () => record(undefined, result, '');
     },
+    apart: (compute) => record(undefined, compute, ''),
     ask(question, host) {
       const answer = record(undefined, question, host);
       asked?.push({ question, answer });

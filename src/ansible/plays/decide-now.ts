@@ -71,12 +71,14 @@ export function runStretch(
   const { counts } = run.state;
   const [before, firstRecheck] = [{ ...counts }, run.rechecks.length];
   const forget = run.interpreter.sharing.mark();
-  const stretch: Stretch = { start: now() - 1, end: Infinity, order };
+  const stretch: Stretch = { start: now() - 1, end: Infinity, order, isInStep: order === 'linear' };
   body(stretch);
   stretch.end = now();
+  stretch.isInStep = stretch.order === 'linear';
   const count = stretch.order === 'repeats' ? 'all' : 'shared';
   if (counts[count] === before[count]) stretch.order = 'linear';
-  if (stretch.order === 'linear' || !mayHaveReadEarly(run, stretch)) return;
+  const isStale = stretch.order !== 'linear' && mayHaveReadEarly(run, stretch);
+  if (!isStale && stretch.wasReadEarly !== true) return;
   forget();
   for (const recheck of run.rechecks.slice(firstRecheck)) recheck();
 }

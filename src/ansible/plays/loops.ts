@@ -7,9 +7,10 @@ import { itemsOf } from '../playbooks/fields.js';
 import { mapAt, textAt, undecidedAt } from '../playbooks/nodes.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
-import { knownValue, nodeOf, unknownValue, type Value } from '../playbooks/value.js';
+import { knownValue, nodeOf, unknownValue, notSet, type Value } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import { containsTemplate } from '../templates/convert-value.js';
+import { withOrigin, originOfResult } from '../templates/origin.js';
 import { findDoubts, withDoubt, type Overlay } from './conditions.js';
 import { findFirst, follow } from './find-files.js';
 import type { Doubts, TaskStep } from './trace.js';
@@ -32,9 +33,15 @@ const maxItems = 500;
 
 const withoutLoop: readonly Iteration[] = [{ index: 0, isGuess: false }];
 
-export function listIterations(step: TaskStep, variables: Variables): readonly Iteration[] {
+export function listIterations(step: TaskStep, ofTask: Variables): readonly Iteration[] {
   const loop = findLoop(step.task);
   if (loop === undefined) return withoutLoop;
+  // Ansible evaluates the loop before it gives `ansible_host` its default.
+  const variables = ofTask.overlay((name) =>
+    name === 'ansible_host' && ofTask.read(name) === notSet
+      ? unknownValue('fact', loop)
+      : undefined,
+  );
   const [item = '', counter] = listLoopVariables(step.task);
   const toIteration = (value: Node, index: number, isGuess: boolean): Iteration => {
     const number: Node =
@@ -91,10 +98,12 @@ function listItems({ key, value }: Entry, variables: Variables): readonly Node[]
   const whole = evaluateParts(variables, value);
   if (isSensitive(whole)) return undefined;
   if (kind === 'dict') {
+    const origin = originOfResult(whole);
+    const keepOrigin = (name: Node): Node => (origin ? withOrigin(name, origin) : name);
     const entries = whole.kind === 'map' ? whole.entries : undefined;
     return entries?.map((entry) =>
       mapAt(entry, [
-        ['key', textAt(entry, entry.key)],
+        ['key', keepOrigin(textAt(entry, entry.key))],
         ['value', entry.value],
       ]),
     );
@@ -115,9 +124,11 @@ function listItems({ key, value }: Entry, variables: Variables): readonly Node[]
  * so that its fixed text still counts in a name.
  */
 function evaluateParts(variables: Variables, written: Node, depth = 0): Node {
-  const result = nodeOf(variables.evaluate(written));
-  if (result !== undefined) return result;
+  const result = nodeOf(variables.compute(written));
+  if (result !== undefined && originOfResult(result)?.readsHidden !== true) return result;
   const node = depth === 0 ? follow(variables, written) : written;
+  // Evaluated part by part, one secret does not hide the other items.
+  if (result !== undefined && node.kind !== 'list' && node.kind !== 'map') return result;
   const evaluate = (part: Node): Node => evaluateParts(variables, part, depth + 1);
   if (isSensitive(node)) return node;
   if (node.kind === 'list') return { ...node, items: node.items.map(evaluate) };

@@ -1,12 +1,18 @@
 /** The variables that Ansible sets itself, as far as they are known before a run. */
+import { basename } from 'node:path';
 import { nowhere } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { shortName } from '../../inventory/resolve/host-scope.js';
-import { textAt } from '../playbooks/nodes.js';
-import { knownValue, type Value } from '../playbooks/value.js';
-import { findExtraValue } from '../vars-files/extra-vars.js';
+import { mapsOf } from '../playbooks/fields.js';
+import type { Role } from '../playbooks/model.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
+import { textAt, listAt } from '../playbooks/nodes.js';
+import { knownValue, nodeOf, type Value } from '../playbooks/value.js';
+import { nameOfFact, isFact } from '../templates/run-time-names.js';
+import { findExtraValue, listExtraVars } from '../vars-files/extra-vars.js';
 import { noHost, otherHost, type HostView } from './hosts.js';
 import { membershipAt } from './membership.js';
-import type { Viewpoint } from './trace.js';
+import type { Viewpoint, Step } from './trace.js';
 
 const own =
   /^(?:inventory_(?:hostname(?:_short)?|dir)|group_names|playbook_dir|role_(?:path|name))$/;
@@ -35,9 +41,72 @@ export function readMagic(viewpoint: Viewpoint, name: string): Value | undefined
       return toValue(role?.collection === undefined ? role?.name : undefined);
     case 'inventory_dir':
       return toValue(inventoryFolders.length === 1 ? inventoryFolders[0] : undefined);
-    default:
-      return undefined;
+    default: {
+      const value = readOfPlay(step, name);
+      return value && knownValue(findExtraValue(project.files.all, name) ?? nodeOf(value));
+    }
   }
+}
+
+/** The variables that describe the play and its roles. */
+function readOfPlay(step: Step, name: string): Value | undefined {
+  const { play, use, parents, run, isLoading } = step;
+  if (isLoading || play.service) return undefined;
+  if (name === 'ansible_role_name') return toValue(use && qualifyName(use.role));
+  if (name === 'ansible_play_name')
+    return toValue(isTemplated(play.name ?? '') ? undefined : play.name);
+  if (name === 'ansible_parent_role_names' && use !== undefined && parents.length > 0) {
+    // Ansible lists the roles that include or import, and leaves out those that only depend.
+    const areCalls = [...parents.slice(1), use].every(({ how }) => how.endsWith('_role'));
+    return areCalls
+      ? knownValue(listAt(nowhere, parents.map(({ role }) => qualifyName(role)).reverse()))
+      : undefined;
+  }
+  if (!namesPlayHosts(name) || step.hasEnded !== undefined) return undefined;
+  return run.interpreter.keep(run, readOfPlay, () =>
+    run.interpreter.sharing.apart(() => readPlayHosts(step)),
+  );
+}
+
+export function namesPlayHosts(name: string): boolean {
+  return /^(?:ansible_play_(?:hosts(?:_all)?|batch)|play_hosts)$/.test(name);
+}
+
+/** It assumes that no host has failed. */
+function readPlayHosts({ run }: Step): Value | undefined {
+  const { hosts, takesVisible } = run.interpreter;
+  const first = run.listFirstHosts();
+  const mayHaveMore =
+    !(hosts.isComplete || takesVisible) ||
+    run.state.joins.some(
+      ({ step, written }) =>
+        step.run.index < run.index && written.some(({ kind }) => kind === 'host'),
+    );
+  const areAll =
+    first.length === run.listHosts().size && first.every((host) => run.appliesTo(host) === 'yes');
+  return areAll && !mayHaveMore ? knownValue(listAt(nowhere, first)) : undefined;
+}
+
+function qualifyName({ name, path, collection }: Role): string {
+  return collection === undefined ? name : `${collection}.${basename(path)}`;
+}
+
+/** The facts in `-e`, in either spelling: `ansible_os_family`, or `os_family` in `ansible_facts`. */
+export function listGivenFacts({ run }: Step): ReadonlyMap<string, Node> {
+  const { project, keep } = run.interpreter;
+  return keep(project, listGivenFacts, () => {
+    const entries = listExtraVars(project.files.all).flatMap((vars) =>
+      typeof vars === 'string' ? [] : vars.entries,
+    );
+    const named = entries.flatMap(({ key, value }) =>
+      key === 'ansible_facts'
+        ? mapsOf(value).flatMap((map) =>
+            map.entries.map((fact) => [nameOfFact(fact.key), fact.value] as const),
+          )
+        : [[key, value] as const],
+    );
+    return new Map(named.filter(([name]) => isFact(name) && name !== 'ansible_facts'));
+  });
 }
 
 function toValue(text: string | undefined): Value | undefined {

@@ -13,7 +13,7 @@ import type { Variables } from '../playbooks/variables.js';
 import { listExtraVars } from '../vars-files/extra-vars.js';
 import { chooseValue, type Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
-import { askView, readMagic } from './magic.js';
+import { askView, readMagic, listGivenFacts } from './magic.js';
 import { membershipAt } from './membership.js';
 import type { PlayRun, Viewpoint } from './trace.js';
 import { setsAny, type Names, type PlayLayer, type Stack } from './written-layers.js';
@@ -87,6 +87,7 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   const variables = templates.open({
     read: (name) => chooseValue(ranks, name, name),
     readMagic: (name) => readMagic(viewpoint, name),
+    facts: listGivenFacts(step),
   });
   for (const entry of itemsOf(nodeAt(play.node, 'vars_files')))
     pushAll(sources, findFirstOf(run, variables, itemsOf(entry)));

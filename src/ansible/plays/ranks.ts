@@ -6,7 +6,8 @@ import { mayBe } from '../playbooks/name-pattern.js';
 import { mapAt, undecidedAt } from '../playbooks/nodes.js';
 import { onCondition, type RoleSources, type VarsSource } from '../playbooks/role-order.js';
 import { isInclude, listLoopVariables } from '../playbooks/tasks.js';
-import type { Rank } from './choose-value.js';
+import type { Value } from '../playbooks/value.js';
+import { chooseValue, type Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
 import { askView } from './magic.js';
 import { listGivenVars, listPlayVars, listPrompts, listVarsFiles } from './play-vars.js';
@@ -20,6 +21,12 @@ export interface Question extends Viewpoint {
    * out what only may apply. `written`: nothing that a task writes. */
   readonly wants: 'value' | 'layers' | 'certain' | 'written';
 }
+
+/** `include_vars`, and above it `set_fact` and `register`. */
+const ofTasks: readonly Rank<Question>[] = [
+  (question) => listLoaded(question.step.run.state.loaded.find(question.names), question),
+  (question) => replacing(listWritten(question.step.run.state.facts, question)),
+];
 
 /** Lowest first. */
 export const belowInventory: readonly Rank<Question>[] = [
@@ -36,12 +43,37 @@ export const aboveInventory: readonly Rank<Question>[] = [
   ({ step, names }) => step.scope.role().vars(names),
   ({ step, names }) => replacing(step.run.interpreter.layers.load(listTaskVars(step), names)),
   (question) => (question.wants === 'layers' ? listUnread(question) : []),
-  (question) => listLoaded(question.step.run.state.loaded.find(question.names), question),
-  (question) => replacing(listWritten(question.step.run.state.facts, question)),
+  ...ofTasks,
   ({ step, names }) => step.scope.role().params(names),
   (question) => replacing(listParams(question)),
   ({ step, names }) => listGivenVars(step.run, names),
 ];
+
+/** All ranks of `hostvars`, which has nothing of a play or a role. */
+export const inHostvars: readonly Rank<Question>[] = [
+  listUnread,
+  askInventory,
+  listAdded,
+  ...ofTasks,
+  ({ step, names }) => listGivenVars(step.run, names),
+];
+
+const withoutUnread = oncePerObject((ranks: readonly Rank<Question>[]) =>
+  ranks.map(
+    (rank) => (question: Question) => rank(question).filter(({ isUnread }) => isUnread !== true),
+  ),
+);
+
+/** The value that some ranks give a variable. */
+export function readRanks(
+  ranks: readonly Rank<Question>[],
+  { step, host, isTesting = false }: Viewpoint,
+  name: string,
+): Value {
+  step.run.namesRead.add(name);
+  const asked = step.run.interpreter.takesVisible ? withoutUnread(ranks) : ranks;
+  return chooseValue(asked, { step, host, isTesting, names: [name], wants: 'value' }, name);
+}
 
 export function askInventory(question: Question): readonly PlayLayer[] {
   const [name = ''] = question.names ?? [];

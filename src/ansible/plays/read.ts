@@ -1,18 +1,22 @@
 /** What a host sees at a step: the value of one variable for a template, or the layers for an explanation. */
 import { memo } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
 import type { PlayLayers } from '../layers/play-view.js';
 import { dropRepeatsOf } from '../playbooks/role-order.js';
-import type { Value } from '../playbooks/value.js';
+import { notSet, nodeOf, type Value } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
-import { chooseValue, type Rank } from './choose-value.js';
+import type { Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
-import { readMagic } from './magic.js';
+import { hostvarsAt } from './hostvars.js';
+import { readMagic, listGivenFacts } from './magic.js';
 import { readGroup } from './membership.js';
 import {
   aboveInventory,
   askInventory,
   belowInventory,
   listUnread,
+  readRanks,
   type Question,
 } from './ranks.js';
 import type { Interpreter, Step, Viewpoint } from './trace.js';
@@ -20,15 +24,20 @@ import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
 
 const allRanks = [listUnread, ...belowInventory, askInventory, ...aboveInventory];
 
-const visibleRanks = allRanks.map(
-  (rank) => (question: Question) => rank(question).filter(({ isUnread }) => isUnread !== true),
-);
-
 /** The value as it is written, so it may be a template. Those of `set_fact` are evaluated. */
-export function read({ step, host, isTesting = false }: Viewpoint, name: string): Value {
-  step.run.namesRead.add(name);
-  const ranks = step.run.interpreter.takesVisible ? visibleRanks : allRanks;
-  return chooseValue(ranks, { step, host, isTesting, names: [name], wants: 'value' }, name);
+export function read(viewpoint: Viewpoint, name: string): Value {
+  return readRanks(allRanks, viewpoint, name);
+}
+
+/** What Ansible gives a name that nothing sets. Undefined if that is not known, as for the address of a delegated task. */
+export function readDefault(viewpoint: Viewpoint, name: string): Node | undefined {
+  const { step } = viewpoint;
+  const isDelegated = [...step.scope.keywords, step.node].some(
+    (node) => nodeAt(node, 'delegate_to') ?? nodeAt(node, 'local_action'),
+  );
+  if (name !== 'ansible_host' || isDelegated || read(viewpoint, 'ansible_ssh_host') !== notSet)
+    return undefined;
+  return nodeOf(readMagic(viewpoint, 'inventory_hostname') ?? notSet);
 }
 
 /** Use it within one computation for one host, since it remembers what it has read. */
@@ -38,6 +47,9 @@ export function variablesAt(viewpoint: Viewpoint): Variables {
     read: (name) => memo(values, name, () => read(viewpoint, name)),
     readMagic: (name) => readMagic(viewpoint, name),
     readGroup: (name) => readGroup(viewpoint.step, name),
+    readDefault: (name) => readDefault(viewpoint, name),
+    facts: listGivenFacts(viewpoint.step),
+    openHostvars: viewpoint.host === noHost ? undefined : () => hostvarsAt(viewpoint),
   });
 }
 

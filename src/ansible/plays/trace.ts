@@ -139,6 +139,10 @@ export interface Stretch {
   end: number;
   /** `unordered`: other hosts may be further on in it. `repeats`: the host itself may have run through it before. */
   order: 'linear' | 'unordered' | 'repeats';
+  /** False if its hosts may be at different tasks. Unlike `order`, it stays so if no write reaches another host. */
+  isInStep: boolean;
+  /** Set if `hostvars` was read before all writes of the stretch were known. */
+  wasReadEarly?: true;
 }
 
 /** What one step may change. Nothing is evaluated until something reads it. */

@@ -10,7 +10,7 @@ import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { itemsOf, mapsOf } from '../playbooks/fields.js';
 import { noteWrongKind, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
-import type { VarsSource } from '../playbooks/role-order.js';
+import type { VarsSource, Versions } from '../playbooks/role-order.js';
 import { mapAt } from '../playbooks/nodes.js';
 import { unknownValue } from '../playbooks/value.js';
 import { mentions, wordSearcher } from '../playbooks/word-search.js';
@@ -44,9 +44,11 @@ export interface WrittenLayers {
   readonly stackCandidates: (kind: VarsSource['kind'], paths: readonly string[]) => Stack;
 }
 
+/** With `installed`, a source that depends on the version of Ansible either applies or does not. */
 export function openWrittenLayers(
   files: ProjectFiles,
   combines: WrittenLayers['combines'],
+  installed?: Versions,
 ): WrittenLayers {
   const loaded = new Map<unknown, Map<string, readonly PlayLayer[]>>();
   const toLayers = (source: VarsSource): readonly PlayLayer[] => {
@@ -55,7 +57,10 @@ export function openWrittenLayers(
     const layer = { kind, name, order: undefined, combines, condition, gap, result };
     return maps.map((vars) => ({ ...layer, vars, isUnread: gap !== undefined }));
   };
-  const loadOne = (source: VarsSource, names: Names): readonly PlayLayer[] => {
+  const loadOne = (given: VarsSource, names: Names): readonly PlayLayer[] => {
+    if (installed && given.neverIn === installed) return [];
+    const source =
+      installed && given.onlyIn === installed ? { ...given, condition: undefined } : given;
     if (!mayHave(files, source, names)) return [];
     const { kind, role = '', condition = '\n', from, gap } = source;
     const byKey = memo(loaded, gap ?? from, () => new Map<string, readonly PlayLayer[]>());

@@ -8,6 +8,8 @@ import type { PlaySettings } from '../vars-files/play-settings.js';
 export interface Controller extends Pick<TemplateSettings, 'connectionDefaults'> {
   /** Set if the installed ansible-core is older than 2.19. */
   readonly oldCore: OldCore | undefined;
+  /** That of the installed ansible-core. Empty if it is not known. */
+  readonly version?: string;
 }
 
 export interface OldCore extends Omit<TemplateSettings, 'connectionDefaults'> {
@@ -18,7 +20,7 @@ export function readController(system: System, play: PlaySettings): Controller {
   const { connectionDefaults, ...rest } = play.templates;
   const version = play.coreVersion ?? findCoreVersion(system) ?? '';
   const isOld = /^2\.1[0-8]\./.test(version);
-  return { connectionDefaults, oldCore: isOld ? { ...rest, version } : undefined };
+  return { connectionDefaults, version, oldCore: isOld ? { ...rest, version } : undefined };
 }
 
 /** Undefined without Ansible, or if its command is a wrapper. */

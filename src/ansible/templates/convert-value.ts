@@ -15,10 +15,18 @@ import {
 } from '../../formats/yaml/node.js';
 import { plainType } from '../../formats/yaml/read/plain-scalars.js';
 import { rawOfNode } from '../../inventory/expr/convert.js';
-import { list, type Raw, type Unknown, type Value } from '../../inventory/expr/expressions.js';
+import {
+  list,
+  type Raw,
+  type Unknown,
+  type Value,
+  type Input,
+  type Inputs,
+} from '../../inventory/expr/expressions.js';
 import type { Obstacle } from './template-inventory.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
+import { originOfResult } from './origin.js';
 
 /** The keys and list indexes that lead to a value, beginning with the variable. */
 export type Path = readonly (string | number)[];
@@ -30,6 +38,8 @@ export interface Placeholders {
   readonly mark: (flag: Flag) => void;
   readonly decrypt: (ciphertext: string) => Value;
   readonly isPasswordName: (path: Path) => boolean;
+  /** The frame of the template that is reading. */
+  readonly current: () => { inputs: (Input | Inputs)[] | undefined };
   /** Called whenever an expression reads a value that is a secret, or neither a list nor a map. */
   readonly noteRead?: ((node: Node, path: Path) => void) | undefined;
 }
@@ -94,7 +104,7 @@ export function createPasswordTest(): (path: Path) => boolean {
 
 /** Lists and maps without templates are converted once for all hosts. */
 export function createConverter(placeholders: Placeholders): Converter {
-  const { mark, decrypt, isPasswordName, noteRead } = placeholders;
+  const { decrypt, isPasswordName, noteRead } = placeholders;
   const keep = createKeeper(noteRead !== undefined);
   const convertPublic: PartConverter = (node, shown, path, templates) => {
     if (node.kind !== 'unset' && node.pythonType !== undefined)
@@ -131,21 +141,38 @@ export function createConverter(placeholders: Placeholders): Converter {
   };
   const convertAny: PartConverter = (node, shown, path, templates) => {
     const raw = convertPublic(node, shown, path, templates);
-    const flag = findFlag(node, shown, path, isPasswordName);
-    const note = flag || (node.kind !== 'map' && node.kind !== 'list') ? noteRead : undefined;
-    if (flag === undefined && note === undefined) return raw;
-    return deferred(() => {
-      note?.(node, path);
-      if (flag !== undefined) mark(flag);
-      // The engine resolves a placeholder that a placeholder returns.
-      return raw as Value;
-    });
+    return watchReads(
+      placeholders,
+      raw,
+      { node, path },
+      findFlag(node, shown, path, isPasswordName),
+    );
   };
   const convert: PartConverter = (node, shown, path, templates) =>
     (node.kind === 'map' || node.kind === 'list') && !containsTemplate(node)
       ? keep(node, path, () => convertAny(node, shown, path, templates))
       : convertAny(node, shown, path, templates);
   return (node, path, templates) => convert(node, hidePlainSecrets(node, path), path, templates);
+}
+
+/** Makes a converted value tell its reader what it is, or what it was computed from. */
+function watchReads(
+  { mark, noteRead, current }: Placeholders,
+  raw: Raw,
+  { node, path }: { readonly node: Node; readonly path: Path },
+  flag: Flag | undefined,
+): Raw {
+  const origin = originOfResult(node);
+  const note = flag || (node.kind !== 'map' && node.kind !== 'list') ? noteRead : undefined;
+  if (flag === undefined && note === undefined && origin === undefined) return raw;
+  return deferred(() => {
+    if (origin?.inputs === undefined) note?.(node, path);
+    else (current().inputs ??= []).push(origin.inputs);
+    if (origin?.readsHidden === true) mark('readsHidden');
+    if (flag !== undefined) mark(flag);
+    // The engine resolves a placeholder that a placeholder returns.
+    return raw as Value;
+  });
 }
 
 /** With `byPath`, a value is converted again under another name. */

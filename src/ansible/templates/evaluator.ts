@@ -19,13 +19,14 @@ import {
   deferred,
   isTemplate,
   unknownBecause,
+  createPasswordTest,
   type Converter,
   type Path,
-  createPasswordTest,
 } from './convert-value.js';
 import { assess } from './assess.js';
 import type { OldCore } from './controller.js';
 import { addOldCoreNote, isNumberOrNull, type LookedUp } from './old-cores.js';
+import { setOrderNote } from './set-order.js';
 import { createTrial } from './trial.js';
 import { addNotes, createFrame, inherit, type Frame } from './frames.js';
 import {
@@ -48,7 +49,7 @@ import {
 import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
-import { includesNote, type ResultNote } from './notes.js';
+import { includesNote } from './notes.js';
 
 export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
   readonly inventory: TemplateInventory;
@@ -127,7 +128,7 @@ function openEvaluator(
   const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
   const isPasswordName = createPasswordTest();
   const { readSecret, ...marks } = createSecretReader(current, options);
-  const convert = createConverter({ isPasswordName, ...marks, noteRead });
+  const convert = createConverter({ isPasswordName, ...marks, noteRead, current });
   const scopes = createScopes(inventory, {
     current,
     convert,
@@ -264,7 +265,13 @@ function finish(
     return { kind: 'unknown', obstacle, ...secrecy, notes };
   }
   const value = isSecret ? asSensitive(node) : node;
-  return { kind: 'value', value, ...secrecy, notes };
+  return {
+    kind: 'value',
+    value,
+    ...secrecy,
+    notes,
+    ...(caller.inputs && { inputs: caller.inputs }),
+  };
 }
 
 /** Evaluates a template for the innermost frame. Templates inside its value stay placeholders. */
@@ -355,17 +362,10 @@ function hasSameInput(
   );
 }
 
-const setOrder: readonly ResultNote[] = [
-  {
-    kind: 'run-time',
-    text: 'Ansible may put the result of a set filter, such as `union`, in another order',
-  },
-];
-
 function render(state: State, scope: TemplateScope, node: StringNode, frame: Frame): Value {
   const parsed = state.parse(node.value);
   if (parsed.obstacle !== undefined) return stopAt(unknownBecause(parsed.obstacle));
-  if (parsed.usesSets) addNotes(frame, setOrder);
+  if (parsed.usesSets) addNotes(frame, [setOrderNote]);
   const lookUp = (name: string): Raw | undefined =>
     state.scopes.lookUp(scope, name, node.variables?.get(name));
   const asked: LookedUp[] = [];

@@ -1,9 +1,14 @@
 /** What the text of a template alone shows: its syntax tree, and the variables that it names. */
 import { memo } from '../../base/data/memo.js';
-import { parseTemplate, type TemplateText } from '../../inventory/expr/expressions.js';
+import {
+  parseTemplate,
+  expressionsIn,
+  type TemplateText,
+} from '../../inventory/expr/expressions.js';
 import { readsOfTemplate } from '../../inventory/expr/read-variables.js';
 import { scanJinja } from '../../inventory/expr/scan-jinja.js';
 import { listLookupReads } from './lookup-reads.js';
+import { dependsOnSetOrder } from './set-order.js';
 import type { Obstacle } from './template-inventory.js';
 
 export type ParsedTemplate = {
@@ -65,7 +70,14 @@ function parse(text: string, parseText: typeof parseTemplate): ParsedTemplate {
     inspectsTypes: /\b(?:type_debug|vault_encrypted)\b/.test(text),
   };
   const parsed = parseText(text);
-  if ('template' in parsed) return { ...traits, template: parsed.template };
+  if ('template' in parsed) {
+    const { template } = parsed;
+    const usesSets =
+      traits.usesSets &&
+      (text.includes('{%') ||
+        expressionsIn(template.statements).some((node) => dependsOnSetOrder(node)));
+    return { ...traits, usesSets, template };
+  }
   const { kind, message, unknownPlugin } = parsed.error;
   const isInvalid = kind === 'syntax' && unknownPlugin === undefined;
   return {

@@ -54,7 +54,9 @@ function readsOf(
   const names = new Set([...direct.map(({ name }) => name), ...(isComplete ? [] : paths.keys())]);
   const indirect = lookups.flatMap(({ name, host, group }) => {
     if (group !== undefined) return readGroup(evaluator, scope, group);
-    return host === undefined ? [] : readPath(evaluator, evaluator.scopeInHostvars(host), [name]);
+    return host === undefined
+      ? []
+      : readPath(evaluator, evaluator.scopeInHostvars(host, scope), [name]);
   });
   const readName = (name: string, keys: readonly string[]): Read | readonly Read[] => {
     const isContainer = name === 'groups' || (scope.isTask && /^(?:host)?vars$/.test(name));
@@ -84,7 +86,7 @@ function readEntry(
   if (name === 'groups') return readGroup(evaluator, scope, key);
   if (name === 'vars') return readPath(evaluator, scope, [key, ...keys]);
   return keys.length > 0 && evaluator.inventory.read().hosts.has(key)
-    ? readPath(evaluator, evaluator.scopeInHostvars(key), keys)
+    ? readPath(evaluator, evaluator.scopeInHostvars(key, scope), keys)
     : undefined;
 }
 
@@ -106,7 +108,8 @@ function readPath(
   const magic =
     listGiven(scope, name) ??
     (isOfAnsible ? findMagicValue(inventory, scope.host, name) : undefined);
-  let node = isOfAnsible ? undefined : scope.variables.get(name);
+  let node =
+    scope.variables.facts?.get(name) ?? (isOfAnsible ? undefined : scope.variables.get(name));
   if (node === undefined) {
     const value = magic ?? describeUnset(scope, name);
     return value === undefined || (typeof value === 'object' && 'kind' in value)
@@ -123,9 +126,13 @@ function readPath(
   return { kind: 'variable', scope, path, node };
 }
 
-/** The names in `group_names`, if a run has changed them. */
-function listGiven({ variables }: TemplateScope, name: string): readonly string[] | undefined {
+/** One of Ansible's own variables that only the run gives, such as `role_name`. */
+function listGiven(
+  { variables }: TemplateScope,
+  name: string,
+): string | readonly string[] | undefined {
   const given = variables.getMagic?.(name);
+  if (given?.kind === 'string') return given.value;
   return given?.kind === 'list'
     ? given.items.flatMap((item) => (item.kind === 'string' ? item.value : []))
     : undefined;

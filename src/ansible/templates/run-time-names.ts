@@ -44,6 +44,10 @@ export function findRunTimeObstacle(
     : undefined;
 }
 
+export function isFact(name: string): boolean {
+  return fact.test(name) && !setting.test(name) && !ofPlay.test(name);
+}
+
 /** Whether another variable holds the same connection setting. */
 export function hasAlias(name: string, variables: HostVariables): boolean {
   const { weaker, stronger } = findAliases(connectionPlugins.ssh, name);
@@ -53,4 +57,9 @@ export function hasAlias(name: string, variables: HostVariables): boolean {
 /** Whether gathering facts replaces a variable of this name. */
 export function isCommonFact(name: string): boolean {
   return name.startsWith('ansible_') && commonFact.test(name);
+}
+
+/** The variable that stands for a key of `ansible_facts`. */
+export function nameOfFact(key: string): string {
+  return fact.test(key) ? key : `ansible_${key}`;
 }

@@ -2,7 +2,7 @@
  * The names that a template can read on a host: its variables, and Ansible's own, such as `groups`
  * and `hostvars`. Each lookup is recorded in the frame of the template that makes it.
  */
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { lazyDict, list, stopAt, type Raw, type Value } from '../../inventory/expr/expressions.js';
 import { isOwnName, isSetOnTop } from '../layers/own-names.js';
@@ -15,8 +15,14 @@ import {
 } from './convert-value.js';
 import { addNotes, type Frame } from './frames.js';
 import { findMagicValue, hasFixedOrder } from './magic-variables.js';
-import { findRunTimeObstacle, hasAlias, isCommonFact } from './run-time-names.js';
-import type { HostVariables, Lookup, Obstacle, TemplateInventory } from './template-inventory.js';
+import { findRunTimeObstacle, hasAlias, isCommonFact, nameOfFact } from './run-time-names.js';
+import type {
+  HostVariables,
+  Lookup,
+  Obstacle,
+  TemplateInventory,
+  OtherVariables,
+} from './template-inventory.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import type { ResultNote } from './notes.js';
 
@@ -36,7 +42,8 @@ export interface TemplateScope extends Templates {
 export interface Scopes {
   /** The scope of a task. */
   readonly openScope: (host: string, variables: HostVariables) => TemplateScope;
-  readonly scopeInHostvars: (host: string) => TemplateScope;
+  /** With `reader`, the host is as that task sees it. */
+  readonly scopeInHostvars: (host: string, reader?: TemplateScope) => TemplateScope;
   /** Only during an evaluation. `embedded` takes the place of the host's variable. */
   readonly lookUp: (scope: TemplateScope, name: string, embedded?: Node) => Raw | undefined;
 }
@@ -61,7 +68,7 @@ interface Machinery {
 interface Context extends Machinery {
   readonly inventory: TemplateInventory;
   readonly groups: Raw;
-  readonly hostvars: Raw;
+  readonly hostvarsOf: (reader: TemplateScope) => Raw;
 }
 
 /** Jinja and Ansible define these for every template. */
@@ -83,20 +90,27 @@ export function createScopes(inventory: TemplateInventory, machinery: Machinery)
     };
     return scope;
   };
-  const inHostvars = new Map<string, TemplateScope>();
-  const scopeInHostvars = (host: string): TemplateScope =>
-    memo(inHostvars, host, () => open(host, inventory.variablesOf(host), false));
+  const openHostvars = oncePerObject(({ variablesOf, hosts }: OtherVariables) => {
+    const scopes = new Map<string, TemplateScope>();
+    const scopeOf = (host: string): TemplateScope =>
+      memo(scopes, host, () => open(host, variablesOf(host), false));
+    const entryOf = (host: string): Raw => allVariables(context, scopeOf(host));
+    const dict = hosts
+      ? lazyDict((host) => (hosts.has(host) ? entryOf(host) : undefined), hosts.list)
+      : createHostvars(inventory, machinery, entryOf);
+    return { scopeOf, dict };
+  });
+  const seenBy = (reader: TemplateScope | undefined): ReturnType<typeof openHostvars> =>
+    openHostvars(reader?.variables.openOthers?.() ?? inventory);
   const context: Context = {
     ...machinery,
     inventory,
     groups: createGroups(inventory, machinery),
-    hostvars: createHostvars(inventory, machinery, (host) =>
-      allVariables(context, scopeInHostvars(host)),
-    ),
+    hostvarsOf: (reader) => seenBy(reader).dict,
   };
   return {
     openScope: (host, variables) => open(host, variables, true),
-    scopeInHostvars,
+    scopeInHostvars: (host, reader) => seenBy(reader).scopeOf(host),
     lookUp: (scope, name, embedded) => {
       // The name is recorded first, because evaluating its template may end the evaluation.
       const lookup: { name: string; value: Raw | undefined } = { name, value: undefined };
@@ -131,12 +145,26 @@ function findMagic(context: Context, scope: TemplateScope, name: string): Raw | 
   if (name === 'groups') return context.groups;
   if (scope.isTask && (name === 'hostvars' || name === 'vars')) {
     context.current().hasOpaqueType = true;
-    return name === 'vars' ? allVariables(context, scope) : context.hostvars;
+    return name === 'vars' ? allVariables(context, scope) : context.hostvarsOf(scope);
   }
   const magic = isMagic(scope, name)
     ? findMagicValue(context.inventory, scope.host, name)
     : undefined;
   return typeof magic === 'object' ? list(magic) : magic;
+}
+
+/** A given fact has both its spellings. The other entries of `ansible_facts` stay unknown. */
+function findGivenFact(context: Context, scope: TemplateScope, name: string): Raw | undefined {
+  const { facts } = scope.variables;
+  if (facts === undefined || facts.size === 0) return undefined;
+  const node = facts.get(name);
+  if (name !== 'ansible_facts') return node && context.convert(node, [name], scope);
+  const stop = (): never =>
+    stopAt(unknownBecause({ kind: 'run-time', message: `\`${name}\` is a fact`, subject: name }));
+  return lazyDict(
+    (key) => (facts.has(nameOfFact(key)) ? findGivenFact(context, scope, nameOfFact(key)) : stop()),
+    stop,
+  );
 }
 
 /** Whether a template gets Ansible's value of a name, whatever the host's variables say. */
@@ -161,7 +189,8 @@ function find(
   isEager: boolean,
 ): Raw | undefined {
   const raw = scope.variables.getRaw?.(name);
-  const magic = raw === undefined ? findMagic(context, scope, name) : raw;
+  const given = raw === undefined ? findGivenFact(context, scope, name) : raw;
+  const magic = given === undefined ? findMagic(context, scope, name) : given;
   if (magic !== undefined) return magic;
   const frame = context.current();
   const { get, listNotes } = scope.variables;

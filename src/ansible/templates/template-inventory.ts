@@ -1,6 +1,6 @@
 /** What the evaluation of templates needs from an inventory, and what it answers. */
 import type { Node } from '../../formats/yaml/node.js';
-import type { Raw } from '../../inventory/expr/expressions.js';
+import type { Raw, Inputs } from '../../inventory/expr/expressions.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ReadInventory } from '../output/read-back.js';
 import type { Controller } from './controller.js';
@@ -15,6 +15,10 @@ export interface HostVariables {
   readonly getRaw?: ((name: string) => Raw | undefined) | undefined;
   /** Gives the entries of `groups`, whose keys are then not known. */
   readonly getGroup?: ((name: string) => Node | undefined) | undefined;
+  /** Takes the place of the inventory's `hostvars`, for a caller that knows what tasks have set. */
+  readonly openOthers?: (() => OtherVariables) | undefined;
+  /** The facts that the user has given, by names such as `ansible_os_family`. */
+  readonly facts?: ReadonlyMap<string, Node> | undefined;
   /** Sentences about what else may set a variable, such as an encrypted file. */
   readonly listNotes?: ((name: string) => readonly ResultNote[]) | undefined;
   /** True if a variables file of the host was not read, so that any variable may be set. */
@@ -23,6 +27,15 @@ export interface HostVariables {
   readonly replacesMagic?: (name: string) => boolean;
   /** Where the values come from, for explanations. */
   readonly listLayers?: (name?: string) => readonly Layer[];
+}
+
+/** The entries of `hostvars`. Without `hosts`, they are those of the inventory. */
+export interface OtherVariables {
+  readonly variablesOf: (host: string) => HostVariables;
+  readonly hosts?: {
+    readonly has: (host: string) => boolean;
+    readonly list: () => readonly string[];
+  };
 }
 
 export interface TemplateInventory {
@@ -68,7 +81,7 @@ export type Evaluation = {
   /** Sentences about what could make a play see another result. */
   readonly notes: readonly ResultNote[];
 } & (
-  | { readonly kind: 'value'; readonly value: Node }
+  | { readonly kind: 'value'; readonly value: Node; readonly inputs?: Inputs }
   /** The result is Ansible's `omit`. */
   | { readonly kind: 'omit' }
   | { readonly kind: 'unknown'; readonly obstacle: Obstacle }

@@ -41,6 +41,8 @@ export interface ShownFile {
   readonly attributes: Readonly<Record<string, string>>;
   readonly notifies: readonly string[];
   readonly parts: readonly Part[];
+  /** Sentences about why a play may write something else. Absent if there are none. */
+  readonly notes?: readonly string[];
   /** Why it fails, or is not rendered. */
   readonly reason: string | undefined;
 }
@@ -113,5 +115,6 @@ function describe(cwd: string, write: FileWrite, reveals: boolean): Omit<ShownFi
     ...common,
     status: countCauses(parts).size === 0 ? 'whole' : 'holes',
     reason: undefined,
+    ...(content.notes?.length && { notes: content.notes }),
   };
 }

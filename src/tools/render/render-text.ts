@@ -86,6 +86,7 @@ export function listRemarks(
     notes: [
       ...describeConditions(only?.conditions ?? []).map((text) => `it is only written ${text}`),
       ...(ofHoles.length === 0 ? [] : [ofHoles.join(', ')]),
+      ...new Set(shown.flatMap(({ notes = [] }) => notes)),
       ...(files.length === 0 ? [] : describeUnread(unread)),
     ],
   };

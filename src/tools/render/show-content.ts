@@ -1,5 +1,6 @@
 /** The content of a file as `render` and the preview show it: with its holes, and without its secrets. */
 import { inBrackets, type Segment } from '../../ansible/analysis/host-files/model.js';
+import { isFact } from '../../ansible/templates/run-time-names.js';
 import type { Obstacle } from '../../ansible/templates/template-inventory.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 import { redactRanges } from '../../base/secrecy/redact-text.js';
@@ -58,10 +59,10 @@ function joinTexts(parts: readonly Part[]): readonly Part[] {
 
 function causeOf({ from, reason }: Unknown): Cause {
   if (from === undefined && reason.startsWith('only a run ')) return 'run';
-  const { kind = 'unsupported', message = '' } = (from ?? {}) as Partial<Obstacle>;
+  const { kind = 'unsupported', subject = '' } = (from ?? {}) as Partial<Obstacle>;
   if (kind === 'encrypted') return 'secret';
   if (kind === 'unsupported' || kind === 'error' || kind === 'cycle') return 'unsupported';
-  return message.endsWith(' is a fact') ? 'fact' : 'run';
+  return kind === 'run-time' && isFact(subject) ? 'fact' : 'run';
 }
 
 type Known = Extract<Segment, { text: string }>;

@@ -117,7 +117,7 @@ export const exposureRows: readonly PrecedenceRow[] = [
   inPlay(
     'a role that is added after a loop with unknown items wins',
     'b/PART',
-    `tasks: [{include_tasks: t.yml, loop: "{{ [hostvars.h.inventory_hostname] }}"}, ${b}, ${reader}]`,
+    `tasks: [{include_tasks: t.yml, loop: "{{ [(ansible_facts.peers | default(hostvars)).h.inventory_hostname] }}"}, ${b}, ${reader}]`,
     { 't.yml': `[${a}]` },
   ),
 ].flat();

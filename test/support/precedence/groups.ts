@@ -289,7 +289,7 @@ export const groupRows = [
     'a comma in a template does not separate groups',
     'UNSET or in_h: in_h',
     'in_h out',
-    `{add_host: {name: h, groups: "in_{{ hostvars.h.y | replace('a', 'b') }}"}}`,
+    `{add_host: {name: h, groups: "in_{{ (ansible_facts.peers | default(hostvars)).h.y | replace('a', 'b') }}"}}`,
   ),
   joins(
     'a task does not change the groups that its own condition reads',

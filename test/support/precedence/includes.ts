@@ -257,7 +257,7 @@ export const includeRows = [
     tasks('a', setFact),
     isOn,
     after(
-      '{include_role: {name: "{{ z }}", rolespec_validate: "{{ hostvars.h.active }}"}}',
+      '{include_role: {name: "{{ z }}", rolespec_validate: "{{ (ansible_facts.peers | default(hostvars)).h.active }}"}}',
       'vars: {z: a}',
     ),
   ),

@@ -170,7 +170,7 @@ export const ordinaryRows: readonly PrecedenceRow[] = [
   ...(
     [
       ['in_h', 'fact'],
-      ['in_{{ hostvars.h.y }}', 'UNSET or fact: fact'],
+      ['in_{{ (ansible_facts.peers | default(hostvars)).h.y }}', 'UNSET or fact: fact'],
     ] as const
   ).map(([key, answer]) =>
     row(

@@ -68,13 +68,13 @@ export const loadRows = [
     'a name that chooses between words',
     'UNSET or os/b or os/a: os/a',
     'os/a os/b',
-    'include_vars: "os/{% if hostvars.h.y %}a{% else %}b{% endif %}.yml"',
+    'include_vars: "os/{% if (ansible_facts.peers | default(hostvars)).h.y %}a{% else %}b{% endif %}.yml"',
   ),
   loads(
     'a name that chooses between folders',
     'UNSET or UNREAD: os/b/a',
     'os/b/a',
-    'include_vars: "os/{% if hostvars.h.y %}b/a{% endif %}.yml"',
+    'include_vars: "os/{% if (ansible_facts.peers | default(hostvars)).h.y %}b/a{% endif %}.yml"',
   ),
   loads(
     'a name from a prompt',

@@ -38,17 +38,29 @@ const loops = [
   inLoop('{{ item }}', 'with_items: "{{ nested }}"', 'b'),
   inLoop('{{ item }}', 'with_items: ["{{ list }}"]', 'b'),
   inLoop('{{ item }}', 'with_items: "{{ y }}"', 'host'),
-  inLoop('fact', 'with_items: ["{{ hostvars.h.empty }}"]', 'UNSET or fact: UNSET'),
-  inLoop('fact', 'with_items: ["{{ hostvars.h.y }}.yml"]', 'fact'),
-  inLoop('fact', 'loop: ["{{ hostvars.h.empty }}"]', 'fact'),
+  inLoop(
+    'fact',
+    'with_items: ["{{ (ansible_facts.peers | default(hostvars)).h.empty }}"]',
+    'UNSET or fact: UNSET',
+  ),
+  inLoop('fact', 'with_items: ["{{ (ansible_facts.peers | default(hostvars)).h.y }}.yml"]', 'fact'),
+  inLoop('fact', 'loop: ["{{ (ansible_facts.peers | default(hostvars)).h.empty }}"]', 'fact'),
   inLoop('{{ item[0] }}', 'with_list: [[cd, b]]', 'cd'),
   inLoop('{{ item[0] }}', 'loop: [[cd, b]]', 'cd'),
   inLoop('{{ item.key }}-{{ item.value }}', 'with_dict: "{{ map }}"', 'b-two'),
   inLoop('{{ item.key }}', 'with_ansible.builtin.dict: {c: 1}', 'c'),
-  inLoop('fact', 'with_dict: "{{ hostvars.h.map }}"', 'UNSET or fact: fact'),
+  inLoop(
+    'fact',
+    'with_dict: "{{ (ansible_facts.peers | default(hostvars)).h.map }}"',
+    'UNSET or fact: fact',
+  ),
   inLoop('{{ item[0] }}', 'with_nested: [[a, b], [c]]', 'UNSET or {{ item[0] }}: b'),
   inLoop('fact', 'with_fileglob: ["*.absent"]', 'UNSET or fact: UNSET'),
-  inLoop('fact', 'loop: "{{ hostvars.h.empty }}"', 'UNSET or fact: UNSET'),
+  inLoop(
+    'fact',
+    'loop: "{{ (ansible_facts.peers | default(hostvars)).h.empty }}"',
+    'UNSET or fact: UNSET',
+  ),
   inLoop('{{ y }}', 'loop: [a], loop_control: {loop_var: y}', 'a'),
   inLoop('{{ item }}-{{ at }}', 'loop: [a, b], loop_control: {index_var: at}', 'b-1'),
   inLoop('{{ y }}', 'loop_control: {loop_var: y}', 'host'),
@@ -89,7 +101,7 @@ const loops = [
     data,
     { 't.yml': '[SHOW]' },
     play(
-      'tasks: [{include_tasks: t.yml, loop: "{{ hostvars.h.list[:1] }}", loop_control: {loop_var: x}}]',
+      'tasks: [{include_tasks: t.yml, loop: "{{ (ansible_facts.peers | default(hostvars)).h.list[:1] }}", loop_control: {loop_var: x}}]',
     ),
   ),
   ...['include_tasks: t.yml', 'include_role: {name: a}'].flatMap((action) =>
@@ -98,8 +110,8 @@ const loops = [
         ['loop: [a, b]', 'b'],
         ['loop: [a, b], when: y == "a"', 'a'],
         ['loop: []', 'UNSET'],
-        ['loop: [a, "{{ hostvars.h.y }}"]', 'a or {{ y }}: host'],
-        ['loop: "{{ hostvars.h.list }}"', 'UNSET or {{ y }}: b'],
+        ['loop: [a, "{{ (ansible_facts.peers | default(hostvars)).h.y }}"]', 'a or {{ y }}: host'],
+        ['loop: "{{ (ansible_facts.peers | default(hostvars)).h.list }}"', 'UNSET or {{ y }}: b'],
       ] as const
     ).map(([keys, answer]) =>
       row(
@@ -117,7 +129,11 @@ const loops = [
     files('a b'),
     after('{include_vars: "{{ item }}.yml", loop: [b, a]}'),
   ),
-  inLoop('{{ item }}', 'with_items: [a, "{{ hostvars.h.empty }}"]', 'UNSET or {{ item }}: a'),
+  inLoop(
+    '{{ item }}',
+    'with_items: [a, "{{ (ansible_facts.peers | default(hostvars)).h.empty }}"]',
+    'UNSET or {{ item }}: a',
+  ),
   inLoop('fact', `with_items: ["a${open}", "${open}-${open}"]`, 'fact'),
   inLoop('fact', 'with_items: "{{ map }}"', 'UNSET or fact: fact'),
   row(
@@ -183,13 +199,13 @@ const computed = [
     'set_fact with a name that only a run decides',
     'a or ?: a',
     typed('', 'vars: {y: host}'),
-    after(`${set('a')}, {set_fact: {"{{ hostvars.h.y }}": fact}}`),
+    after(`${set('a')}, {set_fact: {"{{ (ansible_facts.peers | default(hostvars)).h.y }}": fact}}`),
   ),
   row(
     'set_fact with a name that cannot be this one',
     'UNSET',
     data,
-    after('{set_fact: {"z_{{ hostvars.h.y }}": fact}}'),
+    after('{set_fact: {"z_{{ (ansible_facts.peers | default(hostvars)).h.y }}": fact}}'),
   ),
   row(
     'set_fact reads a default that nothing overrides',
@@ -251,7 +267,10 @@ export const loopRows = [
     'UNSET or fact: fact',
     data,
     after(
-      set('fact', 'loop: "{{ hostvars.h.list }}", loop_control: {index_var: at}, when: at == 1'),
+      set(
+        'fact',
+        'loop: "{{ (ansible_facts.peers | default(hostvars)).h.list }}", loop_control: {index_var: at}, when: at == 1',
+      ),
     ),
   ),
   row(

@@ -228,7 +228,7 @@ export const nameRows = [
     hostY,
     sets('os/a'),
     { 'os/a.yml.orig': `[${set('orig')}]` },
-    after(`{include_tasks: "os/{{ hostvars.h.y ~ '.yml' }}"}`),
+    after(`{include_tasks: "os/{{ (ansible_facts.peers | default(hostvars)).h.y ~ '.yml' }}"}`),
   ),
   row(
     'include_tasks with a known name may have any extension',

@@ -313,7 +313,9 @@ export const orderRows = [
     'last',
     isOn,
     inFile,
-    after(`{include_tasks: t.yml, loop: "{{ [hostvars.h.word] }}"}, ${set('last')}`),
+    after(
+      `{include_tasks: t.yml, loop: "{{ [(ansible_facts.peers | default(hostvars)).h.word] }}"}, ${set('last')}`,
+    ),
   ),
   row(
     'a role has a doubt that later tasks settle',

@@ -24,8 +24,9 @@ const matches = (pattern: string, answer: string, earlier = ''): PrecedenceRow =
   );
 const late = (keys = ''): string => `{group_by: {key: late, parents: [top]}, ${keys}}`;
 const byName = `{group_by: {key: "in_${open}"}}`;
-const anyGroup = '{group_by: {key: "{{ hostvars.h.y | upper }}"}}';
-const addToAny = '{add_host: {name: h, groups: "{{ hostvars.h.y | upper }}"}}';
+const anyGroup = '{group_by: {key: "{{ (ansible_facts.peers | default(hostvars)).h.y | upper }}"}}';
+const addToAny =
+  '{add_host: {name: h, groups: "{{ (ansible_facts.peers | default(hostvars)).h.y | upper }}"}}';
 const ofFact = '{group_by: {key: "{{ ansible_system }}"}, ignore_errors: true}';
 const alone = {
   'inventory/inventory.yaml':
@@ -88,7 +89,7 @@ export const patternRows = [
   matches(
     'other',
     may('fact'),
-    `{add_host: {name: h, groups: "{{ hostvars.h.flag | default('other') }}"}}`,
+    `{add_host: {name: h, groups: "{{ (ansible_facts.peers | default(hostvars)).h.flag | default('other') }}"}}`,
   ),
   matches(`"{{ groups[ 'other' ]|random }}"`, 'UNSET'),
   matches(`"{{ (groups['other'] + groups['g']) | shuffle }}"`, may('fact')),
@@ -173,7 +174,10 @@ export const patternRows = [
   ...(
     [
       ['{group_by: {key: child}}', 'fact'],
-      [`{group_by: {key: "chi{{ hostvars.h.end }}"}}`, may('fact')],
+      [
+        `{group_by: {key: "chi{{ (ansible_facts.peers | default(hostvars)).h.end }}"}}`,
+        may('fact'),
+      ],
     ] as const
   ).map(([task, answer]) =>
     row(

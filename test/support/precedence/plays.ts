@@ -270,7 +270,9 @@ const namesAndPrompts = [
     file('v/b'),
     withY,
     { 'w/a.yml': 'z: b', 'w/c.yml': 'z: a' },
-    play('vars_files: ["w/{{ hostvars.h.y }}.yml", "v/{{ z }}.yml"], tasks: [SHOW]'),
+    play(
+      'vars_files: ["w/{{ (ansible_facts.peers | default(hostvars)).h.y }}.yml", "v/{{ z }}.yml"], tasks: [SHOW]',
+    ),
   ),
 ];
 

@@ -109,7 +109,7 @@ export const inRole = tasks('a', setFact);
 export const isOn = typed('', 'vars: {active: true, word: text}');
 export const hostY = typed('', 'vars: {y: a}');
 /** The value of `y` for `h`, written so that only a run decides it. */
-export const open = '{{ hostvars.h.y }}';
+export const open = '{{ (ansible_facts.peers | default(hostvars)).h.y }}';
 export const merging = (own: PrecedenceRow): PrecedenceRow => ({
   ...own,
   env: { ANSIBLE_HASH_BEHAVIOUR: 'merge' },

@@ -103,7 +103,7 @@ export const spellingRows = [
     files('a b'),
     after(
       '{include_vars: "{{ m.name }}.yml"}',
-      'vars: {m: {name: a, other: "{{ hostvars.h.group_names }}"}}',
+      'vars: {m: {name: a, other: "{{ (ansible_facts.peers | default(hostvars)).h.group_names }}"}}',
     ),
   ),
   row('set_fact may set `module`', 'UNSET', after('{set_fact: {module: x=fact}}')),

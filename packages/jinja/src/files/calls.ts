@@ -37,13 +37,27 @@ function lookUp(frame: Frame, callee: Callable, args: Arguments): Value | undefi
   const results =
     isText && typeof term === 'string' && others.length === 0
       ? readFile(frame, plugin, term, args.named)
-      : listItems(frame, plugin, terms);
+      : listWithOptions(frame, plugin, terms, args.named);
   const [only = null, second] = results ?? [];
   if (results !== undefined && wantsList) return list(results);
-  if (results !== undefined && (isText || (only !== null && second === undefined)))
+  if (
+    results !== undefined &&
+    ((isText && second === undefined) || (only !== null && second === undefined))
+  )
     return force(frame.run, only);
   noteValue(frame, 'the terms of a lookup', list(terms));
   return stopAt({ kind: 'unknown', reason: `the lookup \`${plugin}\` is not supported` });
+}
+
+/** Undefined if an option may change the items. */
+function listWithOptions(
+  frame: Frame,
+  plugin: string,
+  terms: readonly Raw[],
+  options: Arguments['named'],
+): readonly Raw[] | undefined {
+  const isPlain = [...options.keys()].every((key) => key === 'wantlist' || key === 'errors');
+  return isPlain ? listItems(frame, plugin, terms) : undefined;
 }
 
 /** Ansible evaluates a template in a term. */

@@ -53,7 +53,7 @@ export function capture<T>(context: Context, node: Node, use: (value: Value) => 
       throw error;
     }
     if (outcome.unknown !== undefined || isMissing) touch(context, node);
-  });
+  }, node);
   return { ...outcome, inputs };
 }
 

@@ -18,7 +18,7 @@ export interface Frame extends Context {
   readonly layout: Layout;
   /** The definitions of each block, that of the last child first. */
   readonly blocks: Map<string, Macro[]>;
-  readonly parse: (file: NamedText, layout: Layout) => FileText;
+  readonly parse: (file: NamedText, layout: Layout, isInner: boolean) => FileText;
   readonly renderBody: (frame: Frame, statements: readonly Statement[]) => void;
 }
 

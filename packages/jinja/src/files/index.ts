@@ -85,7 +85,8 @@ export function createFileInterpreter(host: FileHost, parsed: ParsedFiles): File
     callOwn: (callee, args) => current && callInFile(current, callee, args),
   });
   const base = interpret(run);
-  const parse = (file: NamedText, layout: Layout): FileText => parseOnce(parsed, file.text, layout);
+  const parse: Frame['parse'] = ({ text }, layout, isInner) =>
+    parseOnce(parsed, text, layout, isInner);
   const inFrame = <T>(text: string, lookup: LookUp, action: (frame: Frame) => T): T => {
     const [outer, { readVariable }] = [current, run];
     const mutations = createMutations(run, host);
@@ -127,10 +128,10 @@ function withYaml(run: Run): Run {
   return { ...run, plugins: { ...plugins, call } };
 }
 
-function parseOnce(parsed: ParsedFiles, text: string, layout: Layout): FileText {
-  const key = JSON.stringify(layout);
+function parseOnce(parsed: ParsedFiles, text: string, layout: Layout, isInner: boolean): FileText {
+  const key = JSON.stringify([layout, isInner]);
   const byText = parsed.get(key) ?? new Map<string, FileText>();
-  const file = byText.get(text) ?? parseFile(text, layout);
+  const file = byText.get(text) ?? parseFile(text, layout, isInner);
   parsed.set(key, byText.set(text, file));
   return file;
 }

@@ -1,11 +1,12 @@
 /** The items of `with_items` and its relatives, which are lookups too. They stay lazy, so that one secret does not hide a list. */
 import { getAttribute } from '../access.js';
-import { fail } from '../error.js';
+import { fail, failWithSafeMessage } from '../error.js';
 import { checkItems, spend } from '../limits.js';
 import { deeper } from '../repr.js';
 import { force, requireDefined } from '../run.js';
 import { dictOf, isDict, isSequence, isUndefined, list, type Raw, type Value } from '../values.js';
 import { attempt, type Context } from './capture.js';
+import { listSequence } from './sequence.js';
 
 type Tools = Pick<Context, 'run' | 'host'>;
 
@@ -34,6 +35,10 @@ export function listItems(
         .map((row) => list(flatten(tools, row, false)));
     case 'subelements':
       return listSubelements(tools, terms);
+    case 'sequence':
+      return listSequence(terms.map(read));
+    case 'file':
+      return terms.map(read).map((term) => readFile(tools, term));
     case 'fileglob':
       return terms
         .map(read)
@@ -64,6 +69,13 @@ function flatten(tools: Tools, terms: readonly Raw[], isDeep: boolean): readonly
     host.inputs().push(inputs);
     return isDeep ? deeper(run, () => flatten(tools, inner.items, true)) : inner.items;
   });
+}
+
+function readFile({ host }: Tools, name: Value): string {
+  const file = typeof name === 'string' ? host.load('file', name) : undefined;
+  return (
+    file?.text.trimEnd() ?? failWithSafeMessage('value', 'the lookup `file` does not find its file')
+  );
 }
 
 function listEntries(value: Value): readonly Raw[] {

@@ -22,6 +22,7 @@ import { attempt, capture, codeOf, toRaw } from './capture.js';
 import { inFile, innerFrame, type Frame, type Macro } from './frame.js';
 import { asItems } from './list-items.js';
 import { withLastNewlines } from './newlines.js';
+import { applyOptions } from './options.js';
 import { variableLayout } from './parse-file.js';
 import type { NamedText, Segment } from './segments.js';
 
@@ -78,9 +79,11 @@ const noArguments: MacroArguments = { positional: [], named: new Map() };
 export type Use = 'template' | 'old template' | 'lookup' | 'argument';
 
 export function renderWhole(frame: Frame, file: NamedText, use: Use): readonly Segment[] {
-  if (use !== 'old template' && !holdsTemplate(file.text) && !file.text.startsWith('#jinja2:'))
+  const given = use === 'argument' ? variableLayout : frame.layout;
+  const layout = file.options ? applyOptions(given, file.options) : given;
+  if (use !== 'old template' && !holdsTemplate(file.text) && layout.delimiters === undefined)
     return [{ kind: 'text', text: file.text }];
-  renderTemplate(use === 'argument' ? { ...frame, layout: variableLayout } : frame, file);
+  renderTemplate({ ...frame, layout }, file, false);
   const { output, run } = frame;
   const [only, second] = output;
   if (use === 'old template' || second !== undefined) return withLastNewlines(output, file.text);
@@ -92,8 +95,8 @@ export function renderWhole(frame: Frame, file: NamedText, use: Use): readonly S
 }
 
 /** Renders a file into the output of the frame, and sets its names there. */
-function renderTemplate(outer: Frame, file: NamedText): void {
-  const { text, statements, layout } = inFile(file, () => outer.parse(file, outer.layout));
+function renderTemplate(outer: Frame, file: NamedText, isInner: boolean): void {
+  const { text, statements, layout } = inFile(file, () => outer.parse(file, outer.layout, isInner));
   const frame: Frame = { ...outer, name: file.name, text, layout };
   for (const definition of listBlocks(statements))
     frame.blocks.set(definition.name, [
@@ -146,7 +149,7 @@ function enter(frame: Frame, node: Node, target: Frame, mayBeMissing = false): U
   });
   if (loaded.unknown !== undefined)
     target.output.push({ kind: 'hole', written: `include ${codeOf(frame, node)}`, ...loaded });
-  else if (loaded.value !== undefined) renderTemplate(target, loaded.value);
+  else if (loaded.value !== undefined) renderTemplate(target, loaded.value, true);
   return loaded.unknown;
 }
 

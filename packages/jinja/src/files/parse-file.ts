@@ -2,8 +2,8 @@
 import { expect, expectName, is, peek, skip, take, type Cursor } from '../cursor.js';
 import { JinjaError } from '../error.js';
 import type { TemplateText } from '../jinja.js';
-import { checkText } from '../limits.js';
-import type { FileStatement, Statement } from '../nodes.js';
+import { checkText, limits } from '../limits.js';
+import type { FileStatement, Statement, Node } from '../nodes.js';
 import {
   completeNode,
   expectEnd,
@@ -12,7 +12,7 @@ import {
   parseTuple,
   type Source,
 } from '../parse-template.js';
-import { parseExpressionAt } from '../parser.js';
+import { parseExpressionAt, parseFilter } from '../parser.js';
 import type { Layout } from '../split-template.js';
 import type { Token } from '../tokens.js';
 import { applyOptions, readHeader } from './options.js';
@@ -30,9 +30,10 @@ export interface FileText extends TemplateText {
   readonly layout: Layout;
 }
 
-export function parseFile(whole: string, given: Layout): FileText {
+/** In a file that another includes, imports or extends, a `#jinja2:` line is plain text. */
+export function parseFile(whole: string, given: Layout, isInner = false): FileText {
   checkText(whole.length);
-  const header = /^#jinja2:(.*)\r?\n/.exec(whole);
+  const header = isInner ? null : /^#jinja2:(.*)\r?\n/.exec(whole);
   const layout = header ? applyOptions(given, readHeader(header[1] ?? '')) : given;
   const skipped = header?.[0].length ?? 0;
   const text = whole.slice(skipped);
@@ -42,6 +43,8 @@ export function parseFile(whole: string, given: Layout): FileText {
     // The caller has only the whole text.
     if (error instanceof JinjaError && error.span)
       error.span = { start: error.span.start + skipped, end: error.span.end + skipped };
+    // Such a message names only a construct of Jinja.
+    if (error instanceof JinjaError && error.kind === 'unsupported') error.isSafeToShow = true;
     throw error;
   }
 }
@@ -51,9 +54,32 @@ function parseOwn(source: Source, cursor: Cursor, word: Token): Statement | unde
     const targets = { names: ['_'], unpack: false, start: word.start, end: word.end };
     return { type: 'set', targets, value: completeNode(cursor, parseTuple(cursor)) };
   }
+  if (word.text === 'filter') return parseFilterBlock(source, cursor, word);
   const statement = parseStatement(source, cursor, word);
   if (statement !== undefined) expectEnd(cursor);
   return statement && { type: 'of file', statement };
+}
+
+/** The body goes into a name that no template can write, and the filters print that. */
+function parseFilterBlock(source: Source, cursor: Cursor, word: Token): Statement {
+  const name = 'filter block';
+  let value: Node = { type: 'name', name, start: word.start, end: word.end };
+  let count = 0;
+  do {
+    if (++count > limits.depth)
+      throw new JinjaError('limit', 'the expression is nested too deeply', word);
+    value = parseFilter(cursor, value);
+  } while (skip(cursor, 'operator', '|'));
+  expectEnd(cursor);
+  const inner = parseBody(source, ['endfilter'], word);
+  expectEnd(inner.cursor);
+  // The empty text makes a string of a body that is one number.
+  const block: Statement = {
+    type: 'set block',
+    name,
+    body: [{ type: 'text', text: '' }, ...inner.statements],
+  };
+  return { type: 'if', branches: [{ test: undefined, body: [block, { type: 'output', value }] }] };
 }
 
 function parseStatement(source: Source, cursor: Cursor, word: Token): FileStatement | undefined {

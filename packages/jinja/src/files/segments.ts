@@ -1,6 +1,8 @@
 /** What a template file gives if parts of it are not known, and what it needs from its caller. */
 import type { TemplateText } from '../jinja.js';
+import type { Node } from '../nodes.js';
 import type { Raw, Unknown, Value } from '../values.js';
+import type { TemplateOptions } from './options.js';
 
 /** Something that a part of a file has read. Its text may be a secret, and is only there to be compared. */
 export interface Input {
@@ -56,6 +58,8 @@ export type LookUp = (name: string) => Raw | undefined;
 export interface NamedText {
   readonly name: string;
   readonly text: string;
+  /** The options of the task that renders it. */
+  readonly options?: TemplateOptions | undefined;
 }
 
 /** For each error, the innermost file whose text its span points into. */
@@ -63,8 +67,8 @@ export const failedFiles = new WeakMap<object, NamedText>();
 
 /** Follows the variables and reads the files, so that this package does neither. */
 export interface FileHost {
-  /** Runs the action, and gives what it has read. That does not count for the surrounding action. */
-  readonly watch: (action: () => void) => Inputs;
+  /** Runs the action, which may evaluate `node`, and gives what it has read. That does not count for the surrounding action. */
+  readonly watch: (action: () => void, node?: Node) => Inputs;
   /** What the innermost action or variable has read so far. */
   readonly inputs: () => (Input | Inputs)[];
   /** Set if a name that was just missed may be in a file that was not read. */

@@ -10,7 +10,7 @@ import type { TemplateScope } from '../../templates/scopes.js';
 import type { OpenCondition } from './model.js';
 import type { Scopes } from './scopes.js';
 
-/** `doubts` are those of the interpreter of plays, which knows no other hosts and no items. Undefined if it does not run. */
+/** `doubts` are those of the interpreter of plays, which has not seen the items. Undefined if it does not run. */
 export function listConditions(
   scopes: Scopes,
   { step, host }: Viewpoint,

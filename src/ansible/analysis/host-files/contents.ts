@@ -6,8 +6,10 @@ import {
   listInputs,
   type FileFailure,
   type NamedText,
+  type TemplateOptions,
 } from '../../../inventory/expr/template-files.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { lineOf } from '../../playbooks/model.js';
 import { templateAt } from '../../playbooks/nodes.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { isGoAt, withoutQuotedWords } from '../../templates/syntax-errors.js';
@@ -33,24 +35,23 @@ export interface Renderer {
   readonly sources: Sources;
 }
 
-/** `header` is put before a template that has no `#jinja2:` line of its own. */
 export function renderTemplateAt(
   renderer: Renderer,
   scope: TemplateScope,
   path: string,
-  header = '',
+  options?: TemplateOptions,
 ): Content {
   const content = renderer.sources.read(path);
   if (content.unknown) return copyFile(renderer, path);
   renderer.sources.enter(path);
-  const text = content.text.startsWith('#jinja2:') ? content.text : header + content.text;
-  return renderTemplate(renderer, scope, { name: path, text });
+  return renderTemplate(renderer, scope, { name: path, text: content.text, options });
 }
 
 export function renderTemplate(renderer: Renderer, scope: TemplateScope, file: NamedText): Content {
   const { engine } = renderer;
-  const result = engine.render(scope, file, engine.isOldCore ? 'old template' : 'template');
-  return toContent(renderer, scope, file.text, result);
+  return toContent(renderer, scope, file.text, () =>
+    engine.render(scope, file, engine.isOldCore ? 'old template' : 'template'),
+  );
 }
 
 export function copyFile({ sources, access }: Renderer, path: string): Content {
@@ -71,19 +72,16 @@ export function renderArgument(
 ): Content {
   const { engine } = renderer;
   if (node.kind === 'string' && !isSensitive(node))
-    return toContent(
-      renderer,
-      scope,
-      node.value,
+    return toContent(renderer, scope, node.value, () =>
       engine.render(scope, { name: '', text: node.value }, 'argument'),
     );
   const file = { name: '', text: `{{ ${givenName} }}` };
-  const result = engine.render(scope, file, 'argument', engine.convert(node, [key], scope));
-  const named =
-    'kind' in result
+  return toContent(renderer, scope, file.text, () => {
+    const result = engine.render(scope, file, 'argument', engine.convert(node, [key], scope));
+    return 'kind' in result
       ? result
       : result.map((part) => ('written' in part ? { ...part, written: key } : part));
-  return toContent(renderer, scope, file.text, named);
+  });
 }
 
 /** For an argument such as `dest`. What fails is a hole, since `-e` often gives it. */
@@ -117,18 +115,28 @@ function toContent(
   renderer: Renderer,
   scope: TemplateScope,
   text: string,
-  result: readonly Segment[] | FileFailure,
+  render: () => readonly Segment[] | FileFailure,
 ): Content {
-  if (!('kind' in result)) return { kind: 'text', segments: result };
+  const { engine } = renderer;
+  const { result, notes } = engine.observe(render);
+  if (!('kind' in result)) return { kind: 'text', segments: result, notes: [...notes] };
+  const span = spanOf(renderer, result);
   const inputs = traceWords(renderer, scope, [text, result.place?.text ?? ''].join());
-  if (result.kind === 'unsupported')
-    return notRendered(result.isSafeToShow ? result.message : 'only Ansible can render it', inputs);
-  return {
+  if (result.kind === 'unsupported') {
+    const reason = result.isSafeToShow ? result.message : 'a construct is not supported';
+    return notRendered(span ? `${lineOf(span)}: ${reason}` : reason, inputs);
+  }
+  const failure = {
     kind: 'fails',
     message: describeFailure(renderer, result),
-    span: spanOf(renderer, result),
+    span,
     inputs,
-  };
+  } as const;
+  const lenient =
+    result.kind === 'undefined' ? engine.leniently(() => engine.observe(render)) : undefined;
+  if (lenient === undefined || 'kind' in lenient.result) return failure;
+  const content = { kind: 'text', segments: lenient.result, notes: [...lenient.notes] } as const;
+  return { ...failure, withHoles: { names: lenient.excused, content } };
 }
 
 /** A template that is not rendered may change with its text, and with any variable that it names. */

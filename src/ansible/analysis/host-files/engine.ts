@@ -2,8 +2,6 @@
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
-import { textAt } from '../../../base/source/source.js';
-import { pathText } from '../../../base/text/path-text.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Raw, Unknown } from '../../../inventory/expr/expressions.js';
 import {
@@ -17,15 +15,18 @@ import {
   type ParsedFiles,
   type Use,
 } from '../../../inventory/expr/template-files.js';
-import { keyOfValue } from '../../playbooks/nodes.js';
+import { describeRead } from '../../playbooks/describe-read.js';
 import type { Interpreter } from '../../plays/trace.js';
 import type { Controller } from '../../templates/controller.js';
 import { createPasswordTest, type Converter, type Path } from '../../templates/convert-value.js';
 import { createEvaluator, type Evaluator } from '../../templates/evaluator.js';
 import { createFrame, type Frame } from '../../templates/frames.js';
+import { includesNote } from '../../templates/notes.js';
+import { addOldCoreNote } from '../../templates/old-cores.js';
 import type { SecretOptions } from '../../templates/read-secret.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import { decisive, unknownFor, type Input, type Inputs, type Segment } from './model.js';
+import { dependsOnSetOrder, setOrderNote } from '../../templates/set-order.js';
+import { unknownFor, type Input, type Inputs, type Segment } from './model.js';
 
 /** All but `evaluate` work only during it. */
 export interface Engine
@@ -39,12 +40,21 @@ export interface Engine
     use: Use,
     given?: Raw,
   ) => readonly Segment[] | FileFailure;
+  /** Runs the action, and gives what it has found beside its result. */
+  readonly observe: <T>(action: () => T) => Observed & { readonly result: T };
   /** During the action, a name that nothing sets is a hole. */
   readonly leniently: <T>(action: () => T) => T;
   readonly convert: Converter;
   readonly note: (input: Input | Inputs) => void;
   /** `listUnread` gives the files that may set the name, if there are any. */
   readonly noteUnset: (input: Input, listUnread: () => Inputs) => void;
+}
+
+export interface Observed {
+  /** Sentences about why a play may get another result. */
+  readonly notes: Set<string>;
+  /** The names and keys that `leniently` has turned into holes. */
+  readonly excused: Set<string>;
 }
 
 export type Finder = Pick<FileHost, 'load' | 'glob'>;
@@ -65,13 +75,19 @@ const parsedTexts = oncePerObject((_texts: object) => ({
 /** All its evaluations share their limits. */
 export function createEngine({ project, hosts }: Interpreter, options: EngineOptions): Engine {
   const parsed = parsedTexts(project.files.all.texts);
-  const inputs = createInputs(() => evaluator.parts);
+  const inputs = createInputs(() => evaluator.parts, options.controller);
   let [finder, isLenient]: [Finder | undefined, boolean] = [undefined, false];
   const interpreter = createFileInterpreter(
     {
       ...inputs,
       excuse: (name) => inputs.excuse(name, isLenient),
-      load: (use, name) => finder?.load(use, name),
+      load(use, name) {
+        const file = finder?.load(use, name);
+        const frame = evaluator.parts.stack.at(-1);
+        // Up to 2.18, the lookup turns a result that looks like JSON into a map or list.
+        if (frame && use === 'template') frame.readsDiffering ||= /^\s*[[{]/.test(file?.text ?? '');
+        return file;
+      },
       glob: (pattern) => finder?.glob(pattern) ?? [],
     },
     parsed.files,
@@ -94,6 +110,7 @@ export function createEngine({ project, hosts }: Interpreter, options: EngineOpt
     listItems: interpreter.listItems,
     convert,
     noteUnset: inputs.noteUnset,
+    observe: inputs.observe,
     note: (input) => inputs.inputs().push(input),
     evaluate<T>(own: Finder, action: () => T) {
       let result: T | undefined;
@@ -116,22 +133,33 @@ export function createEngine({ project, hosts }: Interpreter, options: EngineOpt
 }
 
 interface Recorder
-  extends Pick<FileHost, 'watch' | 'inputs' | 'findLastTemplate'>, Pick<Engine, 'noteUnset'> {
+  extends
+    Pick<FileHost, 'watch' | 'inputs' | 'findLastTemplate'>,
+    Pick<Engine, 'noteUnset' | 'observe'> {
   readonly excuse: (name: string, isLenient: boolean) => Unknown | undefined;
   readonly noteRead: (node: Node, path: Path, scope?: TemplateScope) => void;
 }
 
 const readsSecret: Input = { kind: 'secret', name: '', text: '' };
 
-function createInputs(parts: () => Evaluator['parts']): Recorder {
-  const current = (): Frame => parts().stack.at(-1) ?? createFrame([], undefined);
-  const inputs: Recorder['inputs'] = () => (current().inputs ??= []);
-  const excuses = new WeakMap<Input, () => Inputs>();
-  const last = new WeakMap<Frame, readonly [string, TemplateScope] | undefined>();
-  const isPasswordName = createPasswordTest();
+/** Gives each expression of a file a frame of its own, and collects the notes of all of them. */
+function createWatcher(
+  parts: () => Evaluator['parts'],
+  { oldCore }: Controller,
+): Pick<Recorder, 'watch' | 'observe'> & { readonly noteExcused: (name: string) => void } {
+  let observed: Observed | undefined;
   return {
-    inputs,
-    watch(action) {
+    noteExcused: (name) => observed?.excused.add(name),
+    observe(action) {
+      const outer = observed;
+      const inner = (observed = { notes: new Set<string>(), excused: new Set<string>() });
+      try {
+        return { ...inner, result: action() };
+      } finally {
+        observed = outer;
+      }
+    },
+    watch(action, node) {
       const { stack } = parts();
       const frame = createFrame([], undefined);
       const depth = stack.push(frame) - 1;
@@ -140,10 +168,29 @@ function createInputs(parts: () => Evaluator['parts']): Recorder {
       } finally {
         stack.length = depth;
       }
+      const ofOrder =
+        node && dependsOnSetOrder(node, includesNote(frame.notes, setOrderNote))
+          ? [setOrderNote]
+          : [];
+      const notes = oldCore && frame.readsDiffering ? addOldCoreNote(ofOrder, oldCore) : ofOrder;
+      for (const { text } of notes) observed?.notes.add(text);
       const own = frame.inputs ?? [];
       if (frame.isSecret || frame.readsHidden || frame.hasPassword) own.push(readsSecret);
       return own;
     },
+  };
+}
+
+function createInputs(parts: () => Evaluator['parts'], controller: Controller): Recorder {
+  const { noteExcused, ...watcher } = createWatcher(parts, controller);
+  const current = (): Frame => parts().stack.at(-1) ?? createFrame([], undefined);
+  const inputs: Recorder['inputs'] = () => (current().inputs ??= []);
+  const excuses = new WeakMap<Input, () => Inputs>();
+  const last = new WeakMap<Frame, readonly [string, TemplateScope] | undefined>();
+  const isPasswordName = createPasswordTest();
+  return {
+    inputs,
+    ...watcher,
     noteRead(node, path, scope) {
       inputs().push(describeRead(node, path, scope !== undefined));
       if (scope === undefined || node.kind !== 'string') return;
@@ -167,8 +214,10 @@ function createInputs(parts: () => Evaluator['parts']): Recorder {
         (one) => one.kind === 'unset' && one.name === name,
       );
       const unread = missed && excuses.get(missed)?.();
-      if (unread === undefined || unread.length === 0)
+      if (unread === undefined || unread.length === 0) {
+        if (isLenient) noteExcused(name);
         return isLenient ? unknownFor('undefined', 'nothing sets it') : undefined;
+      }
       const isSecret = listInputs(unread).some(({ text }) => isVaultText(text));
       inputs().push(unread, isSecret ? [{ kind: 'secret', name, text: '' }] : []);
       return unknownFor(
@@ -177,38 +226,4 @@ function createInputs(parts: () => Evaluator['parts']): Recorder {
       );
     },
   };
-}
-
-function describeRead(node: Node, path: Path, isTemplate: boolean): readonly Input[] {
-  const name = pathText(path);
-  if (isRedacted(node))
-    return [{ kind: 'secret', name, text: '' }, decisive(name, keyOfValue(node))];
-  if (!('value' in node)) return [];
-  const text = String(node.value);
-  if (isTemplate) return hasOwnText(text) ? [{ kind: 'string', name, text }] : [];
-  if (typeof node.value !== 'string') return [{ kind: 'scalar', name, text }];
-  // The result of a task may be made of other strings, and so does not pass for the value of a variable.
-  return [
-    {
-      kind: 'string',
-      name: node.kind === 'string' || textAt(node).includes(text) ? name : '',
-      text,
-    },
-  ];
-}
-
-/** Whether a template has words outside its code, or strings that are not just keys. */
-function hasOwnText(template: string): boolean {
-  const outside = template.split(/\{[{%#]/).map((part, index) =>
-    index === 0
-      ? part
-      : part
-          .split(/[}%#]\}/)
-          .slice(1)
-          .join(),
-  );
-  return (
-    /[\p{L}\d]/u.test(outside.join()) ||
-    /["'][^"']*\w/.test(template.replaceAll(/\[["']\w+["']\]|\(["']\W*["']\)/g, ''))
-  );
 }

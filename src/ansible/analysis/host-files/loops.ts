@@ -1,7 +1,14 @@
 /** The iterations of a task that writes files. Each item stays lazy, so that one secret does not hide a list. */
 import { shortPluginName } from '../../../base/text/ansible-names.js';
-import { stopAt, type Raw, type Unknown } from '../../../inventory/expr/expressions.js';
-import { textOf } from '../../playbooks/fields.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import {
+  stopAt,
+  list,
+  dictOf,
+  type Raw,
+  type Unknown,
+} from '../../../inventory/expr/expressions.js';
+import { textOf, flagOf } from '../../playbooks/fields.js';
 import { findLoop, listLoopVariables } from '../../playbooks/tasks.js';
 import { listIterations } from '../../plays/loops.js';
 import { variablesAt } from '../../plays/read.js';
@@ -60,5 +67,32 @@ export function listRounds(renderer: Renderer, step: TaskStep, host: string): re
   if (items.unknown !== undefined) return [anyItem(items.unknown, items.inputs)];
   return items.value.length > maxItems
     ? [anyItem(open, trace())]
-    : items.value.map((item, index) => ({ locals: toLocals(item, BigInt(index)) }));
+    : items.value.map((item, index) => {
+        const locals = new Map(toLocals(item, BigInt(index)));
+        if (flagOf(nodeAt(step.node, 'loop_control', 'extended')) === true)
+          locals.set('ansible_loop', describeLoop(items.value, index));
+        return { locals };
+      });
+}
+
+/** The value of `ansible_loop`. */
+function describeLoop(items: readonly Raw[], index: number): Raw {
+  const { length } = items;
+  const fields: Readonly<Record<string, Raw | undefined>> = {
+    index: BigInt(index + 1),
+    index0: BigInt(index),
+    first: index === 0,
+    last: index === length - 1,
+    length: BigInt(length),
+    revindex: BigInt(length - index),
+    revindex0: BigInt(length - index - 1),
+    allitems: list(items),
+    nextitem: items[index + 1],
+    previtem: items[index - 1],
+  };
+  return dictOf(
+    Object.entries(fields).flatMap(([key, raw]) =>
+      raw === undefined ? [] : [[key, raw] as const],
+    ),
+  );
 }

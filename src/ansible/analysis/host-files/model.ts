@@ -37,11 +37,20 @@ export interface FileWrite {
 
 /** `copy` has the content of one file. `not rendered` is one hole. No message quotes a value. */
 export type Content =
-  | { readonly kind: 'text' | 'copy' | 'not rendered'; readonly segments: readonly Segment[] }
+  | {
+      readonly kind: 'text' | 'copy' | 'not rendered';
+      readonly segments: readonly Segment[];
+      /** Sentences about why a play may write something else. */
+      readonly notes?: readonly string[];
+    }
   | {
       readonly kind: 'fails' | 'missing';
       readonly message: string;
       readonly span?: Span | undefined;
+      /** Set if it fails only because these names are not defined: the content in which they are holes. */
+      readonly withHoles?:
+        | { readonly names: ReadonlySet<string>; readonly content: Content }
+        | undefined;
       /** What may change the result. */ readonly inputs: Inputs;
     };
 

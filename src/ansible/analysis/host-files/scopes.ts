@@ -1,22 +1,21 @@
 /** What the templates of a task can read on a host: its variables, those of other hosts, and the groups. */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import type { Node } from '../../../formats/yaml/node.js';
 import { lazyDict, list, stopAt, type Raw } from '../../../inventory/expr/expressions.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
 import { itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
-import { keyOf, nodeOf } from '../../playbooks/value.js';
-import { askView, readMagic } from '../../plays/magic.js';
+import { keyOf, nodeOf, knownValue, type Value } from '../../playbooks/value.js';
+import { readMagicOfHost, readOfHost } from '../../plays/hostvars.js';
+import { readMagic, listGivenFacts, namesPlayHosts } from '../../plays/magic.js';
 import { mayHaveGained } from '../../plays/membership.js';
-import { read } from '../../plays/read.js';
-import type { Step, Viewpoint, Write } from '../../plays/trace.js';
-import { isOutOfStep } from '../../plays/writes.js';
-import { deferred } from '../../templates/convert-value.js';
+import { read, readDefault } from '../../plays/read.js';
+import type { Step, Viewpoint } from '../../plays/trace.js';
+import { deferred, unknownBecause } from '../../templates/convert-value.js';
+import { originOfResult } from '../../templates/origin.js';
 import { findRunTimeObstacle } from '../../templates/run-time-names.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import { findExtraValue } from '../../vars-files/extra-vars.js';
 import type { Engine } from './engine.js';
 import { decisive, unknownFor, type Inputs } from './model.js';
-import { createTracer, listWrites, type Tracer } from './undecided.js';
+import { createTracer, type Tracer } from './undecided.js';
 import { listUnread } from './unread.js';
 
 /** Use them within one computation for one host, since they remember what they have read. */
@@ -56,14 +55,18 @@ function openTask(
   const raws = new Map<string, Raw | undefined>();
   const findRaw = (name: string): Raw | undefined => {
     if (name === 'hostvars') return openHostvars(context, viewpoint.step);
-    const magic = findMagic(engine, viewpoint, name);
+    const magic = findMagic(engine, viewpoint.step, name, readMagic(viewpoint, name));
     if (magic !== undefined) return magic;
     const value = valueOf(name);
     if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
+    // Evaluated part by part, one secret in a result does not hide the rest.
+    if (value.node && originOfResult(value.node)?.readsHidden === true)
+      return scopes.readAssigned(viewpoint, name);
     return value.node === undefined ? findDefault(engine, viewpoint, name) : undefined;
   };
   return engine.openScope('', {
     get: (name) => nodeOf(valueOf(name)),
+    facts: listGivenFacts(viewpoint.step),
     getRaw(name) {
       const raw = locals.has(name) ? locals.get(name) : memo(raws, name, findRaw);
       if (raw === undefined && nodeOf(valueOf(name)) === undefined)
@@ -76,9 +79,13 @@ function openTask(
 }
 
 /** The names of hosts, groups and folders are no secrets, and so no inputs. */
-function findMagic(engine: Engine, viewpoint: Viewpoint, name: string): Raw | undefined {
-  if (name === 'groups') return openGroups(engine, viewpoint.step);
-  const value = readMagic(viewpoint, name);
+function findMagic(
+  engine: Engine,
+  step: Step,
+  name: string,
+  value: Value | undefined,
+): Raw | undefined {
+  if (name === 'groups') return openGroups(engine, step);
   const node = value && nodeOf(value);
   if (node !== undefined)
     return node.kind === 'list' ? list(stringsIn(itemsOf(node))) : textOf(node);
@@ -98,21 +105,20 @@ const managed = { type: 'string', env: [], ini: ['defaults.ansible_managed'] } a
 
 /** What Ansible gives a name that nothing sets. */
 function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | undefined {
-  const { step, host } = viewpoint;
-  const { sharing, project } = step.run.interpreter;
-  if (name === 'ansible_host' && nodeOf(read(viewpoint, 'ansible_ssh_host')) === undefined)
-    return sharing.ask(String, host);
+  const { step } = viewpoint;
+  const { project } = step.run.interpreter;
+  if (name === 'ansible_host')
+    return textOf(readDefault(viewpoint, name)) ?? unknownFor('run-time', 'only a run sets it');
   if (name === 'ansible_managed') {
     const text = project.files.all.config().get(managed)?.value ?? 'Ansible managed';
     return /[{%]/.test(text)
       ? holeOf(engine, 'it has the time or place of the run', [decisive(name, text)])
       : text;
   }
-  if (!/^(?:ansible_play_(?:hosts(?:_all)?|batch)|play_hosts)$/.test(name)) return undefined;
-  const [first, all] = [step.run.listFirstHosts(), step.run.listHosts()];
-  return first.length === all.size && step.hasEnded === undefined
-    ? list(first)
-    : holeOf(engine, 'only a run knows the hosts of the play', [decisive(name, [...all].join())]);
+  if (!namesPlayHosts(name)) return undefined;
+  return holeOf(engine, 'only a run knows the hosts of the play', [
+    decisive(name, [...step.run.listHosts()].join()),
+  ]);
 }
 
 function openGroups(engine: Engine, step: Step): Raw {
@@ -164,29 +170,18 @@ function openHostvars(context: Context, step: Step): Raw {
 /** A host in `hostvars` has the variables of the inventory, and those that tasks have set. */
 function openOtherHost({ engine, scopes }: Context, viewpoint: Viewpoint): Raw {
   const { step, host } = viewpoint;
-  const { facts, loaded, added } = step.run.state;
-  const get = (name: string): Node | undefined =>
-    findExtraValue(step.run.interpreter.project.files.all, name) ??
-    askView(viewpoint, (view) => view.get(name));
   const findRaw = (name: string): Raw | undefined => {
-    const magic = name.startsWith('role_') ? undefined : findMagic(engine, viewpoint, name);
+    const magic = findMagic(engine, step, name, readMagicOfHost(step, host, name));
     if (magic !== undefined) return magic;
-    const isOfPlay = (write: Write<unknown>): boolean => write.step.run === step.run;
-    if (
-      isOutOfStep(step.play) &&
-      [facts, loaded, added].some((log) => log.find([name]).some(isOfPlay))
-    )
-      return scopes.readUndecided(viewpoint, name, undefined);
-    const isWritten = listWrites(viewpoint, name).length > 0;
-    const isOpen = askView(viewpoint, (view) => view.listLayers(name)).some(
-      ({ condition }) => condition !== undefined,
-    );
-    if (!isWritten && !isOpen) {
-      const node = get(name);
-      return node && engine.convert(node, ['hostvars', host, name], scope);
-    }
-    const value = read(viewpoint, name);
-    if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
+    const fact = listGivenFacts(step).get(name);
+    const value = fact ? knownValue(fact) : readOfHost({ step }, host, name);
+    // The task that sets it may not have run on that host, so only a value that failed to evaluate is tried again.
+    if (value.kind !== 'known')
+      return scopes.readUndecided(
+        viewpoint,
+        name,
+        value.kind === 'unknown' && value.cause !== 'order' ? value : undefined,
+      );
     return value.node && engine.convert(value.node, ['hostvars', host, name], scope);
   };
   const raws = new Map<string, Raw | undefined>();
@@ -195,7 +190,7 @@ function openOtherHost({ engine, scopes }: Context, viewpoint: Viewpoint): Raw {
     if (raw !== undefined) return raw;
     engine.noteUnset({ kind: 'unset', name, text: host }, () => listUnread(viewpoint, name, false));
     const obstacle = findRunTimeObstacle(name, undefined);
-    return obstacle && unknownFor(obstacle.kind, obstacle.message);
+    return obstacle && unknownBecause(obstacle);
   };
   const scope = { ...engine.openScope(host, { get: () => undefined, getRaw }), isTask: false };
   return lazyDict(getRaw, () =>

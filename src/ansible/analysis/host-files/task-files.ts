@@ -4,7 +4,7 @@ import { relativePath } from '../../../base/source/relative-path.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
-import { inputsOf } from '../../../inventory/expr/template-files.js';
+import { inputsOf, isTemplateOption } from '../../../inventory/expr/template-files.js';
 import { flagOf, itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
 import { locate } from '../../playbooks/locate-files.js';
 import { hasFixedText, toPattern } from '../../playbooks/name-pattern.js';
@@ -119,7 +119,8 @@ function writeRound(job: Job, round: Round, more: readonly OpenCondition[]): rea
     'delegate_to',
     isLocal ? textAt(node, 'localhost') : findKeyword(step, 'delegate_to'),
   );
-  const wanted = listOrigins(job, scope, nameOf(dest), render('src')).filter(({ path, source }) =>
+  const src = render('src');
+  const wanted = listOrigins(job, scope, nameOf(dest), src).filter(({ path, source }) =>
     job.isWanted(path, source),
   );
   const attributes = new Map(
@@ -130,7 +131,7 @@ function writeRound(job: Job, round: Round, more: readonly OpenCondition[]): rea
     }),
   );
   const readWith = (source: string | undefined, read: Origin['read']): Content => {
-    if (task.action === 'template') setTemplateNames(locals, source, dest);
+    if (task.action === 'template') setTemplateNames(locals, source, src ?? [], dest);
     return read();
   };
   return wanted.map(({ path, source, condition, read }) => ({
@@ -156,10 +157,11 @@ function writeRound(job: Job, round: Round, more: readonly OpenCondition[]): rea
 function setTemplateNames(
   locals: Map<string, Raw>,
   source: string | undefined,
+  src: readonly Segment[],
   dest: readonly Segment[],
 ): void {
   const names = {
-    template_path: source,
+    template_path: knownText(src),
     template_fullpath: source,
     template_destpath: knownText(dest),
   };
@@ -295,19 +297,16 @@ function listBelow(job: Job, folder: string): readonly string[] {
 
 function renderSource(job: Job, scope: TemplateScope, source: string): Content {
   const { entries } = job.step.task.args;
-  const odd = entries.find(({ key }) =>
-    /_string$|^(?:newline_sequence|output_encoding)$/.test(key),
-  );
+  const odd = entries.find(({ key }) => /^(?:newline_sequence|output_encoding)$/.test(key));
   const content = job.sources.read(source);
   if (odd !== undefined && content.unknown === undefined)
     return notRendered(`\`${odd.key}\` is not supported`, traceWords(job, scope, content.text));
-  const settings = entries
-    .filter(({ key }) => /^(?:trim|lstrip)_blocks$/.test(key))
-    .map(({ key, value }) => `${key}: ${flagOf(value) === true ? 'True' : 'False'}`);
-  return renderTemplateAt(
-    job,
-    scope,
-    source,
-    settings.length === 0 ? '' : `#jinja2:${settings.join()}\n`,
-  );
+  const options = new Map<string, string | boolean | undefined>();
+  for (const { key, value } of entries.filter((entry) => isTemplateOption(entry.key))) {
+    const text = knownText(renderName(job, scope, key, value));
+    // `omit` gives an empty text.
+    if (text !== '')
+      options.set(key, text && key.endsWith('_blocks') ? flagOf(textAt(value, text)) : text);
+  }
+  return renderTemplateAt(job, scope, source, options);
 }

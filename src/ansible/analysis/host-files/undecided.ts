@@ -14,6 +14,7 @@ import { keyOfValue } from '../../playbooks/nodes.js';
 import { findLoop } from '../../playbooks/tasks.js';
 import { optionsOf, type Value } from '../../playbooks/value.js';
 import { hasFlag } from '../../plays/conditions.js';
+import { listWritesOf } from '../../plays/hostvars.js';
 import { askView } from '../../plays/magic.js';
 import { listLayers } from '../../plays/read.js';
 import { visitChanges } from '../../plays/state.js';
@@ -27,6 +28,8 @@ import { decisive, unknownFor, type Input, type Inputs, type Segment } from './m
 export interface Tracer {
   /** Without a value, it is a hole in any case. */
   readonly readUndecided: (viewpoint: Viewpoint, name: string, value: Value | undefined) => Raw;
+  /** The template of the `set_fact` that certainly gives a variable, to be evaluated with holes. */
+  readonly readAssigned: (viewpoint: Viewpoint, name: string) => Raw | undefined;
   /** A value as it is written, and all that its templates read. */
   readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
   /** The same for a task, with its conditions. Its name does not count. */
@@ -76,13 +79,14 @@ export function createTracer(
       inputs.push(traceTask(tracer, open(viewpoint), viewpoint.step, depth < maxDepth));
       return inputs;
     },
+    readAssigned(viewpoint, name) {
+      const plain = findAssigned(viewpoint, name);
+      return plain && engine.convert(plain.node, [name], open({ ...viewpoint, step: plain.step }));
+    },
     readUndecided(viewpoint, name, value) {
-      const plain =
-        value && (value.kind === 'unknown' || !engine.isOldCore)
-          ? findAssigned(viewpoint, name)
-          : undefined;
-      if (plain !== undefined)
-        return engine.convert(plain.node, [name], open({ ...viewpoint, step: plain.step }));
+      const isTried = value && (value.kind === 'unknown' || !engine.isOldCore);
+      const assigned = isTried ? tracer.readAssigned(viewpoint, name) : undefined;
+      if (assigned !== undefined) return assigned;
       const options = (value ? optionsOf(value) : []).map((one) =>
         decisive(name, one ? keyOfValue(one) : ''),
       );
@@ -171,16 +175,13 @@ function traceVariable(
 }
 
 /** The tasks that may have set a variable, the latest first, back to one that certainly has. */
-export function listWrites(
+function listWrites(
   viewpoint: Viewpoint,
   name: string,
 ): readonly { readonly step: Step; readonly isCertain: boolean }[] {
-  const { facts, loaded, added } = viewpoint.step.run.state;
+  const { facts } = viewpoint.step.run.state;
   const writes: { step: Step; isCertain: boolean }[] = [];
-  const all: readonly Write<unknown>[] = [added, loaded, facts].flatMap((log) => [
-    ...log.find([name]),
-  ]);
-  for (const write of all.toReversed()) {
+  for (const write of listWritesOf(viewpoint.step, name).toReversed()) {
     visitChanges([write], viewpoint, (change, isCertain) => {
       const sets =
         typeof change !== 'function' || (change as Stack)([name]).some(({ isUnread }) => !isUnread);
@@ -192,7 +193,7 @@ export function listWrites(
   return writes;
 }
 
-/** The template of a `set_fact` that certainly gives the value. The interpreter of plays reads neither other hosts nor files. */
+/** The template of a `set_fact` that certainly gives the value. The interpreter of plays reads no files. */
 function findAssigned(viewpoint: Viewpoint, name: string): { step: Step; node: Node } | undefined {
   const [last] = listWrites(viewpoint, name);
   const { task } = last?.step ?? {};

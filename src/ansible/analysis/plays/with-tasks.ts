@@ -11,6 +11,9 @@ import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve
 import { everything } from '../../../inventory/resolve/select.js';
 import { listUnconvertedFiles, type OpenInventory } from '../../layers/open-inventory.js';
 import { viewAsPlay, viewAsPlayDecrypted } from '../../layers/play-view.js';
+import { listWritesOf, readOfHost } from '../../plays/hostvars.js';
+import { listGivenFacts, readMagic } from '../../plays/magic.js';
+import { listExtraVars, findExtraValue } from '../../vars-files/extra-vars.js';
 import { asAgreeing } from './agreeing-plays.js';
 import type { Step } from './steps.js';
 import { openNamedPlays, viewEachPlay, type PlaybookOptions } from './named-plays.js';
@@ -31,10 +34,14 @@ import {
   type WholeInventory,
 } from '../../templates/resolved-variables.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { nodeOf } from '../../playbooks/value.js';
+import { nodeOf, notSet } from '../../playbooks/value.js';
 import { findMembership, findValue, hasUnreadFiles, readValue, viewHost } from './values.js';
 import { listCreated } from '../../playbooks/run-time.js';
-import type { HostVariables } from '../../templates/template-inventory.js';
+import type {
+  HostVariables,
+  OtherVariables,
+  TemplateInventory,
+} from '../../templates/template-inventory.js';
 import { undecidedAt } from '../../playbooks/nodes.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 
@@ -92,12 +99,19 @@ export async function withTasks<T>(
     withVault(openKeyring, (decrypt) => {
       const interpreter = createInterpreter();
       const evaluators = new Map<string | undefined, Evaluator>();
+      const hostvars = new Map<Step, OtherVariables>();
       const open = (play: Step | undefined, host: ResolvedHost, variables: HostVariables): Task => {
         const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
           const whole = toTemplateInventory(others.describe(folder), notes.inHostvars);
           return createEvaluator(whole, { decrypt, interpreter, reveals });
         });
-        const own = play ? withGroups(variables, play, host) : variables;
+        const own = play
+          ? {
+              ...withMagic(variables, play, host),
+              facts: listGivenFacts(play),
+              openOthers: () => memo(hostvars, play, () => withWrites(evaluator.inventory, play)),
+            }
+          : variables;
         return { play, host, evaluator, scope: evaluator.openScope(host.host.name, own) };
       };
       return attempt(
@@ -112,6 +126,29 @@ export async function withTasks<T>(
     });
   const result = await run();
   return (await others.complete()) ? await run() : result;
+}
+
+/** `hostvars` with `-e`, and what tasks have certainly set. Any other value stays that of the inventory, with its note. */
+function withWrites(inventory: TemplateInventory, step: Step): OtherVariables {
+  const { state, interpreter } = step.run;
+  const { all } = interpreter.project.files;
+  if (state.counts.all === 0 && listExtraVars(all).length === 0) return inventory;
+  const isSet = (name: string): boolean =>
+    listWritesOf(step, name).length > 0 || findExtraValue(all, name) !== undefined;
+  return {
+    variablesOf(host) {
+      const listed = inventory.variablesOf(host);
+      const find = (name: string): Node | undefined =>
+        isSet(name) ? nodeOf(readOfHost({ step }, host, name)) : undefined;
+      return {
+        ...listed,
+        facts: listGivenFacts(step),
+        get: (name) => find(name) ?? listed.get(name),
+        listNotes: (name) =>
+          listed.listNotes?.(name).filter(({ kind }) => kind !== 'setter' || !find(name)) ?? [],
+      };
+    },
+  };
 }
 
 interface HostInPlay {
@@ -166,12 +203,15 @@ function listByName(
   });
 }
 
-/** Once tasks have certainly changed the groups of a host, `group_names` has them. */
-function withGroups(variables: HostVariables, step: Step, { host }: ResolvedHost): HostVariables {
-  const getMagic = (name: string): Node | undefined =>
-    name === 'group_names' && findMembership(step, host.name).joined.groups.length > 0
+/** Adds the variables that Ansible sets for the play and its role. Once tasks have changed the groups of a host, `group_names` has them. */
+function withMagic(variables: HostVariables, step: Step, { host }: ResolvedHost): HostVariables {
+  const getMagic = (name: string): Node | undefined => {
+    if (/(?:^|_)(?:role|play)_/.test(name))
+      return nodeOf(readMagic({ step, host: host.name }, name) ?? notSet);
+    return name === 'group_names' && findMembership(step, host.name).joined.groups.length > 0
       ? (nodeOf(viewHost(step, host.name).readGroupNames()) ?? undecidedAt(step.node))
       : undefined;
+  };
   return { ...variables, getMagic };
 }
 

@@ -2,6 +2,7 @@
 import { spanOf } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../../formats/yaml/node.js';
+import { keyOfOrigin } from '../../playbooks/describe-read.js';
 import { textOf } from '../../playbooks/fields.js';
 import { isTemplated, mayBe } from '../../playbooks/name-pattern.js';
 import { mapAt, undecidedAt } from '../../playbooks/nodes.js';
@@ -114,7 +115,7 @@ function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly C
 export function assign(variables: Variables, entry: Entry): Assignment {
   const { text: name, reach } = resolveOne(variables, entry.key, entry);
   if (reach !== 'known') return { entry, name, value: unknownValue('input', entry) };
-  const value = variables.evaluate(entry.value);
+  const value = variables.compute(entry.value);
   const node = nodeOf(value);
   const word = /^(?:(true|yes)|false|no)$/i.exec(textOf(node) ?? '');
   if (node === undefined || word === null) return { entry, name, value };
@@ -140,7 +141,7 @@ export function toLayer(
 ): PlayLayer {
   const { keep, layers } = run.interpreter;
   const node = nodeOf(value);
-  const key = `${name}\n${node === entry.value ? '' : keyOf(value)}`;
+  const key = `${name}\n${node === entry.value ? '' : keyOf(value) + keyOfOrigin(node)}`;
   return keep(entry, key, (): PlayLayer => {
     const toMap = (shown: Node): PlayLayer['vars'] => ({
       ...mapAt(entry, []),

@@ -41,6 +41,13 @@ export function describeChange(
       remarks: [`${formatLocation(content.span ?? current.span)}: ${content.message}`],
       lines: [],
     };
+  // `pairFiles` has left these failing, so the new side lacks a name that the old one does not.
+  if ([old?.content, content].every((one) => one?.kind === 'fails' && one.withHoles))
+    return {
+      status: 'fails',
+      remarks: ['it now reads another name that is not defined'],
+      lines: [],
+    };
   if (old === undefined) return { status: 'added', remarks: describeSize(content), lines: [] };
   const writes = { old, new: current };
   const ofContent = compareContents(writes, tools);
@@ -48,6 +55,7 @@ export function describeChange(
     ofContent,
     ...compareAttributes(writes, tools.prints),
     ...compareConditions(writes, tools.prints),
+    ...compareNotes(writes, ofContent !== undefined),
   ].filter((one) => one !== undefined);
   if (all.length === 0) return undefined;
   const isCertain =
@@ -66,6 +74,16 @@ interface Finding extends Description {
 
 function remark(isCertain: boolean, text: string): Finding {
   return { status: isCertain ? 'changed' : 'may change', remarks: [text], lines: [] };
+}
+
+/** A note that only one side has may change the file. The others stand only beside a change. */
+function compareNotes(writes: Both<FileWrite>, hasChanged: boolean): readonly Finding[] {
+  const { old, new: current } = mapBoth(writes, ({ content }) =>
+    'segments' in content ? (content.notes ?? []) : [],
+  );
+  return [...new Set([...current, ...old])]
+    .filter((note) => hasChanged || old.includes(note) !== current.includes(note))
+    .map((note) => remark(false, current.includes(note) ? note : `before the change: ${note}`));
 }
 
 function describeSize(content: Content): readonly string[] {

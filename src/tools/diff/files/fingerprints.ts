@@ -44,13 +44,21 @@ export function createFingerprints(): Fingerprints {
   const ofSegments = oncePerObject((segments: readonly Segment[]): string =>
     segments.map(ofSegment).join(''),
   );
-  const ofContent = (content: Content): string =>
-    'segments' in content
-      ? ofSegments(content.segments)
-      : toMark(`${content.kind} ${ofInputs(content.inputs)}`);
+  const ofContent = (content: Content): string => {
+    if (!('segments' in content))
+      return toMark(
+        `${content.kind} ${ofInputs(content.inputs)} ${content.withHoles ? ofContent(content.withHoles.content) : ''}`,
+      );
+    // The reason why a file is not rendered names a line, which does not count.
+    const isRendered = content.kind !== 'not rendered';
+    return ofSegments(
+      isRendered ? content.segments : content.segments.map((hole) => ({ ...hole, written: '' })),
+    );
+  };
   const ofWrite = oncePerObject(({ content, attributes, conditions, inputs }: FileWrite): string =>
     JSON.stringify([
       numberOf(ofContent(content)),
+      'segments' in content ? (content.notes ?? []) : [],
       Array.from(attributes, ([key, value]) => [key, ofSegments(value)]),
       conditions.map((one) => [one.written, ofInputs(one.inputs)]),
       ofInputs(inputs),

@@ -2,7 +2,7 @@
 import type { FileWrite, HostFile } from '../../../ansible/analysis/host-files/model.js';
 import type { OtherTask } from '../../../ansible/analysis/host-files/other-tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { mapBoth, type Both } from '../both.js';
 import { pairBy } from '../plays/pair-plays.js';
@@ -56,26 +56,51 @@ export function pairFiles(
       };
       const hasRivals = lists.old.length > 1 || lists.new.length > 1;
       const host = (pair.new ?? pair.old)?.host ?? '';
-      return pairWrites(lists, ofWrite).map((writes) => ({ host, writes, hasRivals }));
+      return pairWrites(lists, ofWrite)
+        .map(excuseUndefined)
+        .filter((writes) => differ(writes, ofWrite))
+        .map((writes) => ({ host, writes, hasRivals }));
     });
   });
 }
+
+function differ(
+  { old, new: current }: WritePair['writes'],
+  ofWrite: Fingerprints['ofWrite'],
+): boolean {
+  return !old || !current || ofWrite(old) !== ofWrite(current);
+}
+
+/** Turns the names that neither side defines into holes. A variables file that Git ignores may set them. */
+function excuseUndefined(writes: WritePair['writes']): WritePair['writes'] {
+  const { old, new: current } = mapBoth(writes, (write) =>
+    write?.content.kind === 'fails' ? write.content.withHoles?.names : undefined,
+  );
+  const isExcused = old && current && [...current].every((name) => old.has(name));
+  return isExcused ? mapBoth(writes, (write) => write && withHoles(write)) : writes;
+}
+
+const withHoles = oncePerObject((write: FileWrite): FileWrite => {
+  const content = write.content.kind === 'fails' ? write.content.withHoles?.content : undefined;
+  if (content?.kind !== 'text') return write;
+  const note = 'a name that neither side defines is a hole; a file that Git ignores may set it';
+  return { ...write, content: { ...content, notes: [...(content.notes ?? []), note] } };
+});
 
 /** Only those that differ. If the writers have merely changed places, the last such place counts. */
 function pairWrites(
   lists: Both<readonly FileWrite[]>,
   ofWrite: Fingerprints['ofWrite'],
 ): readonly WritePair['writes'][] {
-  const differ = ({ old, new: current }: WritePair['writes']): boolean =>
-    !old || !current || ofWrite(old) !== ofWrite(current);
+  const isChanged = (writes: WritePair['writes']): boolean => differ(writes, ofWrite);
   const changed = pairBy(lists, [
     ofWrite,
     ({ conditions }) => conditions.map(({ written }) => written).join(),
     () => '',
-  ]).filter(differ);
+  ]).filter(isChanged);
   if (changed.length > 0) return changed;
   const byPlace = lists.new.map((write, index) => ({ old: lists.old[index], new: write }));
-  return byPlace.filter(differ).slice(-1);
+  return byPlace.filter(isChanged).slice(-1);
 }
 
 /** The tasks that a host runs with other arguments or conditions than before, and those that it no longer runs. */

@@ -1,0 +1,56 @@
+/** Turns a value that a template reads into the inputs of its result. */
+import { isRedacted } from '../../base/secrecy/secrecy.js';
+import { textAt } from '../../base/source/source.js';
+import { pathText } from '../../base/text/path-text.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Input } from '../../inventory/expr/expressions.js';
+import { listInputs } from '../../inventory/expr/template-files.js';
+import type { Path } from '../templates/convert-value.js';
+import { originOfResult } from '../templates/origin.js';
+import { keyOfValue } from './nodes.js';
+
+export function describeRead(node: Node, path: Path, isTemplate: boolean): readonly Input[] {
+  // What a task has written itself is no variable, and has no name.
+  const name = path[0] === '' ? '' : pathText(path);
+  if (isRedacted(node))
+    return [
+      { kind: 'secret', name, text: '' },
+      { kind: 'decides', name, text: keyOfValue(node) },
+    ];
+  if (!('value' in node)) return [];
+  const text = String(node.value);
+  if (isTemplate) return hasOwnText(text) ? [{ kind: 'string', name, text }] : [];
+  if (typeof node.value !== 'string') return [{ kind: 'scalar', name, text }];
+  // The result of a task may be made of other strings, and so does not pass for the value of a variable.
+  return [
+    {
+      kind: 'string',
+      name: node.kind === 'string' || textAt(node).includes(text) ? name : '',
+      text,
+    },
+  ];
+}
+
+/** Whether a template has words outside its code, or strings that are not just keys. */
+function hasOwnText(template: string): boolean {
+  const outside = template.split(/\{[{%#]/).map((part, index) =>
+    index === 0
+      ? part
+      : part
+          .split(/[}%#]\}/)
+          .slice(1)
+          .join(),
+  );
+  return (
+    /[\p{L}\d]/u.test(outside.join()) ||
+    /["'][^"']*\w/.test(template.replaceAll(/\[["']\w+["']\]|\(["']\W*["']\)/g, ''))
+  );
+}
+
+/** Equal for values that were made from the same. It must not be shown. */
+export function keyOfOrigin(node: Node | undefined): string {
+  const origin = node && originOfResult(node);
+  if (origin === undefined) return '';
+  const inputs = listInputs(origin.inputs ?? []).map(({ name, text }) => `${name}=${text}`);
+  return JSON.stringify([origin.readsHidden, ...new Set(inputs)]);
+}

@@ -1,0 +1,27 @@
+/**
+ * What a value was made from. The result of a `set_fact` and the items of a loop keep their origin, so that a
+ * template which reads them counts as reading what they have read.
+ */
+import type { Node } from '../../formats/yaml/node.js';
+import { mapParts } from '../../formats/yaml/walk.js';
+import type { Inputs } from '../../inventory/expr/expressions.js';
+
+export interface Origin {
+  /** Undefined unless the evaluation has noted its reads. */
+  readonly inputs?: Inputs | undefined;
+  /** True if an unencrypted secret was read. */
+  readonly readsHidden: boolean;
+}
+
+/** As a key of the node, the origin survives copying and merging, and is never printed. */
+const originKey = Symbol('origin');
+
+export function originOfResult(node: Node & { readonly [originKey]?: Origin }): Origin | undefined {
+  return node[originKey];
+}
+
+/** Gives a result and all its parts the origin. */
+export function withOrigin(node: Node, origin: Origin): Node {
+  const marks = { [originKey]: origin };
+  return { ...mapParts(node, (part) => withOrigin(part, origin)), ...marks };
+}

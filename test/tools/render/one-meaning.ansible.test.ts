@@ -1,0 +1,115 @@
+/** An expression gives the same in a variable, `set_fact`, `when`, a loop and a template. A real play is the judge. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect } from 'chai';
+import { nodeSystem } from '../../../src/base/platform/system.js';
+import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { writeFiles } from '../../support/repository.js';
+
+const expressions = [
+  'hostvars[groups.db[0]].address',
+  'hostvars.db1.stage',
+  "hostvars.db1.of_play | default('unset')",
+  "groups.db | map('extract', hostvars, 'address') | join",
+
+  'ansible_play_name',
+  'ansible_play_hosts | join',
+  'ansible_facts.os_family ~ ansible_system',
+  "['b'] | union(['a']) | sort | join",
+];
+const ways = ['variable', 'fact', 'condition', 'item'];
+const byIndex = (way: string) =>
+  Object.fromEntries(expressions.map((code, index) => [`${way}${index}`, `{{ ${code} }}`]));
+const write = (src: string, options = {}) => ({
+  template: { src, dest: `{{ playbook_dir }}/out/${src}`, ...options },
+});
+const loop = (name: string, keys: object) => ({
+  copy: {
+    content: 'item {{ item }} {{ ansible_loop.revindex }}',
+    dest: `{{ playbook_dir }}/out/${name}{{ ansible_loop.index }}`,
+  },
+  loop_control: { extended: true },
+  ...keys,
+});
+
+const files = {
+  'inventory.yaml': 'tags: {db: {}}\nhosts: [{name: web1}, {name: db1, tags: [db]}]',
+  'real/hosts': 'web1\n[db]\ndb1\n',
+  'host_vars/db1.yml': '{address: db.example.org, stage: listed}',
+  'out/.keep': '',
+  'files/word': 'hello\n',
+  'templates/table': expressions
+    .map((code, index) =>
+      [code, ...ways.map((way) => `${way}${index}`)].map((one) => `{{ ${one} }}`).join(' '),
+    )
+    .join('\n'),
+  'templates/options':
+    '#jinja2: lstrip_blocks: True\n  {% filter upper | trim %} [[ template_path ]] {{ a }}{% endfilter %}\n{% include "inner" %}\n',
+  'templates/inner':
+    '#jinja2: trim_blocks: True\n{% if true %}\n[[ leaked | default("private") ]]{% endif %}',
+  'roles/outer/tasks/main.yml': '- include_role: {name: inner}',
+  'roles/inner/tasks/main.yml': JSON.stringify([write('roles')]),
+  'roles/inner/templates/roles':
+    '{{ ansible_host }}: {{ ansible_role_name }} in {{ ansible_parent_role_names | join }}\n',
+  'site.yml': JSON.stringify([
+    { hosts: 'db', gather_facts: false, tasks: [{ set_fact: { stage: 'set' } }] },
+    {
+      name: 'Web',
+      hosts: 'web1',
+      gather_facts: false,
+      vars: { of_play: 'play', ...byIndex('variable') },
+      roles: [{ role: 'outer', vars: { leaked: 'exposed' } }],
+      tasks: [
+        { set_fact: byIndex('fact') },
+        ...expressions.flatMap((code, index) => [
+          { set_fact: { [`condition${index}`]: 'holds' }, when: `(${code}) == variable${index}` },
+          { set_fact: { [`item${index}`]: '{{ item }}' }, loop: `{{ [${code}] }}` },
+        ]),
+        write('table'),
+        write('options', {
+          variable_start_string: '[[',
+          variable_end_string: ']]',
+          trim_blocks: false,
+        }),
+        loop('sequence', { with_sequence: 'start=2 end=6 stride=3 format=n%02d' }),
+        loop('file', { with_file: 'word' }),
+      ],
+    },
+  ]),
+};
+
+for (const ansible of await ansibleVersions())
+  it(`get and render give what a play of ${ansible.label} writes`, async function () {
+    this.timeout(120_000);
+    const cwd = temporaryFolder('one-meaning');
+    writeFiles(cwd, files);
+    const facts =
+      '{"ansible_system": "Linux", "ansible_facts": {"os_family": "Debian"}, "ansible_python_interpreter": "{{ ansible_playbook_python }}"}';
+    const play = await ansible.run(
+      'ansible-playbook',
+      ['-i', 'real/hosts', '-c', 'local', '-e', facts, 'site.yml'],
+      { cwd },
+    );
+    expect(play.code, play.stdout + play.stderr).to.equal(0);
+    const system = { ...nodeSystem, cwd, env: { HOME: cwd, PATH: ansible.programs } };
+    // Each fact is given in the spelling that the expression does not use.
+    const flags = [
+      '--playbook',
+      'site.yml',
+      '-e',
+      '{ansible_os_family: Debian, ansible_facts: {system: Linux}}',
+    ];
+    const ask = async (...args: string[]) =>
+      (await runCommandLine(system, [...args, ...flags])).stdout;
+    const written = (name: string) => readFileSync(`${cwd}/out/${name}`, 'utf8');
+    const names = readdirSync(`${cwd}/out`).filter((name) => name !== '.keep');
+    expect(names).to.have.length(6);
+    for (const name of names)
+      expect(await ask('render', 'web1', `${cwd}/out/${name}`), name).to.equal(written(name));
+    for (const [index, line] of written('table').split('\n').entries())
+      for (const [column, way] of ways.entries())
+        expect(
+          (await ask('get', 'web1', `${way}${index}`, '--evaluate')).trim(),
+          `${way}: ${expressions[index]}`,
+        ).to.equal(line.split(' ')[column + 1]);
+  });
