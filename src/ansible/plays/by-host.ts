@@ -61,8 +61,7 @@ class TooDeep extends Error {
 /** Without `isShared`, each host computes all its results itself. */
 export function createSharing(isShared = true): Sharing {
   const all: Kept<unknown>[] = [];
-  const numbers = new Map<object, number>();
-  let [asked, count]: [Asked[] | undefined, number] = [undefined, 0];
+  let asked: Asked[] | undefined;
   const runShallow = createStack();
   const record = <T>(into: Asked[] | undefined, compute: ByHost<T>, host: string): T => {
     const outer = asked;
@@ -117,8 +116,13 @@ export function createSharing(isShared = true): Sharing {
         for (const kept of all.slice(start)) kept.first = kept.results = undefined;
       };
     },
-    numberOf: (item) => memo(numbers, item, () => count++),
+    numberOf: createNumbering(),
   };
+}
+
+function createNumbering(): Sharing['numberOf'] {
+  const numbers = new Map<object, number>();
+  return (item) => memo(numbers, item, () => numbers.size);
 }
 
 function withEqualResults<T>(compute: ByHost<T>, keyOf: (result: T) => string): ByHost<T> {

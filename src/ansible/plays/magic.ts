@@ -7,7 +7,7 @@ import { mapsOf } from '../playbooks/fields.js';
 import type { Role } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
 import { textAt, listAt } from '../playbooks/nodes.js';
-import { knownValue, nodeOf, type Value } from '../playbooks/value.js';
+import { knownValue, type Value } from '../playbooks/value.js';
 import { nameOfFact, isFact } from '../templates/run-time-names.js';
 import { findExtraValue, listExtraVars } from '../vars-files/extra-vars.js';
 import { noHost, otherHost, type HostView } from './hosts.js';
@@ -15,7 +15,7 @@ import { membershipAt } from './membership.js';
 import type { Viewpoint, Step } from './trace.js';
 
 const own =
-  /^(?:inventory_(?:hostname(?:_short)?|dir)|group_names|playbook_dir|role_(?:path|name))$/;
+  /^(?:inventory_(?:hostname(?:_short)?|dir)|group_names|playbook_dir|role_(?:path|name)|(?:ansible_)?play_\w+|ansible_\w*role_names?)$/;
 
 /** `-e` beats even these. */
 export function readMagic(viewpoint: Viewpoint, name: string): Value | undefined {
@@ -41,10 +41,8 @@ export function readMagic(viewpoint: Viewpoint, name: string): Value | undefined
       return toValue(role?.collection === undefined ? role?.name : undefined);
     case 'inventory_dir':
       return toValue(inventoryFolders.length === 1 ? inventoryFolders[0] : undefined);
-    default: {
-      const value = readOfPlay(step, name);
-      return value && knownValue(findExtraValue(project.files.all, name) ?? nodeOf(value));
-    }
+    default:
+      return readOfPlay(step, name);
   }
 }
 

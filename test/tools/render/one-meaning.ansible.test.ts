@@ -1,5 +1,6 @@
 /** An expression gives the same in a variable, `set_fact`, `when`, a loop and a template. A real play is the judge. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
@@ -91,7 +92,7 @@ for (const ansible of await ansibleVersions())
       { cwd },
     );
     expect(play.code, play.stdout + play.stderr).to.equal(0);
-    const system = { ...nodeSystem, cwd, env: { HOME: cwd, PATH: ansible.programs } };
+    const system = { ...nodeSystem, cwd, env: { HOME: cwd, PATH: dirname(ansible.interpreter) } };
     // Each fact is given in the spelling that the expression does not use.
     const flags = [
       '--playbook',
