@@ -10,7 +10,7 @@ import { writeFiles } from '../../support/repository.js';
 const expressions = [
   'hostvars[groups.db[0]].address',
   'hostvars.db1.stage',
-  "hostvars.db1.of_play | default('unset')",
+  'hostvars.db1.of_play',
   "groups.db | map('extract', hostvars, 'address') | join",
 
   'ansible_play_name',
@@ -36,7 +36,7 @@ const loop = (name: string, keys: object) => ({
 const files = {
   'inventory.yaml': 'tags: {db: {}}\nhosts: [{name: web1}, {name: db1, tags: [db]}]',
   'real/hosts': 'web1\n[db]\ndb1\n',
-  'host_vars/db1.yml': '{address: db.example.org, stage: listed}',
+  'host_vars/db1.yml': '{address: db.example.org, stage: listed, of_play: listed}',
   'out/.keep': '',
   'files/word': 'hello\n',
   'templates/table': expressions
