@@ -5,7 +5,7 @@
 export { evaluateCondition, parseCondition, type ConditionResult } from './condition.js';
 export type { PluginKind, UnknownPlugin } from './error.js';
 export type { Final } from './finalize.js';
-export { createInterpreter, lazyDict, stopAt, type Interpreter } from './interpreter.js';
+export { lazyDict, stopAt, type Interpreter } from './interpreter.js';
 export {
   evaluate,
   parseExpression,
@@ -18,7 +18,7 @@ export {
 } from './jinja.js';
 export { sharedWork, type SharedWork } from './limits.js';
 export type { Node as ExpressionNode, Statement } from './nodes.js';
-export { bodiesOf, expressionsIn, expressionsOf, partsOf } from './parts.js';
+export { bodiesOf, expressionsIn, expressionsOf, listOperands, partsOf } from './parts.js';
 export { regexMatcher, type RegexMatcher } from './regex/matcher.js';
 export { pluginsOf, shortName } from './registry.js';
 export { quoteText } from './repr.js';

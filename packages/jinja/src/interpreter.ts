@@ -35,10 +35,6 @@ export interface Interpreter {
 
 const noLocals: ReadonlyMap<string, Value> = new Map();
 
-export function createInterpreter(): Interpreter {
-  return interpret(createRun());
-}
-
 export function createRun(): Run {
   return {
     plugins: {

@@ -91,3 +91,10 @@ export function bodiesOf(statement: Statement): readonly Statement[] {
 function present(nodes: readonly (Node | undefined)[]): Node[] {
   return nodes.filter((node) => node !== undefined);
 }
+
+/** The operands of a chain such as `a and b and c`. */
+export function listOperands(node: Node, operator: 'and' | 'or'): readonly Node[] {
+  return node.type === 'logic' && node.operator === operator
+    ? [...listOperands(node.left, operator), ...listOperands(node.right, operator)]
+    : [node];
+}

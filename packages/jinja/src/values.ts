@@ -63,6 +63,8 @@ export interface Unknown {
   readonly reason: string;
   /** The function, filter or test that is not available. The reason quotes nothing else. */
   readonly subject?: string | undefined;
+  /** True if it depends on a branch of the template that only a run decides. */
+  readonly isUndecided?: true;
   /** Opaque data that is passed back to the caller. */
   readonly from?: object;
 }

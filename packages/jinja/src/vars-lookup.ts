@@ -75,7 +75,7 @@ function fillTerm({ run, lookup }: Variables, term: string): string {
 }
 
 /** `lookup` returns one value as it is, and joins several if all are strings. */
-function unwrap(values: readonly Value[]): Value {
+export function unwrap(values: readonly Value[]): Value {
   const [first] = values;
   if (first === undefined) return list([]);
   if (values.length === 1) return first;

@@ -32,18 +32,10 @@ export function searchFolders(
 
 /** The files that a command checks: not those that Git ignores, nor those in linked folders. */
 export async function listUnignored(files: Files, folder: string): Promise<readonly string[]> {
-  return (await files.keep(walkUnignored, folder, () => walkUnignored(files, folder))).files;
+  return await files.keep(walkUnignored, folder, () => walkUnignored(files, folder));
 }
 
-/** The files and folders below a folder that Git ignores, also in the repositories inside it. */
-export async function listIgnored(files: Files, folder: string): Promise<ReadonlySet<string>> {
-  return (await files.keep(walkUnignored, folder, () => walkUnignored(files, folder))).ignored;
-}
-
-async function walkUnignored(
-  files: Files,
-  folder: string,
-): Promise<{ readonly files: readonly string[]; readonly ignored: ReadonlySet<string> }> {
+async function walkUnignored(files: Files, folder: string): Promise<readonly string[]> {
   const ignored = new Set<string>();
   const asked = new Set<string>();
   // Each repository has its own rules, and may ignore the repositories inside it.
@@ -55,7 +47,7 @@ async function walkUnignored(
     }
     const walk = files.walk([folder], { ignored });
     const unasked = walk.repositories.filter((repository) => !asked.has(repository));
-    if (unasked.length === 0) return { files: walk.files, ignored };
+    if (unasked.length === 0) return walk.files;
     repositories = unasked;
   }
 }

@@ -3,10 +3,11 @@ import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { textAt } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Node } from '../../formats/yaml/node.js';
+import { listParts } from '../../formats/yaml/walk.js';
 import type { Input } from '../../inventory/expr/expressions.js';
 import { listInputs } from '../../inventory/expr/template-files.js';
 import type { Path } from '../templates/convert-value.js';
-import { originOfResult } from '../templates/origin.js';
+import { originOfResult, type Origin } from '../templates/origin.js';
 import { keyOfValue } from './nodes.js';
 
 export function describeRead(node: Node, path: Path, isTemplate: boolean): readonly Input[] {
@@ -49,8 +50,20 @@ function hasOwnText(template: string): boolean {
 
 /** Equal for values that were made from the same. It must not be shown. */
 export function keyOfOrigin(node: Node | undefined): string {
-  const origin = node && originOfResult(node);
-  if (origin === undefined) return '';
-  const inputs = listInputs(origin.inputs ?? []).map(({ name, text }) => `${name}=${text}`);
-  return JSON.stringify([origin.readsHidden, ...new Set(inputs)]);
+  const origins = [...new Set(node ? listOrigins(node) : [])];
+  const inputs = listInputs(origins.map((origin) => origin.inputs ?? []));
+  return JSON.stringify([
+    origins.map(({ readsHidden, notes }) => `${Number(readsHidden)}${notes.length}`).join(''),
+    ...new Set(inputs.map(({ name, text }) => `${name}=${text}`)),
+  ]);
+}
+
+function listOrigins(node: Node): readonly Origin[] {
+  const origin = originOfResult(node);
+  return [...(origin ? [origin] : []), ...listParts(node).flatMap(listOrigins)];
+}
+
+/** An input with which a hole changes. */
+export function decisive(name: string, text: string): Input {
+  return { kind: 'decides', name, text };
 }

@@ -3,6 +3,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { listParts } from '../../formats/yaml/walk.js';
 import { unknownAt } from '../templates/evaluate-value.js';
 
 export function textAt(span: Span, value: string): Node {
@@ -43,3 +44,7 @@ export function keyOfValue(node: Node): string {
   const text = 'value' in node ? JSON.stringify(String(node.value)) : '';
   return secrecy + node.kind + text;
 }
+
+export const hasUnknownPart: (node: Node) => boolean = oncePerObject(
+  (node: Node) => node.kind === 'unknown' || listParts(node).some(hasUnknownPart),
+);

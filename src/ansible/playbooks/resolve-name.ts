@@ -2,6 +2,7 @@
  * The one resolver for the names of hosts, groups, roles and files that are written as templates. Of a
  * name that is not known, it evaluates the parts that it can, and says how far the rest may lead.
  */
+import type { Cause } from '../templates/causes.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Span } from '../../base/source/source.js';
 import { scanJinja } from '../../inventory/expr/scan-jinja.js';
@@ -9,8 +10,8 @@ import { globalNames } from '../templates/scopes.js';
 import { textOf } from './fields.js';
 import { hasFixedText, isTemplated, replaceTemplates, toPattern } from './name-pattern.js';
 import { templateAt } from './nodes.js';
-import { nodeOf, notSet, optionsOf, type Cause, type Value } from './value.js';
-import { pathFact, type Variables } from './variables.js';
+import { nodeOf, notSet, optionsOf, type Value, type UnknownValue } from './value.js';
+import type { Variables } from './variables.js';
 
 export interface ResolvedName {
   /** Has templates only where they could not be evaluated. */
@@ -86,14 +87,29 @@ function read(variables: Variables, name: string): Value {
   return variables.readMagic(name) ?? variables.read(name);
 }
 
-const causesOfPaths: ReadonlySet<Cause> = new Set(['path', 'input', 'limit'] as const);
+/** Ansible's variables and facts that hold a path, or any text at all. */
+const pathFact =
+  /^ansible_(?:env|local|search_path|\w*_(?:dir|file|paths?)$)|^inventory_(?:dir|file)$/;
+
+const causesOfWords: ReadonlySet<Cause> = new Set([
+  'fact',
+  'run-time',
+  'result',
+  'order',
+  'encrypted',
+  'unsupported',
+] as const);
+
+function mayHoldPath({ cause, subject = '' }: UnknownValue): boolean {
+  return !causesOfWords.has(cause) || pathFact.test(subject);
+}
 
 function classify(variables: Variables, code: string, result: Value): Part {
   if (readsOnlyFacts(code)) return 'fact';
   // The evaluation has stopped at the first value that is not known, and others may follow.
   const mayBePath = (name: string): boolean => {
     const value = read(variables, name);
-    if (value.kind === 'unknown') return causesOfPaths.has(value.cause);
+    if (value.kind === 'unknown') return mayHoldPath(value);
     const isGiven =
       /^(?:ansible_|inventory_|hostvars$|groups$)/.test(name) || globalNames.has(name);
     return pathFact.test(name) || (value === notSet && !isGiven);
@@ -101,7 +117,7 @@ function classify(variables: Variables, code: string, result: Value): Part {
   const texts = listTexts(result);
   const hasPath =
     result.kind === 'unknown'
-      ? causesOfPaths.has(result.cause)
+      ? mayHoldPath(result)
       : texts.length === 0 || texts.some((text) => text.includes('/'));
   const names = scanJinja(code, 'expression').filter(({ kind }) => kind === 'variable');
   return hasPath ||

@@ -1,4 +1,5 @@
 /** What can be said of a value before a run: it is known, one of several, or unknown for a cause. */
+import type { Cause } from '../templates/causes.js';
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { keyOfValue } from './nodes.js';
@@ -7,24 +8,17 @@ import { keyOfValue } from './nodes.js';
 export type Value =
   | { readonly kind: 'known'; readonly node: Node | undefined }
   | { readonly kind: 'several'; readonly options: readonly (Node | undefined)[] }
-  | { readonly kind: 'unknown'; readonly cause: Cause; readonly span: Span };
+  | UnknownValue;
 
-/**
- * - `fact`: it needs a fact. `path`: that fact holds a path, as `ansible_env.HOME` does.
- * - `result`: it needs the result of a task. `secret`: it needs a secret.
- * - `input`: it needs a prompt, a variable that only `-e` can set, or a file that cannot be read.
- * - `order`: it depends on what has run before, as in a loop whose items are not known.
- * - `template`: only Ansible can evaluate it. `limit`: it has too many options, or takes too much work.
- */
-export type Cause =
-  | 'fact'
-  | 'path'
-  | 'result'
-  | 'secret'
-  | 'input'
-  | 'order'
-  | 'template'
-  | 'limit';
+export interface UnknownValue {
+  readonly kind: 'unknown';
+  readonly cause: Cause;
+  readonly span: Span;
+  /** The fact or variable that it needs. */
+  readonly subject?: string | undefined;
+  /** Set for a list or map of which only some parts are unknown. */
+  readonly parts?: Node | undefined;
+}
 
 export type Verdict = 'no' | 'may' | 'yes';
 
@@ -36,8 +30,13 @@ export function knownValue(node: Node | undefined): Value {
   return node === undefined ? notSet : { kind: 'known', node };
 }
 
-export function unknownValue(cause: Cause, span: Span): Value {
-  return { kind: 'unknown', cause, span };
+export function unknownValue(cause: Cause, span: Span, subject?: string): UnknownValue {
+  return { kind: 'unknown', cause, span, subject };
+}
+
+/** Another value that is unknown for the same cause, such as one that is computed from this one. */
+export function alsoUnknown({ cause, span, subject }: UnknownValue): UnknownValue {
+  return unknownValue(cause, span, subject);
 }
 
 /** Undefined unless the value is known and set. */
@@ -55,8 +54,8 @@ export function optionsOf(value: Value): readonly (Node | undefined)[] {
 export function oneOf(values: readonly Value[], span: Span): Value {
   const [first = notSet] = values;
   if (values.length < 2) return first;
-  const unknown = values.find(({ kind }) => kind === 'unknown');
-  if (unknown !== undefined) return unknown;
+  const unknown = values.find((value) => value.kind === 'unknown');
+  if (unknown !== undefined) return alsoUnknown(unknown);
   const byKey = new Map(values.flatMap(optionsOf).map((node) => [node && keyOfValue(node), node]));
   const options = [...byKey.values()];
   if (options.length > maxOptions) return unknownValue('limit', span);
@@ -66,7 +65,7 @@ export function oneOf(values: readonly Value[], span: Span): Value {
 /** Equal for equal values. It must not be shown. */
 export function keyOf(value: Value): string {
   return value.kind === 'unknown'
-    ? `${value.cause} ${value.span.source.path}:${value.span.start}`
+    ? `${value.cause} ${value.span.source.path}:${value.span.start} ${value.subject ?? ''} ${value.parts ? keyOfValue(value.parts) : ''}`
     : optionsOf(value)
         .map((node) => node && keyOfValue(node))
         .join('|');
@@ -79,4 +78,9 @@ export function lowest(left: Verdict, right: Verdict): Verdict {
 
 export function negate(verdict: Verdict): Verdict {
   return ({ yes: 'no', may: 'may', no: 'yes' } as const)[verdict];
+}
+
+export function verdictOf(holds: boolean | undefined): Verdict {
+  if (holds === undefined) return 'may';
+  return holds ? 'yes' : 'no';
 }

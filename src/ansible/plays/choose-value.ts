@@ -3,7 +3,14 @@ import { itemAt } from '../../base/data/arrays.js';
 import { nowhere } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { foldValue } from '../layers/fold.js';
-import { knownValue, notSet, oneOf, unknownValue, type Value } from '../playbooks/value.js';
+import {
+  knownValue,
+  notSet,
+  oneOf,
+  unknownValue,
+  alsoUnknown,
+  type Value,
+} from '../playbooks/value.js';
 import type { PlayLayer } from './written-layers.js';
 
 /** Gives the layers of one rank, lowest first. */
@@ -45,7 +52,9 @@ function take(
   const value = layer.result ?? knownValue(node);
   const isMerged = layer.combines === 'merge' && node?.kind === 'map';
   const isCertain = layer.condition === undefined || layer.hidesLower === true;
-  if (value.kind === 'unknown') return value;
+  const isAlone = (isCertain || layer.kind === 'loop_var') && options.length + maps.length === 0;
+  if (value.kind === 'unknown')
+    return isAlone && layer.combines !== 'merge' ? value : alsoUnknown(value);
   if (isMerged && (layer.condition !== undefined || options.length > 0))
     return unknownValue('order', node);
   if (isMerged) maps.push(layer);

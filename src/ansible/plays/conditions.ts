@@ -82,19 +82,24 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
   return doubts.size === 0 ? noDoubts : [...doubts];
 }
 
-function decideOwn({ task, mayHaveLeftRole }: Step, openVariables: () => Variables): Verdict {
+function decideOwn(step: Step, openVariables: () => Variables): Verdict {
+  const { task, mayHaveLeftRole } = step;
   const when = itemsOf(nodeAt(task?.node, 'when'));
   const isSure = !mayHaveLeftRole && !(task && isOptional(task.node));
   return lowest(
-    when.length === 0 ? 'yes' : decideAll(openVariables(), when),
+    when.length === 0 ? 'yes' : decideAll(openVariables(), when, hasFlag(step, 'ignore_errors')),
     isSure ? 'yes' : 'may',
   );
 }
 
-function decideAll(variables: Variables, conditions: readonly Node[]): Verdict {
+function decideAll(
+  variables: Variables,
+  conditions: readonly Node[],
+  ignoresErrors = false,
+): Verdict {
   let verdict: Verdict = 'yes';
   for (const condition of conditions) {
-    verdict = lowest(verdict, variables.decide(condition));
+    verdict = lowest(verdict, variables.decide(condition, ignoresErrors));
     if (verdict === 'no') break;
   }
   return verdict;

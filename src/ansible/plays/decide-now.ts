@@ -2,6 +2,7 @@
  * What cannot wait for a reader: the names and loops that decide which files a task loads. Also the
  * stretches of a run that are not linear, after which these decisions are checked again.
  */
+import { keyOfOrigin } from '../playbooks/describe-read.js';
 import { keyOfValue } from '../playbooks/nodes.js';
 import { nameOfFile } from '../playbooks/tasks.js';
 import type { ByHost } from './by-host.js';
@@ -37,7 +38,7 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
   const { share, classify, ask } = run.interpreter.sharing;
   const keyOf = (result: T): string => {
     const { vars, isGuess, anyItem } = result.iteration;
-    return `${describe(result)} ${isGuess} ${anyItem?.kind ?? ''} ${vars ? keyOfValue(vars) : ''}`;
+    return `${describe(result)} ${isGuess} ${anyItem?.kind ?? ''} ${vars ? keyOfValue(vars) + keyOfOrigin(vars) : ''}`;
   };
   const results = share(decide, (list) => list.map(keyOf).join('\n'));
   const listHosts = (): Iterable<string> => scope.hosts ?? run.listHosts();

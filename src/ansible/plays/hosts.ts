@@ -10,6 +10,7 @@ import type { PlaybookFolder } from '../playbooks/model.js';
 import { keyOfValue, listAt, mapAt } from '../playbooks/nodes.js';
 import { knownValue, oneOf, unknownValue, type Value } from '../playbooks/value.js';
 import { containsTemplate } from '../templates/convert-value.js';
+import type { ResultNote } from '../templates/notes.js';
 import { addLinks, rankGroups } from '../vars-files/precedence.js';
 import type { FolderViews, SeenHost } from './host-views.js';
 import { listJoinable, listJoinings, viewJoinable, type JoinableView } from './joinable-layers.js';
@@ -43,6 +44,8 @@ export interface HostView {
   readonly listLayers: (name: string) => readonly PlayLayer[];
   /** The value without the groups that the host only may join. */
   readonly get: (name: string) => Node | undefined;
+  /** Notes on its variables files that cannot be read. */
+  readonly listNotes: (name: string) => readonly ResultNote[];
   readonly readGroupNames: () => Value;
   readonly viewJoinable: () => JoinableView | undefined;
   readonly hasInHostVars: (name: string) => boolean;
@@ -61,6 +64,7 @@ const noLayers: readonly PlayLayer[] = [];
 const unknownView: HostView = {
   listLayers: () => unknownLayers,
   get: () => undefined,
+  listNotes: () => [],
   readGroupNames: () => unknown,
   viewJoinable: () => undefined,
   hasInHostVars: () => false,
@@ -114,6 +118,7 @@ export function openHosts(
     };
     return {
       viewJoinable: joinable,
+      listNotes: (name) => seen().variables.listNotes?.(name) ?? [],
       get: (name) => seen().variables.get(name),
       listLayers: (name) => memo(layers, name, findLayers),
       readGroupNames: once(() => toValue(host, membership)),

@@ -1,11 +1,12 @@
 /** What `hostvars` has at a step: the inventory, what tasks have set, and `-e`. Every command reads other hosts here. */
 import { oncePerObject } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
+import type { Hostvars } from '../playbooks/choices.js';
 import { unknownValue, type Value } from '../playbooks/value.js';
-import type { Hostvars } from '../playbooks/variables.js';
 import { listGivenFacts, readMagic } from './magic.js';
 import { mayHaveGained, readGroup } from './membership.js';
 import { readRanks, inHostvars } from './ranks.js';
+import { finderAt, outsideRoles } from './sources.js';
 import type { Viewpoint, Step, Write } from './trace.js';
 
 /** The reads of one task, for all its hosts. If each host reads all the others, that takes quadratic time. */
@@ -24,10 +25,13 @@ export function hostvarsAt(reader: Viewpoint): Hostvars {
     },
     lookupsOf: (host) => ({
       read: (name) =>
-        budget.left-- > 0 ? readOfHost(reader, host, name) : unknownValue('limit', step.node),
+        budget.left-- > 0
+          ? readOfHost(reader, host, name)
+          : unknownValue('limit', step.node, 'hostvars'),
       readMagic: (name) => readMagicOfHost(step, host, name),
       readGroup: (name) => readGroup(step, name),
       facts: listGivenFacts(step),
+      openFinder: finderAt(outsideRoles(step)),
     }),
   };
 }

@@ -1,70 +1,195 @@
 /** The iterations of a task: one for each item of its loop, or a single one without a loop. */
+import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf } from '../../base/source/source.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
-import { itemsOf } from '../playbooks/fields.js';
-import { mapAt, textAt, undecidedAt } from '../playbooks/nodes.js';
+import { nodeOfResult } from '../../inventory/expr/convert.js';
+import { itemsOf, flagOf } from '../playbooks/fields.js';
+import { mapAt, undecidedAt } from '../playbooks/nodes.js';
 import type { Gap } from '../playbooks/project-files.js';
-import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
-import { knownValue, nodeOf, unknownValue, notSet, type Value } from '../playbooks/value.js';
+import { findLoop, listLoopVariables, type Task } from '../playbooks/tasks.js';
+import {
+  knownValue,
+  nodeOf,
+  unknownValue,
+  notSet,
+  alsoUnknown,
+  type Value,
+} from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import { containsTemplate } from '../templates/convert-value.js';
-import { withOrigin, originOfResult } from '../templates/origin.js';
+import { originOfResult } from '../templates/origin.js';
+import { setOrderNote } from '../templates/set-order.js';
 import { findDoubts, withDoubt, type Overlay } from './conditions.js';
-import { findFirst, follow } from './find-files.js';
+import { findFirst } from './find-files.js';
 import type { Doubts, TaskStep } from './trace.js';
 
-export interface Iteration {
+/** One pass through a task. */
+export interface Pass<Item> {
   /** Counts from 0. The candidates of `with_first_found` share one, since only one of them is taken. */
   readonly index: number;
-  /** The item and its index, if there is a loop. */
-  readonly vars?: MapNode;
-  /** True if the item may not be in the loop. */
-  readonly isGuess: boolean;
-  /** Set if the loop is not known, so that this stands for any number of items. It is the value of each. */
-  readonly anyItem?: Value;
+  /** The variables of the loop. Empty without one. */
+  readonly locals: ReadonlyMap<string, Item>;
+  /** Set if it is not known how often it happens. `candidate`: at most once. `any`: any number of times. */
+  readonly doubt?: 'candidate' | 'any' | undefined;
   /** Set beside the candidates of `with_first_found`, if there may be others. */
   readonly gap?: Gap | undefined;
 }
 
-/** A longer loop counts as not known. */
-const maxItems = 500;
+/** How a reader holds values: the interpreter as nodes, and the renderer as values with holes. */
+export interface ItemReader<Item> {
+  /** Undefined if they are not known. */
+  readonly listItems: (
+    plugin: string | undefined,
+  ) => readonly { readonly item: Item; readonly mayBeList?: boolean }[] | undefined;
+  /** A longer loop counts as not known. */
+  readonly maxItems: number;
+  /** Stands for each item of a loop that is not known. */
+  readonly anyItem: () => Item;
+  readonly scalar: (value: string | bigint | boolean) => Item;
+  readonly list: (items: readonly Item[]) => Item;
+  readonly map: (entries: readonly (readonly [string, Item])[]) => Item;
+}
+
+/** The one meaning of `loop`, `with_…` and `loop_control`. `variables` decide the names of `first_found`. */
+export function listPasses<Item>(
+  step: TaskStep,
+  variables: Variables,
+  loop: Entry,
+  reader: ItemReader<Item>,
+): readonly Pass<Item>[] {
+  const [itemName, indexName] = listLoopVariables(step.task);
+  const bind = (valueOf: (name: string) => Item): Pass<Item>['locals'] =>
+    new Map(listLoopNames(step.task).map((name) => [name, valueOf(name)]));
+  const bindAt = (items: readonly Item[], index: number): Pass<Item>['locals'] =>
+    bind((name) => {
+      if (name === itemName) return items[index] as Item;
+      return name === indexName ? reader.scalar(BigInt(index)) : describeLoop(reader, items, index);
+    });
+  const any = (): Pass<Item> => ({ index: 0, locals: bind(reader.anyItem), doubt: 'any' });
+  const located = findFirst(step, variables, loop);
+  if (located !== undefined) {
+    const { paths, isKnown, gap } = located;
+    const doubt = isKnown ? undefined : 'candidate';
+    const candidates = paths.map((path): Pass<Item> => ({
+      index: 0,
+      locals: bindAt([reader.scalar(path)], 0),
+      doubt,
+    }));
+    return gap ? [...candidates, { ...any(), doubt: 'candidate', gap }] : candidates;
+  }
+  const listed = reader.listItems(
+    loop.key === 'loop' ? undefined : shortPluginName(loop.key.slice('with_'.length)),
+  );
+  const countsItems = listLoopNames(step.task).length > 1;
+  if (
+    listed === undefined ||
+    listed.length > reader.maxItems ||
+    (countsItems && listed.some(({ mayBeList }) => mayBeList))
+  )
+    return [any()];
+  const items = listed.map(({ item }) => item);
+  return listed.map(({ mayBeList }, index) => ({
+    index,
+    locals: bindAt(items, index),
+    doubt: mayBeList === true ? 'any' : undefined,
+  }));
+}
+
+/** All variables that the loop of a task sets. */
+export const listLoopNames = oncePerObject((task: Task): readonly string[] => {
+  const names = listLoopVariables(task);
+  const isExtended =
+    names.length > 0 && flagOf(nodeAt(task.node, 'loop_control', 'extended')) === true;
+  return isExtended ? [...names, 'ansible_loop'] : names;
+});
+
+/** The value of `ansible_loop`. */
+function describeLoop<Item>(reader: ItemReader<Item>, items: readonly Item[], index: number): Item {
+  const { length } = items;
+  const number = (value: number): Item => reader.scalar(BigInt(value));
+  const fields: Readonly<Record<string, Item | undefined>> = {
+    index: number(index + 1),
+    index0: number(index),
+    first: reader.scalar(index === 0),
+    last: reader.scalar(index === length - 1),
+    length: number(length),
+    revindex: number(length - index),
+    revindex0: number(length - index - 1),
+    allitems: reader.list(items),
+    nextitem: items[index + 1],
+    previtem: items[index - 1],
+  };
+  return reader.map(
+    Object.entries(fields).flatMap(([key, item]) =>
+      item === undefined ? [] : [[key, item] as const],
+    ),
+  );
+}
+
+/** A pass as the interpreter has it. */
+export interface Iteration extends Pick<Pass<Node>, 'index' | 'gap'> {
+  /** The variables of the loop, if there is one. */
+  readonly vars?: MapNode;
+  /** True if the item may not be in the loop. */
+  readonly isGuess: boolean;
+  /** Set if the loop is not known, so that this stands for any number of items. It is the value of each. */
+  readonly anyItem?: Value | undefined;
+  /** True if the order of the items differs between runs. */
+  readonly isShuffled?: boolean;
+}
 
 const withoutLoop: readonly Iteration[] = [{ index: 0, isGuess: false }];
 
 export function listIterations(step: TaskStep, ofTask: Variables): readonly Iteration[] {
   const loop = findLoop(step.task);
   if (loop === undefined) return withoutLoop;
+  const { value: written } = loop;
   // Ansible evaluates the loop before it gives `ansible_host` its default.
   const variables = ofTask.overlay((name) =>
     name === 'ansible_host' && ofTask.read(name) === notSet
-      ? unknownValue('fact', loop)
+      ? unknownValue('run-time', loop)
       : undefined,
   );
-  const [item = '', counter] = listLoopVariables(step.task);
-  const toIteration = (value: Node, index: number, isGuess: boolean): Iteration => {
-    const number: Node =
-      value.kind === 'unknown' && isGuess ? value : { ...spanOf(loop), kind: 'int', value: index };
-    const vars = mapAt(loop.value, [
-      [item, value],
-      ...(counter ? [[counter, number] as const] : []),
-    ]);
-    return { index, vars, isGuess };
-  };
-  const any = toIteration(undecidedAt(loop.value), 0, true);
-  const located = findFirst(step, variables, loop);
-  if (located !== undefined) {
-    const { paths, isKnown, gap } = located;
-    const candidates = paths.map((path) => toIteration(textAt(loop.value, path), 0, !isKnown));
-    return gap ? [...candidates, { ...any, gap }] : candidates;
-  }
-  const items = listItems(loop, variables);
-  if (items !== undefined && items.length <= maxItems)
-    return items.map((value, index) => toIteration(value, index, false));
-  const whole = variables.evaluate(loop.value);
-  const isOpen = whole.kind !== 'unknown' || /^(?:template|order)$/.test(whole.cause);
-  return [{ ...any, anyItem: isOpen ? unknownValue('input', loop) : whole }];
+  let anyItem = unknownValue('input', loop);
+  let isShuffled = false;
+  const passes = listPasses<Node>(step, variables, loop, {
+    listItems(plugin) {
+      const value = isPlainList(plugin, written)
+        ? knownValue(written)
+        : variables.computeItems(plugin, written);
+      const list = value.kind === 'unknown' ? value.parts : nodeOf(value);
+      if (value.kind === 'unknown' && value.cause !== 'unsupported' && value.cause !== 'order')
+        anyItem = alsoUnknown(value);
+      isShuffled =
+        list !== undefined && originOfResult(list)?.notes.includes(setOrderNote) === true;
+      return list && itemsOf(list).map((item) => ({ item }));
+    },
+    maxItems: 500,
+    anyItem: () => undecidedAt(written),
+    scalar: (value) => nodeOfResult(value, written) ?? undecidedAt(written),
+    list: (items) => ({ ...spanOf(written), kind: 'list', items }),
+    map: (entries) => mapAt(written, entries),
+  });
+  return passes.map(({ index, locals, doubt, gap }) => ({
+    index,
+    gap,
+    vars: mapAt(written, locals),
+    isGuess: doubt !== undefined,
+    anyItem: doubt === 'any' ? anyItem : undefined,
+    isShuffled,
+  }));
+}
+
+/** The items of such a list need no evaluation, and keep their own places. */
+function isPlainList(plugin: string | undefined, written: Node): boolean {
+  if (written.kind !== 'list' || containsTemplate(written) || isSensitive(written)) return false;
+  return (
+    plugin === undefined ||
+    (plugin === 'items' && written.items.every(({ kind }) => kind !== 'list'))
+  );
 }
 
 export function overlayOf({ vars, anyItem }: Iteration): Overlay | undefined {
@@ -90,52 +215,4 @@ export function findDoubtsIn(
 ): Doubts {
   const doubts = findDoubts(step, host, overlay);
   return doubts && iteration.isGuess ? withDoubt(doubts) : doubts;
-}
-
-function listItems({ key, value }: Entry, variables: Variables): readonly Node[] | undefined {
-  const kind = key === 'loop' ? 'list' : shortPluginName(key.slice('with_'.length));
-  if (!/^(?:dict|list|items)$/.test(kind)) return undefined;
-  const whole = evaluateParts(variables, value);
-  if (isSensitive(whole)) return undefined;
-  if (kind === 'dict') {
-    const origin = originOfResult(whole);
-    const keepOrigin = (name: Node): Node => (origin ? withOrigin(name, origin) : name);
-    const entries = whole.kind === 'map' ? whole.entries : undefined;
-    return entries?.map((entry) =>
-      mapAt(entry, [
-        ['key', keepOrigin(textAt(entry, entry.key))],
-        ['value', entry.value],
-      ]),
-    );
-  }
-  const isOneItem = kind === 'items' && whole.kind === 'string' && !containsTemplate(whole);
-  if (whole.kind !== 'list' && !isOneItem) return undefined;
-  const items = itemsOf(whole);
-  if (kind === 'list') return items;
-  const mayBeList = (item: Node): boolean =>
-    item.kind === 'string' && /^\{[{%](?!.*\}\}.).*[%}]\}$/s.test(item.value);
-  return items.some(mayBeList)
-    ? undefined
-    : items.flatMap((item) => (item.kind === 'list' ? item.items : item));
-}
-
-/**
- * One part that is not known leaves the others known. An item that is a text then stays as it is written,
- * so that its fixed text still counts in a name.
- */
-function evaluateParts(variables: Variables, written: Node, depth = 0): Node {
-  const result = nodeOf(variables.compute(written));
-  if (result !== undefined && originOfResult(result)?.readsHidden !== true) return result;
-  const node = depth === 0 ? follow(variables, written) : written;
-  // Evaluated part by part, one secret does not hide the other items.
-  if (result !== undefined && node.kind !== 'list' && node.kind !== 'map') return result;
-  const evaluate = (part: Node): Node => evaluateParts(variables, part, depth + 1);
-  if (isSensitive(node)) return node;
-  if (node.kind === 'list') return { ...node, items: node.items.map(evaluate) };
-  if (node.kind === 'map')
-    return {
-      ...node,
-      entries: node.entries.map((one) => ({ ...one, value: evaluate(one.value) })),
-    };
-  return depth < 2 ? node : undecidedAt(node);
 }

@@ -83,11 +83,11 @@ export function toMembership(
 
 /** An entry of `groups`. The hosts of a group that an earlier task may have filled are unknown. */
 export function readGroup(step: Step, group: string): Value {
-  const { keep, hosts } = step.run.interpreter;
+  const { keep, hosts, takesVisible } = step.run.interpreter;
   const read = hosts.read();
   if (mayHaveGained(step, group)) return unknownValue('order', nowhere);
   return keep(read, `members ${group}`, () => {
-    if (!hasFixedOrder(read, group)) return unknownValue('order', nowhere);
+    if (!takesVisible && !hasFixedOrder(read, group)) return unknownValue('order', nowhere);
     return read.groups.has(group) ? knownValue(listAt(nowhere, read.membersOf(group))) : notSet;
   });
 }

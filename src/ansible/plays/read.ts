@@ -19,6 +19,7 @@ import {
   readRanks,
   type Question,
 } from './ranks.js';
+import { finderAt } from './sources.js';
 import type { Interpreter, Step, Viewpoint } from './trace.js';
 import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
 
@@ -49,6 +50,7 @@ export function variablesAt(viewpoint: Viewpoint): Variables {
     readGroup: (name) => readGroup(viewpoint.step, name),
     readDefault: (name) => readDefault(viewpoint, name),
     facts: listGivenFacts(viewpoint.step),
+    openFinder: finderAt(viewpoint.step),
     openHostvars: viewpoint.host === noHost ? undefined : () => hostvarsAt(viewpoint),
   });
 }

@@ -8,6 +8,7 @@ import type { Created } from '../playbooks/run-time.js';
 import type { Task } from '../playbooks/tasks.js';
 import type { Verdict } from '../playbooks/value.js';
 import type { TemplateRunner } from '../playbooks/variables.js';
+import type { Controller } from '../templates/controller.js';
 import type { ByHost, Sharing } from './by-host.js';
 import type { Hosts } from './hosts.js';
 import type { Join, Membership } from './joins.js';
@@ -22,6 +23,8 @@ export interface Interpreter {
   readonly sharing: Sharing;
   /** True if neither a file that cannot be read nor an unknown `-e` is taken to set anything. */
   readonly takesVisible: boolean;
+  /** The installed Ansible, which counts only with `takesVisible`. Without it, any version may run the plays. */
+  readonly controller: Controller | undefined;
   /** Computes something that depends on no host and no step, once for each key. */
   readonly keep: <T>(owner: object, key: unknown, compute: () => T) => T;
 }

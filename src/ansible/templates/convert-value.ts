@@ -15,18 +15,11 @@ import {
 } from '../../formats/yaml/node.js';
 import { plainType } from '../../formats/yaml/read/plain-scalars.js';
 import { rawOfNode } from '../../inventory/expr/convert.js';
-import {
-  list,
-  type Raw,
-  type Unknown,
-  type Value,
-  type Input,
-  type Inputs,
-} from '../../inventory/expr/expressions.js';
+import { list, type Raw, type Unknown, type Value } from '../../inventory/expr/expressions.js';
 import type { Obstacle } from './template-inventory.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
-import { originOfResult } from './origin.js';
+import { originOfResult, type Origin } from './origin.js';
 
 /** The keys and list indexes that lead to a value, beginning with the variable. */
 export type Path = readonly (string | number)[];
@@ -38,14 +31,16 @@ export interface Placeholders {
   readonly mark: (flag: Flag) => void;
   readonly decrypt: (ciphertext: string) => Value;
   readonly isPasswordName: (path: Path) => boolean;
-  /** The frame of the template that is reading. */
-  readonly current: () => { inputs: (Input | Inputs)[] | undefined };
+  /** Called whenever an expression reads a value that a task has computed. */
+  readonly noteOrigin: (origin: Origin) => void;
   /** Called whenever an expression reads a value that is a secret, or neither a list nor a map. */
   readonly noteRead?: ((node: Node, path: Path) => void) | undefined;
 }
 
 /** The templates in the scope of one host. */
 export interface Templates {
+  /** False in `hostvars`, where a template can read neither `hostvars` nor the variables of a play. */
+  readonly isTask: boolean;
   readonly resolve: (node: StringNode, path: Path) => Value;
   readonly mayFail: (node: StringNode, path: Path) => boolean;
 }
@@ -90,10 +85,21 @@ export function unknownBecause(obstacle: Obstacle): Unknown {
   return { kind: 'unknown', reason: obstacle.message, from: obstacle };
 }
 
-/** A value that is computed each time an expression reads it. */
-export function deferred(resolve: () => Value, mayFail = (): boolean => false): Raw {
-  return { kind: 'template', text: '', resolve, mayFail };
+export function unknownFor(kind: Obstacle['kind'], message: string): Unknown {
+  return unknownBecause({ kind, message });
 }
+
+/** A value that is computed each time an expression reads it. `text` is its template, if the task itself could evaluate that. */
+export function deferred(
+  resolve: () => Value,
+  mayFail = (): boolean => false,
+  text = '',
+): Extract<Raw, { kind: 'template' }> {
+  return { kind: 'template', text, resolve, mayFail };
+}
+
+/** Maps the conversion of a computed value back to that value. */
+export const computedNodes = /* @__PURE__ */ new WeakMap<object, Node>();
 
 /** Returns a function that tests once for each key whether it may hold a password. */
 export function createPasswordTest(): (path: Path) => boolean {
@@ -122,13 +128,14 @@ export function createConverter(placeholders: Placeholders): Converter {
           ? deferred(
               () => templates.resolve(node, path),
               () => templates.mayFail(node, path),
+              templates.isTask && !isSensitive(node) ? node.value : '',
             )
           : node.value;
       case 'vault':
         return deferred(() => decrypt(node.value));
       case 'unknown':
         return unknownBecause({
-          kind: 'upstream',
+          kind: node.obstacle === undefined ? 'upstream' : 'input',
           message: node.obstacle ?? unknownText(node).slice(1, -1),
         });
       case 'list':
@@ -148,8 +155,10 @@ export function createConverter(placeholders: Placeholders): Converter {
       findFlag(node, shown, path, isPasswordName),
     );
   };
+  // Whether a scalar is a secret depends on the key under which it is read.
   const convert: PartConverter = (node, shown, path, templates) =>
-    (node.kind === 'map' || node.kind === 'list') && !containsTemplate(node)
+    (originOfResult(node) !== undefined && shown === node) ||
+    ((node.kind === 'map' || node.kind === 'list') && !containsTemplate(node))
       ? keep(node, path, () => convertAny(node, shown, path, templates))
       : convertAny(node, shown, path, templates);
   return (node, path, templates) => convert(node, hidePlainSecrets(node, path), path, templates);
@@ -157,22 +166,33 @@ export function createConverter(placeholders: Placeholders): Converter {
 
 /** Makes a converted value tell its reader what it is, or what it was computed from. */
 function watchReads(
-  { mark, noteRead, current }: Placeholders,
+  { mark, noteRead, noteOrigin }: Placeholders,
   raw: Raw,
   { node, path }: { readonly node: Node; readonly path: Path },
   flag: Flag | undefined,
 ): Raw {
   const origin = originOfResult(node);
-  const note = flag || (node.kind !== 'map' && node.kind !== 'list') ? noteRead : undefined;
+  // A template is noted when it is evaluated.
+  const note =
+    flag || (node.kind !== 'map' && node.kind !== 'list' && !isTemplate(node))
+      ? noteRead
+      : undefined;
   if (flag === undefined && note === undefined && origin === undefined) return raw;
-  return deferred(() => {
+  const read = (): Value => {
     if (origin?.inputs === undefined) note?.(node, path);
-    else (current().inputs ??= []).push(origin.inputs);
-    if (origin?.readsHidden === true) mark('readsHidden');
+    if (origin !== undefined) noteOrigin(origin);
     if (flag !== undefined) mark(flag);
     // The engine resolves a placeholder that a placeholder returns.
     return raw as Value;
-  });
+  };
+  const watched = deferred(read, undefined, flag === undefined ? templateOf(raw) : '');
+  if (origin !== undefined && flag === undefined) computedNodes.set(watched, node);
+  return watched;
+}
+
+/** The text that `deferred` was given. It is empty for any other value. */
+export function templateOf(raw: Raw): string {
+  return typeof raw === 'object' && raw?.kind === 'template' ? raw.text : '';
 }
 
 /** With `byPath`, a value is converted again under another name. */
@@ -231,4 +251,23 @@ function readKey(entry: Entry): string | bigint | undefined {
   const written = textAt(entry);
   if (written === `"${key}"` || written === `'${key}'`) return key;
   return written === key && /^(?:0|-?[1-9]\d*)$/.test(key) ? BigInt(key) : undefined;
+}
+
+/** A list or map of the engine, with its parts as they are. The keys of a list are empty. */
+export interface Container {
+  readonly kind: 'list' | 'map';
+  readonly parts: readonly (readonly [key: string, Raw])[];
+}
+
+/** Undefined for a scalar, for a map that is read lazily, such as `hostvars`, and for one with other keys than texts. */
+export function openContainer(value: Value): Container | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  if (value.kind === 'list' || value.kind === 'tuple')
+    return { kind: 'list', parts: value.items.map((item) => ['', item]) };
+  const isMap: boolean = value.kind === 'dict' && value.entries instanceof Map;
+  if (value.kind !== 'dict' || !isMap) return undefined;
+  const parts = [...value.entries.values()].flatMap(({ key, value: part }) =>
+    typeof key === 'string' ? [[key, part] as const] : [],
+  );
+  return parts.length === value.entries.size ? { kind: 'map', parts } : undefined;
 }

@@ -6,14 +6,11 @@
 import { asSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { nodeOfResult } from '../../inventory/expr/convert.js';
+import { stopAt, type Expression, type Raw, type Value } from '../../inventory/expr/expressions.js';
 import {
-  createInterpreter,
-  stopAt,
-  type Expression,
-  type Interpreter,
-  type Raw,
-  type Value,
-} from '../../inventory/expr/expressions.js';
+  createFileInterpreter,
+  type FileInterpreter,
+} from '../../inventory/expr/template-files.js';
 import {
   createConverter,
   deferred,
@@ -25,10 +22,11 @@ import {
 } from './convert-value.js';
 import { assess } from './assess.js';
 import type { OldCore } from './controller.js';
+import { finderOf } from './finder.js';
 import { addOldCoreNote, isNumberOrNull, type LookedUp } from './old-cores.js';
 import { setOrderNote } from './set-order.js';
 import { createTrial } from './trial.js';
-import { addNotes, createFrame, inherit, type Frame } from './frames.js';
+import { addNotes, createFrame, inherit, inheritOrigin, type Frame } from './frames.js';
 import {
   describeCycle,
   describeFailure,
@@ -37,7 +35,7 @@ import {
   tooDeep,
   allowForUnread,
 } from './obstacles.js';
-import { nowhere, type Span } from '../../base/source/source.js';
+import type { Span } from '../../base/source/source.js';
 import { createSecretReader, type SecretOptions } from './read-secret.js';
 import { createScopes, findHidden, type TemplateScope, type Scopes, type Trial } from './scopes.js';
 import {
@@ -72,15 +70,16 @@ export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'>
 }
 
 /** For a caller that drives the interpreter itself, as the renderer of files does. */
-export interface EvaluatorParts extends Pick<State, 'stack' | 'parse'>, Pick<Scopes, 'lookUp'> {
+export interface EvaluatorParts
+  extends Pick<State, 'stack' | 'parse' | 'interpreter'>, Pick<Scopes, 'lookUp'> {
   readonly convert: Converter;
-  /** Runs the action as one evaluation. The others work only during it. */
-  readonly evaluate: (action: () => void) => Evaluation;
+  /** Runs the action as one evaluation, whose result gets the position `span`. The others work only during it. */
+  readonly finish: (span: Span, action: () => Raw) => Evaluation;
 }
 
 export interface EvaluatorOptions extends SecretOptions {
   /** Pass the same one to evaluators that are to share their limits. */
-  readonly interpreter?: Interpreter | undefined;
+  readonly interpreter?: FileInterpreter | undefined;
   /** Pass the same to evaluators that read the same templates. */
   readonly parsed?: ParsedTemplates | undefined;
   /** True if only results matter, and not whether an old core fails on a part of a variable that is not read. */
@@ -90,7 +89,7 @@ export interface EvaluatorOptions extends SecretOptions {
 }
 
 interface State {
-  readonly interpreter: Interpreter;
+  readonly interpreter: FileInterpreter;
   readonly parse: (text: string) => ParsedTemplate;
   readonly scopes: Scopes;
   readonly isWritten: (name: string) => boolean;
@@ -117,7 +116,7 @@ export function createEvaluator(
 function openEvaluator(
   inventory: TemplateInventory,
   {
-    interpreter = createInterpreter(),
+    interpreter = createFileInterpreter(),
     parsed,
     noteRead,
     ...options
@@ -128,7 +127,14 @@ function openEvaluator(
   const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
   const isPasswordName = createPasswordTest();
   const { readSecret, ...marks } = createSecretReader(current, options);
-  const convert = createConverter({ isPasswordName, ...marks, noteRead, current });
+  const convert = createConverter({
+    isPasswordName,
+    ...marks,
+    noteRead,
+    noteOrigin: (origin) => {
+      inheritOrigin(current(), origin);
+    },
+  });
   const scopes = createScopes(inventory, {
     current,
     convert,
@@ -152,15 +158,18 @@ function openEvaluator(
     stack,
     latest: noteRead ? undefined : new Map(),
   };
-  const evaluate = (action: () => void): Evaluation =>
-    finish(state, nowhere, () => {
-      action();
-      return null;
-    });
+
   return present(
     inventory,
     state,
-    { stack, parse, convert, evaluate, lookUp: scopes.lookUp },
+    {
+      stack,
+      parse,
+      convert,
+      interpreter,
+      finish: (span, action) => finish(state, span, action),
+      lookUp: scopes.lookUp,
+    },
     { listPaths, noteWritten },
   );
 }
@@ -196,8 +205,13 @@ function present(
     evaluateExpression: (scope, { text, node }, span, asksInventory = false) => {
       noteWritten(text);
       return finish(state, span, () =>
-        interpreter.render({ text, statements: [{ type: 'output', value: node }] }, (name) =>
-          scopes.lookUp(scope, name, asksInventory ? findHidden(scope, name) : undefined),
+        interpreter.render(
+          { text, statements: [{ type: 'output', value: node }] },
+          {
+            lookUp: (name) =>
+              scopes.lookUp(scope, name, asksInventory ? findHidden(scope, name) : undefined),
+            finder: finderOf(state.stack, scope),
+          },
         ),
       );
     },
@@ -327,7 +341,7 @@ function evaluateFrame(
     frame.lookups = [];
     frame.indirect = undefined;
     frame.value = render(state, scope, node, frame);
-    if (!frame.isSecret) latest?.set(node, frame);
+    if (!frame.isSecret && !frame.hasSearched) latest?.set(node, frame);
   } catch (error) {
     frame.unknown = interpreter.unknownOf(error);
     inherit(reader, frame);
@@ -369,10 +383,15 @@ function render(state: State, scope: TemplateScope, node: StringNode, frame: Fra
   const lookUp = (name: string): Raw | undefined =>
     state.scopes.lookUp(scope, name, node.variables?.get(name));
   const asked: LookedUp[] = [];
-  const value = state.interpreter.render(parsed.template, lookUp, (name, hasDefault) => {
+  const readVariable = (name: string, hasDefault: boolean): Raw | undefined => {
     const raw = lookUp(name);
     asked.push({ value: raw, hasDefault });
     return raw;
+  };
+  const value = state.interpreter.render(parsed.template, {
+    lookUp,
+    readVariable,
+    finder: finderOf(state.stack, scope),
   });
   if (parsed.inspectsTypes && frame.hasOpaqueType)
     stopAt(unknownBecause({ kind: 'unsupported', message: 'only Ansible knows this type' }));

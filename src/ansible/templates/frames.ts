@@ -4,8 +4,9 @@
  */
 import type { Input, Inputs, Raw, Unknown, Value } from '../../inventory/expr/expressions.js';
 import type { Path } from './convert-value.js';
+import type { Origin } from './origin.js';
 import type { Evaluation, Lookup } from './template-inventory.js';
-import { distinctNotes, includesNote, type ResultNote } from './notes.js';
+import { distinctNotes, includesNote, isOldCoreNote, type ResultNote } from './notes.js';
 
 /** The evaluation of one template on one host, or on all hosts that give it the same values. */
 export interface Frame {
@@ -25,6 +26,8 @@ export interface Frame {
   isHidden: boolean | undefined;
   /** True if it has read a variable of a host whose files were not all read. */
   hasUnreadFiles: boolean;
+  /** True if a lookup in it has searched for files, so that it may give another result in another role. */
+  hasSearched: boolean;
   /** True if it has read a value whose Python type this program does not model. */
   hasOpaqueType: boolean;
   /** Whether a template that it has read may return escaped text, and whether it may itself. */
@@ -58,6 +61,7 @@ export function createFrame(path: Path, host: string | undefined): Frame {
     readsHidden: false,
     isHidden: undefined,
     hasUnreadFiles: false,
+    hasSearched: false,
     hasOpaqueType: false,
     readsEscaped: false,
     isEscaped: false,
@@ -87,4 +91,12 @@ export function inherit(reader: Frame, read: Frame): void {
   reader.readsDiffering ||= read.readsDiffering || read.differs;
   addNotes(reader, read.notes);
   if (read.inputs !== undefined) (reader.inputs ??= []).push(read.inputs);
+}
+
+/** Reading a computed value counts as reading what it was made from. */
+export function inheritOrigin(reader: Frame, { inputs, readsHidden, notes }: Origin): void {
+  reader.readsHidden ||= readsHidden;
+  reader.readsDiffering ||= notes.some(isOldCoreNote);
+  addNotes(reader, notes);
+  if (inputs !== undefined) (reader.inputs ??= []).push(inputs);
 }

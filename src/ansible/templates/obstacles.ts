@@ -2,7 +2,8 @@
 import { nameChain } from '../../base/text/name-chain.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { EvalResult } from '../../inventory/expr/expressions.js';
+import type { EvalResult, Unknown } from '../../inventory/expr/expressions.js';
+import { toPublicCause } from './causes.js';
 import { listTemplates, type Path } from './convert-value.js';
 import type { Frame } from './frames.js';
 import type { TemplateScope } from './scopes.js';
@@ -35,28 +36,23 @@ const withoutValues: Partial<Record<Obstacle['kind'], string>> = {
 export function hideValues(obstacle: Obstacle, isWritten: (text: string) => boolean): Obstacle {
   const { kind, subject } = obstacle;
   if (subject !== undefined && isWritten(subject)) return obstacle;
-  const replacement = withoutValues[kind];
+  const replacement = withoutValues[toPublicCause(kind)];
   return replacement === undefined ? obstacle : { kind, message: replacement };
 }
 
 /** A variable such as `vault_password` is not known to be missing while its host has an unread file. */
 export function allowForUnread(obstacle: Obstacle, hasUnreadFiles: boolean): Obstacle {
   return obstacle.kind === 'undefined' && hasUnreadFiles
-    ? { ...obstacle, message: `${obstacle.message}, unless a file that was not read sets it` }
+    ? {
+        ...obstacle,
+        mayBeUnread: true,
+        message: `${obstacle.message}, unless a file that was not read sets it`,
+      }
     : obstacle;
 }
 
 export function describeFailure(result: EvalResult): Obstacle {
-  if (result.kind === 'unknown') {
-    const { from, reason, subject } = result.unknown;
-    return (
-      (from as Obstacle | undefined) ?? {
-        kind: 'unsupported',
-        message: withoutAdvice(reason),
-        subject,
-      }
-    );
-  }
+  if (result.kind === 'unknown') return obstacleOf(result.unknown);
   if (!('error' in result))
     return { kind: 'unsupported', message: 'the result is not a finite number' };
   const { kind, message, subject, isTooDeep } = result.error;
@@ -66,6 +62,16 @@ export function describeFailure(result: EvalResult): Obstacle {
   return kind === 'unsupported' || kind === 'undefined'
     ? { kind, message }
     : { kind: 'error', message: `the template fails: ${message}` };
+}
+
+export function obstacleOf({ from, reason, subject, isUndecided }: Unknown): Obstacle {
+  return (
+    (from as Obstacle | undefined) ?? {
+      kind: isUndecided ? 'run-time' : 'unsupported',
+      message: withoutAdvice(reason),
+      subject,
+    }
+  );
 }
 
 /** The engine's reasons and advice are for `compose`, and would mislead here. */

@@ -5,12 +5,15 @@
 import type { Node } from '../../formats/yaml/node.js';
 import { mapParts } from '../../formats/yaml/walk.js';
 import type { Inputs } from '../../inventory/expr/expressions.js';
+import type { ResultNote } from './notes.js';
 
 export interface Origin {
   /** Undefined unless the evaluation has noted its reads. */
   readonly inputs?: Inputs | undefined;
   /** True if an unencrypted secret was read. */
   readonly readsHidden: boolean;
+  /** Why a play may get another value. */
+  readonly notes: readonly ResultNote[];
 }
 
 /** As a key of the node, the origin survives copying and merging, and is never printed. */
@@ -22,6 +25,14 @@ export function originOfResult(node: Node & { readonly [originKey]?: Origin }): 
 
 /** Gives a result and all its parts the origin. */
 export function withOrigin(node: Node, origin: Origin): Node {
+  return withOwnOrigin(
+    mapParts(node, (part) => withOrigin(part, origin)),
+    origin,
+  );
+}
+
+/** For a list or map whose parts have origins of their own. */
+export function withOwnOrigin(node: Node, origin: Origin): Node {
   const marks = { [originKey]: origin };
-  return { ...mapParts(node, (part) => withOrigin(part, origin)), ...marks };
+  return { ...node, ...marks };
 }

@@ -1,12 +1,9 @@
 /** What the text of a template alone shows: its syntax tree, and the variables that it names. */
 import { memo } from '../../base/data/memo.js';
-import {
-  parseTemplate,
-  expressionsIn,
-  type TemplateText,
-} from '../../inventory/expr/expressions.js';
+import { expressionsIn, type TemplateText } from '../../inventory/expr/expressions.js';
 import { readsOfTemplate } from '../../inventory/expr/read-variables.js';
 import { scanJinja } from '../../inventory/expr/scan-jinja.js';
+import { parseVariable } from '../../inventory/expr/template-files.js';
 import { listLookupReads } from './lookup-reads.js';
 import { dependsOnSetOrder } from './set-order.js';
 import type { Obstacle } from './template-inventory.js';
@@ -28,15 +25,10 @@ export type NamedPaths = ReadonlyMap<string, readonly (readonly string[])[]>;
 export interface ParsedTemplates {
   readonly trees: Map<string, ParsedTemplate>;
   readonly paths: Map<string, NamedPaths>;
-  readonly parseText?: typeof parseTemplate;
 }
 
 /** Returns functions that read each text once. */
-export function createTemplateReader({
-  trees,
-  paths,
-  parseText = parseTemplate,
-}: ParsedTemplates): {
+export function createTemplateReader({ trees, paths }: ParsedTemplates): {
   readonly parse: (text: string) => ParsedTemplate;
   readonly listPaths: (text: string) => NamedPaths;
   /** Adds a text that is not parsed here to those that `isWritten` knows. */
@@ -54,7 +46,7 @@ export function createTemplateReader({
   };
   const noteAndParse = (text: string): ParsedTemplate => {
     noteWritten(text);
-    return memo(trees, text, () => parse(text, parseText));
+    return memo(trees, text, parse);
   };
   return {
     noteWritten,
@@ -64,12 +56,12 @@ export function createTemplateReader({
   };
 }
 
-function parse(text: string, parseText: typeof parseTemplate): ParsedTemplate {
+function parse(text: string): ParsedTemplate {
   const traits = {
     usesSets: /[|.'"]\s*(?:union|intersect|(?:symmetric_)?difference)\b/.test(text),
     inspectsTypes: /\b(?:type_debug|vault_encrypted)\b/.test(text),
   };
-  const parsed = parseText(text);
+  const parsed = parseVariable(text);
   if ('template' in parsed) {
     const { template } = parsed;
     const usesSets =

@@ -40,7 +40,7 @@ export function findRunTimeObstacle(
       subject: name,
     };
   return fact.test(name)
-    ? { kind: 'run-time', message: `\`${name}\` is a fact`, subject: name }
+    ? { kind: 'fact', message: `\`${name}\` is a fact`, subject: name }
     : undefined;
 }
 

@@ -30,8 +30,7 @@ import type { ResultNote } from './notes.js';
 export interface TemplateScope extends Templates {
   readonly host: string;
   readonly variables: HostVariables;
-  /** False in `hostvars`, where a template can read neither `hostvars` nor the variables of a play. */
-  readonly isTask: boolean;
+
   readonly frames: Map<Node, Frame>;
   /** For each variable that it gets from a setting of Ansible, the key of that setting. */
   readonly fromSettings: ReadonlyMap<string, string> | undefined;
@@ -160,7 +159,7 @@ function findGivenFact(context: Context, scope: TemplateScope, name: string): Ra
   const node = facts.get(name);
   if (name !== 'ansible_facts') return node && context.convert(node, [name], scope);
   const stop = (): never =>
-    stopAt(unknownBecause({ kind: 'run-time', message: `\`${name}\` is a fact`, subject: name }));
+    stopAt(unknownBecause({ kind: 'fact', message: `\`${name}\` is a fact`, subject: name }));
   return lazyDict(
     (key) => (facts.has(nameOfFact(key)) ? findGivenFact(context, scope, nameOfFact(key)) : stop()),
     stop,

@@ -1,8 +1,10 @@
 /** What the evaluation of templates needs from an inventory, and what it answers. */
 import type { Node } from '../../formats/yaml/node.js';
 import type { Raw, Inputs } from '../../inventory/expr/expressions.js';
+import type { Finder } from '../../inventory/expr/template-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ReadInventory } from '../output/read-back.js';
+import type { Cause } from './causes.js';
 import type { Controller } from './controller.js';
 import type { ResultNote } from './notes.js';
 
@@ -17,6 +19,8 @@ export interface HostVariables {
   readonly getGroup?: ((name: string) => Node | undefined) | undefined;
   /** Takes the place of the inventory's `hostvars`, for a caller that knows what tasks have set. */
   readonly openOthers?: (() => OtherVariables) | undefined;
+  /** Finds the files that lookups name. It passes what it reads to `note`. */
+  readonly openFinder?: ((note: (inputs: Inputs) => void) => Finder) | undefined;
   /** The facts that the user has given, by names such as `ansible_os_family`. */
   readonly facts?: ReadonlyMap<string, Node> | undefined;
   /** Sentences about what else may set a variable, such as an encrypted file. */
@@ -52,22 +56,12 @@ export interface TemplateInventory {
 
 /** Why a result is not known. */
 export interface Obstacle {
-  /**
-   * `run-time`: a fact, or a variable that Ansible sets during a play. `unsupported`: a lookup, or
-   * something else that only Ansible can evaluate. `error`: the template fails in Ansible too.
-   */
-  readonly kind:
-    | 'undefined'
-    | 'run-time'
-    | 'encrypted'
-    | 'upstream'
-    | 'unsupported'
-    | 'cycle'
-    | 'limit'
-    | 'error';
+  readonly kind: Cause;
   readonly message: string;
   /** Set if the message quotes nothing but this name of a variable, function, filter or test. */
   readonly subject?: string | undefined;
+  /** True if what is undefined may be set in a file that was not read. */
+  readonly mayBeUnread?: true;
 }
 
 /** The result of one template. */

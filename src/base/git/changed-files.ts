@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { fail, ok, type Result } from '../data/result.js';
 import type { System } from '../platform/system.js';
 import { findRepository, openRepository, type GitFailure, type Repository } from './repository.js';
-import { runGit } from './run-git.js';
+import { runGit, runGitNow } from './run-git.js';
 
 /**
  * Returns the absolute paths of files that were added, changed or removed between two commit IDs.
@@ -108,9 +108,25 @@ async function changedInWorkTree(
 
 /** Returns the absolute paths of the untracked, Git-ignored files and folders below `folder`. */
 export async function ignoredFiles(system: System, folder: string): Promise<readonly string[]> {
-  const listing = ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'];
-  const names = await namesFrom({ run: (args) => runGit(system, folder, args) }, listing);
+  const names = await namesFrom({ run: (args) => runGit(system, folder, args) }, ignoredListing);
   return (names ?? []).map((name) => resolve(folder, name));
+}
+
+const ignoredListing = [
+  'ls-files',
+  '-z',
+  '--others',
+  '--ignored',
+  '--exclude-standard',
+  '--directory',
+];
+
+/** Like `ignoredFiles`, for a caller that cannot wait for a promise. */
+export function ignoredFilesNow(system: System, folder: string): readonly string[] {
+  const names = Buffer.from(runGitNow(system, folder, ignoredListing))
+    .toString()
+    .split('\0');
+  return names.filter((name) => name !== '').map((name) => resolve(folder, name));
 }
 
 /**

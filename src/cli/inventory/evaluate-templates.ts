@@ -121,7 +121,8 @@ interface TaskAnswer extends EvaluatedValue {
 }
 
 function askTask(task: Task, shown: ResolvedInventory, path: string, reveals: boolean): TaskAnswer {
-  const { evaluator, scope, host } = task;
+  const { evaluator, scope } = task;
+  const host = task.viewWhole();
   let own: (EvaluatedValue & { readonly hasTemplate: boolean }) | undefined;
   const evaluate = (node: Node, keys: readonly string[]): Node | undefined => {
     const result = evaluateValue(evaluator, scope, { node, path: keys }, reveals);

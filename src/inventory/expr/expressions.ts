@@ -20,7 +20,6 @@ import {
 } from '@inventory-script/jinja';
 
 export {
-  createInterpreter,
   dictOf,
   list,
   lazyDict,
@@ -33,6 +32,7 @@ export {
   bodiesOf,
   expressionsIn,
   expressionsOf,
+  listOperands,
   partsOf,
   shortName,
   type ExpressionNode,

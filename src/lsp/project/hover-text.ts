@@ -131,8 +131,7 @@ function listOthers(own: Sightings, keys: readonly string[], max: number): reado
 function listNotes({ notes, obstacle }: Sighting): readonly string[] {
   return notes.flatMap((note) => {
     const isSaid =
-      note.kind === 'setter' &&
-      obstacle?.message.includes(`${note.subject}\` is not defined, unless`);
+      note.kind === 'setter' && obstacle?.mayBeUnread === true && obstacle.subject === note.subject;
     return isSaid || note.kind === 'unread-file' ? [] : note.text;
   });
 }

@@ -1,5 +1,5 @@
 /** The file that a template gives on a host, as `render` prints it. Nothing is decrypted, and secrets are hidden. */
-import { findIgnored, listHostFiles } from '../../ansible/analysis/host-files/host-files.js';
+import { listHostFiles } from '../../ansible/analysis/host-files/host-files.js';
 import type { HostFile } from '../../ansible/analysis/host-files/model.js';
 import { openPlays, type Plays } from '../../ansible/analysis/plays/open-plays.js';
 import { pushAll } from '../../base/data/arrays.js';
@@ -32,8 +32,8 @@ export async function listTemplateHosts(
   const lists: TemplateHost[][] = [];
   for (const opened of environments) {
     const plays = playsOf(opened);
-    const written = await findWritten(plays, template);
-    const files = written.length > 0 ? written : await findIncluding(plays, template);
+    const written = findWritten(plays, template);
+    const files = written.length > 0 ? written : findIncluding(plays, template);
     lists.push(
       Array.from(
         groupedBy(files, ({ host }) => host),
@@ -67,7 +67,7 @@ export async function previewTemplate(
   const render = (file: string): ReturnType<typeof renderHost> =>
     renderHost(plays, { host, file, reveals: false, openKeyring: () => noKeyring });
   const own = await render(template);
-  const outer = own.files.length > 0 ? [] : await findIncluding(plays, template, host);
+  const outer = own.files.length > 0 ? [] : findIncluding(plays, template, host);
   const files = [...own.files];
   for (const path of listPaths(outer)) pushAll(files, (await render(path)).files);
   const rendered = { ...own, files };
@@ -101,27 +101,22 @@ function listPaths(files: readonly { readonly path: string }[]): readonly string
 }
 
 /** The files of all hosts whose source is the template. */
-async function findWritten(plays: Plays, template: string): Promise<readonly HostFile[]> {
-  const { system, all } = plays.project.files;
+function findWritten(plays: Plays, template: string): readonly HostFile[] {
+  const { system } = plays.project.files;
   const real = system.realPath(template);
   return listHostFiles(plays, {
-    ignored: await findIgnored(all, plays.project),
     isWanted: (_path, source) => source !== undefined && system.realPath(source) === real,
   });
 }
 
 /** The files that include, import or look up the template. Only those that can are rendered to find out. */
-async function findIncluding(
-  plays: Plays,
-  template: string,
-  host?: string,
-): Promise<readonly HostFile[]> {
+function findIncluding(plays: Plays, template: string, host?: string): readonly HostFile[] {
   const { files } = plays.project;
   const real = files.system.realPath(template);
   const readsFiles = (text: string): boolean => /\b(?:include|import|lookup|query|q)\b/.test(text);
   return listHostFiles(plays, {
     host,
-    ignored: await findIgnored(files.all, plays.project),
+
     isWanted: (_path, source) =>
       source === undefined || files.readIf(source, readsFiles) !== undefined,
   }).filter(({ writes }) => writes.some(({ used }) => used.has(real)));

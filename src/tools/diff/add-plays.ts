@@ -86,20 +86,16 @@ export async function addPlays(
   };
   const claims = findClaims(sides, changed, () => inPlays?.coverage());
   const onHosts = options.comparesFiles
-    ? await addFiles(sides, complete, { changed: differing, all })
-    : await addReaders(sides, complete, touched);
+    ? addFiles(sides, complete, { changed: differing, all })
+    : addReaders(sides, complete, touched);
   return { value: { diff: onHosts, claims }, diagnostics: inPlays?.warnings ?? [] };
 }
 
 /** `touched` has the hosts that the diff names anyway. */
-async function addReaders(
-  sides: Both<PlaySide>,
-  diff: Diff,
-  touched: ReadonlySet<string>,
-): Promise<Diff> {
+function addReaders(sides: Both<PlaySide>, diff: Diff, touched: ReadonlySet<string>): Diff {
   const isNeeded = touched.size > 0 && diff.hosts.touched < diff.hosts.new;
   const choices = isNeeded ? chooseReadersOfHosts(sides, diff) : undefined;
-  return choices ? { ...diff, readers: await listReaders(sides, choices, touched) } : diff;
+  return choices ? { ...diff, readers: listReaders(sides, choices, touched) } : diff;
 }
 
 async function compareWithPlays(

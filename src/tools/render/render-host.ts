@@ -3,11 +3,7 @@
  * Loads late: only these need it.
  */
 import { resolve } from 'node:path';
-import {
-  findIgnored,
-  listHostFiles,
-  listUnreadFiles,
-} from '../../ansible/analysis/host-files/host-files.js';
+import { listHostFiles, listUnreadFiles } from '../../ansible/analysis/host-files/host-files.js';
 import { chooseByPath } from '../../ansible/analysis/host-files/choose-tasks.js';
 import { nameOf } from '../../ansible/analysis/host-files/contents.js';
 import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
@@ -56,8 +52,8 @@ export interface RenderedHost {
 
 export async function renderHost(plays: Plays, request: RenderRequest): Promise<RenderedHost> {
   const { host, file, reveals, openKeyring } = request;
-  const { system, all } = plays.project.files;
-  const ignored = await findIgnored(all, plays.project);
+  const { system } = plays.project.files;
+
   const own = file === undefined ? '' : system.realPath(resolve(system.cwd, file));
   const isExact = (path: string, source: string | undefined): boolean =>
     path === file || (source !== undefined && system.realPath(source) === own);
@@ -67,7 +63,7 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
     [path, source].some((one) => one?.endsWith(`/${file}`));
   const tasks = file === undefined ? undefined : chooseByPath([file, own]);
   const list = (decrypt?: Decrypt): ReturnType<typeof listHostFiles> =>
-    listHostFiles(plays, { host, ignored, isWanted, tasks, reveals, decrypt });
+    listHostFiles(plays, { host, isWanted, tasks, reveals, decrypt });
   const files = await plays.withDecrypted(openKeyring, () =>
     reveals ? withVault(openKeyring, list) : list(),
   );

@@ -1,7 +1,6 @@
 /** The content of a file as `render` and the preview show it: with its holes, and without its secrets. */
 import { inBrackets, type Segment } from '../../ansible/analysis/host-files/model.js';
-import { isFact } from '../../ansible/templates/run-time-names.js';
-import type { Obstacle } from '../../ansible/templates/template-inventory.js';
+import { obstacleOf } from '../../ansible/templates/obstacles.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 import { redactRanges } from '../../base/secrecy/redact-text.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
@@ -10,7 +9,7 @@ import { overlappingRanges, type OffsetRange } from '../../base/source/ranges.js
 import type { Unknown } from '../../inventory/expr/expressions.js';
 import { listInputs } from '../../inventory/expr/template-files.js';
 
-/** Why a part is not shown. */
+/** Why a part is not shown, in the words of the JSON of `render`. */
 export type Cause = 'fact' | 'run' | 'secret' | 'unsupported';
 
 export type Part =
@@ -57,12 +56,11 @@ function joinTexts(parts: readonly Part[]): readonly Part[] {
   return joined;
 }
 
-function causeOf({ from, reason }: Unknown): Cause {
-  if (from === undefined && reason.startsWith('only a run ')) return 'run';
-  const { kind = 'unsupported', subject = '' } = (from ?? {}) as Partial<Obstacle>;
+function causeOf(unknown: Unknown): Cause {
+  const { kind } = obstacleOf(unknown);
   if (kind === 'encrypted') return 'secret';
   if (kind === 'unsupported' || kind === 'error' || kind === 'cycle') return 'unsupported';
-  return kind === 'run-time' && isFact(subject) ? 'fact' : 'run';
+  return kind === 'fact' ? 'fact' : 'run';
 }
 
 type Known = Extract<Segment, { text: string }>;

@@ -75,7 +75,7 @@ const conditions = [
   onTask('when: [flag is undefined, not active]', 'UNSET'),
   onTask('when: [flag is defined, active]', 'UNSET or fact: UNSET'),
   onTask('when: "flag | default(false)"', 'UNSET or fact: UNSET'),
-  onTask('when: "{{ active }}"', 'UNSET or fact: fact'),
+  onTask('when: "{{ active }}"', 'fact'),
   onTask(`when: "'g' in group_names"`, 'fact'),
   onTask(`when: "'h' not in groups.g"`, 'UNSET'),
   onTask('when: inventory_hostname != "h"', 'UNSET'),

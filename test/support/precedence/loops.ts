@@ -54,8 +54,8 @@ const loops = [
     'with_dict: "{{ (ansible_facts.peers | default(hostvars)).h.map }}"',
     'UNSET or fact: fact',
   ),
-  inLoop('{{ item[0] }}', 'with_nested: [[a, b], [c]]', 'UNSET or {{ item[0] }}: b'),
-  inLoop('fact', 'with_fileglob: ["*.absent"]', 'UNSET or fact: UNSET'),
+  inLoop('{{ item[0] }}', 'with_nested: [[a, b], [c]]', 'b'),
+  inLoop('fact', 'with_fileglob: ["*.absent"]', 'UNSET'),
   inLoop(
     'fact',
     'loop: "{{ (ansible_facts.peers | default(hostvars)).h.empty }}"',

@@ -5,6 +5,7 @@ import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
+import { useProjectEditors } from '../../support/project-editor.js';
 import { writeFiles } from '../../support/repository.js';
 
 const expressions = [
@@ -17,6 +18,13 @@ const expressions = [
   'ansible_play_hosts | join',
   'ansible_facts.os_family ~ ansible_system',
   "['b'] | union(['a']) | sort | join",
+  "lookup('file', 'word')",
+  "lookup('template', 'greeting')",
+  "lookup('inventory_hostnames', 'all:!web1')",
+  "lookup('sequence', 'start=1 end=2 format=n%d')",
+  "query('together', ['a'], ['b']) | flatten | join",
+  "{'a': 'b'} | to_nice_yaml | replace(': ', '-') | trim",
+  'mixed.name',
 ];
 const ways = ['variable', 'fact', 'condition', 'item'];
 const byIndex = (way: string) =>
@@ -33,12 +41,15 @@ const loop = (name: string, keys: object) => ({
   ...keys,
 });
 
+const versions = await ansibleVersions();
+
 const files = {
   'inventory.yaml': 'tags: {db: {}}\nhosts: [{name: web1}, {name: db1, tags: [db]}]',
-  'real/hosts': 'web1\n[db]\ndb1\n',
+
   'host_vars/db1.yml': '{address: db.example.org, stage: listed, of_play: listed}',
   'out/.keep': '',
   'files/word': 'hello\n',
+  'templates/greeting': 'to-{{ inventory_hostname }}',
   'templates/table': expressions
     .map((code, index) =>
       [code, ...ways.map((way) => `${way}${index}`)].map((one) => `{{ ${one} }}`).join(' '),
@@ -61,6 +72,7 @@ const files = {
       vars: { of_play: 'play', ...byIndex('variable') },
       roles: [{ role: 'outer', vars: { leaked: 'exposed' } }],
       tasks: [
+        { set_fact: { mixed: { name: 'plain', other: '{{ ansible_forks }}' } } },
         { set_fact: byIndex('fact') },
         ...expressions.flatMap((code, index) => [
           { set_fact: { [`condition${index}`]: 'holds' }, when: `(${code}) == variable${index}` },
@@ -79,38 +91,56 @@ const files = {
   ]),
 };
 
-for (const ansible of await ansibleVersions())
-  it(`get and render give what a play of ${ansible.label} writes`, async function () {
-    this.timeout(120_000);
-    const cwd = temporaryFolder('one-meaning');
-    writeFiles(cwd, files);
-    const facts =
-      '{"ansible_system": "Linux", "ansible_facts": {"os_family": "Debian"}, "ansible_python_interpreter": "{{ ansible_playbook_python }}"}';
-    const play = await ansible.run(
-      'ansible-playbook',
-      ['-i', 'real/hosts', '-c', 'local', '-e', facts, 'site.yml'],
-      { cwd },
-    );
-    expect(play.code, play.stdout + play.stderr).to.equal(0);
-    const system = { ...nodeSystem, cwd, env: { HOME: cwd, PATH: dirname(ansible.interpreter) } };
-    // Each fact is given in the spelling that the expression does not use.
-    const flags = [
-      '--playbook',
-      'site.yml',
-      '-e',
-      '{ansible_os_family: Debian, ansible_facts: {system: Linux}}',
-    ];
-    const ask = async (...args: string[]) =>
-      (await runCommandLine(system, [...args, ...flags])).stdout;
-    const written = (name: string) => readFileSync(`${cwd}/out/${name}`, 'utf8');
-    const names = readdirSync(`${cwd}/out`).filter((name) => name !== '.keep');
-    expect(names).to.have.length(6);
-    for (const name of names)
-      expect(await ask('render', 'web1', `${cwd}/out/${name}`), name).to.equal(written(name));
-    for (const [index, line] of written('table').split('\n').entries())
-      for (const [column, way] of ways.entries())
-        expect(
-          (await ask('get', 'web1', `${way}${index}`, '--evaluate')).trim(),
-          `${way}: ${expressions[index]}`,
-        ).to.equal(line.split(' ')[column + 1]);
-  });
+describe('an expression', () => {
+  const start = useProjectEditors();
+  for (const ansible of versions)
+    it(`get, explain, the hover and render give what a play of ${ansible.label} writes`, async function () {
+      this.timeout(120_000);
+      const cwd = temporaryFolder('one-meaning');
+      writeFiles(cwd, files);
+      const facts =
+        '{"ansible_system": "Linux", "ansible_facts": {"os_family": "Debian"}, "ansible_python_interpreter": "{{ ansible_playbook_python }}"}';
+      const real = temporaryFolder('one-meaning');
+      writeFiles(real, { hosts: 'web1\n[db]\ndb1\n' });
+      const play = await ansible.run(
+        'ansible-playbook',
+        ['-i', `${real}/hosts`, '-c', 'local', '-e', facts, 'site.yml'],
+        { cwd },
+      );
+      expect(play.code, play.stdout + play.stderr).to.equal(0);
+      const system = { ...nodeSystem, cwd, env: { HOME: cwd, PATH: dirname(ansible.interpreter) } };
+      // Each fact is given in the spelling that the expression does not use.
+      const flags = [
+        '--playbook',
+        'site.yml',
+        '-e',
+        '{ansible_os_family: Debian, ansible_facts: {system: Linux}}',
+      ];
+      const ask = async (...args: string[]) =>
+        (await runCommandLine(system, [...args, ...flags])).stdout;
+      const written = (name: string) => readFileSync(`${cwd}/out/${name}`, 'utf8');
+      const names = readdirSync(`${cwd}/out`).filter((name) => name !== '.keep');
+      expect(names).to.have.length(6);
+      for (const name of names)
+        expect(await ask('render', 'web1', `${cwd}/out/${name}`), name).to.equal(written(name));
+      const editor = await start(
+        { system, write: () => undefined },
+        { extraVars: flags.slice(-1) },
+      );
+      for (const [index, line] of written('table').split('\n').entries())
+        for (const [column, way] of ways.entries()) {
+          const [name, value, title] = [
+            `${way}${index}`,
+            line.split(' ')[column + 1],
+            `${way}: ${expressions[index]}`,
+          ];
+          expect((await ask('get', 'web1', name, '--evaluate')).trim(), title).to.equal(value);
+          expect(await ask('explain', 'web1', name), title)
+            .to.include(`"${value}"`)
+            .and.not.match(/may be|not known/);
+          expect(await editor.hover('templates/table', `{{ |>${name} }}`), title).to.include(
+            `\`"${value}"\` on 1 host`,
+          );
+        }
+    });
+});

@@ -6,6 +6,7 @@ import { shortName } from '../registry.js';
 import { force, requireDefined, type Arguments } from '../run.js';
 import { holdsTemplate } from '../template-markers.js';
 import { dictOf, isDict, list, type Callable, type Raw, type Value } from '../values.js';
+import { unwrap } from '../vars-lookup.js';
 import { noteValue } from './capture.js';
 import { joinSegments, type Frame } from './frame.js';
 import { listItems } from './list-items.js';
@@ -38,15 +39,17 @@ function lookUp(frame: Frame, callee: Callable, args: Arguments): Value | undefi
     isText && typeof term === 'string' && others.length === 0
       ? readFile(frame, plugin, term, args.named)
       : listWithOptions(frame, plugin, terms, args.named);
-  const [only = null, second] = results ?? [];
   if (results !== undefined && wantsList) return list(results);
-  if (
-    results !== undefined &&
-    ((isText && second === undefined) || (only !== null && second === undefined))
-  )
-    return force(frame.run, only);
+  if (results?.length === 0 && isText) return null;
+  // The order of several files is that of the disk.
+  if (results !== undefined && (results.length < 2 || plugin !== 'fileglob'))
+    return unwrap(results.map((result) => force(frame.run, result)));
   noteValue(frame, 'the terms of a lookup', list(terms));
-  return stopAt({ kind: 'unknown', reason: `the lookup \`${plugin}\` is not supported` });
+  return stopAt({
+    kind: 'unknown',
+    reason: `\`${callee.name}\` is not available`,
+    subject: callee.name,
+  });
 }
 
 /** Undefined if an option may change the items. */
@@ -78,8 +81,8 @@ function readFile(
 ): readonly Raw[] | undefined {
   const isKnown = (key: string): boolean =>
     /^(?:errors|wantlist|rstrip|template_vars|convert_data)$/.test(key);
-  if (![...options.keys()].every(isKnown)) return undefined;
-  const file = frame.host.load(plugin, name);
+  if (frame.finder === undefined || ![...options.keys()].every(isKnown)) return undefined;
+  const file = frame.finder.load(plugin, name);
   if (file === undefined)
     return (options.get('errors') ?? 'strict') === 'strict'
       ? failWithSafeMessage('value', `the lookup \`${plugin}\` does not find its file`)

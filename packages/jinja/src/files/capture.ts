@@ -21,10 +21,12 @@ import {
   type Value,
 } from '../values.js';
 import { isMutation, type Mutations } from './mutations.js';
-import { failedFiles, type FileHost, type Inputs } from './segments.js';
+import { failedFiles, type FileHost, type Inputs, type Finder } from './segments.js';
 
 export interface Context extends Names {
   readonly host: FileHost;
+  /** Without it, only Ansible knows the lookups of files. */
+  readonly finder: Finder | undefined;
   readonly mutations: Mutations;
   /** The text into which the spans of nodes point. */
   readonly text: string;

@@ -5,17 +5,17 @@
 import { bind, firstUndefined } from '../bind.js';
 import { fail, JinjaError, UnknownSignal, type ErrorKind } from '../error.js';
 import { createRun, interpret, type Interpreter } from '../interpreter.js';
-import { tryParse, type parseTemplate, type TemplateText } from '../jinja.js';
+import { tryParse, type parseTemplate, type TemplateText, type Expression } from '../jinja.js';
 import type { Node, Statement } from '../nodes.js';
 import { expressionsIn } from '../parts.js';
 import { shortName } from '../registry.js';
-import { force, requireDefined, type Run } from '../run.js';
+import { force, requireDefined, rawItems, type Run, type ReadVariable } from '../run.js';
 import type { Layout } from '../split-template.js';
-import { isSequence, isUndefined, type Raw, type Value } from '../values.js';
+import { isSequence, isUndefined, isObject, isDict, type Raw, type Value } from '../values.js';
 import { callInFile } from './calls.js';
-import { capture, touch, withInputs, type Captured } from './capture.js';
+import { capture, touch, type Captured } from './capture.js';
 import { joinSegments, type Frame } from './frame.js';
-import { asItems, listItems } from './list-items.js';
+import { asItems, listItems, possibleLists } from './list-items.js';
 import { createMutations } from './mutations.js';
 import { renderWhole, type Use } from './other-files.js';
 import { fileLayout, parseFile, variableLayout, type FileText } from './parse-file.js';
@@ -26,6 +26,7 @@ import {
   type LookUp,
   type NamedText,
   type Segment,
+  type Finder,
 } from './segments.js';
 import { yamlFilters } from './to-yaml.js';
 
@@ -33,6 +34,7 @@ export {
   inputsOf,
   listInputs,
   type FileHost,
+  type Finder,
   type Input,
   type Inputs,
   type LookUp,
@@ -54,18 +56,39 @@ export interface FileFailure {
   readonly place: (NamedText & { readonly offset: number }) | undefined;
 }
 
+/** What the code of a template can read. */
+export interface Surroundings {
+  readonly lookUp: LookUp;
+  readonly finder: Finder | undefined;
+  /** Serves `lookup('vars', …)`, if that needs other treatment than a name. */
+  readonly readVariable?: ReadVariable;
+}
+
+export interface LoopItem {
+  readonly raw: Raw;
+  /** True if it is not known, and may stand for any number of items. */
+  readonly mayBeList: boolean;
+}
+
 /** Call its own functions only during `finish`. */
-export interface FileInterpreter extends Interpreter {
+export interface FileInterpreter extends Omit<Interpreter, 'render'> {
+  /** Evaluates the template of a variable, but not those inside a list or map that it returns. */
+  readonly render: (template: TemplateText, around: Surroundings) => Value;
   readonly renderFile: (
     file: NamedText,
     use: Use,
-    lookUp: LookUp,
+    around: Surroundings,
   ) => readonly Segment[] | FileFailure;
-  /** The items of `with_PLUGIN`, or without a plugin those of `loop`. Each brings its inputs along. */
+  /** The value of an expression. The templates inside a list or map are not evaluated. */
+  readonly capture: (expression: Expression, around: Surroundings) => Captured | FileFailure;
+  /** The items of `with_PLUGIN`, or without a plugin those of `loop`. */
   readonly listItems: (
     plugin: string | undefined,
     terms: Raw,
-  ) => Captured<readonly Raw[]> | FileFailure;
+    finder: Finder | undefined,
+  ) => Captured<readonly LoopItem[]> | FileFailure;
+  /** Evaluates a placeholder, and fails if that gives nothing. */
+  readonly force: (raw: Raw) => Value;
 }
 
 /** Syntax trees by layout and text. Interpreters may share them. */
@@ -78,7 +101,25 @@ export function parseVariable(text: string): ReturnType<typeof parseTemplate> {
 
 const placeholder: Node = { type: 'name', name: '', start: 0, end: 0 };
 
-export function createFileInterpreter(host: FileHost, parsed: ParsedFiles): FileInterpreter {
+/** For a caller that needs only whole results, and not what their parts have read. */
+const withoutInputs: FileHost = {
+  watch(action) {
+    action();
+    return [];
+  },
+  inputs: () => [],
+  excuse: () => undefined,
+  findLastTemplate: () => undefined,
+};
+
+/** Finds the code that changes a value, or has a statement of files. It may find too much. */
+const needsSegments =
+  /\.\s*(?:append|extend|update)\b|\bnamespace\b|\{%[-+\s]*(?:macro|block|include|import|from|extends|set\s+\w+\s*\.)/;
+
+export function createFileInterpreter(
+  host = withoutInputs,
+  parsed: ParsedFiles = new Map(),
+): FileInterpreter {
   let current: Frame | undefined;
   const run: Run = withYaml({
     ...createRun(),
@@ -87,11 +128,15 @@ export function createFileInterpreter(host: FileHost, parsed: ParsedFiles): File
   const base = interpret(run);
   const parse: Frame['parse'] = ({ text }, layout, isInner) =>
     parseOnce(parsed, text, layout, isInner);
-  const inFrame = <T>(text: string, lookup: LookUp, action: (frame: Frame) => T): T => {
+  const inFrame = <T>(
+    text: string,
+    { lookUp: lookup, finder }: Surroundings,
+    action: (frame: Frame) => T,
+  ): T => {
     const [outer, { readVariable }] = [current, run];
     const mutations = createMutations(run, host);
     const names = { locals: new Map(), blocks: new Map(), output: [], layout: fileLayout };
-    current = { ...names, run, host, lookup, text, name: '', mutations, parse, renderBody };
+    current = { ...names, run, host, finder, lookup, text, name: '', mutations, parse, renderBody };
     [run.changed, run.readVariable] = [mutations.changed, (name) => lookup(name)];
     try {
       return action(current);
@@ -101,17 +146,23 @@ export function createFileInterpreter(host: FileHost, parsed: ParsedFiles): File
   };
   return {
     ...base,
-    render: (template, lookup) =>
-      inFrame(template.text, lookup, (frame) => renderVariable(base, frame, template)),
-    renderFile: (file, use, lookUp) =>
-      orFailure(run, () => inFrame('', lookUp, (frame) => renderWhole(frame, file, use))),
-    listItems: (plugin, terms) =>
+    force: (raw) => requireDefined(force(run, raw)),
+    render(template, around) {
+      const { text } = template;
+      const renderPlain = (): Value => base.render(template, around.lookUp, around.readVariable);
+      if (host !== withoutInputs || needsSegments.test(text))
+        return inFrame(text, around, (frame) => renderVariable(base, frame, template));
+      return current || /(?:lookup|query|q|copy)\s*\(/.test(text)
+        ? inFrame(text, around, renderPlain)
+        : renderPlain();
+    },
+    renderFile: (file, use, around) =>
+      orFailure(run, () => inFrame('', around, (frame) => renderWhole(frame, file, use))),
+    capture: ({ text, node }, around) =>
+      orFailure(run, () => inFrame(text, around, (frame) => capture(frame, node, requireDefined))),
+    listItems: (plugin, terms, finder) =>
       orFailure(run, () =>
-        inFrame(
-          '',
-          () => terms,
-          (frame) => listLoop(frame, plugin),
-        ),
+        inFrame('', { lookUp: () => terms, finder }, (frame) => listLoop(frame, plugin)),
       ),
   };
 }
@@ -167,9 +218,13 @@ function renderVariable(base: Interpreter, frame: Frame, template: TemplateText)
   }
 }
 
-function listLoop(frame: Frame, plugin: string | undefined): Captured<readonly Raw[]> {
+function listLoop(frame: Frame, plugin: string | undefined): Captured<readonly LoopItem[]> {
   const result = capture(frame, placeholder, (given) => {
     const value = requireDefined(force(frame.run, given));
+    if (isObject(value) && value.kind === 'range') return rawItems(frame.run, value);
+    // The versions of Ansible take either the map or its keys.
+    if (isDict(value) && plugin !== undefined && plugin !== 'dict')
+      fail('unsupported', 'a loop over a map is not supported');
     if (plugin === undefined && !isSequence(value)) fail('type', '`loop` needs a list');
     return (
       listItems(frame, plugin ?? 'list', asItems(value)) ??
@@ -177,7 +232,10 @@ function listLoop(frame: Frame, plugin: string | undefined): Captured<readonly R
     );
   });
   if (result.unknown !== undefined) return result;
-  return { ...result, value: result.value.map((raw) => withInputs(frame, raw, result.inputs)) };
+  return {
+    ...result,
+    value: result.value.map((raw) => ({ raw, mayBeList: isObject(raw) && possibleLists.has(raw) })),
+  };
 }
 
 function orFailure<T>(run: Run, action: () => T): T | FileFailure {

@@ -4,11 +4,21 @@ import { fail, failWithSafeMessage } from '../error.js';
 import { checkItems, spend } from '../limits.js';
 import { deeper } from '../repr.js';
 import { force, requireDefined } from '../run.js';
-import { dictOf, isDict, isSequence, isUndefined, list, type Raw, type Value } from '../values.js';
+import {
+  dictOf,
+  isDict,
+  isSequence,
+  isUndefined,
+  list,
+  isObject,
+  type Raw,
+  type Value,
+} from '../values.js';
 import { attempt, type Context } from './capture.js';
+import type { Finder } from './segments.js';
 import { listSequence } from './sequence.js';
 
-type Tools = Pick<Context, 'run' | 'host'>;
+type Tools = Pick<Context, 'run' | 'host' | 'finder'>;
 
 /** Undefined for a plugin that only Ansible can run. */
 export function listItems(
@@ -37,24 +47,55 @@ export function listItems(
       return listSubelements(tools, terms);
     case 'sequence':
       return listSequence(terms.map(read));
-    case 'file':
-      return terms.map(read).map((term) => readFile(tools, term));
-    case 'fileglob':
-      return terms
-        .map(read)
-        .flatMap((term) =>
-          typeof term === 'string' ? tools.host.glob(term) : fail('type', 'expected a pattern'),
-        );
+    case 'together':
+      return zip(lists()).map((row) => list(flatten(tools, row, false)));
     default:
-      return undefined;
+      return (
+        tools.finder &&
+        listFound(tools.finder, plugin.replace(/^community\.general\./, ''), () => terms.map(read))
+      );
   }
+}
+
+function listFound(
+  finder: Finder,
+  plugin: string,
+  readTerms: () => readonly Value[],
+): readonly Raw[] | undefined {
+  const listTexts = (): readonly string[] =>
+    readTerms().map((term) =>
+      typeof term === 'string' ? term : fail('unsupported', 'the term of the lookup is no text'),
+    );
+  if (plugin === 'file') return listTexts().map((name) => readFile(finder, name));
+  if (plugin === 'fileglob') return listTexts().flatMap((term) => finder.list(plugin, term));
+  if (plugin === 'inventory_hostnames') return finder.list(plugin, listTexts().join());
+  const [folder, other] = plugin === 'filetree' ? listTexts() : [];
+  return folder === undefined || other !== undefined ? undefined : finder.list('filetree', folder);
+}
+
+/** Shorter lists are filled with null. */
+function zip(lists: readonly (readonly Raw[])[]): readonly (readonly Raw[])[] {
+  const length = lists.reduce((longest, items) => Math.max(longest, items.length), 0);
+  checkItems(length * lists.length);
+  return Array.from({ length }, (_, index) => lists.map((items) => items[index] ?? null));
+}
+
+/** The items that `with_items` would have flattened if they were lists, which is not known. */
+export const possibleLists = new WeakSet<object>();
+
+const oneExpression = /^\{[{%](?!.*\}\}.).*[%}]\}$/s;
+
+function markPossibleList(term: Raw): Raw {
+  const mayBeList = isObject(term) && (term.kind !== 'template' || oneExpression.test(term.text));
+  const copy = mayBeList ? { ...term } : undefined;
+  if (copy !== undefined) possibleLists.add(copy);
+  return copy ?? term;
 }
 
 export function asItems(value: Value): readonly Raw[] {
   return isSequence(value) ? value.items : [value];
 }
 
-/** An item that is not known is taken to be no list. */
 function flatten(tools: Tools, terms: readonly Raw[], isDeep: boolean): readonly Raw[] {
   const { run, host } = tools;
   return terms.flatMap((term) => {
@@ -65,14 +106,15 @@ function flatten(tools: Tools, terms: readonly Raw[], isDeep: boolean): readonly
       value = outcome.unknown ?? outcome.value;
     });
     const inner = value as Value;
+    if (isObject(inner) && inner.kind === 'unknown') return [markPossibleList(term)];
     if (!isSequence(inner)) return [term];
     host.inputs().push(inputs);
     return isDeep ? deeper(run, () => flatten(tools, inner.items, true)) : inner.items;
   });
 }
 
-function readFile({ host }: Tools, name: Value): string {
-  const file = typeof name === 'string' ? host.load('file', name) : undefined;
+function readFile({ load }: Finder, name: string): string {
+  const file = load('file', name);
   return (
     file?.text.trimEnd() ?? failWithSafeMessage('value', 'the lookup `file` does not find its file')
   );

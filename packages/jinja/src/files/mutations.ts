@@ -74,7 +74,11 @@ export function createMutations(run: Run, host: FileHost): Mutations {
     if (unknown !== undefined) changed.get(unknown)?.inputs.push(host.inputs(), [...doubts]);
     if (!isList(value) && !isDict(value)) return;
     const change = open(value);
-    change.unknown ??= { kind: 'unknown', reason: 'only a run decides what is added to it' };
+    change.unknown ??= {
+      kind: 'unknown',
+      reason: 'only a run decides what is added to it',
+      isUndecided: true,
+    };
     changed.set(change.unknown, change);
   };
   const settle = (raw: Raw): Raw => {

@@ -9,7 +9,11 @@ export function withLastNewlines(segments: readonly Segment[], text: string): re
   const rest: Segment[] =
     longest < wanted ? [{ kind: 'text', text: '\n'.repeat(wanted - longest) }] : [];
   if (counts.size > 1) {
-    const unknown = { kind: 'unknown', reason: 'only a run decides the branch before it' } as const;
+    const unknown = {
+      kind: 'unknown',
+      reason: 'only a run decides the branch before it',
+      isUndecided: true,
+    } as const;
     rest.push({ kind: 'hole', written: 'newline', unknown, inputs: [] });
   }
   return [...segments, ...rest];

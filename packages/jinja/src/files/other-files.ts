@@ -138,7 +138,9 @@ function enter(frame: Frame, node: Node, target: Frame, mayBeMissing = false): U
   const loaded = capture(frame, node, (value) => {
     for (const raw of asItems(requireDefined(value))) {
       const name = force(frame.run, raw);
-      const file = typeof name === 'string' ? frame.host.load('include', name) : undefined;
+      const { load } =
+        frame.finder ?? fail('unsupported', 'other templates are only read by Ansible');
+      const file = typeof name === 'string' ? load('include', name) : undefined;
       if (file !== undefined) return file;
     }
     return mayBeMissing

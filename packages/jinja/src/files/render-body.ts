@@ -7,7 +7,7 @@ import { fail, JinjaError, withSpan } from '../error.js';
 import { concatenate, evaluateNode } from '../evaluate.js';
 import { spend, spendText } from '../limits.js';
 import type { Branch, FileStatement, Node, Statement, Target } from '../nodes.js';
-import { partsOf } from '../parts.js';
+import { partsOf, listOperands } from '../parts.js';
 import { asOutputs, loopValue } from '../render.js';
 import { deeper } from '../repr.js';
 import { force, rawItems, requireDefined } from '../run.js';
@@ -97,12 +97,12 @@ function expandVariable(frame: Frame, node: Node): readonly Segment[] | undefine
     attempt(frame, () => evaluateNode(frame, node));
     template = host.findLastTemplate();
   });
-  const { text = '\n', lookUp: lookup = frame.lookup, statements = [] } = { ...template };
+  const { text = '\n', lookUp: lookup = frame.lookup, finder, statements = [] } = { ...template };
   if (text.endsWith('\n') || statements.some(({ type }) => type !== 'text' && type !== 'output'))
     return undefined;
   const output: Segment[] = [];
   deeper(run, () => {
-    renderBody({ ...frame, text, lookup, locals: new Map(), output }, statements);
+    renderBody({ ...frame, text, lookup, finder, locals: new Map(), output }, statements);
   });
   if (output.length < 2 || !output.some(({ kind }) => kind === 'hole')) return undefined;
   const written = codeOf(frame, node);
@@ -170,12 +170,6 @@ function decideByPart(
   return parts.some((part) => 'value' in part && part.value === value)
     ? { value, inputs: whole.inputs }
     : undefined;
-}
-
-function listOperands(node: Node, operator: string): readonly Node[] {
-  return node.type === 'logic' && node.operator === operator
-    ? [...listOperands(node.left, operator), ...listOperands(node.right, operator)]
-    : [node];
 }
 
 function isFailure(error: unknown): error is JinjaError {
@@ -351,7 +345,11 @@ function setAttribute(
     return withSpan(object, () => fail('type', 'only the attribute of a namespace can be set'));
   const entries = owner.value.entries as Map<Key, Entry>;
   const doubts = frame.mutations.findDoubts();
-  const unknown: Unknown = { kind: 'unknown', reason: 'only a run decides whether it is set' };
+  const unknown: Unknown = {
+    kind: 'unknown',
+    reason: 'only a run decides whether it is set',
+    isUndecided: true,
+  };
   const options = [entries.get(name)?.value ?? null, raw];
   entries.set(name, { key: name, value: doubts ? eitherOf(frame, options, unknown, doubts) : raw });
   frame.mutations.count(1);

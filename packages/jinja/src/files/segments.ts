@@ -65,7 +65,18 @@ export interface NamedText {
 /** For each error, the innermost file whose text its span points into. */
 export const failedFiles = new WeakMap<object, NamedText>();
 
-/** Follows the variables and reads the files, so that this package does neither. */
+/** Finds what lookups and `include` name, so that this package reads no file itself. */
+export interface Finder {
+  /** Undefined if there is no such file. It stops at an unknown value if the file may not be read. */
+  readonly load: (use: 'include' | 'template' | 'file', name: string) => NamedText | undefined;
+  /** The items that a lookup gives for one term. */
+  readonly list: (
+    plugin: 'fileglob' | 'filetree' | 'inventory_hostnames',
+    term: string,
+  ) => readonly Raw[];
+}
+
+/** Follows the variables, and notes what is read. */
 export interface FileHost {
   /** Runs the action, which may evaluate `node`, and gives what it has read. That does not count for the surrounding action. */
   readonly watch: (action: () => void, node?: Node) => Inputs;
@@ -74,11 +85,9 @@ export interface FileHost {
   /** Set if a name that was just missed may be in a file that was not read. */
   readonly excuse: (name: string) => Unknown | undefined;
   /** The template of the variable that the innermost action has read last, unless it is a secret. */
-  readonly findLastTemplate: () => (TemplateText & { readonly lookUp: LookUp }) | undefined;
-  /** Undefined if there is no such file. It stops at an unknown value if the file may not be read. */
-  readonly load: (use: 'include' | 'template' | 'file', name: string) => NamedText | undefined;
-  /** The paths for `fileglob`. */
-  readonly glob: (pattern: string) => readonly string[];
+  readonly findLastTemplate: () =>
+    | (TemplateText & { readonly lookUp: LookUp; readonly finder: Finder | undefined })
+    | undefined;
 }
 
 /** Each input once. */

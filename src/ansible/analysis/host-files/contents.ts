@@ -9,23 +9,23 @@ import {
   type TemplateOptions,
 } from '../../../inventory/expr/template-files.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { decisive } from '../../playbooks/describe-read.js';
 import { lineOf } from '../../playbooks/model.js';
 import { templateAt } from '../../playbooks/nodes.js';
+import { unknownFor } from '../../templates/convert-value.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { isGoAt, withoutQuotedWords } from '../../templates/syntax-errors.js';
 import { givenName, type Engine } from './engine.js';
 import {
-  decisive,
   inBrackets,
   notRendered,
   toHole,
-  unknownFor,
   type Content,
   type Inputs,
   type Segment,
 } from './model.js';
 import type { Scopes } from './scopes.js';
-import type { Access, Sources } from './sources.js';
+import type { Access, Sources } from '../../plays/sources.js';
 
 /** What is needed to render for one host. */
 export interface Renderer {
@@ -119,7 +119,7 @@ function toContent(
 ): Content {
   const { engine } = renderer;
   const { result, notes } = engine.observe(render);
-  if (!('kind' in result)) return { kind: 'text', segments: result, notes: [...notes] };
+  if (!('kind' in result)) return { kind: 'text', segments: result, notes: [...notes.keys()] };
   const span = spanOf(renderer, result);
   const inputs = traceWords(renderer, scope, [text, result.place?.text ?? ''].join());
   if (result.kind === 'unsupported') {
@@ -135,7 +135,11 @@ function toContent(
   const lenient =
     result.kind === 'undefined' ? engine.leniently(() => engine.observe(render)) : undefined;
   if (lenient === undefined || 'kind' in lenient.result) return failure;
-  const content = { kind: 'text', segments: lenient.result, notes: [...lenient.notes] } as const;
+  const content = {
+    kind: 'text',
+    segments: lenient.result,
+    notes: [...lenient.notes.keys()],
+  } as const;
   return { ...failure, withHoles: { names: lenient.excused, content } };
 }
 

@@ -2,15 +2,17 @@
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import { nowhere } from '../../../base/source/source.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import type { Raw, Unknown } from '../../../inventory/expr/expressions.js';
+import type { Expression, Raw, Unknown } from '../../../inventory/expr/expressions.js';
 import {
   createFileInterpreter,
   listInputs,
-  parseVariable,
   type FileFailure,
+  type Captured,
+  type LoopItem,
+  type Surroundings,
   type FileHost,
-  type FileInterpreter,
   type NamedText,
   type ParsedFiles,
   type Use,
@@ -18,22 +20,37 @@ import {
 import { describeRead } from '../../playbooks/describe-read.js';
 import type { Interpreter } from '../../plays/trace.js';
 import type { Controller } from '../../templates/controller.js';
-import { createPasswordTest, type Converter, type Path } from '../../templates/convert-value.js';
+import {
+  createPasswordTest,
+  unknownFor,
+  type Converter,
+  type Path,
+} from '../../templates/convert-value.js';
 import { createEvaluator, type Evaluator } from '../../templates/evaluator.js';
+import { finderOf } from '../../templates/finder.js';
 import { createFrame, type Frame } from '../../templates/frames.js';
-import { includesNote } from '../../templates/notes.js';
+import { includesNote, type ResultNote } from '../../templates/notes.js';
 import { addOldCoreNote } from '../../templates/old-cores.js';
 import type { SecretOptions } from '../../templates/read-secret.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { dependsOnSetOrder, setOrderNote } from '../../templates/set-order.js';
-import { unknownFor, type Input, type Inputs, type Segment } from './model.js';
+import type { Input, Inputs, Segment } from './model.js';
 
 /** All but `evaluate` work only during it. */
-export interface Engine
-  extends Pick<Evaluator, 'openScope' | 'isWritten'>, Pick<FileInterpreter, 'listItems'> {
+export interface Engine extends Pick<Evaluator, 'openScope' | 'isWritten'> {
   readonly isOldCore: boolean;
   /** One evaluation within the limits. Calls must not be nested. */
-  readonly evaluate: <T>(finder: Finder, action: () => T) => T | undefined;
+  readonly evaluate: <T>(action: () => T) => T | undefined;
+  readonly listItems: (
+    scope: TemplateScope,
+    plugin: string | undefined,
+    terms: Raw,
+  ) => Captured<readonly LoopItem[]> | FileFailure;
+  readonly capture: (
+    scope: TemplateScope,
+    expression: Expression,
+    given?: Raw,
+  ) => Captured | FileFailure;
   readonly render: (
     scope: TemplateScope,
     file: NamedText,
@@ -51,13 +68,11 @@ export interface Engine
 }
 
 export interface Observed {
-  /** Sentences about why a play may get another result. */
-  readonly notes: Set<string>;
+  /** Why a play may get another result, by the text of each note. */
+  readonly notes: Map<string, ResultNote>;
   /** The names and keys that `leniently` has turned into holes. */
   readonly excused: Set<string>;
 }
-
-export type Finder = Pick<FileHost, 'load' | 'glob'>;
 
 /** Under this name, a template reads the value that `render` is given. */
 export const givenName = '_given';
@@ -69,26 +84,18 @@ export interface EngineOptions extends SecretOptions {
 /** A template is parsed once for both sides of a comparison, and for all edits. */
 const parsedTexts = oncePerObject((_texts: object) => ({
   files: new Map() as ParsedFiles,
-  variables: { trees: new Map(), paths: new Map(), parseText: parseVariable },
+  variables: { trees: new Map(), paths: new Map() },
 }));
 
 /** All its evaluations share their limits. */
 export function createEngine({ project, hosts }: Interpreter, options: EngineOptions): Engine {
   const parsed = parsedTexts(project.files.all.texts);
   const inputs = createInputs(() => evaluator.parts, options.controller);
-  let [finder, isLenient]: [Finder | undefined, boolean] = [undefined, false];
+  let isLenient = false;
   const interpreter = createFileInterpreter(
     {
       ...inputs,
       excuse: (name) => inputs.excuse(name, isLenient),
-      load(use, name) {
-        const file = finder?.load(use, name);
-        const frame = evaluator.parts.stack.at(-1);
-        // Up to 2.18, the lookup turns a result that looks like JSON into a map or list.
-        if (frame && use === 'template') frame.readsDiffering ||= /^\s*[[{]/.test(file?.text ?? '');
-        return file;
-      },
-      glob: (pattern) => finder?.glob(pattern) ?? [],
     },
     parsed.files,
   );
@@ -103,19 +110,28 @@ export function createEngine({ project, hosts }: Interpreter, options: EngineOpt
       noteRead: inputs.noteRead,
     },
   );
-  const { convert, lookUp, evaluate } = evaluator.parts;
+  const { convert, lookUp, finish, stack } = evaluator.parts;
+  const surround = (scope: TemplateScope, given?: Raw): Surroundings => ({
+    lookUp: (name) => (name === givenName ? given : lookUp(scope, name)),
+    finder: finderOf(stack, scope),
+  });
   return {
     ...evaluator,
     isOldCore: options.controller.oldCore !== undefined,
-    listItems: interpreter.listItems,
+    listItems: (scope, plugin, terms) =>
+      interpreter.listItems(plugin, terms, finderOf(stack, scope)),
+    capture: (scope, expression, given) => interpreter.capture(expression, surround(scope, given)),
     convert,
     noteUnset: inputs.noteUnset,
     observe: inputs.observe,
     note: (input) => inputs.inputs().push(input),
-    evaluate<T>(own: Finder, action: () => T) {
+    evaluate<T>(action: () => T) {
       let result: T | undefined;
-      [finder, isLenient] = [own, false];
-      evaluate(() => (result = action()));
+      isLenient = false;
+      finish(nowhere, () => {
+        result = action();
+        return null;
+      });
       return result;
     },
     leniently(action) {
@@ -125,10 +141,7 @@ export function createEngine({ project, hosts }: Interpreter, options: EngineOpt
       isLenient = before;
       return result;
     },
-    render: (scope, file, use, given) =>
-      interpreter.renderFile(file, use, (name) =>
-        name === givenName ? given : lookUp(scope, name),
-      ),
+    render: (scope, file, use, given) => interpreter.renderFile(file, use, surround(scope, given)),
   };
 }
 
@@ -152,7 +165,10 @@ function createWatcher(
     noteExcused: (name) => observed?.excused.add(name),
     observe(action) {
       const outer = observed;
-      const inner = (observed = { notes: new Set<string>(), excused: new Set<string>() });
+      const inner = (observed = {
+        notes: new Map<string, ResultNote>(),
+        excused: new Set<string>(),
+      });
       try {
         return { ...inner, result: action() };
       } finally {
@@ -173,7 +189,7 @@ function createWatcher(
           ? [setOrderNote]
           : [];
       const notes = oldCore && frame.readsDiffering ? addOldCoreNote(ofOrder, oldCore) : ofOrder;
-      for (const { text } of notes) observed?.notes.add(text);
+      for (const note of notes) observed?.notes.set(note.text, note);
       const own = frame.inputs ?? [];
       if (frame.isSecret || frame.readsHidden || frame.hasPassword) own.push(readsSecret);
       return own;
@@ -203,7 +219,11 @@ function createInputs(parts: () => Evaluator['parts'], controller: Controller): 
       const [text = '', scope] = last.get(current()) ?? [];
       const parsed = parts().parse(text);
       if (scope === undefined || parsed.obstacle) return undefined;
-      return { ...parsed.template, lookUp: (name) => parts().lookUp(scope, name) };
+      return {
+        ...parsed.template,
+        lookUp: (name) => parts().lookUp(scope, name),
+        finder: finderOf(parts().stack, scope),
+      };
     },
     noteUnset(input, listUnread) {
       excuses.set(input, listUnread);

@@ -4,10 +4,7 @@
  */
 import { basename } from 'node:path';
 import { memo, once } from '../../../base/data/memo.js';
-import { isWithin } from '../../../base/source/relative-path.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
-import { listIgnored } from '../../environments/search-folders.js';
-import type { Files } from '../../files/files.js';
 import type { Project } from '../../playbooks/model.js';
 import { listDistinctScopes, listTaskFiles } from '../../playbooks/scope-files.js';
 import type { ByHost } from '../../plays/by-host.js';
@@ -25,29 +22,17 @@ import { keepAttributes } from './keep-attributes.js';
 import type { FileWrite, HostFile } from './model.js';
 import { createReachTest, type Edits } from './reach.js';
 import { listServiceWrites } from './service-files.js';
-import type { Access } from './sources.js';
+import { accessOf, type Access } from '../../plays/sources.js';
 import { listTaskWrites, openRenderer, writesFiles, type FileFilter } from './task-files.js';
 import { listUnreadLayers } from './unread.js';
 
 export interface FileQuestion extends SecretOptions {
-  /** What `findIgnored` gives. */
-  readonly ignored: ReadonlySet<string>;
   /** Without it, all hosts. */
   readonly host?: string | undefined;
   readonly isWanted?: FileFilter | undefined;
   /** Without it, all tasks. */
   readonly tasks?: TaskChoice | undefined;
   readonly edits?: Edits | undefined;
-}
-
-/** What Git ignores in a project. A revision has nothing of that in its own repository. */
-export async function findIgnored(
-  files: Files,
-  { root, inventoryFolders }: Project,
-): Promise<ReadonlySet<string>> {
-  const folders = [root, ...inventoryFolders.filter((folder) => !isWithin(root, folder))];
-  const lists = await Promise.all(folders.map((folder) => listIgnored(files, folder)));
-  return new Set(lists.flatMap((paths) => [...paths]));
 }
 
 /** Returns a function that gives a new engine. Each has limits of its own. */
@@ -58,7 +43,7 @@ export function openAccess(
   const { project, inventory } = plays;
   const controller = readController(project.files.all.machine, inventory.readSettings(undefined));
   return {
-    access: { ...question, files: project.files, root: project.root },
+    access: accessOf(plays.takeVisible().interpreter, question),
     openEngine: () => createEngine(plays.takeVisible().interpreter, { ...question, controller }),
   };
 }

@@ -1,6 +1,8 @@
 /** A file keeps the mode, owner and group that an earlier task gave it, unless the later one names its own. */
 import { inputsOf } from '../../../inventory/expr/template-files.js';
-import { decisive, toHole, unknownFor, type FileWrite, type Segment } from './model.js';
+import { decisive } from '../../playbooks/describe-read.js';
+import { unknownFor } from '../../templates/convert-value.js';
+import { toHole, type FileWrite, type Segment } from './model.js';
 
 export function keepAttributes(replaced: readonly FileWrite[], write: FileWrite): FileWrite {
   const kept = new Map<'mode' | 'owner' | 'group', readonly Segment[]>();

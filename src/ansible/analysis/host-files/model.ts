@@ -2,8 +2,7 @@
 import type { Span } from '../../../base/source/source.js';
 import type { Unknown } from '../../../inventory/expr/expressions.js';
 import type { Input, Inputs, Segment } from '../../../inventory/expr/template-files.js';
-import { unknownBecause } from '../../templates/convert-value.js';
-import type { Obstacle } from '../../templates/template-inventory.js';
+import { unknownFor } from '../../templates/convert-value.js';
 
 export type { Input, Inputs, Segment };
 
@@ -67,14 +66,6 @@ export interface HostFile {
   readonly playbook: string;
   /** The last one that certainly happens, and those after it. */
   readonly writes: readonly FileWrite[];
-}
-
-export function decisive(name: string, text: string): Input {
-  return { kind: 'decides', name, text };
-}
-
-export function unknownFor(kind: Obstacle['kind'], message: string): Unknown {
-  return unknownBecause({ kind, message });
 }
 
 export function toHole(written: string, unknown: Unknown, inputs: Inputs): Segment {

@@ -34,8 +34,8 @@ export function listOtherTasks(
       return steps.map((step): OtherTask => {
         const trace = interpreter.sharing.share((host) => {
           if (findTaskDoubts(step, host) === undefined) return undefined;
-          const { scopes, sources } = openRenderer(access, engine(), step);
-          return engine().evaluate(sources, () => scopes.traceTask({ step, host }));
+          const { scopes } = openRenderer(access, engine(), step);
+          return engine().evaluate(() => scopes.traceTask({ step, host }));
         });
         const inputs = [...(step.scope.hosts ?? run.listHosts())].flatMap((host) => {
           const own = trace(host);

@@ -2,19 +2,21 @@
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { lazyDict, list, stopAt, type Raw } from '../../../inventory/expr/expressions.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
+import { decisive } from '../../playbooks/describe-read.js';
 import { itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
 import { keyOf, nodeOf, knownValue, type Value } from '../../playbooks/value.js';
 import { readMagicOfHost, readOfHost } from '../../plays/hostvars.js';
 import { readMagic, listGivenFacts, namesPlayHosts } from '../../plays/magic.js';
 import { mayHaveGained } from '../../plays/membership.js';
 import { read, readDefault } from '../../plays/read.js';
+import { outsideRoles } from '../../plays/sources.js';
 import type { Step, Viewpoint } from '../../plays/trace.js';
-import { deferred, unknownBecause } from '../../templates/convert-value.js';
-import { originOfResult } from '../../templates/origin.js';
+import { deferred, unknownBecause, unknownFor } from '../../templates/convert-value.js';
 import { findRunTimeObstacle } from '../../templates/run-time-names.js';
 import type { TemplateScope } from '../../templates/scopes.js';
+import type { HostVariables } from '../../templates/template-inventory.js';
 import type { Engine } from './engine.js';
-import { decisive, unknownFor, type Inputs } from './model.js';
+import type { Inputs } from './model.js';
 import { createTracer, type Tracer } from './undecided.js';
 import { listUnread } from './unread.js';
 
@@ -24,7 +26,8 @@ export interface Scopes extends Tracer {
   readonly open: (viewpoint: Viewpoint, locals?: ReadonlyMap<string, Raw>) => TemplateScope;
 }
 
-export function createScopes(engine: Engine): Scopes {
+/** `finderOf` gives the files that the lookups of a step read. */
+export function createScopes(engine: Engine, finderOf: Context['finderOf']): Scopes {
   const plain = new Map<Step, Map<string, TemplateScope>>();
   const open: Scopes['open'] = (viewpoint, locals) =>
     locals === undefined
@@ -34,11 +37,12 @@ export function createScopes(engine: Engine): Scopes {
           () => openTask(context, viewpoint, new Map()),
         )
       : openTask(context, viewpoint, locals);
-  const context: Context = { engine, scopes: { ...createTracer(engine, open), open } };
+  const context: Context = { engine, finderOf, scopes: { ...createTracer(engine, open), open } };
   return context.scopes;
 }
 
 interface Context {
+  readonly finderOf: (step: Step) => HostVariables['openFinder'];
   readonly engine: Engine;
   readonly scopes: Scopes;
 }
@@ -59,14 +63,13 @@ function openTask(
     if (magic !== undefined) return magic;
     const value = valueOf(name);
     if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
-    // Evaluated part by part, one secret in a result does not hide the rest.
-    if (value.node && originOfResult(value.node)?.readsHidden === true)
-      return scopes.readAssigned(viewpoint, name);
+
     return value.node === undefined ? findDefault(engine, viewpoint, name) : undefined;
   };
   return engine.openScope('', {
     get: (name) => nodeOf(valueOf(name)),
     facts: listGivenFacts(viewpoint.step),
+    openFinder: context.finderOf(viewpoint.step),
     getRaw(name) {
       const raw = locals.has(name) ? locals.get(name) : memo(raws, name, findRaw);
       if (raw === undefined && nodeOf(valueOf(name)) === undefined)
@@ -168,20 +171,14 @@ function openHostvars(context: Context, step: Step): Raw {
 }
 
 /** A host in `hostvars` has the variables of the inventory, and those that tasks have set. */
-function openOtherHost({ engine, scopes }: Context, viewpoint: Viewpoint): Raw {
+function openOtherHost({ engine, scopes, finderOf }: Context, viewpoint: Viewpoint): Raw {
   const { step, host } = viewpoint;
   const findRaw = (name: string): Raw | undefined => {
     const magic = findMagic(engine, step, name, readMagicOfHost(step, host, name));
     if (magic !== undefined) return magic;
     const fact = listGivenFacts(step).get(name);
     const value = fact ? knownValue(fact) : readOfHost({ step }, host, name);
-    // The task that sets it may not have run on that host, so only a value that failed to evaluate is tried again.
-    if (value.kind !== 'known')
-      return scopes.readUndecided(
-        viewpoint,
-        name,
-        value.kind === 'unknown' && value.cause !== 'order' ? value : undefined,
-      );
+    if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
     return value.node && engine.convert(value.node, ['hostvars', host, name], scope);
   };
   const raws = new Map<string, Raw | undefined>();
@@ -192,7 +189,14 @@ function openOtherHost({ engine, scopes }: Context, viewpoint: Viewpoint): Raw {
     const obstacle = findRunTimeObstacle(name, undefined);
     return obstacle && unknownBecause(obstacle);
   };
-  const scope = { ...engine.openScope(host, { get: () => undefined, getRaw }), isTask: false };
+  const scope = {
+    ...engine.openScope(host, {
+      get: () => undefined,
+      getRaw,
+      openFinder: finderOf(outsideRoles(step)),
+    }),
+    isTask: false,
+  };
   return lazyDict(getRaw, () =>
     stopAt(unknownFor('run-time', 'the variables of a host include its facts')),
   );

@@ -16,7 +16,7 @@ import { copyFile, renderTemplate, renderTemplateAt, type Renderer } from './con
 import type { Engine } from './engine.js';
 import { knownText, notRendered, type Content, type FileWrite, type Segment } from './model.js';
 import { createScopes } from './scopes.js';
-import { notReadable, openSources, type Access } from './sources.js';
+import { notReadable, openSources, type Access } from '../../plays/sources.js';
 import type { FileFilter } from './task-files.js';
 
 interface Context {
@@ -47,9 +47,9 @@ export function listServiceWrites(
         .flatMap((one) => [resolve(one, 'files', name), resolve(one, name)])
         .find((path) => project.files.system.kindOf(path));
     return sharing.share((host) => {
-      const sources = openSources(access, { locate, home: undefined }, engine());
+      const sources = openSources(access, { locate, home: undefined }, engine().note);
       return writeConfig(
-        { access, engine: engine(), scopes: createScopes(engine()), sources },
+        { access, engine: engine(), scopes: createScopes(engine(), () => () => sources), sources },
         placed,
         step,
         host,
@@ -148,7 +148,7 @@ function writeConfig(
     ...placed,
     target: undefined,
     span: config,
-    content: engine.evaluate(sources, render) ?? notRendered('only Ansible can render it', []),
+    content: engine.evaluate(render) ?? notRendered('only Ansible can render it', []),
     attributes: new Map(attributes),
     conditions: [],
     isPrivate: sensitive,

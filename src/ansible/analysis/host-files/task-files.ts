@@ -1,5 +1,5 @@
 /** The files that one `template` or `copy` task writes for a host. */
-import { basename, isAbsolute, join, posix, relative } from 'node:path';
+import { basename, isAbsolute, posix, relative } from 'node:path';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
@@ -9,24 +9,25 @@ import { flagOf, itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
 import { locate } from '../../playbooks/locate-files.js';
 import { hasFixedText, toPattern } from '../../playbooks/name-pattern.js';
 import { textAt } from '../../playbooks/nodes.js';
-import { listLoopVariables } from '../../playbooks/tasks.js';
 import { unknownValue } from '../../playbooks/value.js';
 import { findDoubts, findKeyword, hasFlag } from '../../plays/conditions.js';
 import { placeOf } from '../../plays/find-files.js';
+import { listLoopNames } from '../../plays/loops.js';
+import { describeDoubts } from '../../plays/open-conditions.js';
 import type { Doubts, Step, TaskStep } from '../../plays/trace.js';
+import { unknownFor } from '../../templates/convert-value.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import { listConditions } from './conditions.js';
 import {
   copyFile,
   traceWords,
   nameOf,
+  describeFailure,
   renderArgument,
   renderName,
   renderTemplateAt,
   type Renderer,
 } from './contents.js';
 import type { Engine } from './engine.js';
-import { listRounds, type Round } from './loops.js';
 import {
   knownText,
   notRendered,
@@ -35,8 +36,9 @@ import {
   type OpenCondition,
   type Segment,
 } from './model.js';
+import { readItems } from './read-items.js';
 import { createScopes } from './scopes.js';
-import { notReadable, openSources, type Access } from './sources.js';
+import { notReadable, openSources, searchAt, finderAt, type Access } from '../../plays/sources.js';
 
 /** Says from a destination and a source whether a file is needed. */
 export type FileFilter = (path: string, source: string | undefined) => boolean;
@@ -50,22 +52,16 @@ export function writesFiles(step: Step): step is TaskStep {
 }
 
 export function openRenderer(access: Access, engine: Engine, step: Step): Renderer {
-  const place = placeOf(step);
-  const search = {
-    home: place.role?.path,
-    locate: (subfolder: string, name: string) => locate(place, subfolder, name).paths[0],
-  };
-  return {
-    access,
-    engine,
-    scopes: createScopes(engine),
-    sources: openSources(access, search, engine),
-  };
+  const sources = openSources(access, searchAt(step), engine.note);
+  const scopes = createScopes(engine, (other) =>
+    other === step ? () => sources : finderAt(other, access),
+  );
+  return { access, engine, scopes, sources };
 }
 
 /** Whether the task can run for the host, whatever the items of its loop are. */
 export function findTaskDoubts(step: TaskStep, host: string): Doubts {
-  const names = listLoopVariables(step.task);
+  const names = listLoopNames(step.task);
   return findDoubts(step, host, (name) =>
     names.includes(name) ? unknownValue('input', step.node) : undefined,
   );
@@ -84,7 +80,7 @@ export function listTaskWrites(
   host: string,
   isWanted: FileFilter,
 ): readonly FileWrite[] {
-  const { engine, sources } = renderer;
+  const { engine } = renderer;
   const doubts = findTaskDoubts(step, host);
   const [first] = step.run.listFirstHosts();
   const isOnce = hasFlag(step, 'run_once');
@@ -97,10 +93,46 @@ export function listTaskWrites(
     ...(isOnce && !isFirstKnown ? ['it is the first host'] : []),
     ...(flagOf(nodeAt(step.task.args, 'force')) === false ? ['it does not exist yet'] : []),
   ].map((written) => ({ written, inputs: [] }));
-  const rounds = engine.evaluate(sources, () => listRounds(renderer, step, host)) ?? [];
-  return rounds.flatMap(
-    (round) => engine.evaluate(sources, () => writeRound(job, round, more)) ?? [],
-  );
+  const {
+    passes = [],
+    inputs = [],
+    failure,
+  } = engine.evaluate(() => readItems(renderer, step, host)) ?? {};
+  return passes.flatMap(({ locals, doubt }) => {
+    const [path] = locals.values();
+    const written =
+      typeof path === 'string' ? `it finds ${basename(path)} first` : 'its loop has items';
+    const round = {
+      locals,
+      condition: doubt && { written, inputs },
+      failure: failure && describeFailure(renderer, failure),
+    };
+    return engine.evaluate(() => writeRound(job, round, more)) ?? [];
+  });
+}
+
+interface Round {
+  readonly locals: ReadonlyMap<string, Raw>;
+  readonly condition: OpenCondition | undefined;
+  readonly failure: string | undefined;
+}
+
+/** The doubts that remain for one item. Undefined if a condition does not hold for it. */
+function listConditions(job: Job, scope: TemplateScope): readonly OpenCondition[] | undefined {
+  const { scopes, step, host } = job;
+  const open = new Map<string, OpenCondition>();
+  for (const { written, when, include } of describeDoubts(job, job.doubts)) {
+    const ofTask = include ? scopes.traceTask({ step: include, host }) : [];
+    const inputs = when
+      ? scopes.decide(
+          when.step === step ? scope : scopes.open({ step: when.step, host }),
+          when.node,
+        )
+      : ofTask;
+    if (inputs === false) return undefined;
+    if (inputs !== true) open.set(written, { written, inputs });
+  }
+  return [...open.values()];
 }
 
 function writeRound(job: Job, round: Round, more: readonly OpenCondition[]): readonly FileWrite[] {
@@ -108,7 +140,7 @@ function writeRound(job: Job, round: Round, more: readonly OpenCondition[]): rea
   const { node, task } = step;
   const locals = new Map(round.locals);
   const scope = scopes.open({ step, host }, locals);
-  const own = listConditions(scopes, job, scope, job.doubts);
+  const own = listConditions(job, scope);
   if (own === undefined) return [];
   const render = (key: string, value = findArgument(step, key)): readonly Segment[] | undefined =>
     value && renderName(job, scope, key, value);
@@ -174,7 +206,7 @@ function setTemplateNames(
   ])
     locals.set(
       key,
-      names[key as keyof typeof names] ?? { kind: 'unknown', reason: 'only a run knows it' },
+      names[key as keyof typeof names] ?? unknownFor('run-time', 'only a run knows it'),
     );
 }
 
@@ -273,25 +305,12 @@ function listOrigins(
         },
       ];
     const folder = name.endsWith('/') ? path : posix.join(path, basename(source));
-    return listBelow(job, source).map((file) => ({
+    return sources.listBelow(source).map((file) => ({
       path: posix.join(folder, relative(source, file)),
       source: file,
       condition,
       read: () => copyFile(job, file),
     }));
-  });
-}
-
-/** With hidden files. Links to folders are not followed. */
-function listBelow(job: Job, folder: string): readonly string[] {
-  const { system } = job.access.files;
-  return (system.listFolder(folder) ?? []).flatMap((name) => {
-    const path = join(folder, name);
-    if (!job.sources.mayRead(path)) return [];
-    if (system.kindOf(path) === 'file') return path;
-    return system.realPath(path) === join(system.realPath(folder), name)
-      ? listBelow(job, path)
-      : [];
   });
 }
 

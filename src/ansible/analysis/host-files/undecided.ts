@@ -6,30 +6,31 @@ import { memo } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
-import { stopAt, type Raw } from '../../../inventory/expr/expressions.js';
+import { stopAt, type Raw, type Unknown } from '../../../inventory/expr/expressions.js';
 import { inputsOf } from '../../../inventory/expr/template-files.js';
-import { itemsOf, textOf } from '../../playbooks/fields.js';
-import { isTemplated } from '../../playbooks/name-pattern.js';
+import { decisive } from '../../playbooks/describe-read.js';
+import { itemsOf } from '../../playbooks/fields.js';
 import { keyOfValue } from '../../playbooks/nodes.js';
 import { findLoop } from '../../playbooks/tasks.js';
 import { optionsOf, type Value } from '../../playbooks/value.js';
-import { hasFlag } from '../../plays/conditions.js';
 import { listWritesOf } from '../../plays/hostvars.js';
 import { askView } from '../../plays/magic.js';
 import { listLayers } from '../../plays/read.js';
+import { recipeOf, type Recipe } from '../../plays/recipes.js';
 import { visitChanges } from '../../plays/state.js';
 import type { Step, Viewpoint, Write } from '../../plays/trace.js';
 import type { Stack } from '../../plays/written-layers.js';
-import { deferred, listTemplates } from '../../templates/convert-value.js';
+import { deferred, listTemplates, unknownFor } from '../../templates/convert-value.js';
+import { decideCondition, dependsOnTypes } from '../../templates/decide-condition.js';
+import { isOldCoreNote } from '../../templates/notes.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import type { Engine } from './engine.js';
-import { decisive, unknownFor, type Input, type Inputs, type Segment } from './model.js';
+import type { Input, Inputs, Segment } from './model.js';
+import { readItems, type LoopReader } from './read-items.js';
 
 export interface Tracer {
-  /** Without a value, it is a hole in any case. */
-  readonly readUndecided: (viewpoint: Viewpoint, name: string, value: Value | undefined) => Raw;
-  /** The template of the `set_fact` that certainly gives a variable, to be evaluated with holes. */
-  readonly readAssigned: (viewpoint: Viewpoint, name: string) => Raw | undefined;
+  /** A value that the interpreter does not know whole. Without a recipe, it is one hole. */
+  readonly readUndecided: (viewpoint: Viewpoint, name: string, value: Value) => Raw;
   /** A value as it is written, and all that its templates read. */
   readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
   /** The same for a task, with its conditions. Its name does not count. */
@@ -79,22 +80,18 @@ export function createTracer(
       inputs.push(traceTask(tracer, open(viewpoint), viewpoint.step, depth < maxDepth));
       return inputs;
     },
-    readAssigned(viewpoint, name) {
-      const plain = findAssigned(viewpoint, name);
-      return plain && engine.convert(plain.node, [name], open({ ...viewpoint, step: plain.step }));
-    },
     readUndecided(viewpoint, name, value) {
-      const isTried = value && (value.kind === 'unknown' || !engine.isOldCore);
-      const assigned = isTried ? tracer.readAssigned(viewpoint, name) : undefined;
-      if (assigned !== undefined) return assigned;
-      const options = (value ? optionsOf(value) : []).map((one) =>
-        decisive(name, one ? keyOfValue(one) : ''),
-      );
+      const recipe = value.kind === 'unknown' || !engine.isOldCore ? recipeOf(value) : undefined;
+      const followed =
+        recipe &&
+        followRecipe({ engine, scopes: { ...tracer, open } }, recipe, viewpoint.host, name);
+      if (followed !== undefined) return followed;
+      const options = optionsOf(value).map((one) => decisive(name, one ? keyOfValue(one) : ''));
       let inputs: Inputs | undefined;
       return deferred(() => {
         inputs ??= descend(() => traceVariable(tracer, open, viewpoint, name));
         engine.note([inputs, options]);
-        return stopAt(unknownFor('run-time', describeCause(value)));
+        return stopAt(toUnknown(value));
       });
     },
   };
@@ -116,17 +113,44 @@ function decide(
   scope: TemplateScope,
   condition: Node,
 ): boolean | Inputs | undefined {
-  if (condition.kind === 'bool') return condition.value;
-  const code = (textOf(condition) ?? '').replace(/^\s*\{\{([^{}]*)\}\}\s*$/, '$1');
-  const segments = isTemplated(code)
-    ? undefined
-    : render(engine, scope, `{% if ${code} %}1{% endif %}`);
-  return segments && (segments[0]?.kind === 'open' ? inputsOf(segments) : segments.length > 0);
+  let inputs: Inputs | undefined;
+  const holds = decideCondition(condition, (expression) => {
+    const { result, notes } = engine.observe(() =>
+      engine.leniently(() => engine.capture(scope, expression)),
+    );
+    if ('kind' in result) return undefined;
+    inputs ??= [decisive('', expression.text), result.inputs];
+    const mayDiffer = [...notes.values()].some(isOldCoreNote) && dependsOnTypes(expression.node);
+    if (result.unknown || typeof result.value !== 'boolean') return undefined;
+    if (mayDiffer) inputs = [inputs, decisive('', String(result.value))];
+    return mayDiffer ? undefined : result.value;
+  });
+  return holds ?? inputs;
 }
 
-function describeCause(value: Value | undefined): string {
-  const isResult = value?.kind === 'unknown' && value.cause === 'result';
-  return isResult ? 'it is the result of a task' : 'only a run decides its value';
+function followRecipe(
+  reader: LoopReader,
+  recipe: Recipe,
+  host: string,
+  name: string,
+): Raw | undefined {
+  const { step } = recipe;
+  if (recipe.kind === 'fact')
+    return reader.engine.convert(recipe.node, [name], reader.scopes.open({ step, host }));
+  return readItems(reader, step, host)
+    .passes.find(({ index, doubt }) => index === recipe.index && doubt === undefined)
+    ?.locals.get(name);
+}
+
+function toUnknown(value: Value): Unknown {
+  const cause = value.kind === 'unknown' ? value.cause : undefined;
+  if (cause === 'result') return unknownFor(cause, 'it is the result of a task');
+  if (cause === 'limit')
+    return unknownFor(
+      cause,
+      'it exceeds the limits on the work of templates, or on the reads of `hostvars`',
+    );
+  return unknownFor('run-time', 'only a run decides its value');
 }
 
 function traceTask(tracer: Tracer, scope: TemplateScope, step: Step, isFollowed: boolean): Inputs {
@@ -191,19 +215,4 @@ function listWrites(
     if (writes.at(-1)?.isCertain === true && facts.namesOf(write as Write<never>)) break;
   }
   return writes;
-}
-
-/** The template of a `set_fact` that certainly gives the value. The interpreter of plays reads no files. */
-function findAssigned(viewpoint: Viewpoint, name: string): { step: Step; node: Node } | undefined {
-  const [last] = listWrites(viewpoint, name);
-  const { task } = last?.step ?? {};
-  if (last?.isCertain !== true || task?.action !== 'set_fact' || findLoop(task)) return undefined;
-  const { step } = last;
-  const node = findEntry(task.args, name)?.value;
-  const winner = listLayers(viewpoint.step, viewpoint.host, [name]).possible.above.at(-1);
-  const isElsewhere =
-    step.use?.role !== viewpoint.step.use?.role &&
-    /\b(?:lookup|query|q) *\(/.test(node ? keyOfValue(node) : '');
-  const isPlain = !hasFlag(step, 'run_once') && !hasFlag(step, 'delegate_facts') && !isElsewhere;
-  return node && isPlain && winner?.kind === 'set_fact' ? { step, node } : undefined;
 }

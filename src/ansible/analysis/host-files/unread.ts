@@ -1,6 +1,7 @@
 /** What may set a name that nothing visible sets: a file that was not read, a missing role, or an earlier run. */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { relativePath } from '../../../base/source/relative-path.js';
+import { decisive } from '../../playbooks/describe-read.js';
 import type { Project } from '../../playbooks/model.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { listDistinctScopes, listTasks } from '../../playbooks/scope-files.js';
@@ -8,7 +9,7 @@ import { listAssigned } from '../../playbooks/tasks.js';
 import { askView } from '../../plays/magic.js';
 import { listLayers } from '../../plays/read.js';
 import type { Viewpoint } from '../../plays/trace.js';
-import { decisive, type Inputs } from './model.js';
+import type { Inputs } from './model.js';
 
 export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean): Inputs {
   const { step, host } = viewpoint;

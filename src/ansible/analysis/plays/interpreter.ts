@@ -30,16 +30,18 @@ export function openInterpreter(
   const { files } = project;
   const merges = settings?.mergesMaps ?? mergesMaps(files.all.config());
   const kept = new Map<object, Map<unknown, unknown>>();
-  const version =
-    takesVisible && settings ? readController(files.all.machine, settings).version : undefined;
+  const controller =
+    takesVisible && settings ? readController(files.all.machine, settings) : undefined;
+  const version = controller?.version;
   const installed = /^2\.1[0-4]\./.test(version ?? '') ? 'up to 2.14' : 'from 2.15';
   return {
     project,
     hosts,
     takesVisible,
+    controller,
     layers: openWrittenLayers(files, merges ? 'merge' : 'replace', version ? installed : undefined),
     templates: createTemplateRunner(
-      settings && once(() => readController(files.all.system, settings)),
+      settings && once(() => controller ?? readController(files.all.system, settings)),
       parsedTemplates(files.all.texts),
       takesVisible,
     ),

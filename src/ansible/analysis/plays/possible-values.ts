@@ -11,6 +11,7 @@ import { lineOf } from '../../playbooks/model.js';
 import { mayBe } from '../../playbooks/name-pattern.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { listJoinable } from '../../plays/joinable-layers.js';
+import type { Viewpoint } from '../../plays/trace.js';
 import type { Plays } from './open-plays.js';
 import { listOutside, listWorkOutside, type Step } from './steps.js';
 import { listGaps, readValue, viewHost, type PlayLayer } from './values.js';
@@ -50,11 +51,25 @@ export function findUncertainty(
   host: ResolvedHost,
   name: string,
 ): Uncertainty {
-  const layers = layersAt(plays, step, host);
+  return findUncertaintyIn(
+    plays,
+    { step, host: host.host.name },
+    layersAt(plays, step, host),
+    name,
+  );
+}
+
+/** `layers` are the certain layers of the host at the step, at least those with the variable. */
+export function findUncertaintyIn(
+  plays: Plays,
+  { step, host }: Viewpoint,
+  layers: readonly Layer[],
+  name: string,
+): Uncertainty {
   const result = foldValue(layers, name);
-  const isMerged = result?.kind === 'map' && host.files?.mergesMaps === true;
+  const isMerged = result?.kind === 'map' && step.run.interpreter.layers.combines === 'merge';
   const winner = isMerged ? undefined : findDecidingLayer(layers, name);
-  const { below, above } = plays.listLayers(step, host.host.name).possible;
+  const { below, above } = plays.listLayers(step, host).possible;
   // The layers in `layers` may be copies with another spelling.
   const isWinner = (layer: PlayLayer): boolean =>
     layer.condition === undefined &&
@@ -71,8 +86,7 @@ export function findUncertainty(
     .filter((layer) => !isMerged || plays.countsKeyOrder === true || !isCovered(layer, above, name))
     .toReversed()
     .flatMap((layer) => fromLayer(layer, name));
-  const ofTasks =
-    winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host.host.name);
+  const ofTasks = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
   const ofRivals = [...rivals, ...listInputs(winner, above)].flatMap(({ gap }) =>
     gap === undefined || ofTasks.includes(gap) ? [] : gap,
   );
@@ -82,15 +96,15 @@ export function findUncertainty(
   const others = values.filter(({ value }) => isOther(value));
   // What a task sets may be replaced again, or outranked, before any other sees it.
   const isSeen = (own: Step): boolean => {
-    const value = readValue(own, host.host.name, plays.nameInAnsible(name));
+    const value = readValue(own, host, plays.nameInAnsible(name));
     return value.kind !== 'known' || (value.node !== result && isOther(value.node));
   };
   const isSettled =
     step.kind === 'play' &&
     !step.isLoading &&
     others.length > 0 &&
-    listWorkOutside(step.run, host.host.name).length > 0 &&
-    !listOutside(step.run, host.host.name).some(isSeen);
+    listWorkOutside(step.run, host).length > 0 &&
+    !listOutside(step.run, host).some(isSeen);
   return {
     values: isSettled ? [] : others,
     gaps: ofRivals.length === 0 ? ofTasks : [...new Set([...ofRivals, ...ofTasks])],
@@ -145,19 +159,25 @@ function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
     kind,
     span: value ?? vars,
     value: value?.kind === 'unknown' ? undefined : value,
-    origin: taskOrigins[kind] ?? `${describeLayer(layer)}, ${condition}`,
+    origin: (taskOrigins[kind] ?? `${describeLayer(layer)}, ${condition}`) + describeLimit(layer),
     isTask: kind in taskOrigins,
   };
+}
+
+function describeLimit({ result }: PlayLayer): string {
+  const isLimited =
+    result?.kind === 'unknown' && result.cause === 'limit' && result.subject === 'hostvars';
+  return isLimited ? ', which exceeds the limit on reads of hostvars' : '';
 }
 
 /** The layers of the groups that the host may join, as far as they are above the last that sets `name`. */
 function listJoinedLayers(
   step: Step,
-  { host }: ResolvedHost,
+  host: string,
   name: string,
   isMerged: boolean,
 ): readonly PlayLayer[] {
-  const view = viewHost(step, host.name).viewJoinable();
+  const view = viewHost(step, host).viewJoinable();
   const layers = view ? listJoinable(view, isMerged ? undefined : name) : [];
   return layers
     .filter(({ vars, isUnread }) => isUnread === true || findEntry(vars, name))

@@ -38,17 +38,33 @@ export function readValue(step: Step, host: string, name: string): Value {
 }
 
 /** The value as it is written, if nothing applies that only may. */
-export function findValue(step: Step, host: string, name: string): Node | undefined {
-  const { below, above } = listLayers(step, host, [name]);
+export function findValue(
+  step: Step,
+  host: string,
+  name: string,
+  layers = listLayers(step, host, [name]),
+): Node | undefined {
+  const { below, above } = layers;
   const top = above.at(-1);
   const winner = top?.combines === 'replace' ? findEntry(top.vars, name) : undefined;
   if (winner !== undefined) return winner.value;
+  const listed = layerOfInventory(step, host, name);
+  return below.length + above.length === 0
+    ? listed.vars.entries[0]?.value
+    : foldValue([...below, listed, ...above], name);
+}
+
+/** The value of one variable in the inventory, as one layer. */
+export function layerOfInventory(step: Step, host: string, name: string): PlayLayer {
   const own = step.isLoading ? undefined : viewHost(step, host).get(name);
-  if (below.length + above.length === 0) return own;
   const vars = mapAt(own ?? nowhere, own ? [[name, own]] : []);
-  const { combines } = step.run.interpreter.layers;
-  const layer = { kind: 'host', name: undefined, order: undefined, combines, vars } as const;
-  return foldValue([...below, layer, ...above], name);
+  return {
+    kind: 'host',
+    name: undefined,
+    order: undefined,
+    combines: step.run.interpreter.layers.combines,
+    vars,
+  };
 }
 
 /** Whether a file that cannot be read may set a variable that nothing else sets. */

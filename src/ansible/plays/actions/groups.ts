@@ -82,7 +82,9 @@ export function addHost(step: TaskStep): void {
       const joins = resolveArguments(step, variables, ['groups', 'group', 'groupname'])
         .flatMap(splitGroups)
         .map((name) => toJoin(step, name));
-      const layers = entries.map((entry) => toLayer(step, 'add_host', assign(variables, entry)));
+      const layers = entries.map((entry) =>
+        toLayer(step, 'add_host', assign(step, variables, entry)),
+      );
       const key = [...joins, ...layers].map(sharing.numberOf).join();
       return resolveArguments(step, variables, ['name', 'host', 'hostname']).map((name) =>
         keep(step, `${name.isCertain} ${name.text} ${key}`, () => ({ name, joins, layers })),

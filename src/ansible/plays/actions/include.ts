@@ -3,21 +3,15 @@ import { itemAt } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
+import { keyOfOrigin } from '../../playbooks/describe-read.js';
 import { mapsOf } from '../../playbooks/fields.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
-import { keyOfValue } from '../../playbooks/nodes.js';
+import { keyOfValue, mapAt, hasUnknownPart } from '../../playbooks/nodes.js';
 import { parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { searchBelow } from '../../playbooks/roles.js';
-import {
-  isOptional,
-  findLoop,
-  listLoopVariables,
-  nameOfFile,
-  type Task,
-} from '../../playbooks/tasks.js';
+import { isOptional, findLoop, nameOfFile, type Task } from '../../playbooks/tasks.js';
 import { unknownValue } from '../../playbooks/value.js';
 import { containsTemplate } from '../../templates/convert-value.js';
-import type { ByHost } from '../by-host.js';
 import {
   findEntryDoubts,
   hasFlag,
@@ -30,8 +24,9 @@ import {
 import { decideNow, forAllHosts, runStretch, type Decided } from '../decide-now.js';
 import { noteOpenName } from '../find-files.js';
 import { noHost } from '../hosts.js';
-import { findDoubtsIn, listIterations, withItem } from '../loops.js';
+import { findDoubtsIn, listIterations, withItem, listLoopNames, type Iteration } from '../loops.js';
 import { variablesAt } from '../read.js';
+import { withRecipe } from '../recipes.js';
 import type { Doubts, Scope, Stretch, TaskStep, Walker } from '../trace.js';
 import { exposeTarget } from './expose.js';
 import { findTargets, type Choice, type Target } from './find-targets.js';
@@ -233,26 +228,34 @@ function enter(
 
 /** The variables of the loop. They depend on the host only if its hosts have different items. */
 function listItems(step: TaskStep, { of }: Decided<Choice>, { choices }: Branch): Scope['params'] {
-  const { keep } = step.run.interpreter;
-  const toSource = (choice: Choice | undefined): VarsSource | undefined => {
-    const from = choice?.iteration.vars;
-    if (from === undefined) return undefined;
-    const isKnown = from.entries.every(
-      ({ value }) => value.kind !== 'unknown' && !containsTemplate(value),
-    );
-    return keep(step.node, `item ${keyOfValue(from)}`, () => ({
-      kind: 'loop_var',
-      from,
-      ...(!isKnown && {
-        condition: 'only there',
-        result: choice?.iteration.anyItem ?? unknownValue('input', from),
-      }),
-    }));
-  };
-  const [only, ...others] = new Set([...choices.values()].map(toSource));
-  const sourceOf: ByHost<VarsSource | undefined> = (host) => toSource(choices.get(of(host)));
-  if (others.length > 0) return [{ names: listLoopVariables(step.task), sourceOf }];
-  return only ? [only] : [];
+  return listLoopNames(step.task).flatMap((name): Scope['params'] => {
+    const toSource = (choice: Choice | undefined): VarsSource | undefined =>
+      choice && toItemSource(step, choice.iteration, name);
+    const [only, ...others] = new Set([...choices.values()].map(toSource));
+    if (others.length > 0)
+      return [{ names: [name], sourceOf: (host) => toSource(choices.get(of(host))) }];
+    return only ? [only] : [];
+  });
+}
+
+function toItemSource(
+  step: TaskStep,
+  { vars, index, anyItem }: Iteration,
+  name: string,
+): VarsSource | undefined {
+  const { keep, takesVisible } = step.run.interpreter;
+  const node = nodeAt(vars, name);
+  if (vars === undefined || node === undefined) return undefined;
+  const source = { kind: 'loop_var', from: mapAt(vars, [[name, node]]) } as const;
+  const key = `item ${name} ${keyOfValue(node)} ${keyOfOrigin(node)}`;
+  const isOpen = node.kind === 'unknown' || containsTemplate(node);
+  if (!isOpen && !(takesVisible && hasUnknownPart(node))) return keep(step.node, key, () => source);
+  const unknown = { ...unknownValue('input', vars), parts: isOpen ? undefined : node };
+  return keep(takesVisible ? step : step.node, `${key} ${takesVisible && index}`, () => ({
+    ...source,
+    condition: 'only there',
+    result: anyItem ?? withRecipe(unknown, { kind: 'item', step, index }),
+  }));
 }
 
 /** Ansible cannot load a play without its imports, whatever their conditions are. */

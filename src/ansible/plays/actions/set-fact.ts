@@ -7,7 +7,7 @@ import { textOf } from '../../playbooks/fields.js';
 import { isTemplated, mayBe } from '../../playbooks/name-pattern.js';
 import { mapAt, undecidedAt } from '../../playbooks/nodes.js';
 import { resolveOne } from '../../playbooks/resolve-name.js';
-import { listAssigned } from '../../playbooks/tasks.js';
+import { listAssigned, findLoop } from '../../playbooks/tasks.js';
 import {
   keyOf,
   knownValue,
@@ -18,9 +18,13 @@ import {
 } from '../../playbooks/value.js';
 import type { Variables } from '../../playbooks/variables.js';
 import { containsTemplate } from '../../templates/convert-value.js';
-import { findEntryDoubts, ownDoubt, withDoubt } from '../conditions.js';
-import { findDoubtsIn, listIterations, overlayOf } from '../loops.js';
+import { distinctNotes } from '../../templates/notes.js';
+import { originOfResult, withOwnOrigin } from '../../templates/origin.js';
+import { setOrderNote } from '../../templates/set-order.js';
+import { findEntryDoubts, ownDoubt, withDoubt, hasFlag } from '../conditions.js';
+import { findDoubtsIn, listIterations, overlayOf, type Iteration } from '../loops.js';
 import { variablesAt } from '../read.js';
+import { withRecipe } from '../recipes.js';
 import type { Condition, Effect, TaskStep } from '../trace.js';
 import { toWrite } from '../writes.js';
 import type { PlayLayer } from '../written-layers.js';
@@ -94,13 +98,28 @@ function assignAll(
     const doubts = findDoubtsIn(step, host, iteration, overlay);
     if (doubts === undefined) continue;
     const variables = outer.overlay(overlay);
-    for (const assignment of entries.map((entry) => assign(variables, entry)))
-      facts.set(assignment.name, replace(facts.get(assignment.name), assignment, doubts));
+    for (const assignment of entries.map((entry) => assign(step, variables, entry)))
+      facts.set(
+        assignment.name,
+        replace(facts.get(assignment.name), inOrderOf(iteration, assignment), doubts),
+      );
   }
   return Array.from(facts.values(), (fact) => ({
     change: toLayer(step, 'set_fact', fact),
     doubts: fact.doubts,
   }));
+}
+
+/** What a loop builds from items in a random order has that order too. */
+function inOrderOf({ isShuffled }: Iteration, assignment: Assignment): Assignment {
+  const node =
+    isShuffled === true && !isTemplated(assignment.entry.key)
+      ? nodeOf(assignment.value)
+      : undefined;
+  const origin = node && originOfResult(node);
+  if (node === undefined || origin === undefined) return assignment;
+  const notes = distinctNotes([...origin.notes, setOrderNote]);
+  return { ...assignment, value: knownValue(withOwnOrigin(node, { ...origin, notes })) };
 }
 
 function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly Condition[]): Fact {
@@ -112,14 +131,16 @@ function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly C
     : { ...earlier, value: oneOf([next.value, earlier.value], next.entry) };
 }
 
-export function assign(variables: Variables, entry: Entry): Assignment {
+export function assign({ run }: TaskStep, variables: Variables, entry: Entry): Assignment {
   const { text: name, reach } = resolveOne(variables, entry.key, entry);
   if (reach !== 'known') return { entry, name, value: unknownValue('input', entry) };
   const value = variables.compute(entry.value);
   const node = nodeOf(value);
   const word = /^(?:(true|yes)|false|no)$/i.exec(textOf(node) ?? '');
   if (node === undefined || word === null) return { entry, name, value };
-  // Older versions of Ansible turn these words into booleans.
+  // Up to 2.18, Ansible turns these words into booleans.
+  const { controller } = run.interpreter;
+  if (controller !== undefined && controller.oldCore === undefined) return { entry, name, value };
   const flag = { ...node, kind: 'bool', value: word[1] !== undefined } as Node;
   return { entry, name, value: oneOf([value, knownValue(flag)], entry) };
 }
@@ -134,14 +155,14 @@ export function guessLayer(step: TaskStep, kind: Kind, entry: Entry): PlayLayer 
 }
 
 /** Equal assignments give the same layer. One whose value is not known shows what is written, as possible. */
-export function toLayer(
-  { run }: TaskStep,
-  kind: Kind,
-  { entry, name, value }: Assignment,
-): PlayLayer {
-  const { keep, layers } = run.interpreter;
+export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assignment): PlayLayer {
+  const { keep, layers, sharing } = step.run.interpreter;
   const node = nodeOf(value);
-  const key = `${name}\n${node === entry.value ? '' : keyOf(value) + keyOfOrigin(node)}`;
+  const hasRecipe =
+    node === undefined && kind === 'set_fact' && !isTemplated(name) && isRepeatable(step);
+  const origin = keyOfOrigin(value.kind === 'unknown' ? value.parts : node);
+  const key = `${name} ${hasRecipe && sharing.numberOf(step)}\n${node === entry.value ? '' : keyOf(value) + origin}`;
+  const result = hasRecipe ? withRecipe(value, { kind: 'fact', step, node: entry.value }) : value;
   return keep(entry, key, (): PlayLayer => {
     const toMap = (shown: Node): PlayLayer['vars'] => ({
       ...mapAt(entry, []),
@@ -150,7 +171,17 @@ export function toLayer(
     const written = toMap(isTemplated(name) ? undecidedAt(entry.value) : entry.value);
     const layer = { kind, name: undefined, order: undefined, combines: layers.combines, written };
     return node === undefined
-      ? { ...layer, vars: written, condition: '', result: value, hidesLower: true }
+      ? { ...layer, vars: written, condition: '', result, hidesLower: true }
       : { ...layer, vars: node === entry.value ? written : toMap(node) };
   });
+}
+
+/** Whether a reader with holes gets the value by evaluating the task once for its own host. */
+function isRepeatable(step: TaskStep): boolean {
+  return (
+    step.run.interpreter.takesVisible &&
+    findLoop(step.task) === undefined &&
+    !hasFlag(step, 'run_once') &&
+    !hasFlag(step, 'delegate_facts')
+  );
 }

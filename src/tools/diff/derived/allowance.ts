@@ -3,7 +3,7 @@ import { createRoom } from '../../../ansible/templates/result-room.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { walkNodes } from '../../../formats/yaml/walk.js';
-import type { Interpreter } from '../../../inventory/expr/expressions.js';
+import type { FileInterpreter } from '../../../inventory/expr/template-files.js';
 import type { TemplateResult } from '../model.js';
 
 /** Returns both results, or `tooLarge` in place of their values if there is no room for them. */
@@ -34,7 +34,7 @@ const stepsForItem = 5;
  * An omitted result was built in vain. Its full cost is taken from the work that is left, so that
  * the same does not happen on thousands of hosts.
  */
-export function chargingOmitted(allowance: Allowance, interpreter: Interpreter): Allowance {
+export function chargingOmitted(allowance: Allowance, interpreter: FileInterpreter): Allowance {
   const charge = oncePerObject((node: Node) =>
     interpreter.finish(() => {
       walkNodes(node, () => {

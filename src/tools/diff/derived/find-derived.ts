@@ -16,7 +16,10 @@ import type { Evaluation } from '../../../ansible/templates/template-inventory.j
 import { byCodePoint } from '../../../base/data/order.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
-import { createInterpreter, type Interpreter } from '../../../inventory/expr/expressions.js';
+import {
+  createFileInterpreter,
+  type FileInterpreter,
+} from '../../../inventory/expr/template-files.js';
 import { variableName } from '../../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import type { HostPair } from '../match-hosts.js';
@@ -84,7 +87,7 @@ export function withDerivedValues(
     .filter(isNew)
     .sort(byCodePoint);
   if (ofTouched.length === 0) return changes;
-  const interpreter = createInterpreter();
+  const interpreter = createFileInterpreter();
   const sides = openSides(request, interpreter);
   const [old, current] = [sides.old.evaluator.inventory, sides.new.evaluator.inventory];
   const mayReach = (name: string): boolean =>
@@ -152,7 +155,7 @@ function listOwnChanges(changes: readonly Change[]): ReadonlyMap<string, Change 
 /** Both sides share the limits, and the paths of the newer one, so that `inventory_dir` is equal. */
 function openSides(
   request: DerivedRequest,
-  interpreter: Interpreter,
+  interpreter: FileInterpreter,
 ): Readonly<Record<SideKey, EvaluatedSide>> {
   const { resolved: newer, documents } = request.new;
   const files =

@@ -14,11 +14,7 @@ import { asSensitive, isSensitive } from '../../../base/secrecy/secrecy.js';
 import { spanOf } from '../../../base/source/source.js';
 import { findEntry, type Node, type StringNode } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
-import {
-  createInterpreter,
-  openTemplates,
-  parseTemplate,
-} from '../../../inventory/expr/expressions.js';
+import { openTemplates, parseTemplate } from '../../../inventory/expr/expressions.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import { otherOf } from '../both.js';
 import type { HostPair } from '../match-hosts.js';
@@ -66,10 +62,7 @@ export function createPublisher(
     return markHost(host, own.evaluator.scopeInHostvars(host), otherScope);
   };
   // The marked variables have no real secrets, so there are none to reveal.
-  const evaluator = createEvaluator(
-    { ...own.evaluator.inventory, variablesOf },
-    { interpreter: createInterpreter(), reveals: true },
-  );
+  const evaluator = createEvaluator({ ...own.evaluator.inventory, variablesOf }, { reveals: true });
   const scopeOf = oncePerObject((pair: HostPair) => {
     const otherScope = other.openScope(pair[otherOf(key)]);
     const variables = markHost(pair.new.host.name, own.openScope(pair[key]), otherScope);

@@ -3,7 +3,7 @@
  * Loads late: only `--files`, and a change that other hosts may read, need it.
  */
 import type { TaskChoice } from '../../../ansible/analysis/host-files/choose-tasks.js';
-import { findIgnored, listHostFiles } from '../../../ansible/analysis/host-files/host-files.js';
+import { listHostFiles } from '../../../ansible/analysis/host-files/host-files.js';
 import type { FileWrite, HostFile, Segment } from '../../../ansible/analysis/host-files/model.js';
 import { listOtherTasks } from '../../../ansible/analysis/host-files/other-tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -27,14 +27,14 @@ import { isSecretInput, listRenderedSecrets, publishPath } from '../secrets/rend
 import { createSecretTest } from '../secrets/secret-paths.js';
 
 /** `changed` has the changed files apart from those of the inventory, and `all` has these too. */
-export async function addFiles(
+export function addFiles(
   sides: Both<PlaySide>,
   diff: Diff,
   { changed, all }: Readonly<Record<'changed' | 'all', readonly ChangedFile[]>>,
-): Promise<Diff> {
-  const [ignored, prints] = [await listIgnored(sides), createFingerprints()];
+): Diff {
+  const prints = createFingerprints();
   const edits = findEdits(sides, diff, all);
-  const question = { ignored, edits };
+  const question = { edits };
   const list = (paths?: ReadonlySet<string>): Both<readonly HostFile[]> =>
     mapBoth(sides, (side) => listHostFiles(side.plays(), question, paths));
   const listPaths = ({ writes }: WritePair): string => (writes.new ?? writes.old)?.path ?? '';
@@ -77,18 +77,14 @@ function listContents(pairs: readonly WritePair[]): readonly (readonly Segment[]
 }
 
 /** The files and tasks that change on hosts which the diff does not name. */
-export async function listReaders(
+export function listReaders(
   sides: Both<PlaySide>,
   choices: Both<TaskChoice>,
   touched: ReadonlySet<string>,
-): Promise<readonly TaskChange[]> {
-  const [ignored, prints] = [await listIgnored(sides), createFingerprints()];
-  const files = mapBoth(choices, (tasks, key) =>
-    listHostFiles(sides[key].plays(), { ignored, tasks }),
-  );
-  const tasks = mapBoth(choices, (choice, key) =>
-    listOtherTasks(sides[key].plays(), { ignored }, choice),
-  );
+): readonly TaskChange[] {
+  const prints = createFingerprints();
+  const files = mapBoth(choices, (tasks, key) => listHostFiles(sides[key].plays(), { tasks }));
+  const tasks = mapBoth(choices, (choice, key) => listOtherTasks(sides[key].plays(), {}, choice));
   const writes = pairFiles(sides, files, prints).flatMap(
     ({ host, writes: { old, new: write = old } }) =>
       write === undefined || touched.has(host) ? [] : { host, write },
@@ -117,16 +113,6 @@ function inOrder(side: PlaySide, hosts: readonly string[]): readonly string[] {
   return [...new Set(hosts)].sort(
     (a, b) => (ranks.get(a) ?? ranks.size) - (ranks.get(b) ?? ranks.size),
   );
-}
-
-/** A revision has no ignored files, apart from the installed roles that both sides share. */
-async function listIgnored(sides: Both<PlaySide>): Promise<ReadonlySet<string>> {
-  const lists = await Promise.all(
-    [sides.old, sides.new].map(({ inventory, plays }) =>
-      findIgnored(inventory.files, plays().project),
-    ),
-  );
-  return new Set(lists.flatMap((paths) => [...paths]));
 }
 
 function openPublicity(

@@ -1,4 +1,5 @@
 /** Prints the result of a value's templates, and the variables that they read, as text or JSON. */
+import { toPublicCause } from '../../../ansible/templates/causes.js';
 import { counted } from '../../../base/text/counted.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
 import { isOldCoreNote, type ResultNote } from '../../../ansible/templates/notes.js';
@@ -13,10 +14,10 @@ import {
   nodeText,
   originText,
   rawJson,
-  type BriefResult,
-  type LeafAddition,
   locationText,
   locationData,
+  type BriefResult,
+  type LeafAddition,
 } from './explain-text.js';
 import { describePlay } from '../../../ansible/playbooks/model.js';
 
@@ -151,7 +152,7 @@ export function resultData({ value, obstacles, notes, reads }: ExplainedResult):
     status: statusOf(value, obstacles.length > 0),
     ...(isWhole && { value: rawJson(nodeText(withoutUnsafeMarks(value))) }),
     ...(obstacles.length > 0 && {
-      obstacles: obstacles.map(({ kind, message }) => ({ kind, message })),
+      obstacles: obstacles.map(({ kind, message }) => ({ kind: toPublicCause(kind), message })),
     }),
     notes: notes.map(({ text }) => text),
     ...(reads && { reads: reads.map(readData) }),
@@ -183,6 +184,6 @@ function valueData(read: Read): object {
     case 'whole':
       return { kind: 'ansible' };
     case 'missing':
-      return { kind: read.obstacle?.kind ?? 'undefined' };
+      return { kind: toPublicCause(read.obstacle?.kind ?? 'undefined') };
   }
 }

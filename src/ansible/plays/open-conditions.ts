@@ -1,74 +1,55 @@
 /** What only a run decides about whether a task runs, in words that continue "if …". */
 import { basename } from 'node:path';
-import { nodeAt } from '../../../formats/yaml/look-up.js';
-import type { Node } from '../../../formats/yaml/node.js';
-import { itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
-import { isFixed } from '../../plays/actions/include.js';
-import { hasFlag, ownDoubt } from '../../plays/conditions.js';
-import type { Condition, Step, Viewpoint } from '../../plays/trace.js';
-import type { TemplateScope } from '../../templates/scopes.js';
-import type { OpenCondition } from './model.js';
-import type { Scopes } from './scopes.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { itemsOf, textOf, stringsIn } from '../playbooks/fields.js';
+import { isFixed } from './actions/include.js';
+import { ownDoubt, hasFlag } from './conditions.js';
+import type { Condition, Step, Viewpoint } from './trace.js';
 
-/** `doubts` are those of the interpreter of plays, which has not seen the items. Undefined if it does not run. */
-export function listConditions(
-  scopes: Scopes,
+export interface Doubt {
+  readonly written: string;
+  /** A `when`, and the step whose variables it reads. */
+  readonly when?: { readonly node: Node; readonly step: Step };
+  /** An include that may lead elsewhere. */
+  readonly include?: Step;
+}
+
+/** `doubts` are those that `findDoubts` gives for the step. A `when` among the results may still hold, or fail for an item. */
+export function describeDoubts(
   { step, host }: Viewpoint,
-  scope: TemplateScope,
   doubts: readonly Condition[],
-): readonly OpenCondition[] | undefined {
+): readonly Doubt[] {
   const chain = doubts.length === 0 ? [] : listChain(step);
   const around = chain.flatMap((outer, index) => {
     const inner = chain[index + 1];
     const entry = inner?.scope.conditions[outer.scope.conditions.length];
     const isOpen = inner !== undefined && entry?.enters !== undefined && doubts.includes(entry);
-    return [
-      ...listReasons(outer).map(fromWords),
-      ...(isOpen ? decideInclude(scopes, host, outer, inner) : []),
-    ];
+    return [...listReasons(outer).map(fromWords), ...(isOpen ? describeInclude(outer, inner) : [])];
   });
   const own = doubts.includes(ownDoubt) ? itemsOf(nodeAt(step.node, 'when')) : [];
-  const open = [
+  return [
     ...listDoubtsOfPlay(step, host).map(fromWords),
     ...around,
-    ...decideAll(scopes, scope, [...doubts.flatMap(({ when = [] }) => when), ...own]),
+    ...[...doubts.flatMap(({ when = [] }) => when), ...own].map((node) => fromWhen(node, step)),
   ];
-  const byText = new Map(open.map((one) => [one && one.written, one]));
-  return byText.has(false) ? undefined : [...byText.values()].filter((one) => one !== false);
 }
 
-/** False for a condition that does not hold. */
-type Verdicts = readonly (OpenCondition | false)[];
-
-function fromWords(written: string): OpenCondition {
-  return { written, inputs: [] };
+function fromWords(written: string): Doubt {
+  return { written };
 }
 
-function decideAll(scopes: Scopes, scope: TemplateScope, conditions: readonly Node[]): Verdicts {
-  const open: OpenCondition[] = [];
-  for (const condition of conditions) {
-    const inputs = scopes.decide(scope, condition);
-    if (inputs === false) return [false];
-    const written = (textOf(condition) ?? '').trim().replaceAll(/\s+/g, ' ');
-    if (inputs !== true) open.push({ written, inputs });
-  }
-  return open;
+function fromWhen(node: Node, step: Step): Doubt {
+  return { written: (textOf(node) ?? '').trim().replaceAll(/\s+/g, ' '), when: { node, step } };
 }
 
 /** `inner` is the start of the file or role that the task `outer` may include. */
-function decideInclude(scopes: Scopes, host: string, outer: Step, inner: Step): Verdicts {
-  const open = decideAll(
-    scopes,
-    scopes.open({ step: inner, host }),
-    itemsOf(nodeAt(outer.task?.node, 'when')),
-  );
+function describeInclude(outer: Step, inner: Step): readonly Doubt[] {
+  const when = itemsOf(nodeAt(outer.task?.node, 'when')).map((node) => fromWhen(node, inner));
   const isGuess = inner.scope.conditions[outer.scope.conditions.length]?.isGuess === true;
-  if (!isGuess && (open.length > 0 || !mayVary(outer))) return open;
+  if (!isGuess && !mayVary(outer)) return when;
   const name = inner.kind === 'role' ? inner.use?.role.name : basename(inner.path ?? '');
-  return [
-    ...open,
-    { written: `the run includes ${name ?? ''}`, inputs: scopes.traceTask({ step: outer, host }) },
-  ];
+  return [...when, { written: `the run includes ${name ?? ''}`, include: outer }];
 }
 
 function listDoubtsOfPlay(

@@ -1,0 +1,118 @@
+/** Presents values that may be unknown to the evaluator. Of a value with several options, each evaluation gets one. */
+import { once } from '../../base/data/memo.js';
+import { nowhere } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { stopAt } from '../../inventory/expr/expressions.js';
+import { unknownBecause } from '../templates/convert-value.js';
+import type { HostVariables, OtherVariables } from '../templates/template-inventory.js';
+import { undecidedAt } from './nodes.js';
+import { unknownValue, alsoUnknown, type Value, type Verdict, type UnknownValue } from './value.js';
+
+/** What a template can read. The values are as they are written, and may be templates again. */
+export interface Lookups {
+  readonly read: (name: string) => Value;
+  /** Ansible's own variables, such as `role_path`. Undefined for any other name. */
+  readonly readMagic: (name: string) => Value | undefined;
+  /** An entry of `groups`. */
+  readonly readGroup?: (name: string) => Value;
+  /** What Ansible gives a name that nothing sets, such as `ansible_host`. */
+  readonly readDefault?: (name: string) => Node | undefined;
+  readonly facts?: HostVariables['facts'];
+  readonly openFinder?: HostVariables['openFinder'];
+  readonly openHostvars?: (() => Hostvars) | undefined;
+}
+
+/** The hosts in `hostvars`. */
+export interface Hostvars {
+  readonly has: (host: string) => Verdict;
+  /** Undefined if only a run knows them. */
+  readonly list: () => readonly string[] | undefined;
+  readonly lookupsOf: (host: string) => Lookups;
+}
+
+const undecided = undecidedAt(nowhere);
+
+/** Goes through the combinations of the options that a template reads. */
+export interface Choices {
+  readonly lookups: Lookups;
+  /** The node that this combination has for a value. */
+  readonly choose: (name: string, value: Value) => Node | undefined;
+  /** Whether a value with several options was read. */
+  readonly hasOptions: () => boolean;
+  /** False after the last combination. */
+  readonly advance: () => boolean;
+  /** The last unknown value that was read. */
+  readonly findUnknown: () => UnknownValue | undefined;
+}
+
+/** Without `triesOptions`, a value with several options counts as unknown. */
+export function openChoices(lookups: Lookups, triesOptions = true): Choices {
+  const picks: { readonly name: string; readonly count: number; index: number }[] = [];
+  let unknown: UnknownValue | undefined;
+  return {
+    lookups,
+    findUnknown: () => unknown && alsoUnknown(unknown),
+    hasOptions: () => picks.length > 0,
+    choose(name, value) {
+      if (value.kind === 'known') return value.node;
+      if (value.kind === 'unknown') {
+        unknown = value;
+        return value.parts ?? undecided;
+      }
+      if (!triesOptions) return undecided;
+      let pick = picks.find((other) => other.name === name);
+      if (pick === undefined) picks.push((pick = { name, count: value.options.length, index: 0 }));
+      return value.options[pick.index];
+    },
+    advance() {
+      for (let last = picks.at(-1); last !== undefined; last = picks.at(-1)) {
+        if (++last.index < last.count) return true;
+        picks.pop();
+      }
+      return false;
+    },
+  };
+}
+
+const ofInventory = /^(?:hostvars|group_names|inventory_(?:hostname(?:_short)?|dir|file))$/;
+
+/** The evaluator has no inventory here, so it must not answer for Ansible's variables itself. */
+export function toVariables(
+  lookups: Lookups,
+  choose: Choices['choose'],
+  isTask = true,
+): HostVariables {
+  const { read, readMagic, readGroup, readDefault, facts, openFinder, openHostvars } = lookups;
+  const unknown = (name: string): Node | undefined =>
+    choose(name, unknownValue('run-time', nowhere, name));
+  return {
+    facts,
+    openFinder,
+    get: (name) =>
+      choose(name, read(name)) ??
+      (isTask && name === 'ansible_host' ? (readDefault?.(name) ?? unknown(name)) : undefined),
+    getGroup: (name) => (readGroup ? choose(`groups.${name}`, readGroup(name)) : unknown('groups')),
+    getMagic(name) {
+      const value = readMagic(name);
+      if (value !== undefined) return choose(name, value);
+      return ofInventory.test(name) && !(name === 'hostvars' && openHostvars)
+        ? unknown(name)
+        : undefined;
+    },
+    // Each evaluation gets a new `hostvars`, because the evaluator reuses a result if it reads the same objects.
+    openOthers: openHostvars && once(() => toOthers(openHostvars(), choose)),
+  };
+}
+
+function toOthers({ has, list, lookupsOf }: Hostvars, choose: Choices['choose']): OtherVariables {
+  const stop = (): never =>
+    stopAt(unknownBecause({ kind: 'run-time', message: 'only a run knows all its hosts' }));
+  return {
+    hosts: {
+      has: (host) => (has(host) === 'may' ? stop() : has(host) === 'yes'),
+      list: () => list() ?? stop(),
+    },
+    variablesOf: (host) =>
+      toVariables(lookupsOf(host), (name, value) => choose(`${host} ${name}`, value), false),
+  };
+}
