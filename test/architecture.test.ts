@@ -156,7 +156,11 @@ describe('in the sources,', () => {
       .map(({ from }) => dirname(from))
       .filter((folder) => !folder.startsWith('ansible/plays'));
     expect(new Set(importers)).to.deep.equal(
-      new Set(['ansible/analysis/plays', 'ansible/analysis/host-files']),
+      new Set([
+        'ansible/analysis/plays',
+        'ansible/analysis/host-files',
+        'ansible/analysis/catalog',
+      ]),
     );
   });
 

@@ -27,6 +27,7 @@ import { reportCommand } from './commands/report.js';
 import { schemaCommand } from './commands/schema.js';
 import { showCommand } from './commands/show.js';
 import { stateCommand } from './commands/state.js';
+import { tasksCommand } from './commands/tasks.js';
 import { validateCommand } from './commands/validate.js';
 import { versionCommand } from './commands/version.js';
 
@@ -40,6 +41,7 @@ export const commands: readonly Command[] = [
     showCommand,
     getCommand,
     explainCommand,
+    tasksCommand,
     renderCommand,
     graphCommand,
     reportCommand,

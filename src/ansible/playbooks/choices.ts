@@ -6,7 +6,14 @@ import { stopAt } from '../../inventory/expr/expressions.js';
 import { unknownBecause } from '../templates/convert-value.js';
 import type { HostVariables, OtherVariables } from '../templates/template-inventory.js';
 import { undecidedAt } from './nodes.js';
-import { unknownValue, alsoUnknown, type Value, type Verdict, type UnknownValue } from './value.js';
+import {
+  unknownValue,
+  alsoUnknown,
+  notSet,
+  type Value,
+  type Verdict,
+  type UnknownValue,
+} from './value.js';
 
 /** What a template can read. The values are as they are written, and may be templates again. */
 export interface Lookups {
@@ -92,6 +99,7 @@ export function toVariables(
       choose(name, read(name)) ??
       (isTask && name === 'ansible_host' ? (readDefault?.(name) ?? unknown(name)) : undefined),
     getGroup: (name) => (readGroup ? choose(`groups.${name}`, readGroup(name)) : unknown('groups')),
+    lacks: (name) => readMagic(name) === notSet,
     getMagic(name) {
       const value = readMagic(name);
       if (value !== undefined) return choose(name, value);

@@ -34,7 +34,7 @@ const maxCandidates = 1000;
 
 /** `subfolder` is the folder that Ansible tries first, such as `vars` or `templates`. */
 export function locate(place: Place, subfolder: string, name: string): Located {
-  const { project, folder, role, file } = place;
+  const { project, folder, role } = place;
   const folders = new Map([
     ['playbook_dir', folder.path],
     ['role_path', role?.path],
@@ -42,13 +42,7 @@ export function locate(place: Place, subfolder: string, name: string): Located {
   ]);
   const path = replaceTemplates(name, (code) => folders.get(code) ?? wildcard);
   const callers = /^(?:tasks|handlers)$/.test(subfolder) ? [] : listCallers(place);
-  const parents = [...new Set([role?.path ?? [], callers, dirname(file), folder.path].flat())];
-  const bases = parents.flatMap((parent) =>
-    path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent],
-  );
-  // In a role, `tasks/a.yml` first means `tasks/tasks/a.yml`.
-  if (role !== undefined && subfolder === 'tasks') bases.unshift(join(role.path, subfolder));
-  if (role !== undefined && subfolder === 'handlers') bases.push(join(role.path, 'tasks'));
+  const bases = listBases(place, subfolder, path, callers);
   if (!path.includes(wildcard)) {
     const base = bases.find((one) => project.files.system.kindOf(resolve(one, path)) !== undefined);
     return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
@@ -67,6 +61,24 @@ export function locate(place: Place, subfolder: string, name: string): Located {
         other.startsWith(caller) && paths.includes(role.path + other.slice(caller.length)),
     );
   return { paths: [...new Set(paths)].filter((other) => !isHidden(other)), isTemplated: true };
+}
+
+/** The folders in which Ansible looks for a relative path, in order. */
+export function listBases(
+  place: Place,
+  subfolder: string,
+  path = '',
+  callers = listCallers(place),
+): readonly string[] {
+  const { folder, role, file } = place;
+  const parents = [...new Set([role?.path ?? [], callers, dirname(file), folder.path].flat())];
+  const bases = parents.flatMap((parent) =>
+    path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent],
+  );
+  // In a role, `tasks/a.yml` first means `tasks/tasks/a.yml`.
+  if (role !== undefined && subfolder === 'tasks') bases.unshift(join(role.path, subfolder));
+  if (role !== undefined && subfolder === 'handlers') bases.push(join(role.path, 'tasks'));
+  return bases;
 }
 
 function listCallers({ role, parents = [] }: Place): readonly string[] {

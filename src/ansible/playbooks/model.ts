@@ -25,8 +25,8 @@ export interface Playbook {
   readonly path: string;
   /** In the order in which they run, with those of imported playbooks. */
   readonly plays: readonly Play[];
-  /** Those that it imports with a condition. */
-  readonly conditional: ReadonlySet<Play>;
+  /** For each of these, the `when` and `tags` of the imports that lead to it, outermost first. */
+  readonly imports: readonly (readonly MapNode[])[];
 }
 
 /** The folder of a playbook, with the settings that decide where its roles are. */

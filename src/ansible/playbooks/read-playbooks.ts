@@ -1,5 +1,6 @@
 /** Reads the plays of a playbook, with those of the playbooks that it imports. */
 import { join, resolve } from 'node:path';
+import { itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -11,7 +12,6 @@ import { resolveOnLoading } from './loading-names.js';
 import type { Play, Playbook, PlaybookFolder, RunCollections } from './model.js';
 import { isTemplated } from './name-pattern.js';
 import { noteWrongKind, type ProjectFiles } from './project-files.js';
-import { isOptional } from './tasks.js';
 
 /** How deeply playbooks, task files and roles may include each other. */
 export const maxDepth = 64;
@@ -38,9 +38,9 @@ export function playReader(
     const own = findCollectionAround(system, folder, path);
     const run = { atLoad: own, atEnd: own, start: hasCollections ? folder.path : undefined };
     const first = read(path, [], run);
-    const { plays, conditional } =
+    const { plays, imports } =
       first.last === own ? first : read(path, [], { ...run, atEnd: first.last });
-    return { plays, conditional };
+    return { plays, imports };
   };
 }
 
@@ -61,27 +61,38 @@ function importReader(
       if (root !== undefined && root.kind !== 'list' && root.kind !== 'null')
         noteWrongKind(files, root, 'a list of plays');
       let last = run.atLoad;
-      const conditional = new Set<Play>();
-      const plays = (root?.kind === 'list' ? mapsOf(root) : []).flatMap((node): readonly Play[] => {
-        const folder = folderOf(path, { ...run, atLoad: last });
-        const target = node.entries.find(
-          (entry) => shortPluginName(entry.key) === 'import_playbook',
-        );
-        const name = textOf(nodeAt(node, 'name'));
-        if (target === undefined)
-          return nodeAt(node, 'hosts') === undefined ? [] : [{ name, node, folder, importVars }];
-        const vars = [...mapsOf(nodeAt(node, 'vars')), ...importVars];
-        const next = follow(target.value, folder, vars);
-        if (next === undefined) return [];
-        const atLoad = findCollectionAround(system, folder, next) ?? last;
-        const imported = read(next, vars, { ...run, atLoad });
-        last = imported.last;
-        for (const play of hasCondition(node) ? imported.plays : imported.conditional)
-          conditional.add(play);
-        return imported.plays;
-      });
+
+      const plays = (root?.kind === 'list' ? mapsOf(root) : []).flatMap(
+        (node): readonly ImportedPlay[] => {
+          const folder = folderOf(path, { ...run, atLoad: last });
+          const target = node.entries.find(
+            (entry) => shortPluginName(entry.key) === 'import_playbook',
+          );
+          const name = textOf(nodeAt(node, 'name'));
+          if (target === undefined)
+            return nodeAt(node, 'hosts') === undefined
+              ? []
+              : [{ play: { name, node, folder, importVars }, imports: [] }];
+          const vars = [...mapsOf(nodeAt(node, 'vars')), ...importVars];
+          const next = follow(target.value, folder, vars);
+          if (next === undefined) return [];
+          const atLoad = findCollectionAround(system, folder, next) ?? last;
+          const imported = read(next, vars, { ...run, atLoad });
+          last = imported.last;
+          const own = keywordsOf(node);
+          return imported.plays.map((play, index) => ({
+            play,
+            imports: [...own, ...itemAt(imported.imports, index)],
+          }));
+        },
+      );
       open.delete(system.realPath(path));
-      return { plays: limitRepeats(files, plays), conditional, last };
+      const kept = limitRepeats(files, plays);
+      return {
+        plays: kept.map(({ play }) => play),
+        imports: kept.map(({ imports }) => imports),
+        last,
+      };
     });
   };
   const follow = (
@@ -102,16 +113,26 @@ function importReader(
   return read;
 }
 
-function hasCondition(node: Node): boolean {
-  return nodeAt(node, 'when') !== undefined || isOptional(node);
+interface ImportedPlay {
+  readonly play: Play;
+  readonly imports: readonly MapNode[];
+}
+
+/** What the plays inherit from an import. Empty if that is nothing. */
+function keywordsOf(node: MapNode): readonly MapNode[] {
+  const entries = node.entries.filter(({ key }) => key === 'when' || key === 'tags');
+  return entries.length === 0 ? [] : [{ ...node, entries }];
 }
 
 /** Imports can double the runs of a play with each level. Beyond the limit, each play runs once. */
-function limitRepeats(files: ProjectFiles, plays: readonly Play[]): readonly Play[] {
-  const distinct = [...new Set(plays)];
+function limitRepeats(
+  files: ProjectFiles,
+  plays: readonly ImportedPlay[],
+): readonly ImportedPlay[] {
+  const distinct = [...new Map(plays.map((one) => [one.play, one])).values()];
   const [first] = distinct;
   if (first === undefined || plays.length - distinct.length <= maxImports) return plays;
-  files.note('limit', 'imports', first.node, 'there are too many imports to follow each run');
+  files.note('limit', 'imports', first.play.node, 'there are too many imports to follow each run');
   return distinct;
 }
 

@@ -15,13 +15,17 @@ import type { Gap, ProjectFiles } from './project-files.js';
 import { guessRoles } from './role-candidates.js';
 import type { Task } from './tasks.js';
 import { memo } from '../../base/data/memo.js';
+import { inheritedKeywords } from './written-call.js';
 
 /** The keys of an entry in `roles` that are not parameters. */
-const keywords: ReadonlySet<string> = new Set(
-  `role name vars when tags collections connection port remote_user module_defaults environment no_log
-  run_once ignore_errors ignore_unreachable check_mode diff any_errors_fatal throttle timeout debugger
-  become become_method become_user become_flags become_exe delegate_to delegate_facts`.split(/\s+/),
-);
+const keywords: ReadonlySet<string> = new Set([
+  'role',
+  'name',
+  'vars',
+  'when',
+  'tags',
+  ...inheritedKeywords,
+]);
 
 export function nameOfRoleEntry(node: Node): string | undefined {
   return textOf(nodeAt(node, 'role') ?? nodeAt(node, 'name') ?? nodeAt(node, 'src') ?? node);

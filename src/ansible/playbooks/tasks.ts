@@ -1,11 +1,11 @@
 /** Reads lists of tasks: their blocks are flattened, and each way to write an action is accepted. */
+import { readCall } from './written-call.js';
+import { unquote } from './split-arguments.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from './model.js';
-import { replaceTemplates } from './name-pattern.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 
 export interface Task {
@@ -108,15 +108,23 @@ export function nameOfFile({ action, operand, args }: Task): string {
   return operand ?? textOf(nodeAt(args, key) ?? nodeAt(args, 'dir')) ?? '';
 }
 
-/**
- * Whether a task, block or import runs only with some `--tags`, or may fail and then set nothing. With the
- * string in `run_once: "no"`, it runs for the first host alone, and the others do not get its result.
- */
 export function isOptional(node: Node): boolean {
+  return needsTags(node) || maySetNothing(node);
+}
+
+/** Whether a task, block or import may run only with some `--tags`. */
+export function needsTags(node: Node): boolean {
+  return stringsIn(itemsOf(nodeAt(node, 'tags'))).some((tags) => /\bnever\b|\{\{/.test(tags));
+}
+
+/**
+ * Whether a task may fail and then set nothing. With the string in `run_once: "no"`, it runs for the first host
+ * alone, and the others do not get its result.
+ */
+export function maySetNothing(node: Node): boolean {
   const [failure, once] = [nodeAt(node, 'failed_when'), nodeAt(node, 'run_once')];
   return (
     (once?.kind === 'string' && flagOf(once) === false) ||
-    stringsIn(itemsOf(nodeAt(node, 'tags'))).some((tags) => /\bnever\b|\{\{/.test(tags)) ||
     (failure !== undefined && flagOf(failure) !== false)
   );
 }
@@ -136,46 +144,11 @@ export function listAssigned({ action, args }: Task): readonly Entry[] {
 
 function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
   const own = node.entries.find(({ key }) => actions.has(shortPluginName(key)));
-  const given = own?.value ?? nodeAt(node, 'action') ?? nodeAt(node, 'local_action');
-  const line = own === undefined ? (nodeAt(given, 'module') ?? given) : given;
-  const { words, entries } = splitLine(line);
-  const action = shortPluginName(own?.key ?? words.shift() ?? '');
-  const maps = [...mapsOf(given), ...mapsOf(nodeAt(node, 'args'))];
-  const written = maps
-    .flatMap((map) => map.entries)
-    .filter(({ key }) => own !== undefined || key !== 'module');
+  const { module, entries, freeForm } = readCall(node, own);
+  const extra = mapsOf(nodeAt(node, 'args')).flatMap((map) => map.entries);
   return {
-    action: actions.has(action) ? action : '',
-    args: { ...node, entries: [...entries, ...written] },
-    operand: words.length === 0 ? undefined : words.join(' '),
+    action: actions.has(module) ? module : '',
+    args: { ...node, entries: [...entries, ...extra] },
+    operand: freeForm && unquote(textOf(freeForm)?.trim() ?? ''),
   };
-}
-
-/** Splits `a.yml name="{{ b }}"` into words without a key, and the others. */
-function splitLine(node: Node | undefined): { words: string[]; entries: Entry[] } {
-  const [words, entries]: [string[], Entry[]] = [[], []];
-  if (node === undefined) return { words, entries };
-  const { source, start, end } = node;
-  const codes: string[] = [];
-  const masked = replaceTemplates(textOf(node) ?? '', (code) => `\0${codes.push(code) - 1}\0`);
-  const unmask = (text: string): string =>
-    text
-      .split('\0')
-      .map((part, index) => (index % 2 === 0 ? part : `{{ ${codes[Number(part)] ?? ''} }}`))
-      .join('')
-      .replace(/^(["'])(.*)\1$/s, '$2');
-  for (const word of masked.match(/(?:"[^"]*"?|'[^']*'?|[^\s"'])+/g) ?? []) {
-    const equals = word.indexOf('=');
-    const value = {
-      source,
-      start,
-      end,
-      kind: 'string' as const,
-      ...(isSensitive(node) && { sensitive: true as const }),
-      value: unmask(word.slice(equals + 1)),
-    };
-    if (equals < 0) words.push(value.value);
-    else entries.push({ source, start, end, key: unmask(word.slice(0, equals)), value });
-  }
-  return { words, entries };
 }

@@ -1,8 +1,9 @@
 /** Whether a step runs for a host: the conditions that it inherits, its own `when`, and what can end a play. */
+import { isSelected } from './tags.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf } from '../playbooks/fields.js';
-import { isOptional } from '../playbooks/tasks.js';
+import { isOptional, maySetNothing } from '../playbooks/tasks.js';
 import { lowest, type Value, type Verdict } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import { variablesAt } from './read.js';
@@ -23,7 +24,9 @@ export function withKeywords(outer: Scope, node: Node): Scope {
   if (node.kind !== 'map') return outer;
   const when = itemsOf(nodeAt(node, 'when'));
   const scope = { ...outer, keywords: [...outer.keywords, node] };
-  const tagged = isOptional(node) ? withCondition(scope, {}) : scope;
+  const tagged = isOptional(node)
+    ? withCondition(scope, maySetNothing(node) ? {} : { reason: 'tags' })
+    : scope;
   return when.length === 0 ? tagged : withCondition(tagged, { when });
 }
 
@@ -59,7 +62,7 @@ export type Overlay = (name: string) => Value | undefined;
 
 /** Whether a task runs for a host, with these variables. */
 export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts {
-  const entry = findEntryDoubts(step, host);
+  const entry = isSelected(step) === 'no' ? undefined : findEntryDoubts(step, host);
   const ended = entry && (step.hasEnded?.(host) ?? 'no');
   if (entry === undefined || ended === 'yes') return undefined;
   const { conditions } = step.scope;
@@ -71,7 +74,11 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
   };
   let testing: Variables | undefined;
   for (const condition of conditions) {
-    if (condition.enters !== undefined) continue;
+    if (
+      condition.enters !== undefined ||
+      (condition.reason === 'tags' && step.run.interpreter.flags)
+    )
+      continue;
     const verdict = condition.when ? decideAll((testing ??= open(true)), condition.when) : 'may';
     if (verdict === 'no') return undefined;
     if (verdict === 'may') doubts.add(condition);
@@ -85,7 +92,8 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
 function decideOwn(step: Step, openVariables: () => Variables): Verdict {
   const { task, mayHaveLeftRole } = step;
   const when = itemsOf(nodeAt(task?.node, 'when'));
-  const isSure = !mayHaveLeftRole && !(task && isOptional(task.node));
+  const isOpen = step.run.interpreter.flags ? maySetNothing : isOptional;
+  const isSure = !mayHaveLeftRole && !(task && isOpen(task.node)) && isSelected(step) === 'yes';
   return lowest(
     when.length === 0 ? 'yes' : decideAll(openVariables(), when, hasFlag(step, 'ignore_errors')),
     isSure ? 'yes' : 'may',

@@ -54,7 +54,8 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
     const gap = again.every((result) => targets.has(describe(result)))
       ? undefined
       : noteOpenName(step, nameOfFile(step.task) || step.task.action);
-    if (gap) run.gaps.push({ gap, isMetBy: (host) => findEntryDoubts(step, host) !== undefined });
+    if (gap)
+      run.gaps.push({ gap, step, isMetBy: (host) => findEntryDoubts(step, host) !== undefined });
   });
   return classes.size === 1 ? forAllHosts(only) : { classes, of: (host) => ask(lookUp, host) };
 }

@@ -56,7 +56,9 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
       if (isFlushing) return;
       isFlushing = true;
       runHandlers(isLast);
-      [flushed, isFlushing] = [run.steps.length, false];
+      isFlushing = false;
+      // A host that has skipped this flush still has its notifications at the next one.
+      if (!run.interpreter.takesVisible) flushed = run.steps.length;
     },
   };
 }
@@ -88,7 +90,8 @@ function asHandlers(start: Step, roles: readonly [Step, ...Step[]]): Step {
   const enters = share((host) =>
     roles.some((role) => findEntryDoubts(role, host)) ? mayRun : undefined,
   );
-  const { conditions, keywords, guessed } = start.scope;
+  const { keywords, guessed } = start.scope;
+  const conditions = start.scope.conditions.slice(0, 1);
   const isForAll = roles.some(({ scope }) => scope.hosts === undefined);
   const hosts = isForAll
     ? undefined

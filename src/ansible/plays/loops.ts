@@ -216,3 +216,12 @@ export function findDoubtsIn(
   const doubts = findDoubts(step, host, overlay);
   return doubts && iteration.isGuess ? withDoubt(doubts) : doubts;
 }
+
+/** Whether the task can run for the host, whatever the items of its loop are. */
+export function findTaskDoubts(step: TaskStep, host: string): Doubts {
+  return findDoubts(step, host, withAnyItem(step));
+}
+
+export function withAnyItem({ task, node }: TaskStep): Overlay {
+  return (name) => (listLoopNames(task).includes(name) ? unknownValue('input', node) : undefined);
+}

@@ -7,7 +7,7 @@ import { mapsOf } from '../playbooks/fields.js';
 import type { Role } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
 import { textAt, listAt } from '../playbooks/nodes.js';
-import { knownValue, type Value } from '../playbooks/value.js';
+import { knownValue, notSet, type Value } from '../playbooks/value.js';
 import { nameOfFact, isFact } from '../templates/run-time-names.js';
 import { findExtraValue, listExtraVars } from '../vars-files/extra-vars.js';
 import { noHost, otherHost, type HostView } from './hosts.js';
@@ -15,7 +15,7 @@ import { membershipAt } from './membership.js';
 import type { Viewpoint, Step } from './trace.js';
 
 const own =
-  /^(?:inventory_(?:hostname(?:_short)?|dir)|group_names|playbook_dir|role_(?:path|name)|(?:ansible_)?play_\w+|ansible_\w*role_names?)$/;
+  /^(?:inventory_(?:hostname(?:_short)?|dir)|group_names|playbook_dir|role_(?:path|name)|(?:ansible_)?play_\w+|ansible_(?:\w*role_names?|check_mode))$/;
 
 /** `-e` beats even these. */
 export function readMagic(viewpoint: Viewpoint, name: string): Value | undefined {
@@ -42,8 +42,26 @@ export function readMagic(viewpoint: Viewpoint, name: string): Value | undefined
     case 'inventory_dir':
       return toValue(inventoryFolders.length === 1 ? inventoryFolders[0] : undefined);
     default:
-      return readOfPlay(step, name);
+      return readOfFlags(step, name) ?? readOfPlay(step, name);
   }
+}
+
+/** The variables that describe the command line. */
+function readOfFlags(
+  {
+    run: {
+      interpreter: { flags },
+    },
+  }: Step,
+  name: string,
+): Value | undefined {
+  if (flags === undefined) return undefined;
+  if (name === 'ansible_run_tags') return knownValue(listAt(nowhere, flags.tags));
+  if (name === 'ansible_skip_tags') return knownValue(listAt(nowhere, flags.skipTags));
+  if (name === 'ansible_limit') return toValue(flags.limit?.text) ?? notSet;
+  return name === 'ansible_check_mode'
+    ? knownValue({ ...nowhere, kind: 'bool', value: false })
+    : undefined;
 }
 
 /** The variables that describe the play and its roles. */
@@ -73,7 +91,7 @@ export function namesPlayHosts(name: string): boolean {
 /** It assumes that no host has failed. */
 function readPlayHosts({ run }: Step): Value | undefined {
   const { hosts, takesVisible } = run.interpreter;
-  const first = run.listFirstHosts();
+  const first = run.listHosts().size === 1 ? run.listInOrder() : run.listFirstHosts();
   const mayHaveMore =
     !(hosts.isComplete || takesVisible) ||
     run.state.joins.some(

@@ -70,7 +70,7 @@ export function openMatcher(inventory: ReadInventory): Matcher {
       const limits = [...required.map(has), ...excluded.map(has).map(negate)];
       return limits.reduce(lowest, lowest(isAdded, isGuess ? 'may' : 'yes'));
     };
-    const [first = wildcard] = added;
+
     return {
       appliesTo,
       listRequired(host, joins) {
@@ -80,8 +80,15 @@ export function openMatcher(inventory: ReadInventory): Matcher {
           .filter((group) => isPlain(group) && !select(group).value.has(host))
           .filter((group) => joins().some((join) => fits(join, group)));
       },
-      listFirst: () =>
-        isPlain(first) && hasFixedOrder(inventory, first) ? [...select(first).value] : [],
+      listFirst() {
+        const end = added.findIndex((part) => !isPlain(part) || !hasFixedOrder(inventory, part));
+        // A group that may have gained hosts has them before those of the next part.
+        const last = added.findIndex((part) => variables.readGroup?.(part).kind === 'unknown');
+        const parts = added
+          .slice(0, end < 0 ? undefined : end)
+          .slice(0, last < 0 ? undefined : last + 1);
+        return [...new Set(parts.flatMap((part) => [...select(part).value]))];
+      },
       namesLocalhost: added.some((part) => /^(?:localhost|127\.0\.0\.1)$/.test(part)),
     };
   };

@@ -1,14 +1,17 @@
 /** What only a run decides about whether a task runs, in words that continue "if …". */
+import { needsTags, findLoop } from '../playbooks/tasks.js';
+import { isSelected, listTags } from './tags.js';
 import { basename } from 'node:path';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { itemsOf, textOf, stringsIn } from '../playbooks/fields.js';
-import { isFixed } from './actions/include.js';
-import { ownDoubt, hasFlag } from './conditions.js';
+import { itemsOf, textOf } from '../playbooks/fields.js';
+import { ownDoubt } from './conditions.js';
 import type { Condition, Step, Viewpoint } from './trace.js';
 
 export interface Doubt {
   readonly written: string;
+  /** Tells those apart that a caller words in its own way. */
+  readonly kind?: 'play' | 'handler' | 'never' | 'meta';
   /** A `when`, and the step whose variables it reads. */
   readonly when?: { readonly node: Node; readonly step: Step };
   /** An include that may lead elsewhere. */
@@ -20,34 +23,42 @@ export function describeDoubts(
   { step, host }: Viewpoint,
   doubts: readonly Condition[],
 ): readonly Doubt[] {
-  const chain = doubts.length === 0 ? [] : listChain(step);
+  const chain = doubts.length === 0 && !needsTags(step.play.node) ? [] : listChain(step);
   const around = chain.flatMap((outer, index) => {
     const inner = chain[index + 1];
     const entry = inner?.scope.conditions[outer.scope.conditions.length];
-    const isOpen = inner !== undefined && entry?.enters !== undefined && doubts.includes(entry);
-    return [...listReasons(outer).map(fromWords), ...(isOpen ? describeInclude(outer, inner) : [])];
+    const isOpen = inner !== undefined && entry?.isOnlyWay !== undefined && doubts.includes(entry);
+    return [
+      ...listReasons(outer),
+      ...(isOpen ? describeInclude(outer, inner, entry.isOnlyWay(host)) : []),
+    ];
   });
   const own = doubts.includes(ownDoubt) ? itemsOf(nodeAt(step.node, 'when')) : [];
   return [
-    ...listDoubtsOfPlay(step, host).map(fromWords),
+    ...listDoubtsOfPlay(step, host),
+    ...(doubts.some(({ reason }) => reason === 'repeated role')
+      ? [{ written: 'its role has not run yet' }]
+      : []),
     ...around,
     ...[...doubts.flatMap(({ when = [] }) => when), ...own].map((node) => fromWhen(node, step)),
   ];
 }
 
-function fromWords(written: string): Doubt {
-  return { written };
-}
-
-function fromWhen(node: Node, step: Step): Doubt {
-  return { written: (textOf(node) ?? '').trim().replaceAll(/\s+/g, ' '), when: { node, step } };
+export function fromWhen(node: Node, step: Step): Doubt {
+  return {
+    written: (node.kind === 'bool' ? String(node.value) : (textOf(node) ?? ''))
+      .trim()
+      .replaceAll(/\s+/g, ' '),
+    when: { node, step },
+  };
 }
 
 /** `inner` is the start of the file or role that the task `outer` may include. */
-function describeInclude(outer: Step, inner: Step): readonly Doubt[] {
-  const when = itemsOf(nodeAt(outer.task?.node, 'when')).map((node) => fromWhen(node, inner));
-  const isGuess = inner.scope.conditions[outer.scope.conditions.length]?.isGuess === true;
-  if (!isGuess && !mayVary(outer)) return when;
+function describeInclude(outer: Step, inner: Step, isOnlyWay: boolean): readonly Doubt[] {
+  // Only the inner step has the item.
+  const reader = outer.task && findLoop(outer.task) ? inner : outer;
+  const when = itemsOf(nodeAt(outer.task?.node, 'when')).map((node) => fromWhen(node, reader));
+  if (isOnlyWay) return when;
   const name = inner.kind === 'role' ? inner.use?.role.name : basename(inner.path ?? '');
   return [...when, { written: `the run includes ${name ?? ''}`, include: outer }];
 }
@@ -55,31 +66,36 @@ function describeInclude(outer: Step, inner: Step): readonly Doubt[] {
 function listDoubtsOfPlay(
   { scope, hasEnded, mayHaveLeftRole, isHandler }: Step,
   host: string,
-): readonly string[] {
+): readonly Doubt[] {
   return [
-    ...(scope.conditions[0]?.enters?.(host)?.length ? ['the play runs on the host'] : []),
-    ...(hasEnded?.(host) === 'may' || mayHaveLeftRole ? ['no `meta` task skips it'] : []),
-    ...(isHandler ? ['its handler is notified'] : []),
+    ...(scope.conditions[0]?.enters?.(host)?.length
+      ? [{ kind: 'play', written: 'the play runs on the host' } as const]
+      : []),
+    ...(hasEnded?.(host) === 'may' || mayHaveLeftRole
+      ? [{ kind: 'meta', written: 'no `meta` task skips it' } as const]
+      : []),
+    ...(isHandler ? [{ kind: 'handler', written: 'its handler is notified' } as const] : []),
   ];
 }
 
 /** The steps that lead to a step, outermost first, and the step itself. */
-function listChain(step: Step): readonly Step[] {
+export function listChain(step: Step): readonly Step[] {
   return step.parent === undefined ? [step] : [...listChain(step.parent), step];
 }
 
 /** A task before a `rescue` is taken to run, like any other task that follows one which may fail. */
-function listReasons({ task, node, scope }: Step): readonly string[] {
+function listReasons(step: Step): readonly Doubt[] {
+  const { task, run, isHandler } = step;
   const isRescue = task?.blocks.some(
     (block, depth) => task.parts[depth] === nodeAt(block, 'rescue'),
   );
-  const tags = [...scope.keywords, node].flatMap((one) => stringsIn(itemsOf(nodeAt(one, 'tags'))));
+  const tags =
+    task === undefined || isHandler || task.action.startsWith('import_') ? [] : listTags(step);
+  const isNever =
+    run.interpreter.flags === undefined && tags.includes('never') && !tags.includes('always');
   return [
-    ...(isRescue === true ? ['a task of its block fails'] : []),
-    ...(tags.some((tag) => /\bnever\b/.test(tag)) ? ['--tags names it'] : []),
+    ...(isRescue === true ? [{ written: 'a task of its block fails' }] : []),
+    ...(isNever ? [{ kind: 'never', written: '--tags names it' } as const] : []),
+    ...(isSelected(step) === 'may' ? [{ written: 'its tags are selected' }] : []),
   ];
-}
-
-function mayVary(step: Step): boolean {
-  return step.task !== undefined && (!isFixed(step.task) || hasFlag(step, 'run_once'));
 }

@@ -1,12 +1,14 @@
 /** Prepares one run of a play: which hosts it applies to, and the step at which it starts. */
 import { memo, once } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { MapNode } from '../../formats/yaml/node.js';
 import type { Play } from '../playbooks/model.js';
 import { listExposed } from '../playbooks/role-order.js';
 import { linksOf } from '../playbooks/scopes.js';
+import { isOptional } from '../playbooks/tasks.js';
 import type { Verdict } from '../playbooks/value.js';
 import type { ByHost } from './by-host.js';
-import { noDoubts } from './conditions.js';
+import { noDoubts, withKeywords } from './conditions.js';
 import { noHost, otherHost } from './hosts.js';
 import type { Membership } from './joins.js';
 import type { Match } from './match-hosts.js';
@@ -19,7 +21,8 @@ import { isOutOfStep } from './writes.js';
 export interface Entry {
   readonly play: Play;
   readonly playbook: string;
-  readonly isConditional?: boolean;
+  /** The keywords of the imports that lead to it. */
+  readonly imports?: readonly MapNode[] | undefined;
   readonly isForAnyHost?: boolean;
 }
 
@@ -40,8 +43,9 @@ export function openPlay(
   const { play, isForAnyHost = false } = entry;
   const { project, hosts, layers, sharing, keep } = interpreter;
   const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
-  const listed = once(() => hosts.listAll().filter((host) => appliesTo(host) !== 'no'));
+  const listed = once(() => hosts.listAll().filter((host) => lookUp(host) !== 'no'));
   const decide = (host: string): Verdict => {
+    if (!isForAnyHost && isOutsideLimit(interpreter, host)) return 'no';
     if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
     if (host === hosts.implicit) return !isForAnyHost && match().namesLocalhost ? 'yes' : 'no';
     if (host === otherHost) return decideOther(run, isForAnyHost ? undefined : match(), listed);
@@ -62,8 +66,7 @@ export function openPlay(
   };
   const required = new Map<string, Membership>();
   const lookUpJoined = (host: string): Membership => memo(required, host, withRequired);
-  const isInOrder =
-    !isOutOfStep(play) && !nodeAt(play.node, 'order') && !play.service && !isForAnyHost;
+  const isInOrder = !nodeAt(play.node, 'order') && !play.service && !isForAnyHost;
   const run: PlayRun = {
     interpreter,
     play,
@@ -74,7 +77,15 @@ export function openPlay(
     listHosts: sharing.once(
       () => new Set([...listed(), ...(lookUp(otherHost) === 'no' ? [] : [otherHost])]),
     ),
-    listFirstHosts: once(() => (isInOrder ? match().listFirst() : [])),
+    listInOrder: once(() => {
+      if (interpreter.flags && listed().length === 1) return listed();
+      return isInOrder
+        ? match()
+            .listFirst()
+            .filter((host) => lookUp(host) !== 'no')
+        : [];
+    }),
+    listFirstHosts: () => (isOutOfStep(play) ? [] : run.listInOrder()),
     joinedBefore: (host) => sharing.ask(lookUpJoined, host),
     exposed: () =>
       keep(play, listExposed, () => {
@@ -83,7 +94,7 @@ export function openPlay(
       }),
     ...startProgress(),
   };
-  const start = toStart(run, index * timePerPlay, entry.isConditional === true);
+  const start = toStart(run, index * timePerPlay, entry.imports ?? []);
   return start;
 }
 
@@ -129,14 +140,27 @@ function decideOther(
   return mayExist && listed().length === 0 ? 'may' : 'no';
 }
 
-function toStart(run: PlayRun, time: number, isConditional: boolean): Step {
-  const { play } = run;
+function isOutsideLimit({ flags }: Interpreter, host: string): boolean {
+  return flags?.limit?.hosts.has(host === otherHost ? 'localhost' : host) === false;
+}
+
+export function isConditional(imported: MapNode): boolean {
+  return nodeAt(imported, 'when') !== undefined || isOptional(imported);
+}
+
+/** With `takesVisible`, each task inherits the keywords of the imports. Otherwise a condition there leaves the whole play in doubt. */
+function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step {
+  const {
+    play,
+    interpreter: { takesVisible },
+  } = run;
+  const isInDoubt = !takesVisible && imports.some(isConditional);
   const condition: Condition = {
     depth: 0,
     enters(host) {
       const verdict = run.appliesTo(host);
       if (verdict === 'no') return undefined;
-      return verdict === 'yes' && !isConditional ? noDoubts : doubts;
+      return verdict === 'yes' && !isInDoubt ? noDoubts : doubts;
     },
   };
   const doubts = [condition];
@@ -160,7 +184,7 @@ function toStart(run: PlayRun, time: number, isConditional: boolean): Step {
     path: undefined,
     parent: undefined,
     run,
-    scope,
+    scope: takesVisible ? imports.reduce(withKeywords, scope) : scope,
     time,
     until: time,
     play,

@@ -1,4 +1,10 @@
 /** Ansible runs a role once in a play, unless its entries differ or it allows duplicates. */
+import { oncePerObject } from '../../base/data/memo.js';
+import { listSteps } from '../analysis/plays/steps.js';
+import type { ByHost } from './by-host.js';
+import { hasFlag, toVerdict, withCondition, noDoubts } from './conditions.js';
+import { listIterations, findDoubtsIn } from './loops.js';
+import { variablesAt } from './read.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { flagOf } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
@@ -6,8 +12,8 @@ import { describeEntry } from '../playbooks/role-entries.js';
 import { findRoleFiles } from '../playbooks/roles.js';
 import { linksOf } from '../playbooks/scopes.js';
 import { isInclude, readTasks, type Task } from '../playbooks/tasks.js';
-import type { Verdict } from '../playbooks/value.js';
-import type { Step } from './trace.js';
+import { negate, lowest, type Verdict } from '../playbooks/value.js';
+import type { Step, PlayRun, TaskStep, Scope, Doubts } from './trace.js';
 
 /** Roles that depend on each other in many ways are entered this often, unless they allow duplicates. */
 const maxRepeats = 8;
@@ -20,7 +26,8 @@ export function createRepeatTest(): RepeatTest {
   const counts = new Map<RoleUse, number>();
   const firsts = new Map<string, boolean>();
   return (parent, use, isPlain) => {
-    if (use.args !== undefined) return 'yes';
+    if (use.args !== undefined && flagOf(nodeAt(use.args, 'allow_duplicates')) !== false)
+      return 'yes';
     const count = (counts.get(use) ?? 0) + 1;
     counts.set(use, count);
     const key = describeEntry(use);
@@ -32,7 +39,7 @@ export function createRepeatTest(): RepeatTest {
   };
 }
 
-function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
+export function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
   const { files } = run.interpreter.project;
   const [path] = findRoleFiles(files, role, 'meta');
   const meta = path && files.parseIf(path, (text) => text.includes('allow_duplicates')).root;
@@ -51,6 +58,61 @@ function countsAsRun({ run, play }: Step, use: RoleUse): boolean {
     [...task.blocks, task.node].every(({ entries }) =>
       entries.every(({ key }) => !/^(?:when|tags|loop|with_.*|run_once)$/.test(key)),
     );
-  const imports = linksOf(project, play, use).calls.some(({ isStatic }) => isStatic);
-  return !imports && (tasks.length === 0 || tasks.some(alwaysRuns));
+
+  return !importsRoles({ run, play }, use) && (tasks.length === 0 || tasks.some(alwaysRuns));
+}
+
+function importsRoles({ run, play }: Pick<Step, 'run' | 'play'>, use: RoleUse): boolean {
+  return linksOf(run.interpreter.project, play, use).calls.some(({ isStatic }) => isStatic);
+}
+
+/** For each entry of a role, whether a host has run it so far in a play. */
+const earlierRuns = oncePerObject((_run: PlayRun) => new Map<string, ByHost<Verdict>>());
+
+/** Takes the start of a role whose steps are complete. */
+export function noteRun({ run, time, until }: Step, use: RoleUse): void {
+  if (!run.interpreter.takesVisible) return;
+  const before = earlierRuns(run).get(describeEntry(use));
+  const first = run.steps[0]?.time ?? 0;
+  const hasRun = (host: string): Verdict => {
+    let verdict = before?.(host) ?? 'no';
+    const steps =
+      verdict === 'yes' ? [] : listSteps(run.steps.slice(time - first, until - first), () => true);
+    for (const step of steps) {
+      if (
+        step.task === undefined ||
+        step.use !== use ||
+        /^(?:import_|meta$)/.test(step.task.action)
+      )
+        continue;
+      const own = runsAnyItem(step as TaskStep, host);
+      if (own === 'yes' && !hasFlag(step, 'run_once')) return own;
+      if (own !== 'no') verdict = 'may';
+    }
+    return verdict;
+  };
+  earlierRuns(run).set(describeEntry(use), run.interpreter.sharing.share(hasRun));
+}
+
+function runsAnyItem(step: TaskStep, host: string): Verdict {
+  const iterations = listIterations(step, variablesAt({ step, host }));
+  return negate(
+    iterations.map((one) => negate(toVerdict(findDoubtsIn(step, host, one)))).reduce(lowest, 'yes'),
+  );
+}
+
+/** The scope of a role that a host skips if it has run one of its tasks before. */
+export function unlessRun(parent: Step, outer: Scope, use: RoleUse): Scope {
+  const hasRun = earlierRuns(parent.run).get(describeEntry(use));
+  if (hasRun === undefined) return withCondition(outer, { reason: 'repeated role' });
+  // In the newest versions, `--skip-tags` can also skip the step that marks a role as run.
+  const skipTags = parent.run.interpreter.flags?.skipTags ?? [];
+  const isMarked =
+    !importsRoles(parent, use) && !skipTags.some((tag) => tag === 'always' || tag === 'tagged');
+  const enters = (host: string): Doubts => {
+    if (hasRun(host) === 'no') return noDoubts;
+    return hasRun(host) === 'yes' && isMarked ? undefined : scope.conditions.slice(-1);
+  };
+  const scope = withCondition(outer, { enters, reason: 'repeated role' });
+  return scope;
 }

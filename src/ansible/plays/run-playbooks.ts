@@ -14,7 +14,7 @@ import { looksLikePlaybook } from '../files/file-kind.js';
 import type { ByHost } from './by-host.js';
 import { noMembership, type Membership } from './joins.js';
 import { membershipAfter } from './membership.js';
-import { openPlay, type Entry } from './open-play.js';
+import { isConditional, openPlay, type Entry } from './open-play.js';
 import { createState } from './state.js';
 import type { Interpreter, PlayRun, Step } from './trace.js';
 import { runPlay } from './walk.js';
@@ -34,15 +34,16 @@ export interface PlannedPlay {
 
 export function planProject(interpreter: Interpreter): readonly PlannedPlay[] {
   const { playbooks, plays, isNamed } = interpreter.project;
-  const entries = playbooks.map(({ path, plays: list, conditional }) =>
-    list.map((play) => ({ play, playbook: path, isConditional: conditional.has(play) })),
+  const entries = playbooks.map(({ path, plays: list, imports }) =>
+    list.map((play, index) => ({ play, playbook: path, imports: imports[index] })),
   );
   // A playbook that only imports another runs as that one does.
+  const { numberOf } = interpreter.sharing;
   const keyOf = (list: readonly Entry[]): string =>
     list
       .map(
-        ({ play, isConditional }) =>
-          `${interpreter.sharing.numberOf(play)}${isConditional ? '?' : ''}`,
+        ({ play, imports = [] }) =>
+          `${numberOf(play)} ${interpreter.takesVisible ? imports.map(numberOf).join(' ') : imports.some(isConditional)}`,
       )
       .join();
   const distinct = isNamed
@@ -62,7 +63,7 @@ const maxStepsInAll = 300_000;
 
 function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly PlannedPlay[] {
   const state = createState();
-  const runs: PlayRun[] = [];
+  const { runs } = state;
   // What the hosts have joined after each play that has run.
   const memberships: ByHost<Membership>[] = [];
   let [scanned, lastChanger, stepCount] = [0, -1, 0];
@@ -92,13 +93,12 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
           node,
           'a playbook has too many tasks to follow',
         );
-        run.gaps.push({ gap, isMetBy: () => true });
+        run.gaps.push({ gap, step: start, isMetBy: () => true });
         run.steps.push(start, { ...start, kind: 'end' });
       } else if (hasHosts(run)) runPlay(start);
       stepCount += run.steps.length;
       memberships.push(membershipAfter(run, memberships.at(-1) ?? (() => noMembership)));
       runs.push(run);
-      state.gaps.push(run.gaps);
     }
   };
   return entries.map(({ play, playbook }, index) => ({

@@ -24,7 +24,7 @@ import type { Interpreter, Step } from './trace.js';
 import type { Hosts } from './hosts.js';
 import { placeOf } from './find-files.js';
 import { wildcard } from '../playbooks/name-pattern.js';
-import { expandPattern, locate } from '../playbooks/locate-files.js';
+import { expandPattern, locate, listBases } from '../playbooks/locate-files.js';
 import { maxLength, type ProjectFiles } from '../playbooks/project-files.js';
 import type { SecretOptions } from '../templates/read-secret.js';
 
@@ -41,6 +41,8 @@ export interface Access extends SecretOptions {
 export interface Search {
   /** The first file or folder with that name. */
   readonly locate: (subfolder: 'templates' | 'files', name: string) => string | undefined;
+  /** The folders that are searched for a pattern without a folder, until one has a match. */
+  readonly listFolders?: () => readonly string[];
   /** The folder of its role. An installed role may read its own files, although Git ignores them. */
   readonly home: string | undefined;
   /** True if earlier tasks may have changed the groups. */
@@ -59,6 +61,7 @@ export function searchAt(step: Step): Search {
   const place = placeOf(step);
   return {
     home: place.role?.path,
+    listFolders: () => listBases(place, 'files'),
     locate: (subfolder, name) => locate(place, subfolder, name).paths[0],
     mayHaveJoins: countWrites(step.run.state.joins, step.until) > 0,
   };
@@ -150,10 +153,14 @@ function listGlob(access: Access, search: Search, pattern: string): readonly str
   const folder = search.locate('files', dirname(pattern));
   if (folder === undefined ? /^[/~]/.test(pattern) : !mayRead(folder)) return stop(notReadable);
   const name = basename(pattern);
-  return (folder ? expandPattern(access.files, folder, name.replaceAll('*', wildcard)) : [])
-    .filter((path) => name.startsWith('.') || !basename(path).startsWith('.'))
-    .filter((path) => access.files.system.kindOf(path) === 'file' && mayRead(path))
-    .toSorted(byCodePoint);
+  const folders =
+    (name === pattern ? search.listFolders?.() : undefined) ?? (folder ? [folder] : []);
+  const matches = folders.map((one) =>
+    expandPattern(access.files, one, name.replaceAll('*', wildcard))
+      .filter((path) => name.startsWith('.') || !basename(path).startsWith('.'))
+      .filter((path) => access.files.system.kindOf(path) === 'file' && mayRead(path)),
+  );
+  return matches.find(({ length }) => length > 0)?.toSorted(byCodePoint) ?? [];
 }
 
 /** The files and folders that may be read, also hidden ones. Links to folders are not followed. */

@@ -3,7 +3,17 @@ import { countBefore } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { fitsPattern, isTemplated, toPattern } from '../playbooks/name-pattern.js';
 import type { Verdict } from '../playbooks/value.js';
-import type { Condition, Log, NameTest, State, Stretch, Viewpoint, Write } from './trace.js';
+import type {
+  Condition,
+  Log,
+  NameTest,
+  State,
+  Stretch,
+  Viewpoint,
+  Write,
+  PlayRun,
+  GapWrite,
+} from './trace.js';
 
 export function createState(): State {
   return {
@@ -12,7 +22,7 @@ export function createState(): State {
     unread: [],
     added: createLog(),
     joins: [],
-    gaps: [],
+    runs: [],
     counts: { all: 0, shared: 0 },
   };
 }
@@ -134,4 +144,9 @@ function judge(
 
 function isNoRepeat({ order }: Stretch): boolean {
   return order !== 'repeats';
+}
+
+/** What a play and the earlier ones could not read. */
+export function listGapsUpTo({ state, index }: PlayRun): readonly GapWrite[] {
+  return state.runs.slice(0, index + 1).flatMap(({ gaps }) => gaps);
 }

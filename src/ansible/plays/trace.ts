@@ -25,8 +25,19 @@ export interface Interpreter {
   readonly takesVisible: boolean;
   /** The installed Ansible, which counts only with `takesVisible`. Without it, any version may run the plays. */
   readonly controller: Controller | undefined;
+  /** Set if the plays are followed for one command line. */
+  readonly flags: RunFlags | undefined;
   /** Computes something that depends on no host and no step, once for each key. */
   readonly keep: <T>(owner: object, key: unknown, compute: () => T) => T;
+}
+
+/** What `ansible-playbook` is told to run. */
+export interface RunFlags {
+  /** Never empty; `all` is the default. */
+  readonly tags: readonly string[];
+  readonly skipTags: readonly string[];
+  /** The text of `--limit`, and its hosts. These include `localhost` only if it names that. */
+  readonly limit: { readonly text: string; readonly hosts: ReadonlySet<string> } | undefined;
 }
 
 /** One run of a play. A play that is imported twice has two. */
@@ -42,6 +53,8 @@ export interface PlayRun {
   readonly appliesTo: ByHost<Verdict>;
   /** The hosts that it may apply to. */
   readonly listHosts: () => ReadonlySet<string>;
+  /** Its first hosts, as far as their order is known. */
+  readonly listInOrder: () => readonly string[];
   /** Those that are known to be the first to run each task, in that order. */
   readonly listFirstHosts: () => readonly string[];
   /** The groups that a host has joined when the play starts. */
@@ -127,6 +140,10 @@ export interface Condition {
   readonly enters?: ByHost<Doubts>;
   /** True if it leads to a candidate of a name that is not known, and so is a doubt for every host. */
   readonly isGuess?: boolean;
+  /** For an include: whether a host takes this way exactly once if the `when` of the include holds. */
+  readonly isOnlyWay?: ByHost<boolean>;
+  /** What it stands for, if it is neither a `when`, a play nor an include. */
+  readonly reason?: 'tags' | 'repeated role';
   /** True for an include that every host takes which gets to it. */
   readonly isForAll?: boolean;
   /** The part of the run that it leads into. Conditions that share one are rivals: a host takes at most one. */
@@ -177,6 +194,10 @@ export interface JoinWrite extends Write<Join> {
 export interface GapWrite {
   readonly gap: Gap;
   readonly isMetBy: ByHost<boolean>;
+  /** The step that needs it. */
+  readonly step: Step;
+  /** Set for a role of a list: the time at which its tasks would start. */
+  time?: number;
 }
 
 /** The writes of one kind, in the order of the run. */
@@ -201,8 +222,8 @@ export interface State {
   /** The variables of `add_host`. */
   readonly added: Log;
   readonly joins: JoinWrite[];
-  /** Those of each play. */
-  readonly gaps: (readonly GapWrite[])[];
+  /** The plays that have run. */
+  readonly runs: PlayRun[];
   /** How many writes there are in all, and how many of them are shared. */
   readonly counts: { all: number; shared: number };
 }

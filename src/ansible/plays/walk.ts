@@ -17,9 +17,9 @@ import { runStretch } from './decide-now.js';
 import { openHandlers, type Handlers } from './handlers.js';
 import { maxSteps } from './list-steps.js';
 import { listQuietFiles } from './quiet-files.js';
-import { createRepeatTest, type RepeatTest } from './repeated-roles.js';
+import { createRepeatTest, unlessRun, noteRun, type RepeatTest } from './repeated-roles.js';
 import { roleScope } from './role-scope.js';
-import type { Scope, Step, TaskStep, Walker } from './trace.js';
+import type { Scope, Step, TaskStep, Walker, GapWrite, PlayRun } from './trace.js';
 import { isOutOfStep } from './writes.js';
 
 interface Walk extends Walker {
@@ -39,7 +39,7 @@ export function runPlay(loading: Step): void {
   );
   const start = walk.addStep(loading, loading.scope, { kind: 'play', parent: undefined });
   const { entries, gaps } = linksOf(project, play, undefined);
-  noteLoadingGaps(start, gaps);
+  const missing = noteLoadingGaps(start, gaps);
   const runSection = (key: string): boolean => {
     const list = nodeAt(play.node, key);
     if (list !== undefined) walk.runTasks(start, start.scope, readTasks(list));
@@ -49,7 +49,7 @@ export function runPlay(loading: Step): void {
   runStretch(run, walk.now, isUnordered ? 'unordered' : 'linear', (stretch) => {
     Object.assign(start.scope.conditions[0] ?? {}, { stretch });
     if (runSection('pre_tasks')) walk.flushHandlers();
-    for (const use of entries) enterRole(walk, start, start.scope, use);
+    enterRoles(walk, start, entries, missing);
     runSection('tasks');
     if (nodeAt(play.node, 'post_tasks') !== undefined) walk.flushHandlers();
     runSection('post_tasks');
@@ -194,7 +194,10 @@ function mayEnter(parent: Step, scope: Scope, path: string): boolean {
     inner !== undefined &&
     !scope.conditions.slice(inner.scope.conditions.length).some((one) => one.stretch);
   if (outer !== undefined && stretch !== undefined) stretch.order = 'repeats';
-  if (outer !== undefined && !isImportCycle) return false;
+  if (outer !== undefined && !isImportCycle) {
+    noteCut({ ...parent, scope }, 'a file includes itself, and is followed only twice');
+    return false;
+  }
   if (!isImportCycle && files.length < maxDepth) return true;
   const open = new Map(
     (isImportCycle ? [path] : files.map((_step, at) => String(at))).map((one) => [one, true]),
@@ -202,6 +205,21 @@ function mayEnter(parent: Step, scope: Scope, path: string): boolean {
   const gap = checkNesting(project, open, path, true);
   if (gap !== undefined) noteGap({ ...parent, scope }, gap);
   return false;
+}
+
+/** A role of the list that is missing gets the time at which it would have started. */
+function enterRoles(
+  walk: Walk,
+  parent: Step,
+  uses: readonly RoleUse[],
+  gaps: readonly GapWrite[],
+): void {
+  const waiting = gaps.filter(({ gap }) => gap.isRole).reverse();
+  for (const use of [...uses, undefined]) {
+    while ((waiting.at(-1)?.gap.span.start ?? Infinity) < (use?.node.start ?? Infinity))
+      Object.assign(waiting.pop() ?? {}, { time: walk.now() });
+    if (use !== undefined) enterRole(walk, parent, parent.scope, use);
+  }
 }
 
 function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
@@ -214,37 +232,63 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const isPlain =
     inherited.conditions.slice(1).every(({ isForAll }) => isForAll) &&
     !run.mayHaveLeftRole &&
+    selectsAll(run) &&
     !inherited.keywords.slice(1).some((node) => nodeAt(node, 'tags') ?? nodeAt(node, 'run_once'));
   const runs =
     gap === undefined && !walk.isFull() ? walk.runsAgain(parent, use, isPlain) : undefined;
-  if (runs === undefined) return;
+  if (runs === undefined) {
+    if (gap === undefined)
+      noteCut(
+        { ...parent, node: use.node, scope: unlessRun(parent, inherited, use), time: walk.now() },
+        `the role \`${use.role.name}\` is named too often to follow`,
+      );
+    return;
+  }
   const { entries, gaps, taskFiles } = linksOf(project, play, use);
   const fields = { kind: 'role', node: use.node, use, parents, taskFiles } as const;
   const scope = roleScope({ run, play, ...fields }, inherited);
   const entry: Step = { ...parent, ...fields, scope, parent, task: undefined, path: undefined };
-  noteLoadingGaps(entry, gaps);
+
   // The dependencies come first, and those of a role that is skipped are judged on their own.
-  for (const dependency of entries) enterRole(walk, entry, scope, dependency);
+  enterRoles(walk, entry, entries, noteLoadingGaps(entry, gaps));
   if (runs === 'no') return;
   const step = walk.addStep(parent, scope, fields);
   walk.handlers().add(step);
   const { mayHaveLeftRole } = run;
+  const inner = runs === 'may' ? unlessRun(parent, scope, use) : scope;
   for (const path of findRoleFiles(project.files, use.role, 'tasks', use.args))
-    enterFile(walk, step, runs === 'may' ? withCondition(scope, {}) : scope, path);
+    enterFile(walk, step, inner, path);
   run.mayHaveLeftRole = mayHaveLeftRole;
   step.until = walk.now();
+  noteRun(step, use);
 }
 
-function noteGap(step: Step, gap: Gap): void {
-  step.run.gaps.push({ gap, isMetBy: (host) => findEntryDoubts(step, host) !== undefined });
+function noteGap(step: Step, gap: Gap): GapWrite {
+  const write: GapWrite = {
+    gap,
+    step,
+    isMetBy: (host) => findEntryDoubts(step, host) !== undefined,
+  };
+  step.run.gaps.push(write);
+  return write;
+}
+
+/** The steps so far have all values that the rest could set, but a list of tasks lacks the rest. */
+function noteCut(step: Step, message: string): void {
+  const { project, takesVisible } = step.run.interpreter;
+  if (takesVisible) noteGap(step, project.files.note('limit', 'repeats', step.node, message));
+}
+
+function selectsAll({ interpreter: { flags } }: PlayRun): boolean {
+  return flags === undefined || (flags.tags.includes('all') && flags.skipTags.length === 0);
 }
 
 /** What Ansible misses when it loads a play or role. An include finds its own gaps when it runs. */
-function noteLoadingGaps(step: Step, gaps: readonly Gap[]): void {
+function noteLoadingGaps(step: Step, gaps: readonly Gap[]): readonly GapWrite[] {
   const isOfTask = (span: Span | Node): boolean =>
     'entries' in span &&
     span.entries.some(({ key }) =>
       /(?:include|import)_(?:tasks|role)$|^(?:include|action|local_action)$/.test(key),
     );
-  for (const gap of gaps) if (!isOfTask(gap.span)) noteGap(step, gap);
+  return gaps.filter(({ span }) => !isOfTask(span)).map((gap) => noteGap(step, gap));
 }

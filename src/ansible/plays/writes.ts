@@ -98,7 +98,7 @@ export function runOnce<Change>(step: Step, effects: Effects<Change>): Effects<C
   });
 }
 
-function findFirstHosts(step: Step): { hosts: readonly string[]; isCertain: boolean } {
+export function findFirstHosts(step: Step): { hosts: readonly string[]; isCertain: boolean } {
   const { run, scope, hasEnded } = step;
   const arrives = (host: string): boolean =>
     toVerdict(findEntryDoubts(step, host)) === 'yes' && (hasEnded?.(host) ?? 'no') === 'no';

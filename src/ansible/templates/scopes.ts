@@ -230,6 +230,7 @@ export function describeUnset(
   { host, variables, isTask, fromSettings }: TemplateScope,
   name: string,
 ): string | Obstacle | undefined {
+  if (variables.lacks?.(name) === true) return undefined;
   // `hostvars` lacks what Ansible sets for a task.
   if (!isTask && isSetOnTop(name, 'role') && !isSetOnTop(name, 'hostvars')) return undefined;
   if (isSetOnTop(name, 'task') && (name === 'environment' || variables.get(name) !== undefined))

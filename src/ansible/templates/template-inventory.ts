@@ -15,6 +15,8 @@ export interface HostVariables {
   readonly getMagic?: ((name: string) => Node | undefined) | undefined;
   /** Takes the place of all else, for a value that is read lazily, such as the item of a loop. */
   readonly getRaw?: ((name: string) => Raw | undefined) | undefined;
+  /** Whether Ansible certainly does not set one of its own variables, such as `ansible_limit`. */
+  readonly lacks?: ((name: string) => boolean) | undefined;
   /** Gives the entries of `groups`, whose keys are then not known. */
   readonly getGroup?: ((name: string) => Node | undefined) | undefined;
   /** Takes the place of the inventory's `hostvars`, for a caller that knows what tasks have set. */

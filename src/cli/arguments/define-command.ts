@@ -21,6 +21,8 @@ export type Offer =
   | 'pattern'
   /** Hosts, tags and services. */
   | 'members'
+  /** The tags of plays and tasks. */
+  | 'task-tags'
   | 'revisions'
   | 'commands'
   | 'files'

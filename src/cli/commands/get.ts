@@ -13,11 +13,10 @@ import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
 import { besideValuesText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
-import { addIfImplicit } from '../../ansible/unconverted/implicit-localhost.js';
 import { withHostHelp } from '../inventory/suggest-host.js';
 import {
-  resolveUnconverted,
   withResolvedInventory,
+  selectIfImplicit,
   type OpenResolution,
 } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
@@ -27,7 +26,7 @@ import {
   narrowToHost,
   unconvertedFlags,
 } from '../inventory/unconverted-flags.js';
-import { type PlaybookOptions, openNamedPlays } from '../../ansible/analysis/plays/named-plays.js';
+import { openNamedPlays, type PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import type { Result } from '../../base/data/result.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -107,13 +106,6 @@ export const getCommand = defineCommand({
     });
   },
 });
-
-function selectIfImplicit(listed: OpenResolution, host: string): OpenResolution {
-  const value = listed.valid ? listed.inventory : addIfImplicit(listed.inventory, host);
-  if (value === listed.inventory) return listed;
-  const diagnostics = listed.diagnostics.filter(({ code }) => code !== 'resolve/unknown-selection');
-  return resolveUnconverted({ value, diagnostics }, { ...everything, hosts: [host] });
-}
 
 /** Names the flags that are still missing. */
 function vaultHint(reveal: boolean, { openKeyring }: PlaybookOptions): string {

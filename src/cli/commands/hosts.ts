@@ -2,7 +2,6 @@
  * `hosts [PATTERN]`: lists hosts selected by Ansible patterns, tags, services and conditions on
  * their variables. The exit code is 1 if no hosts match.
  */
-import { resolve } from 'node:path';
 import { carrierNames } from '../../ansible/output/host-carriers.js';
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
@@ -13,7 +12,6 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
-import { readInputFile } from '../../inventory/load/read-input.js';
 import type { HostList, HostOmission } from '../../tools/query/hosts/host-facts.js';
 import {
   faultOfColumn,
@@ -26,9 +24,9 @@ import { everything, type Selection } from '../../inventory/resolve/select.js';
 import { hostsWhere } from '../../inventory/resolve/where.js';
 import type { System } from '../../base/platform/system.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { Source, Spanned } from '../../base/source/source.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js';
+import { limitPatterns, argumentSource } from '../inventory/limit-patterns.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
 import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
@@ -41,7 +39,7 @@ import { listUnmerged, withOpenInventory } from '../inventory/with-inventory.js'
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { type PlaybookOptions, viewAsNamed } from '../../ansible/analysis/plays/named-plays.js';
+import { viewAsNamed, type PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import { findUsed } from '../../tools/query/hosts/used-variables.js';
 import { once } from '../../base/data/memo.js';
 import { escapeControls } from '../../base/text/terminal.js';
@@ -295,38 +293,6 @@ async function applyValues(
   return where === undefined
     ? { value: subject.shown.hosts, diagnostics: [] }
     : hostsWhere(subject.shown, where, strict);
-}
-
-/** Wraps a command-line argument in a `Source`, so that messages can point into it. */
-function argumentSource(name: string, text: string): Spanned<string> {
-  const source: Source = { path: name.startsWith('--') ? name : `--${name}`, name, text };
-  return { value: text, span: { source, start: 0, end: text.length } };
-}
-
-/** The patterns of `--limit`; `@FILE` holds one on each line. */
-function limitPatterns(
-  system: System,
-  limit: string,
-  diagnostics: Diagnostic[],
-): readonly Spanned<string>[] {
-  return splitPattern(argumentSource('--limit', limit)).flatMap((pattern) => {
-    if (!pattern.value.startsWith('@')) return [pattern];
-    const read = readInputFile(
-      system,
-      resolve(system.cwd, pattern.value.slice(1)),
-      'ansible/host-pattern',
-    );
-    if (!read.ok) {
-      diagnostics.push({ ...read.error, span: pattern.span });
-      return [];
-    }
-    const source = read.value;
-    return [...source.text.matchAll(/[^\r\n]+/g)].flatMap((line) => {
-      const value = line[0].trim();
-      const start = line.index + line[0].indexOf(value);
-      return value === '' ? [] : [{ value, span: { source, start, end: start + value.length } }];
-    });
-  });
 }
 
 function render(

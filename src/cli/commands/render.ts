@@ -28,7 +28,10 @@ export const renderCommand = defineCommand({
     },
   },
   flags: {
-    strict: { kind: 'switch', description: 'exit with 1 if a file has a hole' },
+    strict: {
+      kind: 'switch',
+      description: 'exit with 1 if a file has a hole, or a part of the plays could not be read',
+    },
     reveal: {
       kind: 'switch',
       description: 'show secrets, and with a vault password the encrypted values',

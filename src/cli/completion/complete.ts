@@ -16,6 +16,7 @@ import { revisionsAround } from './revisions.js';
 import { namesIn } from './names.js';
 import type { InventoryNames } from './scan-names.js';
 import { isUnsafe } from '../../base/text/terminal.js';
+import { listTaskTags } from './task-tags.js';
 
 interface ShellWord {
   readonly word: string;
@@ -209,6 +210,8 @@ function offerValue(
       const words = revisionsAround(system, system.cwd);
       return { ...offerWords(words, current, prefix), fallback: 'files' };
     }
+    case 'task-tags':
+      return offerWords(listTaskTags(context.system), current, prefix);
     case 'commands':
       return offerWords(
         context.usages.map(({ name }) => name).filter((name) => name !== ''),

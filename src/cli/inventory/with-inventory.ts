@@ -2,6 +2,7 @@
  * The preamble of commands. A command says what it needs (a path, a loaded or a resolved inventory)
  * and runs only if the inventory exists. Errors inside the inventory are left to the command.
  */
+import { addIfImplicit } from '../../ansible/unconverted/implicit-localhost.js';
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { resolveApplied, type Resolution } from '../../pipeline.js';
 import type { System } from '../../base/platform/system.js';
@@ -11,9 +12,9 @@ import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { locateInventory } from './locate.js';
 import {
-  type OpenInventory,
   openTyped,
   sortDiagnostics,
+  type OpenInventory,
 } from '../../ansible/layers/open-inventory.js';
 import { openFiles } from '../../ansible/files/files.js';
 import { openAnalysis } from '../../ansible/analysis/analysis.js';
@@ -95,4 +96,12 @@ export function resolveUnconverted(
 /** The warnings about the sources beside a typed inventory, for an answer that shows hosts but no values. */
 export function listUnmerged({ format, warnings }: OpenInventory): readonly Diagnostic[] {
   return format === 'typed' ? warnings : [];
+}
+
+/** Selects `localhost` even if the inventory does not list it. */
+export function selectIfImplicit(listed: OpenResolution, host: string): OpenResolution {
+  const value = listed.valid ? listed.inventory : addIfImplicit(listed.inventory, host);
+  if (value === listed.inventory) return listed;
+  const diagnostics = listed.diagnostics.filter(({ code }) => code !== 'resolve/unknown-selection');
+  return resolveUnconverted({ value, diagnostics }, { ...everything, hosts: [host] });
 }

@@ -32,10 +32,13 @@ export async function runRender(
     ...(files.length > 0
       ? []
       : [
-          `no play or service writes ${file === undefined ? 'a file' : `\`${file}\``} on ${host}${file === undefined ? '' : hint}`,
+          `no play or service${rendered.unknown.length > 0 ? ' that could be read' : ''} writes ${file === undefined ? 'a file' : `\`${file}\``} on ${host}${file === undefined ? '' : hint}`,
         ]),
     ...(hasHoles && errors.length === 0
       ? ['a file has a hole, which --strict does not allow']
+      : []),
+    ...(isStrict && rendered.unknown.length > 0
+      ? ['a part of the plays could not be read, which --strict does not allow']
       : []),
   ];
   const lines = [

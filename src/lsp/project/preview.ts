@@ -1,5 +1,5 @@
 /** The file that a template gives on a host, as `render` prints it. Nothing is decrypted, and secrets are hidden. */
-import { listHostFiles } from '../../ansible/analysis/host-files/host-files.js';
+import { listHostFiles } from '../../ansible/analysis/catalog/files-of-hosts.js';
 import type { HostFile } from '../../ansible/analysis/host-files/model.js';
 import { openPlays, type Plays } from '../../ansible/analysis/plays/open-plays.js';
 import { pushAll } from '../../base/data/arrays.js';

@@ -3,11 +3,13 @@
  * Loads late: only these need it.
  */
 import { resolve } from 'node:path';
-import { listHostFiles, listUnreadFiles } from '../../ansible/analysis/host-files/host-files.js';
+import { openCatalog, listUnreadVaults } from '../../ansible/analysis/catalog/catalog.js';
+import { listHostFiles, listUnknownOf } from '../../ansible/analysis/catalog/files-of-hosts.js';
 import { chooseByPath } from '../../ansible/analysis/host-files/choose-tasks.js';
 import { nameOf } from '../../ansible/analysis/host-files/contents.js';
-import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
+import { liesBeside, type FileWrite } from '../../ansible/analysis/host-files/model.js';
 import type { Plays } from '../../ansible/analysis/plays/open-plays.js';
+import type { Gap } from '../../ansible/playbooks/project-files.js';
 import { withVault } from '../../ansible/templates/open-vault.js';
 import type { Decrypt } from '../../ansible/templates/read-secret.js';
 import { memo } from '../../base/data/memo.js';
@@ -41,6 +43,8 @@ export interface ShownFile {
   readonly notes?: readonly string[];
   /** Why it fails, or is not rendered. */
   readonly reason: string | undefined;
+  /** Set if a later task replaces it, unless the destination is a folder. */
+  readonly replaced?: true;
 }
 
 export interface RenderedHost {
@@ -48,6 +52,8 @@ export interface RenderedHost {
   readonly files: readonly ShownFile[];
   /** The variables files that were not read. */
   readonly unread: readonly string[];
+  /** The roles and other files that could not be read. */
+  readonly unknown: readonly Gap[];
 }
 
 export async function renderHost(plays: Plays, request: RenderRequest): Promise<RenderedHost> {
@@ -77,10 +83,18 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
       const name = playbook && displayName(system.cwd, playbook);
       if (name !== '' && !playbooks.includes(name)) playbooks.push(name);
     }
+  const catalog = openCatalog(plays, {});
+  const unknown = listUnknownOf(catalog, host);
+  const broken = unknown.flatMap(({ kind, span: { source } }) =>
+    kind === 'invalid' && /[/\\](?:group|host)_vars[/\\]/.test(source.path) ? source.path : [],
+  );
   return {
     host,
+    unknown,
     files: [...shown.values()].sort((left, right) => byCodePoint(left.path, right.path)),
-    unread: listUnreadFiles(plays, host).map((path) => displayName(system.cwd, path)),
+    unread: [...listUnreadVaults(catalog, host), ...broken].map((path) =>
+      displayName(system.cwd, path),
+    ),
   };
 }
 
@@ -98,6 +112,7 @@ function describe(cwd: string, write: FileWrite, reveals: boolean): Omit<ShownFi
     attributes: Object.fromEntries(Array.from(attributes, ([key, value]) => [key, nameOf(value)])),
     notifies,
     parts,
+    ...(liesBeside(write) && { replaced: true as const }),
   };
   if (!('segments' in content))
     return {

@@ -1,4 +1,5 @@
 /** Prints the files of a host: as a list, with their contents, or as JSON. */
+import { describeGaps, gapsData } from '../../ansible/playbooks/gap-messages.js';
 import { counted } from '../../base/text/counted.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { describeConditions } from './describe-conditions.js';
@@ -40,7 +41,8 @@ function describePlaybooks({ playbooks: [first, ...others] }: ShownFile): readon
 }
 
 /** One file is printed as it is. Each of several gets a heading. */
-export function contentsText({ files }: RenderedHost): string {
+export function contentsText(rendered: RenderedHost): string {
+  const files = listLasting(rendered);
   const shown = files.filter(({ reason }) => reason === undefined);
   if (files.length === 1) return textOfParts(shown[0]?.parts ?? []);
   return shown
@@ -56,6 +58,10 @@ export function contentsText({ files }: RenderedHost): string {
     .join('\n');
 }
 
+function listLasting({ files }: RenderedHost): readonly ShownFile[] {
+  return files.filter(({ replaced }) => replaced !== true);
+}
+
 const causes: Readonly<Record<Cause, readonly [string, string]>> = {
   fact: ['is a fact', 'are facts'],
   run: ['is only known during a run', 'are only known during a run'],
@@ -65,9 +71,12 @@ const causes: Readonly<Record<Cause, readonly [string, string]>> = {
 
 /** What stands beside the contents, each without its "note: " or "error: ". */
 export function listRemarks(
-  { files, unread }: RenderedHost,
+  rendered: RenderedHost,
   showsContents: boolean,
 ): { readonly errors: readonly string[]; readonly notes: readonly string[] } {
+  const { unread, unknown } = rendered;
+  const files = listLasting(rendered);
+  const beside = rendered.files.filter(({ replaced }) => showsContents && replaced);
   const shown = showsContents ? files : [];
   const counts = countCauses(
     shown.flatMap(({ status, parts }) => (status === 'holes' ? parts : [])),
@@ -88,16 +97,21 @@ export function listRemarks(
       ...(ofHoles.length === 0 ? [] : [ofHoles.join(', ')]),
       ...new Set(shown.flatMap(({ notes = [] }) => notes)),
       ...(files.length === 0 ? [] : describeUnread(unread)),
+      ...beside.map(
+        ({ path, source = '' }) =>
+          `if ${path} is a folder, an earlier task also puts ${source} into it`,
+      ),
+      ...describeGaps(unknown).map(({ text }) => `files may be missing or differ, because ${text}`),
     ],
   };
 }
 
-function describeUnread([first, ...others]: readonly string[]): readonly string[] {
+export function describeUnread([first, ...others]: readonly string[]): readonly string[] {
   const rest = others.length === 0 ? 'was' : `and ${counted(others.length, 'other file')} were`;
   return first === undefined ? [] : [`\`${first}\` ${rest} not read, and may set other values`];
 }
 
-export function toJson({ host, files, unread }: RenderedHost): string {
+export function toJson({ host, files, unread, unknown }: RenderedHost): string {
   const items = files.map(({ attributes, parts, status, ...file }) => ({
     ...file,
     status: status.replace(' ', '_'),
@@ -105,5 +119,5 @@ export function toJson({ host, files, unread }: RenderedHost): string {
     ...(status === 'whole' && { text: textOfParts(parts) }),
     parts,
   }));
-  return `${JSON.stringify({ format: 1, host, files: items, unread_files: unread }, undefined, 2)}\n`;
+  return `${JSON.stringify({ format: 1, host, files: items, unread_files: unread, unknown: gapsData(unknown) }, undefined, 2)}\n`;
 }

@@ -1,5 +1,5 @@
 /** The content of a file as `render` and the preview show it: with its holes, and without its secrets. */
-import { inBrackets, type Segment } from '../../ansible/analysis/host-files/model.js';
+import { inBrackets, holdsSecret, type Segment } from '../../ansible/analysis/host-files/model.js';
 import { obstacleOf } from '../../ansible/templates/obstacles.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 import { redactRanges } from '../../base/secrecy/redact-text.js';
@@ -7,7 +7,6 @@ import { redacted } from '../../base/secrecy/secrecy.js';
 import { findWrittenSecrets } from '../../base/secrecy/written-secrets.js';
 import { overlappingRanges, type OffsetRange } from '../../base/source/ranges.js';
 import type { Unknown } from '../../inventory/expr/expressions.js';
-import { listInputs } from '../../inventory/expr/template-files.js';
 
 /** Why a part is not shown, in the words of the JSON of `render`. */
 export type Cause = 'fact' | 'run' | 'secret' | 'unsupported';
@@ -92,6 +91,16 @@ export function showCode(code: string, givesSecret: boolean): string {
   return givesSecret ? hideStrings(code) : redactRanges(code, findWrittenSecrets(code));
 }
 
+/** A condition that names a secret may compare it with its value. */
+export function showCondition(code: string): string {
+  const namesSecret =
+    /[=!]=|\bin\b/.test(code) &&
+    (code.match(/(?<![\w'"])[a-z_]\w*(?![\w'"])/gi) ?? []).some((word) =>
+      isPlainSecret(word, { kind: 'string', value: 'string-1' }),
+    );
+  return showCode(code, namesSecret);
+}
+
 /** Returns a function that gives the ranges of recognised secrets in the next text, value or hole. Call it for each, in order. */
 export function createSecretFinder(segments: readonly Segment[]): () => readonly OffsetRange[] {
   const texts = listLeaves(segments).map(textOfLeaf);
@@ -123,7 +132,7 @@ export function readsSecret({
 }: Extract<Segment, { kind: 'value' }>): boolean {
   const name = /^[\w.]*/.exec(written)?.[0].split('.').at(-1) ?? '';
   return (
-    listInputs(inputs).some(({ kind }) => kind === 'secret') ||
+    holdsSecret(inputs) ||
     (typeof value === 'string' && isPlainSecret(name, { kind: 'string', value }))
   );
 }

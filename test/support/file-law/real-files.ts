@@ -26,7 +26,7 @@ export interface RealRun {
 }
 
 const cache = process.env.LAW_CACHE;
-const runner = join(projectRoot, 'test/support/file-law/write-files.py');
+
 /** With fewer workers than hosts, Ansible would wait for them in a busy loop. */
 const args = [
   '--forks=3',
@@ -60,10 +60,7 @@ export async function runProjects(
   const missing = jobs.flat().filter(({ run }) => run === undefined);
   for (const { project, world, folder } of missing)
     writeFiles(folder, { ...renderProject(project, world), ...renderHosts(world) });
-  const outputs = await play(
-    ansible,
-    missing.map(({ folder }) => folder),
-  );
+  const outputs = await play(ansible, 'write-files.py', missing.map(({ folder }) => [folder, []]));
   for (const [index, job] of missing.entries()) {
     job.run = { files: readDisks(job.folder), error: findError(outputs[index] ?? '') };
     if (cache && job.run.error === undefined)
@@ -78,16 +75,18 @@ function readCache(key: string): RealRun | undefined {
   return path && existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as RealRun) : undefined;
 }
 
-async function play(ansible: Ansible, folders: readonly string[]): Promise<readonly string[]> {
-  if (folders.length === 0) return [];
-  const input = JSON.stringify(folders.map((folder) => [folder, args]));
+/** Each run is a folder, and the flags that it adds. */
+export async function play(ansible: Ansible, script: string, runs: readonly (readonly [string, readonly string[]])[]): Promise<readonly string[]> {
+  if (runs.length === 0) return [];
+  const runner = join(projectRoot, 'test/support/file-law', script);
+  const input = JSON.stringify(runs.map(([folder, flags]) => [folder, [...args, ...flags]]));
   const { stdout, stderr } = await ansible.run('python', [runner], { input, env });
   const outputs = stdout.split(/^PROJECT /m).slice(1);
-  expect(outputs, stderr).to.have.length(folders.length);
+  expect(outputs, stderr).to.have.length(runs.length);
   return outputs.map((output) => (output.includes('PLAY RECAP') ? output : output + stderr));
 }
 
-function findError(output: string): string | undefined {
+export function findError(output: string): string | undefined {
   const isFinished = output.includes('PLAY RECAP') && !/(?:failed|unreachable)=[1-9]/.test(output);
   return isFinished
     ? undefined

@@ -11,8 +11,9 @@ export interface Input {
    * - `decides`: a hole stays the same as long as all inputs of this kind do.
    * - `secret`: a secret was read. `file`: the content of a file was read.
    * - `unset`: a name was looked up, and its text is the host that lacks it.
+   * - `anything`: code that was not evaluated may read more than the other inputs.
    */
-  readonly kind: 'string' | 'scalar' | 'decides' | 'secret' | 'file' | 'unset';
+  readonly kind: 'string' | 'scalar' | 'decides' | 'secret' | 'file' | 'unset' | 'anything';
   readonly name: string;
   readonly text: string;
 }

@@ -2,17 +2,15 @@
 import { relativePath } from '../../../base/source/relative-path.js';
 import { nowhere, type Span } from '../../../base/source/source.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import {
-  listInputs,
-  type FileFailure,
-  type NamedText,
-  type TemplateOptions,
+import type {
+  FileFailure,
+  NamedText,
+  TemplateOptions,
 } from '../../../inventory/expr/template-files.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { decisive } from '../../playbooks/describe-read.js';
 import { lineOf } from '../../playbooks/model.js';
 import { templateAt } from '../../playbooks/nodes.js';
-import { unknownFor } from '../../templates/convert-value.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { isGoAt, withoutQuotedWords } from '../../templates/syntax-errors.js';
 import { givenName, type Engine } from './engine.js';
@@ -20,12 +18,15 @@ import {
   inBrackets,
   notRendered,
   toHole,
+  anything,
+  holdsSecret,
   type Content,
   type Inputs,
   type Segment,
 } from './model.js';
-import type { Scopes } from './scopes.js';
-import type { Access, Sources } from '../../plays/sources.js';
+import type { Step } from '../../plays/trace.js';
+import { createScopes, type Scopes } from './scopes.js';
+import { finderAt, openSources, searchAt, type Access, type Sources } from '../../plays/sources.js';
 
 /** What is needed to render for one host. */
 export interface Renderer {
@@ -42,7 +43,7 @@ export function renderTemplateAt(
   options?: TemplateOptions,
 ): Content {
   const content = renderer.sources.read(path);
-  if (content.unknown) return copyFile(renderer, path);
+  if (content.unknown) return copyFile(renderer, path, [anything]);
   renderer.sources.enter(path);
   return renderTemplate(renderer, scope, { name: path, text: content.text, options });
 }
@@ -54,11 +55,12 @@ export function renderTemplate(renderer: Renderer, scope: TemplateScope, file: N
   );
 }
 
-export function copyFile({ sources, access }: Renderer, path: string): Content {
+/** `more` are the inputs of a file that cannot be read, beside its bytes. */
+export function copyFile({ sources, access }: Renderer, path: string, more: Inputs = []): Content {
   const { inputs, ...content } = sources.read(path);
   const written = relativePath(access.root, path);
   const segment: Segment = content.unknown
-    ? toHole(written, content.unknown, inputs)
+    ? toHole(written, content.unknown, [...inputs, ...more])
     : { kind: 'value', text: content.text, value: content.text, written, inputs };
   return { kind: 'copy', segments: [segment] };
 }
@@ -84,23 +86,10 @@ export function renderArgument(
   });
 }
 
-/** For an argument such as `dest`. What fails is a hole, since `-e` often gives it. */
-export function renderName(
-  renderer: Renderer,
-  scope: TemplateScope,
-  key: string,
-  node: Node,
-): readonly Segment[] {
-  const content = renderer.engine.leniently(() => renderArgument(renderer, scope, key, node));
-  return 'segments' in content
-    ? content.segments
-    : [toHole(key, unknownFor('error', content.message), [])];
-}
-
 /** One line, with holes and secrets in brackets. */
 export function nameOf(segments: readonly Segment[], mark = inBrackets): string {
   const isSecret = (segment: Segment): boolean =>
-    segment.kind === 'value' && listInputs(segment.inputs).some(({ kind }) => kind === 'secret');
+    segment.kind === 'value' && holdsSecret(segment.inputs);
   return segments
     .map((segment) => {
       if (segment.kind === 'open') return mark(segment.branches[0]?.written ?? '');
@@ -131,6 +120,7 @@ function toContent(
     message: describeFailure(renderer, result),
     span,
     inputs,
+    isLimited: result.kind === 'limit',
   } as const;
   const lenient =
     result.kind === 'undefined' ? engine.leniently(() => engine.observe(render)) : undefined;
@@ -183,4 +173,12 @@ function spanOf({ access }: Renderer, { place }: FileFailure): Span | undefined 
   if (source === undefined || place === undefined) return undefined;
   const start = source.text.length - place.text.length + place.offset;
   return { source, start, end: start };
+}
+
+export function openRenderer(access: Access, engine: Engine, step: Step): Renderer {
+  const sources = openSources(access, searchAt(step), engine.note);
+  const scopes = createScopes(engine, (other) =>
+    other === step ? () => sources : finderAt(other, access),
+  );
+  return { access, engine, scopes, sources };
 }

@@ -31,6 +31,7 @@ import { finderOf } from '../../templates/finder.js';
 import { createFrame, type Frame } from '../../templates/frames.js';
 import { includesNote, type ResultNote } from '../../templates/notes.js';
 import { addOldCoreNote } from '../../templates/old-cores.js';
+import type { ParsedTemplate } from '../../templates/parse-template.js';
 import type { SecretOptions } from '../../templates/read-secret.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { dependsOnSetOrder, setOrderNote } from '../../templates/set-order.js';
@@ -39,6 +40,10 @@ import type { Input, Inputs, Segment } from './model.js';
 /** All but `evaluate` work only during it. */
 export interface Engine extends Pick<Evaluator, 'openScope' | 'isWritten'> {
   readonly isOldCore: boolean;
+  /** True if holes get all their inputs, so that they can be compared. */
+  readonly isCompared: boolean;
+  /** The expression of a text that is one `{{ … }}`. */
+  readonly parseOutput: (text: string) => Expression | undefined;
   /** One evaluation within the limits. Calls must not be nested. */
   readonly evaluate: <T>(action: () => T) => T | undefined;
   readonly listItems: (
@@ -79,6 +84,7 @@ export const givenName = '_given';
 
 export interface EngineOptions extends SecretOptions {
   readonly controller: Controller;
+  readonly isCompared?: boolean | undefined;
 }
 
 /** A template is parsed once for both sides of a comparison, and for all edits. */
@@ -118,6 +124,8 @@ export function createEngine({ project, hosts }: Interpreter, options: EngineOpt
   return {
     ...evaluator,
     isOldCore: options.controller.oldCore !== undefined,
+    isCompared: options.isCompared === true,
+    parseOutput: (text) => findOutput(evaluator.parts.parse(text)),
     listItems: (scope, plugin, terms) =>
       interpreter.listItems(plugin, terms, finderOf(stack, scope)),
     capture: (scope, expression, given) => interpreter.capture(expression, surround(scope, given)),
@@ -143,6 +151,15 @@ export function createEngine({ project, hosts }: Interpreter, options: EngineOpt
     },
     render: (scope, file, use, given) => interpreter.renderFile(file, use, surround(scope, given)),
   };
+}
+
+function findOutput(parsed: ParsedTemplate): Expression | undefined {
+  if (parsed.obstacle) return undefined;
+  const {
+    text,
+    statements: [only, other],
+  } = parsed.template;
+  return only?.type === 'output' && other === undefined ? { text, node: only.value } : undefined;
 }
 
 interface Recorder

@@ -1,7 +1,13 @@
 /** A file that a play or a service writes on a host. `README.md` in this folder explains the words. */
+import type { Doubt } from '../../plays/open-conditions.js';
 import type { Span } from '../../../base/source/source.js';
 import type { Unknown } from '../../../inventory/expr/expressions.js';
-import type { Input, Inputs, Segment } from '../../../inventory/expr/template-files.js';
+import {
+  listInputs,
+  type Input,
+  type Inputs,
+  type Segment,
+} from '../../../inventory/expr/template-files.js';
 import { unknownFor } from '../../templates/convert-value.js';
 
 export type { Input, Inputs, Segment };
@@ -46,6 +52,8 @@ export type Content =
       readonly kind: 'fails' | 'missing';
       readonly message: string;
       readonly span?: Span | undefined;
+      /** True if it only exceeds our limits. */
+      readonly isLimited?: boolean;
       /** Set if it fails only because these names are not defined: the content in which they are holes. */
       readonly withHoles?:
         | { readonly names: ReadonlySet<string>; readonly content: Content }
@@ -57,6 +65,8 @@ export interface OpenCondition {
   /** It continues "if …". */
   readonly written: string;
   readonly inputs: Inputs;
+  /** `folder`: a later task has the same destination, and so replaces this file unless that is a folder. */
+  readonly kind?: Doubt['kind'] | 'folder' | 'loop';
 }
 
 export interface HostFile {
@@ -75,7 +85,7 @@ export function toHole(written: string, unknown: Unknown, inputs: Inputs): Segme
 export function notRendered(reason: string, inputs: Inputs): Content {
   return {
     kind: 'not rendered',
-    segments: [toHole(reason, unknownFor('unsupported', reason), inputs)],
+    segments: [toHole(reason, unknownFor('unsupported', reason), [inputs, anything])],
   };
 }
 
@@ -87,4 +97,22 @@ export function inBrackets(written: string): string {
 export function knownText(segments: readonly Segment[]): string | undefined {
   const texts = segments.flatMap((segment) => ('text' in segment ? segment.text : []));
   return texts.length === segments.length ? texts.join('') : undefined;
+}
+
+/** The value of an argument or keyword. A leaf that is one value keeps its type. */
+export type Argument =
+  | { readonly kind: 'leaf'; readonly segments: readonly Segment[] }
+  | { readonly kind: 'list'; readonly items: readonly Argument[] }
+  | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, Argument> };
+
+/** The input of what may read every variable and group, and every file on its search path. */
+export const anything: Input = { kind: 'anything', name: '', text: '' };
+
+export function holdsSecret(inputs: Inputs): boolean {
+  return listInputs(inputs).some(({ kind }) => kind === 'secret');
+}
+
+/** Whether a write only lasts if its destination is a folder. */
+export function liesBeside({ conditions }: FileWrite): boolean {
+  return conditions.some(({ kind }) => kind === 'folder');
 }

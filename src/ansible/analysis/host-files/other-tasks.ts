@@ -1,16 +1,17 @@
 /** What the tasks that write no file of their own read on each host, such as `user` or `lineinfile`. */
-import { once } from '../../../base/data/memo.js';
 import type { Span } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { textOf } from '../../playbooks/fields.js';
 import { otherHost } from '../../plays/hosts.js';
+import { findTaskDoubts } from '../../plays/loops.js';
 import type { Step, TaskStep } from '../../plays/trace.js';
 import type { Plays } from '../plays/open-plays.js';
 import { isWork, listSteps } from '../plays/steps.js';
 import type { TaskChoice } from './choose-tasks.js';
-import { openAccess, type FileQuestion } from './host-files.js';
+import { openCatalog, type CatalogQuestion } from '../catalog/catalog.js';
+import { openRenderer } from './contents.js';
 import type { Inputs } from './model.js';
-import { findTaskDoubts, openRenderer, writesFiles } from './task-files.js';
+import { writesFiles } from './task-files.js';
 
 export interface OtherTask {
   readonly span: Span;
@@ -21,15 +22,14 @@ export interface OtherTask {
 
 export function listOtherTasks(
   plays: Plays,
-  question: FileQuestion,
+  question: CatalogQuestion,
   tasks: TaskChoice,
 ): readonly OtherTask[] {
-  const { interpreter, planned } = plays.takeVisible();
-  const { access, openEngine } = openAccess(plays, question);
+  const { interpreter, planned, access, engineOf } = openCatalog(plays, question);
   return planned
     .filter(({ play }) => tasks.hasPlay(play))
     .flatMap((one) => {
-      const [run, engine] = [one.run(), once(openEngine)];
+      const [run, engine] = [one.run(), () => engineOf(one.run())];
       const steps = listSteps(run.steps, tasks.hasFile).filter(changesHost).filter(tasks.hasStep);
       return steps.map((step): OtherTask => {
         const trace = interpreter.sharing.share((host) => {

@@ -1,10 +1,11 @@
 /** What the templates of a task can read on a host: its variables, those of other hosts, and the groups. */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { rawOfNode } from '../../../inventory/expr/convert.js';
 import { lazyDict, list, stopAt, type Raw } from '../../../inventory/expr/expressions.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
 import { decisive } from '../../playbooks/describe-read.js';
-import { itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
-import { keyOf, nodeOf, knownValue, type Value } from '../../playbooks/value.js';
+import { textOf } from '../../playbooks/fields.js';
+import { keyOf, nodeOf, knownValue, notSet, type Value } from '../../playbooks/value.js';
 import { readMagicOfHost, readOfHost } from '../../plays/hostvars.js';
 import { readMagic, listGivenFacts, namesPlayHosts } from '../../plays/magic.js';
 import { mayHaveGained } from '../../plays/membership.js';
@@ -69,6 +70,7 @@ function openTask(
   return engine.openScope('', {
     get: (name) => nodeOf(valueOf(name)),
     facts: listGivenFacts(viewpoint.step),
+    lacks: (name) => readMagic(viewpoint, name) === notSet,
     openFinder: context.finderOf(viewpoint.step),
     getRaw(name) {
       const raw = locals.has(name) ? locals.get(name) : memo(raws, name, findRaw);
@@ -90,8 +92,7 @@ function findMagic(
 ): Raw | undefined {
   if (name === 'groups') return openGroups(engine, step);
   const node = value && nodeOf(value);
-  if (node !== undefined)
-    return node.kind === 'list' ? list(stringsIn(itemsOf(node))) : textOf(node);
+  if (value?.kind === 'known') return node && rawOfNode(node);
   return (
     value && holeOf(engine, 'a play may add the host to groups', [decisive(name, keyOf(value))])
   );

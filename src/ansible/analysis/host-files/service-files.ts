@@ -6,7 +6,6 @@ import { nowhere } from '../../../base/source/source.js';
 import { listIncludeFolders } from '../../../inventory/load/included-templates.js';
 import { overridePath, unitFilePath } from '../../../inventory/model/claims.js';
 import type { Components, Config } from '../../../inventory/model/inventory.js';
-import { everything } from '../../../inventory/resolve/select.js';
 import type { OpenInventory } from '../../layers/open-inventory.js';
 import { mapAt } from '../../playbooks/nodes.js';
 import { planForAnyHost } from '../../plays/run-playbooks.js';
@@ -17,27 +16,26 @@ import type { Engine } from './engine.js';
 import { knownText, notRendered, type Content, type FileWrite, type Segment } from './model.js';
 import { createScopes } from './scopes.js';
 import { notReadable, openSources, type Access } from '../../plays/sources.js';
-import type { FileFilter } from './task-files.js';
 
-interface Context {
-  readonly access: Access;
-  readonly engine: () => Engine;
-  readonly isWanted: FileFilter;
-  readonly host: string | undefined;
+export interface ConfigWriter {
+  /** The step whose variables the templates of services see. */
+  readonly step: Step;
+  readonly write: (placed: PlacedConfig, host: string) => FileWrite;
 }
 
-export function listServiceWrites(
+export function openConfigWriter(
   inventory: OpenInventory,
   interpreter: Interpreter,
-  { access, engine, isWanted, host: only }: Context,
-): readonly (readonly [host: string, FileWrite])[] {
-  if (inventory.loaded === undefined || inventory.loaded.inventory.services.size === 0) return [];
-  const inventoryFolder = dirname(inventory.loaded.inventory.path);
+  access: Access,
+  engineOf: (run: Step['run']) => Engine,
+): ConfigWriter {
+  const inventoryFolder = dirname(inventory.loaded?.inventory.path ?? inventory.path);
   const { playbookFolder } = inventory.readSettings(undefined);
   const { project, sharing } = interpreter;
   const folder = project.openFolder(playbookFolder ?? inventoryFolder);
   const play = { name: undefined, node: mapAt(nowhere, []), folder, importVars: [] };
   const step = endOf(planForAnyHost(interpreter, play).run());
+  const engine = engineOf(step.run);
   const writers = new Map<Config, (host: string) => FileWrite>();
   const openWriter = (placed: PlacedConfig): ((host: string) => FileWrite) => {
     const { template = { file: undefined, source: placed.config.source } } = placed.config;
@@ -47,35 +45,26 @@ export function listServiceWrites(
         .flatMap((one) => [resolve(one, 'files', name), resolve(one, name)])
         .find((path) => project.files.system.kindOf(path));
     return sharing.share((host) => {
-      const sources = openSources(access, { locate, home: undefined }, engine().note);
+      const sources = openSources(access, { locate, home: undefined }, engine.note);
       return writeConfig(
-        { access, engine: engine(), scopes: createScopes(engine(), () => () => sources), sources },
+        { access, engine, scopes: createScopes(engine, () => () => sources), sources },
         placed,
         step,
         host,
       );
     });
   };
-  const { hosts } = inventory.select(
-    only === undefined ? everything : { ...everything, hosts: [only] },
-  ).value;
-  return hosts.flatMap(({ host: { name }, services }) =>
-    services
-      .flatMap(({ service, tagService }) =>
-        tagService.state === 'present' ? placeConfigs(service.name, service.components) : [],
-      )
-      .filter(({ path, source }) => isWanted(path, source))
-      .map(
-        (placed) => [name, memo(writers, placed.config, () => openWriter(placed))(name)] as const,
-      ),
-  );
+  return {
+    step,
+    write: (placed, host) => memo(writers, placed.config, () => openWriter(placed))(host),
+  };
 }
 
-interface PlacedConfig extends Pick<FileWrite, 'name' | 'path' | 'source' | 'notifies'> {
+export interface PlacedConfig extends Pick<FileWrite, 'name' | 'path' | 'source' | 'notifies'> {
   readonly config: Config;
 }
 
-function placeConfigs(
+export function placeConfigs(
   service: string,
   { configs, processes }: Components,
 ): readonly PlacedConfig[] {
@@ -86,9 +75,7 @@ function placeConfigs(
   ): PlacedConfig | [] => {
     const file = config.template?.file ?? config.copy;
     const source = file && pathFrom(file.span.source, file.value);
-    return path === undefined || config.absent
-      ? []
-      : { config, path, source, notifies, name: `service ${service}` };
+    return path === undefined ? [] : { config, path, source, notifies, name: `service ${service}` };
   };
   const listUnits = ({ name }: Config): readonly string[] =>
     processes.flatMap(({ unit, restartOn, reloadOn }) =>

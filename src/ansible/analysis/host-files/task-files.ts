@@ -2,186 +2,101 @@
 import { basename, isAbsolute, posix, relative } from 'node:path';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
 import { inputsOf, isTemplateOption } from '../../../inventory/expr/template-files.js';
-import { flagOf, itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
+import { textOf } from '../../playbooks/fields.js';
 import { locate } from '../../playbooks/locate-files.js';
 import { hasFixedText, toPattern } from '../../playbooks/name-pattern.js';
-import { textAt } from '../../playbooks/nodes.js';
-import { unknownValue } from '../../playbooks/value.js';
-import { findDoubts, findKeyword, hasFlag } from '../../plays/conditions.js';
+import { readsOnlyFacts } from '../../playbooks/resolve-name.js';
 import { placeOf } from '../../plays/find-files.js';
-import { listLoopNames } from '../../plays/loops.js';
-import { describeDoubts } from '../../plays/open-conditions.js';
-import type { Doubts, Step, TaskStep } from '../../plays/trace.js';
+import type { Step, TaskStep } from '../../plays/trace.js';
 import { unknownFor } from '../../templates/convert-value.js';
 import type { TemplateScope } from '../../templates/scopes.js';
+import { segmentsOf, isOn, textOfArgument } from './arguments.js';
 import {
   copyFile,
   traceWords,
   nameOf,
-  describeFailure,
   renderArgument,
-  renderName,
   renderTemplateAt,
   type Renderer,
 } from './contents.js';
-import type { Engine } from './engine.js';
 import {
   knownText,
   notRendered,
+  type Argument,
   type Content,
   type FileWrite,
   type OpenCondition,
   type Segment,
 } from './model.js';
-import { readItems } from './read-items.js';
-import { createScopes } from './scopes.js';
-import { notReadable, openSources, searchAt, finderAt, type Access } from '../../plays/sources.js';
+import { notReadable } from '../../plays/sources.js';
 
 /** Says from a destination and a source whether a file is needed. */
 export type FileFilter = (path: string, source: string | undefined) => boolean;
 
 export function writesFiles(step: Step): step is TaskStep {
-  const { action, args } = step.task ?? {};
-  const isRemote = flagOf(nodeAt(args, 'remote_src')) === true;
-  return (
-    (action === 'template' || action === 'copy') && !isRemote && nodeAt(args, 'dest') !== undefined
-  );
+  return step.task?.action === 'template' || step.task?.action === 'copy';
 }
 
-export function openRenderer(access: Access, engine: Engine, step: Step): Renderer {
-  const sources = openSources(access, searchAt(step), engine.note);
-  const scopes = createScopes(engine, (other) =>
-    other === step ? () => sources : finderAt(other, access),
-  );
-  return { access, engine, scopes, sources };
-}
-
-/** Whether the task can run for the host, whatever the items of its loop are. */
-export function findTaskDoubts(step: TaskStep, host: string): Doubts {
-  const names = listLoopNames(step.task);
-  return findDoubts(step, host, (name) =>
-    names.includes(name) ? unknownValue('input', step.node) : undefined,
-  );
-}
-
-interface Job extends Renderer {
+/** One pass through the task, whose arguments and keywords are evaluated. */
+export interface WriteJob
+  extends Renderer, Pick<FileWrite, 'conditions' | 'notifies' | 'isPrivate'> {
   readonly step: TaskStep;
-  readonly host: string;
-  readonly doubts: NonNullable<Doubts>;
+  readonly scope: TemplateScope;
+  /** The variables that beat all others in `scope`. */
+  readonly locals: Map<string, Raw>;
+  readonly args: ReadonlyMap<string, Argument>;
+  readonly target: readonly Segment[] | undefined;
+  /** Why the loop of the task fails. */
+  readonly loopFailure: string | undefined;
   readonly isWanted: FileFilter;
 }
 
-export function listTaskWrites(
-  renderer: Renderer,
-  step: TaskStep,
-  host: string,
-  isWanted: FileFilter,
-): readonly FileWrite[] {
-  const { engine } = renderer;
-  const doubts = findTaskDoubts(step, host);
-  const [first] = step.run.listFirstHosts();
-  const isOnce = hasFlag(step, 'run_once');
-  if (doubts === undefined) return [];
-  const isFirstKnown = first !== undefined && step.scope.conditions.length === 1;
-  if (isOnce && isFirstKnown && !step.run.interpreter.sharing.ask((one) => one === first, host))
-    return [];
-  const job = { ...renderer, step, host, doubts, isWanted };
-  const more = [
-    ...(isOnce && !isFirstKnown ? ['it is the first host'] : []),
-    ...(flagOf(nodeAt(step.task.args, 'force')) === false ? ['it does not exist yet'] : []),
-  ].map((written) => ({ written, inputs: [] }));
+export function listWrites(job: WriteJob): readonly FileWrite[] {
   const {
-    passes = [],
-    inputs = [],
-    failure,
-  } = engine.evaluate(() => readItems(renderer, step, host)) ?? {};
-  return passes.flatMap(({ locals, doubt }) => {
-    const [path] = locals.values();
-    const written =
-      typeof path === 'string' ? `it finds ${basename(path)} first` : 'its loop has items';
-    const round = {
-      locals,
-      condition: doubt && { written, inputs },
-      failure: failure && describeFailure(renderer, failure),
-    };
-    return engine.evaluate(() => writeRound(job, round, more)) ?? [];
-  });
-}
-
-interface Round {
-  readonly locals: ReadonlyMap<string, Raw>;
-  readonly condition: OpenCondition | undefined;
-  readonly failure: string | undefined;
-}
-
-/** The doubts that remain for one item. Undefined if a condition does not hold for it. */
-function listConditions(job: Job, scope: TemplateScope): readonly OpenCondition[] | undefined {
-  const { scopes, step, host } = job;
-  const open = new Map<string, OpenCondition>();
-  for (const { written, when, include } of describeDoubts(job, job.doubts)) {
-    const ofTask = include ? scopes.traceTask({ step: include, host }) : [];
-    const inputs = when
-      ? scopes.decide(
-          when.step === step ? scope : scopes.open({ step: when.step, host }),
-          when.node,
-        )
-      : ofTask;
-    if (inputs === false) return undefined;
-    if (inputs !== true) open.set(written, { written, inputs });
-  }
-  return [...open.values()];
-}
-
-function writeRound(job: Job, round: Round, more: readonly OpenCondition[]): readonly FileWrite[] {
-  const { step, host, scopes, sources } = job;
-  const { node, task } = step;
-  const locals = new Map(round.locals);
-  const scope = scopes.open({ step, host }, locals);
-  const own = listConditions(job, scope);
-  if (own === undefined) return [];
-  const render = (key: string, value = findArgument(step, key)): readonly Segment[] | undefined =>
-    value && renderName(job, scope, key, value);
-  const dest = render('dest') ?? [];
-  const conditions = [...own, ...(round.condition ? [round.condition] : []), ...more];
-  const isLocal = nodeAt(node, 'local_action') !== undefined;
-  const target = render(
-    'delegate_to',
-    isLocal ? textAt(node, 'localhost') : findKeyword(step, 'delegate_to'),
-  );
-  const src = render('src');
-  const wanted = listOrigins(job, scope, nameOf(dest), src).filter(({ path, source }) =>
-    job.isWanted(path, source),
-  );
+    step: { node, task },
+    args,
+    target,
+    loopFailure: message,
+  } = job;
+  const dest = segmentsOf(args.get('dest'));
+  const src = segmentsOf(args.get('src'));
+  if (dest === undefined || isOn(args.get('remote_src')) === 'yes') return [];
+  const isKept = args.has('force') && isOn(args.get('force')) !== 'yes';
+  const conditions = [
+    ...job.conditions,
+    ...(isKept ? [{ written: 'it does not exist yet', inputs: [] }] : []),
+  ];
   const attributes = new Map(
-    (wanted.length === 0 ? [] : (['mode', 'owner', 'group'] as const)).flatMap((key) => {
-      const segments = render(key);
+    (['mode', 'owner', 'group'] as const).flatMap((key) => {
+      const segments = segmentsOf(args.get(key));
       if (segments === undefined || knownText(segments) === '') return [];
       return [[key, key === 'mode' ? asMode(segments) : segments] as const];
     }),
   );
-  const readWith = (source: string | undefined, read: Origin['read']): Content => {
-    if (task.action === 'template') setTemplateNames(locals, source, src ?? [], dest);
+  const readWith = ({ source, read }: Origin): Content => {
+    if (message !== undefined)
+      return { kind: 'fails', message, inputs: conditions.map(({ inputs }) => inputs) };
+    if (task.action === 'template') setTemplateNames(job.locals, source, src ?? [], dest);
     return read();
   };
-  return wanted.map(({ path, source, condition, read }) => ({
-    path,
+  const wanted = listOrigins(job, nameOf(dest), src).filter(({ path, source }) =>
+    job.isWanted(path, source),
+  );
+  return wanted.map((origin) => ({
+    path: origin.path,
     dest,
     target: target === undefined || knownText(target) === '' ? undefined : nameOf(target),
     span: node,
     name: textOf(nodeAt(node, 'name')),
-    source,
-    content:
-      round.failure === undefined
-        ? readWith(source, read)
-        : { kind: 'fails', message: round.failure, inputs: round.condition?.inputs ?? [] },
+    source: origin.source,
+    content: readWith(origin),
     attributes,
-    conditions: condition ? [...conditions, condition] : conditions,
-    notifies: stringsIn(itemsOf(findKeyword(step, 'notify'))),
-    isPrivate: isPrivate(step),
-    used: sources.used,
+    conditions: origin.condition ? [...conditions, origin.condition] : conditions,
+    notifies: job.notifies,
+    isPrivate: job.isPrivate,
+    used: job.sources.used,
     inputs: inputsOf([...dest, ...(target ?? [])].filter((part) => !('text' in part))),
   }));
 }
@@ -210,30 +125,8 @@ function setTemplateNames(
     );
 }
 
-function isPrivate(step: Step): boolean {
-  const [quiet, diff] = [findKeyword(step, 'no_log'), findKeyword(step, 'diff')];
-  return (
-    (quiet !== undefined && flagOf(quiet) !== false) ||
-    (diff !== undefined && flagOf(diff) !== true)
-  );
-}
-
-const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
-
-/** Ansible decodes the escapes in `key=value`. */
-function findArgument({ task }: TaskStep, key: string): Node | undefined {
-  const entry = findEntry(task.args, key);
-  const node = entry?.value;
-  if (node?.kind !== 'string' || node.start !== entry?.start)
-    return node?.kind === 'null' ? undefined : node;
-  return {
-    ...node,
-    value: node.value.replaceAll(/\\([ntr"'\\])/g, (_all, mark: string) => escapes[mark] ?? mark),
-  };
-}
-
 /** YAML has read `0644` as a number. */
-function asMode(segments: readonly Segment[]): readonly Segment[] {
+export function asMode(segments: readonly Segment[]): readonly Segment[] {
   const [only, second] = segments;
   const isNumber = only?.kind === 'value' && typeof only.value === 'bigint' && second === undefined;
   const text = isNumber ? only.value.toString(8) : knownText(segments);
@@ -254,22 +147,18 @@ interface Origin {
 const usualFolder = /(?:\/|\.d|\/s?bin|\/system|^\/(?:etc|tmp|root|opt))$/;
 
 function listOrigins(
-  job: Job,
-  scope: TemplateScope,
+  job: WriteJob,
   dest: string,
   src: readonly Segment[] | undefined,
 ): readonly Origin[] {
   const { step, sources, access } = job;
-  const content = findArgument(step, 'content');
+
   const path = posix.normalize(dest);
   if (src === undefined || knownText(src) === '')
     return [
       {
         path,
-        read: () =>
-          content
-            ? renderArgument(job, scope, 'content', content)
-            : notRendered('it has no source', []),
+        read: () => readContent(job),
       },
     ];
   const isTemplate = step.task.action === 'template';
@@ -277,10 +166,10 @@ function listOrigins(
   const isKnown = name === knownText(src);
   const inFolder = (source: string): string =>
     usualFolder.test(path) ? posix.join(path, basename(source)) : path;
-  const isWorthSearching = isKnown || hasFixedText(toPattern(basename(name).replace(/\.j2$/, '')));
-  const located = isWorthSearching
-    ? locate(placeOf(step), isTemplate ? 'templates' : 'files', name).paths
-    : [];
+  const located =
+    isKnown || isWorthSearching(src, name)
+      ? locate(placeOf(step), isTemplate ? 'templates' : 'files', name).paths
+      : [];
   const paths = located.filter(sources.mayRead);
   if (paths.length === 0) {
     const isMissing =
@@ -301,7 +190,7 @@ function listOrigins(
           path: inFolder(source),
           source,
           condition,
-          read: () => (isTemplate ? renderSource(job, scope, source) : copyFile(job, source)),
+          read: () => (isTemplate ? renderSource(job, source) : copyFile(job, source)),
         },
       ];
     const folder = name.endsWith('/') ? path : posix.join(path, basename(source));
@@ -314,18 +203,33 @@ function listOrigins(
   });
 }
 
-function renderSource(job: Job, scope: TemplateScope, source: string): Content {
-  const { entries } = job.step.task.args;
-  const odd = entries.find(({ key }) => /^(?:newline_sequence|output_encoding)$/.test(key));
+/** The files that fit a name are its candidates only if it has fixed text, or if a fact is all that it lacks. */
+function isWorthSearching(src: readonly Segment[], name: string): boolean {
+  const lacksOnlyFacts = src.every(
+    (part) => 'text' in part || (part.kind === 'hole' && readsOnlyFacts(part.written)),
+  );
+  return lacksOnlyFacts || hasFixedText(toPattern(basename(name).replace(/\.j2$/, '')));
+}
+
+function readContent(job: WriteJob): Content {
+  const written = nodeAt(job.step.task.args, 'content');
+  if (written !== undefined && written.kind !== 'null')
+    return renderArgument(job, job.scope, 'content', written);
+  const segments = segmentsOf(job.args.get('content'));
+  return segments ? { kind: 'text', segments } : notRendered('it has no source', []);
+}
+
+function renderSource(job: WriteJob, source: string): Content {
+  const { args, scope } = job;
+  const odd = ['newline_sequence', 'output_encoding'].find((key) => args.has(key));
   const content = job.sources.read(source);
   if (odd !== undefined && content.unknown === undefined)
-    return notRendered(`\`${odd.key}\` is not supported`, traceWords(job, scope, content.text));
+    return notRendered(`\`${odd}\` is not supported`, traceWords(job, scope, content.text));
   const options = new Map<string, string | boolean | undefined>();
-  for (const { key, value } of entries.filter((entry) => isTemplateOption(entry.key))) {
-    const text = knownText(renderName(job, scope, key, value));
-    // `omit` gives an empty text.
-    if (text !== '')
-      options.set(key, text && key.endsWith('_blocks') ? flagOf(textAt(value, text)) : text);
+  for (const [key, value] of args) {
+    const text = textOfArgument(value);
+    if (isTemplateOption(key))
+      options.set(key, text && key.endsWith('_blocks') ? isOn(value) === 'yes' : text);
   }
   return renderTemplateAt(job, scope, source, options);
 }

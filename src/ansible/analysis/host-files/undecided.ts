@@ -89,7 +89,9 @@ export function createTracer(
       const options = optionsOf(value).map((one) => decisive(name, one ? keyOfValue(one) : ''));
       let inputs: Inputs | undefined;
       return deferred(() => {
-        inputs ??= descend(() => traceVariable(tracer, open, viewpoint, name));
+        inputs ??= engine.isCompared
+          ? descend(() => traceVariable(tracer, open, viewpoint, name))
+          : [];
         engine.note([inputs, options]);
         return stopAt(toUnknown(value));
       });

@@ -1,4 +1,12 @@
 /** What may set a name that nothing visible sets: a file that was not read, a missing role, or an earlier run. */
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { flagOf } from '../../playbooks/fields.js';
+import { listOwnPlugins } from '../../playbooks/own-plugins.js';
+import { findModule } from '../../playbooks/written-call.js';
+import { listSteps } from '../../plays/list-steps.js';
+import { listGapsUpTo } from '../../plays/state.js';
+import type { PlayRun, Step, Viewpoint } from '../../plays/trace.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { decisive } from '../../playbooks/describe-read.js';
@@ -8,14 +16,13 @@ import { listDistinctScopes, listTasks } from '../../playbooks/scope-files.js';
 import { listAssigned } from '../../playbooks/tasks.js';
 import { askView } from '../../plays/magic.js';
 import { listLayers } from '../../plays/read.js';
-import type { Viewpoint } from '../../plays/trace.js';
 import type { Inputs } from './model.js';
 
 export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean): Inputs {
   const { step, host } = viewpoint;
   const { project, hosts } = step.run.interpreter;
   const { files } = project;
-  const gaps = step.run.state.gaps.slice(0, step.run.index + 1).flat();
+  const gaps = listGapsUpTo(step.run);
   const ofPlays = [
     ...gaps.flatMap(({ gap, isMetBy }) => (isMetBy(host) ? gap : [])),
     ...(isTask ? listUnreadLayers(viewpoint) : []),
@@ -35,7 +42,7 @@ export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean):
     ...ofPlays.map(({ kind, span }) =>
       kind === 'encrypted' ? describe(span.source.path) : decisive('', ''),
     ),
-    ...(hosts.isComplete && !listFacts(project).has(name) ? [] : [decisive('', '')]),
+    ...(hosts.isComplete && !mayBeSetUnseen(step, name) ? [] : [decisive('', '')]),
   ];
 }
 
@@ -47,14 +54,47 @@ export function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
 /** No variable has it, so only the layers that cannot be read may set it. */
 const noName = '\0';
 
-/** The names that any `set_fact` sets. A playbook may be a part of another, and a fact may be cached. */
-const listFacts = oncePerObject((project: Project): ReadonlySet<string> => {
+/** Whether a run may have the name from elsewhere: from a module or plugin, from a cache, or from a playbook that imports this one. */
+function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
+  const { project, flags, keep } = run.interpreter;
+  const isWholeRun = project.isNamed && flags !== undefined;
+  const setters = listSetters(project).get(name) ?? [];
+  if (setters.some(({ task }) => !isWholeRun || flagOf(nodeAt(task.args, 'cacheable')) === true))
+    return true;
+  const own = listOwnPlugins(project);
+  const returnsFacts = ({ task }: Step): boolean => {
+    const module = (task && findModule(task.node)?.key.split('.').at(-1)) ?? '';
+    const builtIn = factOfModule.get(module);
+    if (builtIn !== undefined) return builtIn === name;
+    return /_(?:facts|vars)$/.test(module) || own.modules.has(module) || own.actions.has(module);
+  };
+  const findFirst = (one: PlayRun): number =>
+    keep(
+      one,
+      `returns ${name}`,
+      () => listSteps(one.steps, () => true).find(returnsFacts)?.time ?? Infinity,
+    );
+  return (
+    own.hasVarsPlugin ||
+    run.state.runs.some((one) => one.index <= run.index && findFirst(one) <= time)
+  );
+}
+
+/** These modules set no other variable without `ansible_` in its name, or none that we do not follow. */
+const factOfModule: ReadonlyMap<string, string> = new Map([
+  ['package_facts', 'packages'],
+  ['service_facts', 'services'],
+  ['gather_facts', ''],
+  ['include_vars', ''],
+]);
+
+/** The `set_fact` tasks of the project, by the names that they set. */
+const listSetters = oncePerObject((project: Project) => {
   const tasks = listDistinctScopes(project).flatMap((scope) =>
     listTasks(project, scope, (text) => text.includes('set_fact')),
   );
-  return new Set(
-    tasks
-      .flatMap((task) => (task.action === 'set_fact' ? listAssigned(task) : []))
-      .map(({ key }) => key),
+  const setters = tasks.flatMap((task) =>
+    task.action === 'set_fact' ? listAssigned(task).map(({ key }) => ({ key, task })) : [],
   );
+  return groupedBy(setters, ({ key }) => key);
 });

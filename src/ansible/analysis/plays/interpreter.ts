@@ -10,7 +10,7 @@ import { readController } from '../../templates/controller.js';
 import type { ParsedTemplates } from '../../templates/parse-template.js';
 import { mergesMaps, type PlaySettings } from '../../vars-files/play-settings.js';
 
-export interface InterpreterOptions extends Partial<Pick<Interpreter, 'takesVisible'>> {
+export interface InterpreterOptions extends Partial<Pick<Interpreter, 'takesVisible' | 'flags'>> {
   readonly hosts: Hosts;
   readonly settings?: PlaySettings;
   /** False to compute everything for each host. The answers are the same. */
@@ -25,7 +25,7 @@ const parsedTemplates = oncePerObject((_texts: object): ParsedTemplates => ({
 
 export function openInterpreter(
   project: Project,
-  { hosts, settings, isShared, takesVisible = false }: InterpreterOptions,
+  { hosts, settings, isShared, flags, takesVisible = false }: InterpreterOptions,
 ): Interpreter {
   const { files } = project;
   const merges = settings?.mergesMaps ?? mergesMaps(files.all.config());
@@ -39,6 +39,7 @@ export function openInterpreter(
     hosts,
     takesVisible,
     controller,
+    flags,
     layers: openWrittenLayers(files, merges ? 'merge' : 'replace', version ? installed : undefined),
     templates: createTemplateRunner(
       settings && once(() => controller ?? readController(files.all.system, settings)),

@@ -4,7 +4,7 @@
  * `layers/play-view.ts` folds with the others.
  */
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { Keyring } from '../../../formats/vault/keyring.js';
 import { variableName } from '../../../inventory/model/safe-name.js';
@@ -20,7 +20,7 @@ import { openFolderViews } from '../../plays/host-views.js';
 import { openHosts } from '../../plays/hosts.js';
 import type { Join } from '../../plays/joins.js';
 import { planProject } from '../../plays/run-playbooks.js';
-import type { Interpreter } from '../../plays/trace.js';
+import type { Interpreter, RunFlags } from '../../plays/trace.js';
 import { openInterpreter } from './interpreter.js';
 import { startOf, type PlannedPlay, type Step } from './steps.js';
 import { findMembership, listLayers, type ScopeLayers } from './values.js';
@@ -39,7 +39,7 @@ export interface Plays {
   /** Each place of a play in a playbook, or of all plays. Ask again after anything was decrypted. */
   listPlanned(play?: Play): readonly PlannedPlay[];
   /** The plays in the order of their runs, if nothing but what is visible sets variables. Files on hosts come from these. */
-  takeVisible(): Pick<Runs, 'interpreter' | 'planned'>;
+  takeVisible(flags?: RunFlags): Pick<Runs, 'interpreter' | 'planned'>;
   /** For each run of a play that may apply to the host, the step that stands for its tasks outside roles. */
   listStarts(host: string): readonly Step[];
   /** It only may apply if that depends on the playbook that is run. */
@@ -116,13 +116,13 @@ export function createPlays(
   isShared?: boolean,
 ): Plays {
   const folders = openFolderViews(inventory, resolved);
-  const open = (takesVisible: boolean): (() => Runs) =>
-    once(() => {
-      const hosts = openHosts(inventory, folders, takesVisible);
-      const settings = inventory.readSettings(undefined);
-      return planRuns(openInterpreter(project, { hosts, settings, isShared, takesVisible }));
-    });
-  let [runs, visible] = [open(false), open(true)];
+  const open = (takesVisible: boolean, flags?: RunFlags): Runs => {
+    const hosts = openHosts(inventory, folders, takesVisible);
+    const settings = inventory.readSettings(undefined);
+    return planRuns(openInterpreter(project, { hosts, settings, isShared, takesVisible, flags }));
+  };
+  const kept = new Map<RunFlags | boolean, Runs>();
+  const runs = (): Runs => memo(kept, false, () => open(false));
   const plays: Plays = {
     project,
     inventory,
@@ -130,7 +130,7 @@ export function createPlays(
     nameInAnsible: (key) => variableName(key, resolved.inventory.ansible),
     listGroups: (host) => runs().interpreter.hosts.listGroups(host),
     listPlanned: (play) => (play ? (runs().byPlay.get(play) ?? []) : runs().all),
-    takeVisible: () => visible(),
+    takeVisible: (flags) => memo(kept, flags ?? true, () => open(true, flags)),
     listStarts: (host) =>
       runs().interpreter.keep(plays, host, () =>
         runs().all.flatMap((one) =>
@@ -163,7 +163,7 @@ export function createPlays(
           await project.files.decrypt(openKeyring),
         ];
         if (!attempts.includes(true)) return result;
-        [runs, visible] = [open(false), open(true)];
+        kept.clear();
       }
     },
   };

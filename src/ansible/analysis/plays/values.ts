@@ -16,7 +16,8 @@ import {
   read,
   type ScopeLayers,
 } from '../../plays/read.js';
-import type { PlayRun, Step } from '../../plays/trace.js';
+import { listGapsUpTo } from '../../plays/state.js';
+import type { PlayRun, Step, GapWrite } from '../../plays/trace.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import type { PlayLayer } from '../../plays/written-layers.js';
 
@@ -87,14 +88,17 @@ export function mayBeTemplate(step: Step, host: string, name: string): boolean {
 }
 
 /** The roles and task files that cannot be read, and that the host may get to in a play. */
-export function listOwnGaps({ gaps }: Pick<PlayRun, 'gaps'>, host: string): readonly Gap[] {
+export function listOwnGaps(
+  { gaps }: { readonly gaps: readonly GapWrite[] },
+  host: string,
+): readonly Gap[] {
   return gaps.flatMap(({ gap, isMetBy }) => (isMetBy(host) ? gap : []));
 }
 
 /** With those of the earlier plays, and the playbooks that cannot be read if the user has named them. */
 export function listGaps(run: PlayRun, host: string): readonly Gap[] {
   const { project, keep } = run.interpreter;
-  const gaps = keep(run, listGaps, () => run.state.gaps.slice(0, run.index + 1).flat());
+  const gaps = keep(run, listGaps, () => listGapsUpTo(run));
   return keep(gaps, gaps.length === 0 ? '' : host, () =>
     distinctGaps([...(project.isNamed ? project.gaps : []), ...listOwnGaps({ gaps }, host)]),
   );

@@ -1,4 +1,5 @@
-/** `include_tasks`, `include_role` and their imports. The hosts split only here, where their names or loops differ. */
+/** `include_tasks`, `include_role` and their import { isSelected } from '../tags.js';
+imports. The hosts split only here, where their names or loops differ. */
 import { itemAt } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -27,6 +28,7 @@ import { noHost } from '../hosts.js';
 import { findDoubtsIn, listIterations, withItem, listLoopNames, type Iteration } from '../loops.js';
 import { variablesAt } from '../read.js';
 import { withRecipe } from '../recipes.js';
+import { isSelected } from '../tags.js';
 import type { Doubts, Scope, Stretch, TaskStep, Walker } from '../trace.js';
 import { exposeTarget } from './expose.js';
 import { findTargets, type Choice, type Target } from './find-targets.js';
@@ -80,7 +82,7 @@ function choose(step: TaskStep, isImport: boolean): Decided<Choice> {
 }
 
 /** Whether a task names the same file or role for every host. */
-export const isFixed = oncePerObject(
+const isFixed = oncePerObject(
   (task: Task) =>
     findLoop(task) === undefined &&
     !isTemplated(task.operand ?? '') &&
@@ -161,7 +163,10 @@ function withEntry(
 ): Scope {
   const { share } = step.run.interpreter.sharing;
   // With `run_once`, only the first host includes anything.
-  const isForFirstHost = step.task.action.startsWith('include') && hasFlag(step, 'run_once');
+  const isForFirstHost =
+    step.task.action.startsWith('include') &&
+    hasFlag(step, 'run_once') &&
+    !(step.run.interpreter.takesVisible && step.run.listHosts().size === 1);
   const enters = share((host): Doubts => {
     const choice = branch.choices.get(of(host));
     const doubts = choice && findDoubtsIn(step, host, choice.iteration);
@@ -177,8 +182,13 @@ function withEntry(
     !branch.repeats &&
     branch.hosts === undefined &&
     nodeAt(step.node, 'when') === undefined &&
-    !isOptional(step.node);
-  const scope = withCondition(step.scope, { enters, stretch, isGuess, isForAll });
+    !isOptional(step.node) &&
+    isSelected(step) === 'yes';
+  const isOnlyWay = (host: string): boolean => {
+    const choice = branch.choices.get(of(host));
+    return choice?.isKnown === true && !choice.iteration.isGuess && !isForFirstHost;
+  };
+  const scope = withCondition(step.scope, { enters, stretch, isGuess, isForAll, isOnlyWay });
   return { ...scope, hosts: branch.hosts ?? scope.hosts };
 }
 
@@ -189,7 +199,7 @@ function isGuessedAgain(step: TaskStep, { guessed, conditions }: Scope, branch: 
     return false;
   const gap = noteOpenName(step, nameOfFile(step.task) || key);
   const enters = conditions.at(-1)?.enters;
-  if (gap) step.run.gaps.push({ gap, isMetBy: (host) => enters?.(host) !== undefined });
+  if (gap) step.run.gaps.push({ gap, step, isMetBy: (host) => enters?.(host) !== undefined });
   return true;
 }
 
@@ -267,6 +277,6 @@ function noteGaps(step: TaskStep, { classes, of }: Decided<Choice>, isImport: bo
       (host) =>
         findEntryDoubts(step, host) !== undefined && of(host).some((choice) => meets(host, choice)),
     );
-    step.run.gaps.push({ gap, isMetBy });
+    step.run.gaps.push({ gap, step, isMetBy });
   }
 }

@@ -1,23 +1,29 @@
 /** `meta`, which runs the handlers, or ends a play or role. */
+import { isSelected } from '../tags.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { textOf } from '../../playbooks/fields.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
 import { lowest, negate, type Verdict } from '../../playbooks/value.js';
 import { findDoubts, toVerdict } from '../conditions.js';
 import type { TaskStep, Walker } from '../trace.js';
-import { listArriving } from '../writes.js';
+import { listArriving, isOutOfStep } from '../writes.js';
 
 export function meta(step: TaskStep, walker: Walker): void {
   const { run, task, hasEnded: before } = step;
+  if (isSelected(step) === 'no') return;
   const word = task.operand ?? textOf(nodeAt(task.args, 'free_form')) ?? '';
   if (word === 'flush_handlers') walker.flushHandlers();
   if (word === 'end_role') run.mayHaveLeftRole = true;
   if (!/^end_(?:host|play|batch)$/.test(word) && !isTemplated(word)) return;
   const { share, once } = run.interpreter.sharing;
   // One host can end the play for all.
-  const endsAll = once((): Verdict =>
-    listArriving(step).some((host) => findDoubts(step, host) !== undefined) ? 'may' : 'no',
-  );
+  const endsAll = once((): Verdict => {
+    const [only = 'no', other] = new Set(
+      listArriving(step).map((host) => toVerdict(findDoubts(step, host))),
+    );
+    const isExact = run.interpreter.takesVisible && !isTemplated(word) && !isOutOfStep(step.play);
+    return other === undefined && (isExact || only === 'no') ? only : 'may';
+  });
   run.hasEnded = share((host) => {
     const ends = word === 'end_host' ? toVerdict(findDoubts(step, host)) : endsAll();
     return negate(lowest(negate(before?.(host) ?? 'no'), negate(ends)));

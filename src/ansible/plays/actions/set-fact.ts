@@ -1,4 +1,5 @@
 /** `set_fact` and `register`. Their templates are evaluated at the task, so what they leave is a result. */
+import { isSelected } from '../tags.js';
 import { spanOf } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../../formats/yaml/node.js';
@@ -49,11 +50,11 @@ export function setFacts(step: TaskStep, entries: readonly Entry[]): void {
   );
 }
 
-/** Even a task that is skipped has a result. */
+/** Even a task that `when` skips has a result, but not one that the tags leave out. */
 export function register(step: TaskStep): void {
   const span = nodeAt(step.task.node, 'register');
   const key = textOf(span);
-  if (span === undefined || key === undefined) return;
+  if (span === undefined || key === undefined || isSelected(step) === 'no') return;
   const change = step.run.interpreter.keep(span, register, () => {
     const entry = { ...spanOf(span), key, value: undecidedAt(span) };
     return toLayer(step, 'register', { entry, name: key, value: unknownValue('result', span) });

@@ -3,7 +3,7 @@
  * Loads late: only `--files`, and a change that other hosts may read, need it.
  */
 import type { TaskChoice } from '../../../ansible/analysis/host-files/choose-tasks.js';
-import { listHostFiles } from '../../../ansible/analysis/host-files/host-files.js';
+import { listHostFiles } from '../../../ansible/analysis/catalog/files-of-hosts.js';
 import type { FileWrite, HostFile, Segment } from '../../../ansible/analysis/host-files/model.js';
 import { listOtherTasks } from '../../../ansible/analysis/host-files/other-tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -34,7 +34,7 @@ export function addFiles(
 ): Diff {
   const prints = createFingerprints();
   const edits = findEdits(sides, diff, all);
-  const question = { edits };
+  const question = { edits, isCompared: true };
   const list = (paths?: ReadonlySet<string>): Both<readonly HostFile[]> =>
     mapBoth(sides, (side) => listHostFiles(side.plays(), question, paths));
   const listPaths = ({ writes }: WritePair): string => (writes.new ?? writes.old)?.path ?? '';
@@ -83,8 +83,12 @@ export function listReaders(
   touched: ReadonlySet<string>,
 ): readonly TaskChange[] {
   const prints = createFingerprints();
-  const files = mapBoth(choices, (tasks, key) => listHostFiles(sides[key].plays(), { tasks }));
-  const tasks = mapBoth(choices, (choice, key) => listOtherTasks(sides[key].plays(), {}, choice));
+  const files = mapBoth(choices, (tasks, key) =>
+    listHostFiles(sides[key].plays(), { tasks, isCompared: true }),
+  );
+  const tasks = mapBoth(choices, (choice, key) =>
+    listOtherTasks(sides[key].plays(), { isCompared: true }, choice),
+  );
   const writes = pairFiles(sides, files, prints).flatMap(
     ({ host, writes: { old, new: write = old } }) =>
       write === undefined || touched.has(host) ? [] : { host, write },

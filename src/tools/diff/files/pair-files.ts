@@ -1,5 +1,9 @@
 /** Pairs the files of both sides by playbook, host and destination, so that a task may move between roles. */
-import type { FileWrite, HostFile } from '../../../ansible/analysis/host-files/model.js';
+import {
+  liesBeside,
+  type FileWrite,
+  type HostFile,
+} from '../../../ansible/analysis/host-files/model.js';
 import type { OtherTask } from '../../../ansible/analysis/host-files/other-tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -54,7 +58,9 @@ export function pairFiles(
         old: findCounterpart('old', 'new')?.writes ?? [],
         new: findCounterpart('new', 'old')?.writes ?? [],
       };
-      const hasRivals = lists.old.length > 1 || lists.new.length > 1;
+      const hasRivals = [lists.old, lists.new].some(
+        (writes) => writes.filter((write) => !liesBeside(write)).length > 1,
+      );
       const host = (pair.new ?? pair.old)?.host ?? '';
       return pairWrites(lists, ofWrite)
         .map(excuseUndefined)

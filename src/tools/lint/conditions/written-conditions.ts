@@ -81,11 +81,10 @@ function looksLikeTasks(root: Node): boolean {
   );
 }
 
-/** The files of tasks whose conditions cannot be read. */
+/** The files of tasks that cannot be read. */
 export function listUnreadTasks(project: Project): readonly Gap[] {
   return listTaskSources(project).flatMap(
-    ({ path }) =>
-      (isOfRole(path) ? project.files.parseIf(path, mayHaveCondition).gap : undefined) ?? [],
+    ({ path }) => (isOfRole(path) ? project.files.parseIf(path).gap : undefined) ?? [],
   );
 }
 

@@ -1,0 +1,303 @@
+/** What one task does on one host: a call for each item of its loop, or the reason why there is none. */
+import { basename } from 'node:path';
+import { nowhere } from '../../../base/source/source.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { Raw } from '../../../inventory/expr/expressions.js';
+import { lineOf } from '../../playbooks/model.js';
+import { templateAt } from '../../playbooks/nodes.js';
+import { isInclude } from '../../playbooks/tasks.js';
+import { notSet } from '../../playbooks/value.js';
+import { findEntryDoubts, hasFlag } from '../../plays/conditions.js';
+import { findTaskDoubts, type Pass } from '../../plays/loops.js';
+import { describeDoubts, fromWhen, type Doubt } from '../../plays/open-conditions.js';
+import { read as readVariable } from '../../plays/read.js';
+import { listTags } from '../../plays/tags.js';
+import type { Step, TaskStep } from '../../plays/trace.js';
+import { parseWhen } from '../../templates/decide-condition.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+import {
+  listLeaves,
+  openArguments,
+  segmentsOf,
+  isOn,
+  type ArgumentReader,
+} from '../host-files/arguments.js';
+import { describeFailure, nameOf, type Renderer } from '../host-files/contents.js';
+import type { Argument, Inputs, OpenCondition, FileWrite } from '../host-files/model.js';
+import { readItems, type Items } from '../host-files/read-items.js';
+import {
+  listWrites,
+  writesFiles,
+  type FileFilter,
+  type WriteJob,
+} from '../host-files/task-files.js';
+import {
+  callOf,
+  listSections,
+  readArguments,
+  readModule,
+  readKeywords,
+  connectionVariables,
+} from './keywords.js';
+import type { Call, Entry, Named, SkipReason } from './model.js';
+import { listNamedInputs } from './named-files.js';
+import { findSkip, isFirstHost, explainCondition } from './skips.js';
+import { unknownAtStep, listUnrendered } from './unknown.js';
+
+export interface CallOptions {
+  /** Only these files are rendered. */
+  readonly isWanted?: FileFilter | undefined;
+  /** True to look up the values of the conditions that skip a task. */
+  readonly explainsSkips?: boolean | undefined;
+}
+
+interface Job extends CallOptions {
+  readonly renderer: Renderer;
+  readonly step: TaskStep;
+  readonly host: string;
+  readonly named: Named;
+}
+
+/** These tasks only decide what later ones do. They are entries only if they are skipped or fail. */
+export function steers({ task }: Step): boolean {
+  return (
+    task !== undefined &&
+    (isInclude(task) || task.action === 'set_fact' || task.action === 'include_vars')
+  );
+}
+
+export function listCalls(
+  renderer: Renderer,
+  step: TaskStep,
+  host: string,
+  options: CallOptions,
+): readonly Entry[] {
+  if (step.task.action.startsWith('import_') || findEntryDoubts(step, host) === undefined)
+    return [];
+  const { engine, scopes } = renderer;
+  const job: Job = { ...options, renderer, step, host, named: nameTask(renderer, step, host) };
+  const evaluate = (list: () => readonly Entry[]): readonly Entry[] =>
+    engine.evaluate(list) ?? [
+      unknownAtStep(step, 'limit', 'a task exceeds the limits on the work of templates'),
+    ];
+  const conditions = findTaskDoubts(step, host);
+  if (conditions === undefined) {
+    const reason = findSkip(step, host);
+    return 'kind' in reason
+      ? skip(job, reason)
+      : evaluate(() => skipFor(job, scopes.open({ step, host }), reason.condition));
+  }
+  const isOnce =
+    !steers(step) &&
+    !step.isHandler &&
+    (hasFlag(step, 'run_once') || /^(?:add_host|pause)$/.test(job.named.module));
+  const isFirst = isOnce ? isFirstHost(step, host) : 'yes';
+  if (isFirst === 'no') return skip(job, { kind: 'other host' });
+  const doubts = [
+    ...describeDoubts({ step, host }, conditions),
+    ...(isFirst === 'may' ? [{ written: 'it is the first host' }] : []),
+  ];
+  const loop = engine.evaluate(() => engine.observe(() => readItems(renderer, step, host)));
+  if (loop === undefined)
+    return [unknownAtStep(step, 'limit', 'a loop exceeds the limits on the work of templates')];
+  const { result: items } = loop;
+  if (items.passes.length === 0) return skip(job, { kind: 'empty loop' });
+  const notes = [...loop.notes.keys()];
+  return items.passes.flatMap((pass) =>
+    evaluate(() => runPass(job, { doubts, items, pass, notes })),
+  );
+}
+
+function nameTask(renderer: Renderer, step: TaskStep, host: string): Named {
+  const { node, task, use } = step;
+  const written = nodeAt(node, 'name');
+  const name =
+    written &&
+    renderer.engine.evaluate(() =>
+      openArguments(renderer, renderer.scopes.open({ step, host })).read(written, ['name']),
+    );
+  return {
+    step,
+    span: node,
+    role: use?.role.name,
+    name,
+    module: task.action || callOf(task).module,
+    tags: listTags(step),
+  };
+}
+
+function skip({ named }: Job, reason: SkipReason): readonly Entry[] {
+  return [{ ...named, kind: 'skipped', reason }];
+}
+
+function skipFor(job: Job, scope: TemplateScope, condition: Node): readonly Entry[] {
+  const { renderer, step, explainsSkips } = job;
+  return skip(
+    job,
+    explainsSkips === true
+      ? explainCondition(renderer, scope, step, condition)
+      : { kind: 'when', written: fromWhen(condition, step).written, values: new Map() },
+  );
+}
+
+interface PassOfLoop {
+  readonly doubts: readonly Doubt[];
+  readonly items: Items;
+  readonly pass: Pass<Raw>;
+  readonly notes: readonly string[];
+}
+
+function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly Entry[] {
+  const { renderer, step, host } = job;
+  const { scopes } = renderer;
+  const locals = new Map(pass.locals);
+  const scope = scopes.open({ step, host }, locals);
+  const open = new Map<string, OpenCondition & Doubt>();
+  for (const doubt of doubts) {
+    const { when, include } = doubt;
+    const ofInclude =
+      include && renderer.engine.isCompared ? scopes.traceTask({ step: include, host }) : [];
+    const inputs = when
+      ? scopes.decide(
+          when.step === step ? scope : scopes.open({ step: when.step, host }),
+          when.node,
+        )
+      : ofInclude;
+    if (inputs === false) return when ? skipFor(job, scope, when.node) : [];
+    if (inputs !== true) open.set(doubt.written, { ...doubt, inputs });
+  }
+  const loopFailure = items.failure && describeFailure(renderer, items.failure);
+  const conditions = [...open.values(), ...describePass(pass, items.inputs)];
+  // Only what is decided before the task is reached can spare it these failures.
+  const early = pass.doubt ? undefined : findFailingCondition(job, scope, [...open.values()]);
+  const isCertain =
+    early !== undefined ||
+    (loopFailure !== undefined && open.size === 0 && items.failure?.kind !== 'limit');
+  if (
+    steers(step) &&
+    !isCertain &&
+    (step.task.action !== 'set_fact' || conditions.length > 0 || pass.index > 0)
+  )
+    return [];
+  const call = makeCall(job, { scope, locals, conditions, loopFailure });
+  const failure = isCertain ? (early ?? loopFailure) : call.failure;
+  if (steers(step) && failure === undefined) return [];
+  return [
+    { ...call, failure, conditions: isCertain ? [] : conditions, notes: [...notes, ...call.notes] },
+    ...listUnrendered(call),
+  ];
+}
+
+function describePass({ doubt, locals }: Pass<Raw>, inputs: Inputs): readonly OpenCondition[] {
+  const [path] = locals.values();
+  if (doubt === undefined) return [];
+  return [
+    typeof path === 'string'
+      ? { written: `it finds ${basename(path)} first`, inputs }
+      : { kind: 'loop', written: 'its loop has items', inputs },
+  ];
+}
+
+/** Why the first open `when` of a task fails, if nothing else is in doubt. */
+function findFailingCondition(
+  { renderer, step }: Job,
+  scope: TemplateScope,
+  open: readonly Doubt[],
+): string | undefined {
+  const first = open.every(({ when }) => when?.step === step) ? open[0]?.when : undefined;
+  const expression = first && parseWhen(first.node);
+  const result = expression && renderer.engine.capture(scope, expression);
+  const isFailure = result !== undefined && 'kind' in result && result.kind === 'undefined';
+  return isFailure ? describeFailure(renderer, result) : undefined;
+}
+
+function makeCall(
+  job: Job,
+  pass: Pick<WriteJob, 'scope' | 'locals' | 'conditions' | 'loopFailure'>,
+): Call {
+  const { renderer, step, named, isWanted = () => true } = job;
+  const { scope, conditions } = pass;
+  const { read, failures } = openArguments(renderer, scope);
+  const module = readModule(step, read);
+  const { result: args, notes } = renderer.engine.observe(() => readArguments(step, module, read));
+  const [failure] = failures;
+  const keywords = new Map([...readKeywords(step, read), ...readConnection(job, read)]);
+  const notify = keywords.get('notify');
+  const notifies = (notify ? listLeaves(notify) : []).map((leaf) => nameOf(leaf)).filter(Boolean);
+  const target = segmentsOf(keywords.get('delegate_to'));
+  const files = writesFiles(step)
+    ? listWrites({
+        ...renderer,
+        ...pass,
+        step,
+        args,
+        target,
+        notifies,
+        isPrivate: isPrivate(keywords),
+        isWanted,
+      })
+    : [];
+  return {
+    ...named,
+    kind: 'call',
+    module,
+    args,
+    keywords,
+    conditions,
+    notifies,
+    files,
+    inputs: listNamedInputs(renderer, scope, { step, module, args }),
+    failure: failure ?? (pass.loopFailure === undefined ? findFailingFile(files) : undefined),
+    isCaught:
+      isOn(keywords.get('ignore_errors')) !== 'no' ||
+      listSections(step).includes('rescued') ||
+      keywords.has('failed_when'),
+    notes: [...notes.keys()],
+  };
+}
+
+function readConnection(
+  { step, host }: Job,
+  read: ArgumentReader['read'],
+): readonly (readonly [string, Argument])[] {
+  return connectionVariables.flatMap((name) => {
+    const value =
+      readVariable({ step, host }, name) === notSet
+        ? undefined
+        : read(templateAt(nowhere, `{{ ${name} }}`), [name]);
+    return value ? [[name, value] as const] : [];
+  });
+}
+
+/** Whether `no_log` or `diff: false` may hide what a call changes. */
+export function isPrivate(keywords: Call['keywords']): boolean {
+  return (
+    isOn(keywords.get('no_log')) !== 'no' ||
+    (keywords.has('diff') && isOn(keywords.get('diff')) !== 'yes')
+  );
+}
+
+/** Of several candidates for the source, all must fail. An earlier task may create a source that is missing. */
+export function findFailingFile(files: readonly FileWrite[]): string | undefined {
+  const messages = files.flatMap(({ content }) =>
+    content.kind === 'fails' && content.isLimited !== true
+      ? (content.span ? `${lineOf(content.span)}: ` : '') + content.message
+      : [],
+  );
+  return messages.length === files.length ? messages[0] : undefined;
+}
+
+/** A call without a task, of which only what is given is known. */
+export function madeUpCall(named: Named, fields: Partial<Call>): Call {
+  const empty = {
+    args: new Map(),
+    keywords: new Map(),
+    conditions: [],
+    notifies: [],
+    files: [],
+    inputs: [],
+    notes: [],
+  };
+  return { ...named, ...empty, kind: 'call', failure: undefined, isCaught: false, ...fields };
+}

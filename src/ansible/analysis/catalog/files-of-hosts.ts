@@ -1,0 +1,154 @@
+/** The catalog as a list of the files that the plays and services write on each host. */
+import { distinctGaps, type Gap } from '../../playbooks/project-files.js';
+import {
+  openCatalog,
+  listRuns,
+  listStepsOf,
+  openUnknown,
+  listUnreadPlaybooks,
+  type CatalogQuestion,
+  type Catalog,
+} from './catalog.js';
+import type { Entry } from './model.js';
+import { basename } from 'node:path';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { controllerNames } from '../../../base/text/ansible-names.js';
+import type { Project } from '../../playbooks/model.js';
+import { listDistinctScopes, listTaskFiles } from '../../playbooks/scope-files.js';
+import { findKeyword } from '../../plays/conditions.js';
+import { otherHost } from '../../plays/hosts.js';
+import type { TaskStep } from '../../plays/trace.js';
+import { appliesTo, type Plays } from '../plays/open-plays.js';
+import { listSteps, type PlannedPlay } from '../plays/steps.js';
+import { chooseByPath, type TaskChoice } from '../host-files/choose-tasks.js';
+import { keepAttributes } from '../host-files/keep-attributes.js';
+import { liesBeside, type FileWrite, type HostFile } from '../host-files/model.js';
+import { createReachTest, type Edits } from '../host-files/reach.js';
+import { writesFiles } from '../host-files/task-files.js';
+import { listAssignedServices, listComponents } from './services.js';
+
+export interface FileQuestion extends CatalogQuestion {
+  /** Without it, all hosts. */
+  readonly host?: string | undefined;
+
+  /** Without it, all tasks. */
+  readonly tasks?: TaskChoice | undefined;
+  readonly edits?: Edits | undefined;
+}
+
+const allTasks: TaskChoice = { hasPlay: () => true, hasFile: () => true, hasStep: () => true };
+
+/**
+ * In the order in which they are first written. With `edits`, only from the tasks that these may reach, and
+ * from all that write one of the `paths`. A second call with the same question renders nothing again.
+ */
+export function listHostFiles(
+  plays: Plays,
+  question: FileQuestion,
+  paths: ReadonlySet<string> = new Set(),
+): readonly HostFile[] {
+  const { host: only, tasks = allTasks, edits } = question;
+  const catalog = openCatalog(plays, question);
+  const ofRivals = openCatalog(plays, { ...question, isWanted: (path) => paths.has(path) });
+  const { interpreter, planned } = catalog;
+  const { add, list } = createCollector(interpreter.hosts.read().hosts, only);
+  const [testRun, rivals] = [edits && createReachTest(edits), chooseByPath([...paths])];
+  const mayWrite = (one: PlannedPlay): boolean =>
+    only === undefined || appliesTo(one, only) !== 'no' || mayDelegate(plays.project, one, only);
+  for (const one of planned.filter((each) => tasks.hasPlay(each.play) && mayWrite(each))) {
+    const run = one.run();
+    const testStep = testRun?.(run);
+    const steps = listSteps(
+      run.steps,
+      (source, step) => /template|copy/.test(source.text) && tasks.hasFile(source, step),
+    );
+    for (const step of steps.filter(writesFiles).filter(tasks.hasStep)) {
+      const isReached = testStep?.(step);
+      const all = catalog.callsOf(step);
+      const ofRival = paths.size > 0 && rivals.hasStep(step) ? ofRivals.callsOf(step) : undefined;
+      for (const host of listRunners(step, only))
+        for (const write of filesOf((isReached?.(host) === false ? ofRival : all)?.(host) ?? []))
+          add(plays.project.isNamed ? '' : one.playbook, host, write);
+    }
+  }
+  for (const [host, services] of listAssignedServices(catalog, only))
+    for (const write of filesOf(services.flatMap((one) => listComponents(catalog, one, host))))
+      add('', host, write);
+  return list();
+}
+
+export function filesOf(entries: readonly Entry[]): readonly FileWrite[] {
+  return entries.flatMap((entry) => (entry.kind === 'call' ? entry.files : []));
+}
+
+function createCollector(
+  hosts: ReadonlySet<string>,
+  only: string | undefined,
+): {
+  add: (playbook: string, runner: string, write: FileWrite) => void;
+  list: () => readonly HostFile[];
+} {
+  const files = new Map<string, HostFile & { writes: FileWrite[] }>();
+  const add = (playbook: string, runner: string, write: FileWrite): void => {
+    const { path, target = runner } = write;
+    const host = controllerNames.has(target) && !hosts.has(target) ? 'localhost' : target;
+    if (only !== undefined && host !== only) return;
+    const file = memo(files, `${playbook}\n${host}\n${path}`, () => ({
+      host,
+      path,
+      playbook,
+      writes: [],
+    }));
+    const replaced = write.conditions.length === 0 ? file.writes : [];
+    const own = keepAttributes(
+      replaced.filter((earlier) => !liesBeside(earlier)),
+      write,
+    );
+    if (replaced.length > 0)
+      file.writes = replaced.filter((earlier) => mayLieBeside(earlier, write)).map(asBeside);
+    if (!file.writes.includes(own)) file.writes.push(own);
+  };
+  return { add, list: () => [...files.values()] };
+}
+
+function listRunners(step: TaskStep, only: string | undefined): readonly string[] {
+  const isOwn = findKeyword(step, 'delegate_to') === undefined && only !== 'localhost';
+  const hosts =
+    only !== undefined && isOwn ? [only] : [...(step.scope.hosts ?? step.run.listHosts())];
+  return hosts.filter((host) => host !== otherHost);
+}
+
+/** Whether the destination may be a folder, into which both files go under their own names. A config, and `content`, always write a file. */
+function mayLieBeside(earlier: FileWrite, later: FileWrite): boolean {
+  const names = [earlier, later].map(({ source = '', dest }) => (dest ? basename(source) : ''));
+  return names[0] !== names[1] && !names.includes('');
+}
+
+const asBeside = oncePerObject((write: FileWrite): FileWrite => {
+  const condition = { kind: 'folder', written: 'the destination is a folder', inputs: [] } as const;
+  return liesBeside(write) ? write : { ...write, conditions: [...write.conditions, condition] };
+});
+
+/** Whether a play may write a file on a host that it does not run on. */
+function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boolean {
+  const delegates = (text: string): boolean =>
+    (controllerNames.has(host)
+      ? /delegate_to|local_action/
+      : /delegate_to: *(?![ "']*(?:localhost|127\.0\.0\.1))/
+    ).test(text) && /\b(?:template|copy)\b/.test(text);
+  return (
+    delegates(play.node.source.text) ||
+    listDistinctScopes(project, [play]).some((scope) =>
+      listTaskFiles(project, scope).some((path) => project.files.readIf(path, delegates)),
+    )
+  );
+}
+
+/** What could not be read in the plays of a host. Any of it may write or change a file. */
+export function listUnknownOf(catalog: Catalog, host: string): readonly Gap[] {
+  const ofPlays = listRuns(catalog, host).flatMap((run) => {
+    const steps = listStepsOf(run, host);
+    return steps.flatMap(openUnknown(steps, host));
+  });
+  return distinctGaps([...listUnreadPlaybooks(catalog), ...ofPlays].map(({ gap }) => gap));
+}

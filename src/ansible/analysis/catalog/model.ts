@@ -1,0 +1,76 @@
+/** The entries of a host's catalog. `README.md` in this folder explains the words. They still hold secrets. */
+import type { Span } from '../../../base/source/source.js';
+import type { Gap } from '../../playbooks/project-files.js';
+import type { Step } from '../../plays/trace.js';
+import type { Argument, FileWrite, Inputs, OpenCondition } from '../host-files/model.js';
+
+export type Entry = Call | Skipped | Unknown;
+
+interface Placed {
+  readonly step: Step;
+  /** The task, or what names the thing that could not be read. */
+  readonly span: Span;
+  readonly role: string | undefined;
+}
+
+export interface Named extends Placed {
+  readonly name: Argument | undefined;
+  /** Without `ansible.builtin.`. */
+  readonly module: string;
+  readonly tags: readonly string[];
+}
+
+/** One call of a module. A loop gives one for each item. Hosts that make the same call share the object. */
+export interface Call extends Named {
+  readonly kind: 'call';
+  /** With `module_defaults`. A free form has the key `_raw_params`. */
+  readonly args: ReadonlyMap<string, Argument>;
+  /** Also the inherited ones, and the connection variables. */
+  readonly keywords: ReadonlyMap<string, Argument>;
+  /** What only a run decides about whether it happens. */
+  readonly conditions: readonly OpenCondition[];
+  readonly notifies: readonly string[];
+  /** What `template`, `copy` or a config writes. */
+  readonly files: readonly FileWrite[];
+  /** What it depends on beside all of these, such as the script that it runs. */
+  readonly inputs: Inputs;
+  /** Why Ansible fails before it calls the module. */
+  readonly failure: string | undefined;
+  /** True if `ignore_errors` or a `rescue` may let the host go on after a failure. */
+  readonly isCaught: boolean;
+  /** Sentences about why a run may have other arguments. */
+  readonly notes: readonly string[];
+}
+
+export interface Skipped extends Named {
+  readonly kind: 'skipped';
+  readonly reason: SkipReason;
+}
+
+export type SkipReason =
+  | { readonly kind: '--tags' | '--skip-tags' | 'empty loop' | 'ended' | 'other host' }
+  /** `values` has the variables that the condition names, unless the task has `no_log`. */
+  | {
+      readonly kind: 'when';
+      readonly written: string;
+      readonly values: ReadonlyMap<string, Argument | undefined>;
+    };
+
+/** Something that could not be read. It may run any task, and read anything. */
+export interface Unknown extends Omit<Placed, 'step'> {
+  readonly kind: 'unknown';
+  /** Undefined for a playbook. */
+  readonly step: Step | undefined;
+  readonly gap: Gap;
+}
+
+/** What one play, or one service, does on a host. */
+export interface PlayEntries {
+  /** The path of the playbook that is run. Empty for a service. */
+  readonly playbook: string;
+  readonly name: string | undefined;
+  readonly span: Span;
+  /** The start of the play. Undefined for a service, and for a playbook that could not be read. */
+  readonly start: Call | undefined;
+  readonly entries: readonly Entry[];
+}

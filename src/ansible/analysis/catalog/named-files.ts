@@ -1,0 +1,76 @@
+/** The files of the project that the arguments of any module name, such as the script of `script`. They are inputs of its call. */
+import { isWithin } from '../../../base/source/relative-path.js';
+import { inputsOf } from '../../../inventory/expr/template-files.js';
+import { isAbsolute } from 'node:path';
+import { decisive } from '../../playbooks/describe-read.js';
+import { locate } from '../../playbooks/locate-files.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
+import { listOwnPlugins } from '../../playbooks/own-plugins.js';
+import { placeOf } from '../../plays/find-files.js';
+import type { Step } from '../../plays/trace.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+import { listLeaves, isOn } from '../host-files/arguments.js';
+import { nameOf, renderTemplateAt, type Renderer } from '../host-files/contents.js';
+import { anything, type Inputs, type Segment } from '../host-files/model.js';
+import { writesFiles } from '../host-files/task-files.js';
+import type { Call } from './model.js';
+
+/** These arguments name something on the controller, so even a plain word may be a file or a folder. */
+const sourceKey =
+  /^(?:src|source|sources|template|file|patchfile|\w+_(?:src|file|files|template))$/;
+
+export function listNamedInputs(
+  renderer: Renderer,
+  scope: TemplateScope,
+  { step, module, args }: Pick<Call, 'step' | 'module' | 'args'>,
+): Inputs {
+  const isOwnAction = listOwnPlugins(step.run.interpreter.project).actions.has(
+    module.split('.').at(-1) ?? '',
+  );
+  const isRemote =
+    isOn(args.get('remote_src')) === 'yes' ||
+    /^(?:file|fetch|slurp|debug|fail|assert)$/.test(module);
+  const paths = [...(isRemote || writesFiles(step) ? [] : args)].flatMap(([key, value]) => {
+    const isSource = sourceKey.test(key) || module === 'script';
+    return listLeaves(value).flatMap((leaf) => listPaths(renderer, step, leaf, isSource));
+  });
+  const mayRender =
+    !/^(?:script|shell|command)$|(?:unarchive|synchronize|assemble|patch|copy)$/.test(module);
+  const inputs = [...new Set(paths)].map((path): Inputs => {
+    const content = renderer.sources.read(path);
+    const bytes = content.unknown ? [] : [decisive('', content.text)];
+    if (!mayRender || (content.unknown === undefined && !isTemplated(content.text)))
+      return [content.inputs, bytes];
+    const rendered = renderTemplateAt(renderer, scope, path);
+    return [
+      content.inputs,
+      bytes,
+      'segments' in rendered ? inputsOf(rendered.segments) : [rendered.inputs, anything],
+    ];
+  });
+  return isOwnAction ? [inputs, anything] : inputs;
+}
+
+/** In a command, any word may be a path. */
+function listPaths(
+  { sources, access }: Renderer,
+  step: Step,
+  leaf: readonly Segment[],
+  isSource: boolean,
+): readonly string[] {
+  const text = nameOf(leaf, () => '{{x}}');
+  const words = [...new Set(text.split(/[\s"'=]+/))].filter((word) => {
+    if (isAbsolute(word))
+      return isWithin(access.root, word) && word.length > access.root.length + 1;
+    return isSource ? /\w/.test(word) : /^[\w./-]*\w\.[a-z]\w*$/i.test(word);
+  });
+  return words
+    .flatMap((word) =>
+      ['files', 'templates'].flatMap((folder) => locate(placeOf(step), folder, word).paths),
+    )
+    .filter(sources.mayRead)
+    .flatMap((path) => {
+      if (access.files.system.kindOf(path) === 'file') return path;
+      return isSource ? sources.listBelow(path) : [];
+    });
+}

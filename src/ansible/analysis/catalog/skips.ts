@@ -1,0 +1,93 @@
+/** Why a host does not run a task that it gets to. */
+import { itemAt } from '../../../base/data/arrays.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { readsOfTemplate } from '../../../inventory/expr/read-variables.js';
+import { itemsOf, textOf } from '../../playbooks/fields.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
+import { templateAt } from '../../playbooks/nodes.js';
+import { verdictOf, type Verdict } from '../../playbooks/value.js';
+import { hasFlag, toVerdict, findEntryDoubts } from '../../plays/conditions.js';
+import { withAnyItem } from '../../plays/loops.js';
+import { fromWhen } from '../../plays/open-conditions.js';
+import { variablesAt } from '../../plays/read.js';
+import { findRefusal, isSelected, listTags } from '../../plays/tags.js';
+import type { TaskStep } from '../../plays/trace.js';
+import { findFirstHosts } from '../../plays/writes.js';
+import { globalNames, type TemplateScope } from '../../templates/scopes.js';
+import { openArguments } from '../host-files/arguments.js';
+import type { Renderer } from '../host-files/contents.js';
+import type { SkipReason } from './model.js';
+
+/** For a task that the interpreter of plays has found to be skipped. A node is the condition that does not hold. */
+export function findSkip(step: TaskStep, host: string): SkipReason | { readonly condition: Node } {
+  const { flags } = step.run.interpreter;
+  if (flags && isSelected(step) === 'no')
+    return { kind: findRefusal(flags, listTags(step)) ?? '--tags' };
+  if (step.hasEnded?.(host) === 'yes') return { kind: 'ended' };
+  const variables = variablesAt({ step, host }).overlay(withAnyItem(step));
+  const all = [
+    ...step.scope.conditions.flatMap(({ when = [] }) => when),
+    ...itemsOf(nodeAt(step.node, 'when')),
+  ];
+  return { condition: all.find((node) => variables.decide(node) === 'no') ?? itemAt(all, 0) };
+}
+
+const maxValues = 4;
+
+export function explainCondition(
+  renderer: Renderer,
+  scope: TemplateScope,
+  step: TaskStep,
+  condition: Node,
+): SkipReason {
+  const { written } = fromWhen(condition, step);
+  const isHidden = hasFlag(step, 'no_log') && renderer.access.reveals !== true;
+  const reads = isHidden
+    ? []
+    : readsOfTemplate(isTemplated(written) ? written : `{{ ${written} }}`);
+  const paths = new Map(
+    reads
+      .filter(
+        ({ name, keys }) =>
+          !globalNames.has(name) && (keys.length > 0 || !/^(?:hostvars|groups|vars)$/.test(name)),
+      )
+      .map(({ name, keys }) => [
+        [name, ...keys].join('.'),
+        name + keys.map((key) => `[${/^\d+$/.test(key) ? key : JSON.stringify(key)}]`).join(''),
+      ]),
+  );
+  const { read } = openArguments(renderer, scope);
+  const values = [...paths]
+    .slice(0, maxValues)
+    .map(
+      ([path, code]) =>
+        [path, read(templateAt(condition, `{{ ${code} | default(omit) }}`), [path])] as const,
+    );
+  return { kind: 'when', written, values: new Map(values) };
+}
+
+/** Whether the host is the one that runs a task with `run_once`. With `serial`, each batch has one. */
+export function isFirstHost(step: TaskStep, host: string): Verdict {
+  const { keep, sharing } = step.run.interpreter;
+  const test = keep(step, isFirstHost, () => sharing.apart(() => createFirstTest(step)));
+  return sharing.ask(test, host);
+}
+
+function createFirstTest(step: TaskStep): (host: string) => Verdict {
+  const { run, play } = step;
+  const size = Number(textOf(nodeAt(play.node, 'serial')));
+  const inOrder = run.listInOrder();
+  const allArrive = (): boolean =>
+    inOrder.length === run.listHosts().size &&
+    step.hasEnded === undefined &&
+    inOrder.every((host) => toVerdict(findEntryDoubts(step, host)) === 'yes');
+  if (size === 1) return () => 'yes';
+  if (size > 1 && allArrive()) {
+    const firsts = new Set(inOrder.filter((_host, index) => index % size === 0));
+    return (host) => verdictOf(firsts.has(host));
+  }
+  const candidates = new Set(findFirstHosts(step).hosts);
+  const isAlone = candidates.size === 1 && run.interpreter.hosts.isComplete;
+  return (host) => (candidates.has(host) ? verdictOf(isAlone || undefined) : 'no');
+}

@@ -1,0 +1,32 @@
+/** The modules and plugins that a project brings itself, by the folders that they are in. Their code is never run. */
+import { basename, dirname } from 'node:path';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Project } from './model.js';
+import { walkProject } from './project-walk.js';
+
+export interface OwnPlugins {
+  readonly modules: ReadonlySet<string>;
+  /** Unlike a module, these can read any variable. */
+  readonly actions: ReadonlySet<string>;
+  readonly lookups: ReadonlySet<string>;
+  readonly hasVarsPlugin: boolean;
+}
+
+export const listOwnPlugins = oncePerObject(({ files, root }: Project): OwnPlugins => {
+  const paths = walkProject(files.all, root).files.filter((path) =>
+    /\.py$|[/\\]library[/\\][^/\\]+$/.test(path),
+  );
+  const namesIn = (folder: RegExp): ReadonlySet<string> =>
+    new Set(
+      paths
+        .filter((path) => folder.test(basename(dirname(path))) && !files.isInstalled(path))
+        .map((path) => basename(path).replace(/\.\w+$/, ''))
+        .filter((name) => /^[a-z]\w*$/i.test(name)),
+    );
+  return {
+    modules: namesIn(/^(?:library|modules)$/),
+    actions: namesIn(/^action/),
+    lookups: namesIn(/lookup/),
+    hasVarsPlugin: namesIn(/^vars(?:_plugins)?$/).size > 0,
+  };
+});

@@ -1,0 +1,63 @@
+/** The module of a task and its arguments, in any of the ways to write them. Nothing is evaluated. */
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { textOf, mapsOf } from './fields.js';
+import { listWords, splitArguments, withText } from './split-arguments.js';
+
+export interface WrittenCall {
+  /** Without `ansible.builtin.`. After `action`, it may be a template. Empty if the task names none. */
+  readonly module: string;
+  /** Without those of the keyword `args`. */
+  readonly entries: readonly Entry[];
+  /** What has no key, such as a command. */
+  readonly freeForm: Node | undefined;
+}
+
+/** The keywords that a task inherits from its play, and from the roles, blocks and imports around it. */
+export const inheritedKeywords: readonly string[] =
+  `collections connection port remote_user module_defaults environment no_log
+  run_once ignore_errors ignore_unreachable check_mode diff any_errors_fatal throttle timeout debugger
+  become become_method become_user become_flags become_exe delegate_to delegate_facts`.split(/\s+/);
+
+const keywords: ReadonlySet<string> = new Set([
+  ...inheritedKeywords,
+  ...`name vars when tags action local_action args async poll changed_when failed_when until retries delay
+  loop loop_control notify listen register`.split(/\s+/),
+]);
+
+/** The module is the first key that is no keyword. */
+export function findModule({ entries }: MapNode): Entry | undefined {
+  return entries.find(({ key }) => !keywords.has(key) && !key.startsWith('with_'));
+}
+
+export function takesCommand(module: string): boolean {
+  return /^(?:command|shell|raw|script|(?:ansible\.windows\.)?win_(?:command|shell))$/.test(module);
+}
+
+/** `own` is the entry that names the module. Without it, `action` or `local_action` does. */
+export function readCall(task: MapNode, own: Entry | undefined): WrittenCall {
+  const given = own?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
+  if (given === undefined) return { module: '', entries: [], freeForm: undefined };
+  const line = own ? given : (nodeAt(given, 'module') ?? given);
+  const text = textOf(line) ?? '';
+  const end = own ? 0 : (listWords(text)[0]?.end ?? 0);
+  const module = shortPluginName(own?.key ?? text.slice(0, end).trim());
+  const { entries, rest } = splitArguments(
+    line,
+    own ? text : text.slice(end).trimStart(),
+    takesCommand(module),
+  );
+  const inMap = mapsOf(given).flatMap((map) => map.entries);
+  const freeForm = rest.trim() === '' ? undefined : withText(line, rest);
+  return {
+    module,
+    entries: [...entries, ...(own ? inMap : inMap.flatMap(entriesOfAction))],
+    freeForm: line.kind === 'vault' ? line : freeForm,
+  };
+}
+
+function entriesOfAction(entry: Entry): readonly Entry[] {
+  if (entry.key === 'args' && entry.value.kind === 'map') return entry.value.entries;
+  return entry.key === 'module' ? [] : [entry];
+}

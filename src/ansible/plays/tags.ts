@@ -1,0 +1,73 @@
+/** The tags of a task, and whether `--tags` and `--skip-tags` select it. */
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { itemsOf, textOf } from '../playbooks/fields.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
+import { nodeOf, type Verdict } from '../playbooks/value.js';
+import { containsTemplate } from '../templates/convert-value.js';
+import { noHost } from './hosts.js';
+import { variablesAt } from './read.js';
+import type { RunFlags, Step } from './trace.js';
+
+/** Own and inherited tags. One that cannot be evaluated stays a template. */
+export function listTags(step: Step): readonly string[] {
+  return step.run.interpreter.keep(step, listTags, () => {
+    const owners = [
+      ...step.scope.keywords,
+      ...listOldIncludes(step),
+      ...(step.task ? [step.node] : []),
+    ];
+    return [...new Set(owners.flatMap((owner) => readTags(step, owner)))];
+  });
+}
+
+/** The tasks of a plain `include` inherit its tags, as those of an import do. */
+function listOldIncludes({ parent }: Step): readonly Node[] {
+  if (parent === undefined) return [];
+  return parent.task?.action === 'include'
+    ? [...listOldIncludes(parent), parent.node]
+    : listOldIncludes(parent);
+}
+
+/** Only a written text is split at commas. Templates are evaluated without a host, and a number matches no flag. */
+export function readTags(step: Step, owner: Node): readonly string[] {
+  const written = nodeAt(owner, 'tags');
+  if (written?.kind === 'string' && !isTemplated(written.value))
+    return written.value.split(',').map((tag) => tag.trim());
+  const evaluate = (node: Node): Node =>
+    (containsTemplate(node) ? nodeOf(variablesAt({ step, host: noHost }).evaluate(node)) : node) ??
+    node;
+  return itemsOf(written)
+    .map(evaluate)
+    .flatMap(itemsOf)
+    .flatMap(itemsOf)
+    .map((tag) => (tag.kind === 'string' ? tag.value : `${textOf(tag) ?? ''} (no text)`));
+}
+
+/** Without flags, any tags may be selected. They never apply to handlers, nor to an import itself. */
+export function isSelected(step: Step): Verdict {
+  const { flags } = step.run.interpreter;
+  if (flags === undefined || step.task === undefined || step.isHandler) return 'yes';
+  const isOfService = step.play.service !== undefined && step.parent?.kind === 'play';
+  if (isOfService || /^(?:import_|include$)/.test(step.task.action)) return 'yes';
+  const tags = listTags(step);
+  if (tags.some(isTemplated)) return 'may';
+  return findRefusal(flags, tags) === undefined ? 'yes' : 'no';
+}
+
+/** The flag that leaves out a task with these tags, if any does. */
+export function findRefusal(
+  { tags: only, skipTags }: RunFlags,
+  given: readonly string[],
+): '--tags' | '--skip-tags' | undefined {
+  const tags = given.length === 0 ? ['untagged'] : given;
+  const isTagged = tags.some((tag) => tag !== 'untagged');
+  const isNamedIn = (names: readonly string[]): boolean => tags.some((tag) => names.includes(tag));
+  const isImplied = only.includes('all') || (isTagged && only.includes('tagged'));
+  if (!tags.includes('always') && !isNamedIn(only) && (!isImplied || tags.includes('never')))
+    return '--tags';
+  const isSkipped = skipTags.includes('all')
+    ? !tags.includes('always') || skipTags.includes('always')
+    : isNamedIn(skipTags) || (isTagged && skipTags.includes('tagged'));
+  return isSkipped ? '--skip-tags' : undefined;
+}

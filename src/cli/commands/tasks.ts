@@ -1,0 +1,70 @@
+/** `tasks HOST`: lists what will run on a host, and why the rest will not. */
+import { defineCommand } from '../arguments/define-command.js';
+import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
+import { flags, formatFlag, commonFlags, printsByFormat } from '../flags.js';
+import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
+import {
+  unconvertedFlags,
+  narrowToHost,
+  detectUnconverted,
+} from '../inventory/unconverted-flags.js';
+import { runTasks } from '../tasks/run-tasks.js';
+
+export const tasksCommand = defineCommand({
+  name: 'tasks',
+  summary: 'list the tasks that will run on a host, with their arguments, and why others will not',
+  yieldsToFile: true,
+  operands: { HOST: { description: 'a host', offers: 'hosts', names: 'a host' } },
+  flags: {
+    tags: {
+      kind: 'names',
+      short: 't',
+      value: 'TAGS',
+      description: 'only the tasks with these tags, as in ansible-playbook',
+      offers: 'task-tags',
+    },
+    'skip-tags': {
+      kind: 'names',
+      value: 'TAGS',
+      description: 'skip the tasks with these tags',
+      offers: 'task-tags',
+    },
+    limit: {
+      kind: 'text',
+      short: 'l',
+      value: 'PATTERN',
+      description: 'the run has only these hosts; @FILE reads one pattern per line',
+      offers: 'pattern',
+    },
+    verbose: {
+      ...commonFlags.verbose,
+      description: 'also list each skipped task, with its reason',
+    },
+    strict: {
+      kind: 'switch',
+      description: 'exit with 1 if a role, file or template could not be read',
+    },
+    reveal: {
+      kind: 'switch',
+      description:
+        'show secrets and the arguments of no_log, and with a vault password the encrypted values',
+    },
+    ...playbooksFlag,
+    ...unconvertedFlags,
+    format: formatFlag('text', 'json'),
+    json: flags.json,
+  },
+  examples: [
+    'inventory-script tasks web1',
+    'inventory-script tasks web1 --playbook site.yml --tags app -v',
+    'inventory-script tasks web1 --playbook site.yml --limit web1 -e ansible_os_family=Debian',
+  ],
+  prints: printsByFormat({ text: 'text', json: 'json' }),
+  async run(given, options) {
+    const { HOST: host } = options;
+    const context = narrowToHost(detectUnconverted(given, { ...options, guesses: true }), host);
+    if (isMisplaced(context.system, context, host)) throw new MisplacedInventory(host);
+    const play = readPlayFlags(context.system, options);
+    return await runTasks(context, { ...options, host, skipTags: options['skip-tags'], play });
+  },
+});

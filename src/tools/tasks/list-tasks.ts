@@ -1,0 +1,270 @@
+/**
+ * What will run on one host, as plain data without secrets.
+ * Loads late: only `tasks` needs it.
+ */
+import { resolve } from 'node:path';
+import { findGathering } from '../../ansible/analysis/catalog/implicit-calls.js';
+import { listServicePlays } from '../../ansible/analysis/catalog/services.js';
+import { listTraps } from '../../ansible/analysis/catalog/traps.js';
+import { isOurs } from '../../ansible/analysis/catalog/unknown.js';
+import { isOn } from '../../ansible/analysis/host-files/arguments.js';
+import type { Plays } from '../../ansible/analysis/plays/open-plays.js';
+import { lineOf } from '../../ansible/playbooks/model.js';
+import { distinctGaps, type Gap } from '../../ansible/playbooks/project-files.js';
+import { withVault } from '../../ansible/templates/open-vault.js';
+import type { Decrypt } from '../../ansible/templates/read-secret.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { displayName } from '../../base/source/display-name.js';
+import { formatLocation } from '../../base/source/position.js';
+import { textAt } from '../../base/source/source.js';
+import { shorten } from '../../base/text/shorten.js';
+import type { Keyring } from '../../formats/vault/keyring.js';
+import { listInputs } from '../../inventory/expr/template-files.js';
+import { describeUnread } from '../render/render-text.js';
+import {
+  listPlay,
+  listRuns,
+  openCatalog,
+  isDeploy,
+  listUnreadPlaybooks,
+  listUnreadVaults,
+  type Catalog,
+  type CatalogQuestion,
+} from '../../ansible/analysis/catalog/catalog.js';
+import type {
+  Call,
+  Entry,
+  Named,
+  PlayEntries,
+  Skipped,
+} from '../../ansible/analysis/catalog/model.js';
+import { inBrackets, type Argument } from '../../ansible/analysis/host-files/model.js';
+import { showCondition } from '../render/show-content.js';
+import { describeTraps } from './describe-traps.js';
+import { shownText, showArgument, type Shown } from './show-arguments.js';
+
+export interface TasksRequest extends Pick<CatalogQuestion, 'explainsSkips' | 'flags'> {
+  readonly host: string;
+  readonly reveals: boolean;
+  readonly openKeyring: () => Keyring;
+}
+
+export type TaskStatus = 'runs' | 'may_run' | 'skipped' | 'fails' | 'unknown';
+
+/** One item of `tasks` in JSON. */
+export interface ListedTask {
+  readonly playbook: string | null;
+  readonly play: string | null;
+  readonly role: string | null;
+  readonly name: string | null;
+  readonly module: string | null;
+  readonly task: string;
+  readonly status: TaskStatus;
+  readonly args: Readonly<Record<string, Shown>>;
+  readonly keywords: Readonly<Record<string, Shown>>;
+  readonly conditions: readonly string[];
+  readonly tags: readonly string[];
+  readonly notifies: readonly string[];
+  readonly reason: string | null;
+  readonly handler: boolean;
+  /** The files of the project that it copies, renders or names. */
+  readonly sources: readonly string[];
+}
+
+export interface ListedPlay {
+  readonly title: string;
+  /** Such as `become` or `serial: 2`. */
+  readonly remarks: readonly string[];
+  /** Those that all its tasks have. */
+  readonly conditions: readonly string[];
+  /** For each task, the items of its loop. */
+  readonly tasks: readonly (readonly [ListedTask, ...ListedTask[]])[];
+}
+
+export interface TaskList {
+  readonly host: string;
+  readonly plays: readonly ListedPlay[];
+  /** What the unknown entries stand for. */
+  readonly gaps: readonly Gap[];
+  /** The first failure that certainly ends the run for the host. */
+  readonly fatal: ListedTask | undefined;
+  readonly notes: readonly string[];
+}
+
+export async function listHostTasks(plays: Plays, request: TasksRequest): Promise<TaskList> {
+  const { reveals, openKeyring } = request;
+  const list = (decrypt?: Decrypt): TaskList =>
+    describeAll(openCatalog(plays, { ...request, decrypt }), request);
+  return await plays.withDecrypted(openKeyring, () =>
+    reveals ? withVault(openKeyring, list) : list(),
+  );
+}
+
+function listEntries(catalog: Catalog, host: string): readonly PlayEntries[] {
+  const { project } = catalog.plays;
+  const appliesServices =
+    !project.isNamed ||
+    project.gaps.some(({ name }) => isOurs(name)) ||
+    project.plays.some(
+      (play) =>
+        isDeploy(play) ||
+        (!play.service && textAt(play.node).includes('inventory_script.core.services')),
+    );
+  return [
+    ...listUnreadPlaybooks(catalog).map((entry) => ({
+      playbook: entry.span.source.path,
+      name: undefined,
+      span: entry.span,
+      start: undefined,
+      entries: [entry],
+    })),
+    ...listRuns(catalog, host).flatMap((run) =>
+      run.play.service ? [] : listPlay(catalog, run, host),
+    ),
+    ...(appliesServices ? listServicePlays(catalog, host) : []),
+  ];
+}
+
+interface Display {
+  readonly cwd: string;
+  readonly root: string;
+  readonly reveals: boolean;
+}
+
+function describeAll(catalog: Catalog, { host, reveals, flags }: TasksRequest): TaskList {
+  const { files, root } = catalog.plays.project;
+  const display = { cwd: files.system.cwd, root, reveals };
+  const plays = listEntries(catalog, host);
+  const entries = plays.flatMap((play) => play.entries);
+  const isFatal = (entry: Entry): boolean =>
+    entry.kind === 'call' && statusOf(entry) === 'fails' && !entry.isCaught;
+  const [fatal] = plays.flatMap((play) =>
+    play.entries.filter(isFatal).map((entry) => describeEntry(entry, play, display)),
+  );
+  const labelOf = ({ name, span }: Named): string =>
+    name ? `"${shownText(showArgument(name, reveals))}"` : `the task at ${lineOf(span)}`;
+  const noted = groupedBy(
+    entries.flatMap((call) =>
+      call.kind === 'call' ? call.notes.map((note) => ({ call, note })) : [],
+    ),
+    ({ note }) => note,
+  );
+  const notes = [
+    ...(flags?.limit?.hosts.has(host) === false ? [`--limit leaves out ${host}`] : []),
+    ...describeTraps(listTraps(catalog, host, plays), host, labelOf),
+    ...Array.from(
+      noted,
+      ([note, own]) =>
+        `for ${labelOf(own[0].call)}${own.some(({ call }) => call.span !== own[0].call.span) ? ' and others' : ''}, ${note}`,
+    ),
+    ...describeUnread(
+      listUnreadVaults(catalog, host).map((path) => displayName(display.cwd, path)),
+    ),
+  ];
+  const gaps = distinctGaps(
+    entries.flatMap((entry) => (entry.kind === 'unknown' ? entry.gap : [])),
+  );
+  return { host, plays: plays.map((play) => describePlayOf(play, display)), gaps, fatal, notes };
+}
+
+function describePlayOf(play: PlayEntries, display: Display): ListedPlay {
+  const { playbook, name = '', span, start, entries } = play;
+  const tasks: [ListedTask, ...ListedTask[]][] = [];
+  for (const [index, entry] of entries.entries()) {
+    const before = entries[index - 1];
+    const listed = describeEntry(entry, play, display);
+    if (before?.step === entry.step && before?.span === entry.span) tasks.at(-1)?.push(listed);
+    else tasks.push([listed]);
+  }
+  const path = displayName(display.cwd, playbook);
+  if (start === undefined)
+    return {
+      title: playbook === '' ? `service ${name}` : path,
+      remarks: [],
+      conditions: [],
+      tasks,
+    };
+  const show = (value: Argument): string => shownText(showArgument(value, display.reveals));
+  const remarks = [
+    ...(isOn(start.args.get('become')) === 'yes' ? ['become'] : []),
+    ...(findGathering(start) === 'gathers' ? ['gathers facts'] : []),
+    ...[...start.args].flatMap(([key, value]) =>
+      /^(?:serial|strategy)$/.test(key) ? `${key}: ${show(value)}` : [],
+    ),
+  ];
+  const title = `${path}, play ${start.name ? `"${show(start.name)}"` : `at ${lineOf(span)}`}`;
+  return { title, remarks, conditions: start.conditions.map(({ written }) => written), tasks };
+}
+
+function statusOf(entry: Entry): TaskStatus {
+  if (entry.kind !== 'call') return entry.kind;
+  if (entry.conditions.length > 0) return 'may_run';
+  return entry.failure === undefined ? 'runs' : 'fails';
+}
+
+function describeEntry(entry: Entry, play: PlayEntries, display: Display): ListedTask {
+  const named = entry.kind === 'unknown' ? undefined : entry;
+  const listed: ListedTask = {
+    playbook: play.playbook === '' ? null : displayName(display.cwd, play.playbook),
+    play: play.name ?? null,
+    role: entry.role ?? null,
+    name: named?.name ? shownText(showArgument(named.name, display.reveals)) : null,
+    module: named?.module ?? null,
+    task: formatLocation(entry.span),
+    status: statusOf(entry),
+    args: {},
+    keywords: {},
+    conditions: [],
+    tags: named?.tags ?? [],
+    notifies: [],
+    reason: null,
+    handler: entry.step?.isHandler === true,
+    sources: [],
+  };
+  if (entry.kind === 'call') return { ...listed, ...describeCall(entry, display) };
+  return {
+    ...listed,
+    reason: entry.kind === 'unknown' ? entry.gap.message : describeSkip(entry, display.reveals),
+  };
+}
+
+function describeCall(call: Call, { cwd, root, reveals }: Display): Partial<ListedTask> {
+  const { args, keywords, conditions, notifies, failure, files, inputs } = call;
+  const isHidden = !reveals && isOn(keywords.get('no_log')) !== 'no';
+  const show = (entries: Call['args'], hides: (key: string) => boolean): ListedTask['args'] => {
+    const shown = showArgument({ kind: 'map', entries }, reveals) as ListedTask['args'];
+    return Object.fromEntries(
+      Object.entries(shown).map(([key, value]) => [key, hides(key) ? inBrackets('no_log') : value]),
+    );
+  };
+  const paths = [
+    ...files.flatMap(({ source }) => source ?? []),
+    ...listInputs(inputs).flatMap(({ kind, name }) => (kind === 'file' ? resolve(root, name) : [])),
+  ];
+  return {
+    args: show(args, () => isHidden),
+    keywords: show(keywords, (key) => isHidden && /^(?:environment|group\/)/.test(key)),
+    conditions: conditions.map(({ written }) => (reveals ? written : showCondition(written))),
+    notifies,
+    reason: failure ?? null,
+    sources: isHidden ? [] : [...new Set(paths)].map((path) => displayName(cwd, path)),
+  };
+}
+
+const skipReasons = {
+  'empty loop': 'its loop is empty',
+  ended: 'a `meta` task has ended the play for this host',
+  'other host': 'it runs once, on another host',
+} as const;
+
+function describeSkip({ reason, tags }: Skipped, reveals: boolean): string {
+  const own = tags.length === 0 ? 'it has no tags' : `its tags are ${tags.join(', ')}`;
+  if (reason.kind === '--tags') return `--tags does not select it: ${own}`;
+  if (reason.kind === '--skip-tags') return `--skip-tags skips it: ${own}`;
+  if (reason.kind !== 'when') return skipReasons[reason.kind];
+  const values = [...reason.values].flatMap(([path, value]) => {
+    const text = value ? shownText(showArgument(value, reveals, path.split('.'))) : 'not defined';
+    return text.includes('⟦') ? [] : `${path} is ${shorten(text, 60)}`;
+  });
+  return `\`${reveals ? reason.written : showCondition(reason.written)}\` is false${values.length === 0 ? '' : `: ${values.join(', ')}`}`;
+}
