@@ -192,6 +192,8 @@ describe('the output of a command', () => {
     ['hosts', { format: 'prometheus' }, 'json'],
     ['hosts', { format: 'ssh-config' }, 'verbatim'],
     ['import', {}, 'verbatim'],
+    ['tasks', {}, 'text'],
+    ['tasks', { format: 'json' }, 'json'],
     ['render', {}, 'verbatim'],
     ['render', { format: 'json' }, 'json'],
     ['import', { output: 'inventory.yaml' }, 'text'],

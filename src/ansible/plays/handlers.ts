@@ -10,13 +10,13 @@ import { readTasks, type Task } from '../playbooks/tasks.js';
 import { findEntryDoubts, ownDoubt, withCondition } from './conditions.js';
 import { listSteps } from './list-steps.js';
 import { roleScope } from './role-scope.js';
-import type { Step, Walker } from './trace.js';
+import type { Step, Walker, Flush } from './trace.js';
 
 export interface Handlers {
   /** Takes the start of a role. */
   readonly add: (role: Step) => void;
   /** The last flush has all handlers, so that each is a step at least once. */
-  readonly flush: (isLast: boolean) => void;
+  readonly flush: (flush: Flush) => void;
 }
 
 export function openHandlers(start: Step, walker: Walker): Handlers {
@@ -26,7 +26,8 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
     findRoleFiles(project.files, role, 'handlers', args);
   const entered = new Map<string, [Step, ...Step[]]>();
   let [flushed, isFlushing] = [0, false];
-  const runHandlers = (isLast: boolean): void => {
+  const runHandlers = (flush: Flush): void => {
+    const { isLast } = flush;
     const notified = new Set(isLast ? [] : listNotified(run.steps.slice(flushed)));
     if (!isLast && notified.size === 0) return;
     const select = (parent: Step, tasks: readonly Task[]): void => {
@@ -38,29 +39,37 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
       isLast ? entered : [...listLoadedRoles(start, listPaths), ...entered],
     );
     for (const [path, starts] of roles) {
-      const parent = asHandlers(start, starts);
+      const parent = asHandlers(start, starts, flush);
       const { root } = isLast ? {} : project.files.parseIf(path);
       if (isLast) walker.enterFile(parent, parent.scope, path);
       else if (root !== undefined)
         select({ ...parent, kind: 'file', path, parent }, readTasks(root));
     }
     const own = nodeAt(play.node, 'handlers');
-    if (own !== undefined) select(asHandlers(start, [start]), readTasks(own));
+    if (own !== undefined) select(asHandlers(start, [start], flush), readTasks(own));
   };
   return {
     add(role) {
       for (const path of role.use ? listPaths(role.use) : [])
         if (memo(entered, path, (): [Step] => [role])[0] !== role) entered.get(path)?.push(role);
     },
-    flush(isLast) {
+    flush(flush) {
       if (isFlushing) return;
       isFlushing = true;
-      runHandlers(isLast);
+      runHandlers(flush);
       isFlushing = false;
       // A host that has skipped this flush still has its notifications at the next one.
-      if (!run.interpreter.takesVisible) flushed = run.steps.length;
+      if (!run.interpreter.takesVisible || (flush.meta && isForEveryHost(flush.meta)))
+        flushed = run.steps.length;
     },
   };
+}
+
+function isForEveryHost({ scope, node }: Step): boolean {
+  return (
+    nodeAt(node, 'when') === undefined &&
+    scope.conditions.slice(1).every(({ isForAll }) => isForAll)
+  );
 }
 
 /** The roles that are loaded with the play have their handlers from its start. */
@@ -83,7 +92,7 @@ function listLoadedRoles(
 }
 
 /** A handler has the variables of its role, but not its conditions. It exists if the role was entered at all. */
-function asHandlers(start: Step, roles: readonly [Step, ...Step[]]): Step {
+function asHandlers(start: Step, roles: readonly [Step, ...Step[]], flush: Flush): Step {
   const [first] = roles;
   const { share } = start.run.interpreter.sharing;
   const mayRun = [ownDoubt];
@@ -96,7 +105,10 @@ function asHandlers(start: Step, roles: readonly [Step, ...Step[]]): Step {
   const hosts = isForAll
     ? undefined
     : new Set(roles.flatMap(({ scope }) => [...(scope.hosts ?? [])]));
-  const scope = withCondition({ ...first.scope, conditions, keywords, guessed, hosts }, { enters });
+  const scope = withCondition(
+    { ...first.scope, conditions, keywords, guessed, hosts },
+    { enters, flush },
+  );
   return { ...first, scope, isHandler: true };
 }
 

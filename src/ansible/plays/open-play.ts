@@ -85,7 +85,7 @@ export function openPlay(
             .filter((host) => lookUp(host) !== 'no')
         : [];
     }),
-    listFirstHosts: () => (isOutOfStep(play) ? [] : run.listInOrder()),
+    listFirstHosts: () => (isOutOfStep(start) ? [] : run.listInOrder()),
     joinedBefore: (host) => sharing.ask(lookUpJoined, host),
     exposed: () =>
       keep(play, listExposed, () => {

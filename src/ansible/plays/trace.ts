@@ -142,12 +142,23 @@ export interface Condition {
   readonly isGuess?: boolean;
   /** For an include: whether a host takes this way exactly once if the `when` of the include holds. */
   readonly isOnlyWay?: ByHost<boolean>;
+  /** True if it leads to a file only because the name of an include may be any at all. */
+  readonly isWild?: boolean;
+  /** Set for handlers. */
+  readonly flush?: Flush;
   /** What it stands for, if it is neither a `when`, a play nor an include. */
   readonly reason?: 'tags' | 'repeated role';
   /** True for an include that every host takes which gets to it. */
   readonly isForAll?: boolean;
   /** The part of the run that it leads into. Conditions that share one are rivals: a host takes at most one. */
   readonly stretch?: Stretch;
+}
+
+/** One time at which the notified handlers run. */
+export interface Flush {
+  readonly isLast: boolean;
+  /** The task that asks for it. Without one, a section of the play has ended. */
+  readonly meta?: Step | undefined;
 }
 
 /** The conditions that only may hold. It is empty if all hold, and undefined if one does not. */
@@ -245,7 +256,7 @@ export interface Walker {
   readonly enterFile: (parent: Step, scope: Scope, path: string) => void;
   readonly enterRole: (parent: Step, scope: Scope, use: RoleUse) => void;
   readonly runTasks: (parent: Step, scope: Scope, tasks: readonly Task[]) => void;
-  readonly flushHandlers: () => void;
+  readonly flushHandlers: (meta?: Step) => void;
 }
 
 export type Action = (step: TaskStep, walker: Walker) => void;

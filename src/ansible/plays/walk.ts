@@ -45,7 +45,7 @@ export function runPlay(loading: Step): void {
     if (list !== undefined) walk.runTasks(start, start.scope, readTasks(list));
     return list !== undefined;
   };
-  const isUnordered = isOutOfStep(play) && run.listHosts().size > 1;
+  const isUnordered = isOutOfStep(start) && run.listHosts().size > 1;
   runStretch(run, walk.now, isUnordered ? 'unordered' : 'linear', (stretch) => {
     Object.assign(start.scope.conditions[0] ?? {}, { stretch });
     if (runSection('pre_tasks')) walk.flushHandlers();
@@ -53,7 +53,7 @@ export function runPlay(loading: Step): void {
     runSection('tasks');
     if (nodeAt(play.node, 'post_tasks') !== undefined) walk.flushHandlers();
     runSection('post_tasks');
-    walk.handlers().flush(true);
+    walk.handlers().flush({ isLast: true });
   });
   if (walk.isFull())
     noteGap(
@@ -104,8 +104,8 @@ function createWalk(steps: Step[], now: () => number, findStart: () => Step): Wa
     runTasks(parent, scope, tasks) {
       runTasks(walk, parent, scope, tasks);
     },
-    flushHandlers() {
-      walk.handlers().flush(false);
+    flushHandlers(meta) {
+      walk.handlers().flush({ isLast: false, meta });
     },
   };
   return walk;

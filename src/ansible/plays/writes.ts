@@ -1,4 +1,7 @@
 /** Turns what a task does for the host that runs it into a write for the hosts that get the result. */
+import { nodeOf } from '../playbooks/value.js';
+import { noHost } from './hosts.js';
+import { variablesAt } from './read.js';
 import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { textOf } from '../playbooks/fields.js';
@@ -135,7 +138,23 @@ function joinEffects<Change>(
 }
 
 /** Whether the hosts of a play may be at different tasks, or start in another order than that of the inventory. */
-export function isOutOfStep({ node }: Step['play']): boolean {
+export function isOutOfStep(step: Step): boolean {
+  const { node } = step.play;
   const strategy = textOf(nodeAt(node, 'strategy')) ?? 'linear';
-  return nodeAt(node, 'serial') !== undefined || !/linear$|debug$/.test(strategy);
+  return findBatchSize(step) !== Infinity || !/linear$|debug$/.test(strategy);
+}
+
+/** Infinity if all hosts are one batch, and undefined if that is not known. Only `takesVisible` trusts a template here. */
+export function findBatchSize(step: Step): number | undefined {
+  const { run, play } = step;
+  const written = nodeAt(play.node, 'serial');
+  if (written === undefined) return Infinity;
+  if (!run.interpreter.takesVisible) return undefined;
+  return run.interpreter.keep(run, findBatchSize, () => {
+    const text =
+      textOf(nodeOf(variablesAt({ step: run.steps[0] ?? step, host: noHost }).evaluate(written))) ??
+      '';
+    if (text === '0' || text === '100%') return Infinity;
+    return /^\d+$/.test(text) ? Number(text) : undefined;
+  });
 }

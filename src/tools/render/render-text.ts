@@ -119,5 +119,5 @@ export function toJson({ host, files, unread, unknown }: RenderedHost): string {
     ...(status === 'whole' && { text: textOfParts(parts) }),
     parts,
   }));
-  return `${JSON.stringify({ format: 1, host, files: items, unread_files: unread, unknown: gapsData(unknown) }, undefined, 2)}\n`;
+  return `${JSON.stringify({ format: 1, host, files: items, unread_files: unread, ...(unknown.length > 0 && { unknown: gapsData(unknown) }) }, undefined, 2)}\n`;
 }

@@ -119,7 +119,8 @@ function mainLine(row: Row, column: number, width = 240): string {
   const whole = first.task.replace(/:\d+$/, '');
   if (status === 'unknown')
     return `! ${reason ?? ''}${row.length > 1 ? `, and ${row.length - 1} more` : ''}  ${whole}`;
-  const head = `${signs[status]} ${labelOf(first).padEnd(column)}  ${module?.replace(/^\w+\.\w+\./, '') ?? ''}`;
+  const kind = first.name === null ? '' : `  ${module?.replace(/^\w+\.\w+\./, '') ?? ''}`;
+  const head = `${signs[status]} ${labelOf(first).padEnd(column)}${kind}`;
   const place = width < 160 && role !== null ? whole.replace(/^.*\//, '') : whole;
   const args = shorten(
     describeArguments(row),

@@ -13,7 +13,7 @@ interface Rendered {
   readonly path: string;
   readonly status: string;
   readonly mode?: string;
- readonly replaced?: true;
+  readonly replaced?: true;
   readonly conditions: readonly string[];
   readonly parts: readonly Part[];
 }
@@ -75,8 +75,8 @@ function judgeFit(
     const candidates = [...byPlace].flatMap(([own, all]) =>
       new RegExp(`^${own.replaceAll(/⟦.*?⟧/g, '.*')}$`).test(place) ? all : [],
     );
-    const fitting = candidates.filter(({ parts, replaced }) => !replaced &&
-      listEnds(parts, text, [0]).includes(text.length),
+    const fitting = candidates.filter(
+      ({ parts, replaced }) => !replaced && listEnds(parts, text, [0]).includes(text.length),
     );
     verdict.count('law 1: files that Ansible wrote and that were compared');
     if (candidates.length === 0) verdict.fail('law 1: a file is not listed', place);
@@ -109,7 +109,8 @@ export async function judgeRender(
         verdict.count(`law 1: results ${hasPassword ? 'with' : 'without'} the password: ${status}`);
         if (!/whole|holes/.test(status)) verdict.fail(`law 1: the status is ${status}`, place);
         const needless = [...conditions, ...listOpen(parts, hasPassword)].find(
-          (code) => code !== 'the destination is a folder' && (draft.isDecided || !ofRun.test(code)),
+          (code) =>
+            code !== 'the destination is a folder' && (draft.isDecided || !ofRun.test(code)),
         );
         if (needless !== undefined && !isTangled)
           verdict.fail('law 1: a hole does not depend on a run', `${place}: ${needless}`);

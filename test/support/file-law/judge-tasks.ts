@@ -7,33 +7,64 @@ import { show } from '../law/verdict.js';
 import type { RealCall } from './real-calls.js';
 
 /** Without the tasks that Ansible does not record. */
-export async function listCalls(system: System, host: string, flags: readonly string[]): Promise<readonly ListedTask[]> {
-  const { stdout, stderr } = await runCommandLine(system, ['tasks', host, '--json', '--playbook', 'site.yml', ...flags]);
+export async function listCalls(
+  system: System,
+  host: string,
+  flags: readonly string[],
+): Promise<readonly ListedTask[]> {
+  const { stdout, stderr } = await runCommandLine(system, [
+    'tasks',
+    host,
+    '--json',
+    '--playbook',
+    'site.yml',
+    ...flags,
+  ]);
   if (stdout === '') throw new Error(stderr);
   return (JSON.parse(stdout) as { tasks: ListedTask[] }).tasks.filter(
-    ({ module, status }) => status !== 'skipped' && !/^(?:meta|setup|group_by|add_host)$/.test(module ?? ''),
+    ({ module, status }) =>
+      status !== 'skipped' && !/^(?:meta|setup|group_by|add_host)$/.test(module ?? ''),
   );
 }
 
 /** A hole matches any text, and so does an open block. */
 function fits(ours: unknown, real: unknown): boolean {
-  if (Array.isArray(ours)) return Array.isArray(real) && ours.length === real.length && ours.every((item, index) => fits(item, real[index]));
-  if (isMap(ours)) return isMap(real) && Object.keys({ ...ours, ...real }).every((key) => fits(ours[key], real[key]));
+  if (Array.isArray(ours))
+    return (
+      Array.isArray(real) &&
+      ours.length === real.length &&
+      ours.every((item, index) => fits(item, real[index]))
+    );
+  if (isMap(ours))
+    return (
+      isMap(real) && Object.keys({ ...ours, ...real }).every((key) => fits(ours[key], real[key]))
+    );
   if (typeof ours !== 'string' || !ours.includes('⟦')) return ours === real;
-  const parts = ours.split(/⟦(?:if|for) [^]*⟦end\w+⟧\n?|⟦[^⟧]*⟧/).map((part) => part.replaceAll(/[^\w\s]/g, '\\$&'));
+  const parts = ours
+    .split(/⟦(?:if|for) [^]*⟦end\w+⟧\n?|⟦[^⟧]*⟧/)
+    .map((part) => part.replaceAll(/[^\w\s]/g, '\\$&'));
   return new RegExp(`^${parts.join('[^]*')}$`).test(typeof real === 'string' ? real : show(real));
 }
 
 /** Undefined if the calls fit. */
-export function findMisfit(listed: readonly ListedTask[], calls: readonly RealCall[]): string | undefined {
+export function findMisfit(
+  listed: readonly ListedTask[],
+  calls: readonly RealCall[],
+): string | undefined {
   // How many calls the tasks so far can account for.
   let counts = new Set([0]);
   for (const { module, args, status, conditions, task } of listed) {
     const next = new Set(status === 'runs' ? [] : counts);
-    const isNext = (count: number): boolean => calls[count]?.module === module && (module === 'validate_argument_spec' || fits(args, calls[count].args));
-    for (const count of conditions.includes('its loop has items') ? next : counts) if (isNext(count)) next.add(count + 1);
-    if (next.size === 0) return `${task} runs with ${show(args)}, but Ansible calls ${show(calls[Math.max(...counts)]?.args)}`;
+    const isNext = (count: number): boolean =>
+      calls[count]?.module === module &&
+      (module === 'validate_argument_spec' || fits(args, calls[count].args));
+    for (const count of conditions.includes('its loop has items') ? next : counts)
+      if (isNext(count)) next.add(count + 1);
+    if (next.size === 0)
+      return `${task} runs with ${show(args)}, but Ansible calls ${show(calls[Math.max(...counts)]?.args)}`;
     counts = next;
   }
-  return counts.has(calls.length) ? undefined : `Ansible also calls ${show(calls[Math.max(...counts)]?.args)}`;
+  return counts.has(calls.length)
+    ? undefined
+    : `Ansible also calls ${show(calls[Math.max(...counts)]?.args)}`;
 }

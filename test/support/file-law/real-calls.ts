@@ -26,19 +26,39 @@ export interface CallsJob {
 }
 
 export function jobOf(project: Project, world: number, flags: readonly string[] = []): CallsJob {
-  return { files: { ...renderProject(project, world), ...renderHosts(world) }, flags, key: [listPlainFiles(project), world] };
+  return {
+    files: { ...renderProject(project, world), ...renderHosts(world) },
+    flags,
+    key: [listPlainFiles(project), world],
+  };
 }
 
-export async function recordCalls(ansible: Ansible, jobs: readonly CallsJob[]): Promise<RealCalls[]> {
+export async function recordCalls(
+  ansible: Ansible,
+  jobs: readonly CallsJob[],
+): Promise<RealCalls[]> {
   const root = temporaryFolder('calls');
   const cache = process.env.LAW_CACHE ?? join(root, 'kept');
-  const named = jobs.map((job) => [digest(ansible.version, job.key ?? job.files, job.flags), job] as const);
+  const named = jobs.map(
+    (job) => [digest(ansible.version, job.key ?? job.files, job.flags), job] as const,
+  );
   const missing = [...new Map(named)].filter(([name]) => !existsSync(join(cache, name)));
   for (const [name, { files }] of missing) writeFiles(join(root, name), files);
-  const outputs = await play(ansible, 'record-calls.py', missing.map(([name, { flags }]) => [join(root, name), flags]));
+  const outputs = await play(
+    ansible,
+    'record-calls.py',
+    missing.map(([name, { flags }]) => [join(root, name), flags]),
+  );
   for (const [index, [name]] of missing.entries()) {
-    const calls = Object.fromEntries([...hostNames, 'localhost'].map((host) => [host, readLines(join(root, name, 'hosts', host, 'calls'))]));
-    writeFiles(cache, { [name]: JSON.stringify({ calls, error: findError(outputs[index] ?? '') }) });
+    const calls = Object.fromEntries(
+      [...hostNames, 'localhost'].map((host) => [
+        host,
+        readLines(join(root, name, 'hosts', host, 'calls')),
+      ]),
+    );
+    writeFiles(cache, {
+      [name]: JSON.stringify({ calls, error: findError(outputs[index] ?? '') }),
+    });
   }
   const results = named.flatMap(([name]) => readLines(join(cache, name)) as RealCalls[]);
   rmSync(root, { recursive: true });
@@ -46,5 +66,10 @@ export async function recordCalls(ansible: Ansible, jobs: readonly CallsJob[]): 
 }
 
 function readLines(path: string): unknown[] {
-  return existsSync(path) ? readFileSync(path, 'utf8').trim().split('\n').map((line): unknown => JSON.parse(line)) : [];
+  return existsSync(path)
+    ? readFileSync(path, 'utf8')
+        .trim()
+        .split('\n')
+        .map((line): unknown => JSON.parse(line))
+    : [];
 }

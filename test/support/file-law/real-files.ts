@@ -60,7 +60,11 @@ export async function runProjects(
   const missing = jobs.flat().filter(({ run }) => run === undefined);
   for (const { project, world, folder } of missing)
     writeFiles(folder, { ...renderProject(project, world), ...renderHosts(world) });
-  const outputs = await play(ansible, 'write-files.py', missing.map(({ folder }) => [folder, []]));
+  const outputs = await play(
+    ansible,
+    'write-files.py',
+    missing.map(({ folder }) => [folder, []]),
+  );
   for (const [index, job] of missing.entries()) {
     job.run = { files: readDisks(job.folder), error: findError(outputs[index] ?? '') };
     if (cache && job.run.error === undefined)
@@ -76,7 +80,11 @@ function readCache(key: string): RealRun | undefined {
 }
 
 /** Each run is a folder, and the flags that it adds. */
-export async function play(ansible: Ansible, script: string, runs: readonly (readonly [string, readonly string[]])[]): Promise<readonly string[]> {
+export async function play(
+  ansible: Ansible,
+  script: string,
+  runs: readonly (readonly [string, readonly string[]])[],
+): Promise<readonly string[]> {
   if (runs.length === 0) return [];
   const runner = join(projectRoot, 'test/support/file-law', script);
   const input = JSON.stringify(runs.map(([folder, flags]) => [folder, [...args, ...flags]]));

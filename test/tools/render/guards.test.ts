@@ -55,7 +55,11 @@ describe('what a template may read, with Git', () => {
         all.map(([, text = ''], index) => [`templates/${index}.j2`, textOf(text)]),
       );
     commit({
-      'site.yml': playbookOf([{ set_fact: { kept: vars.read } }, ...tasks, { copy: { src: path, dest: '/etc/copy' } }]),
+      'site.yml': playbookOf([
+        { set_fact: { kept: vars.read } },
+        ...tasks,
+        { copy: { src: path, dest: '/etc/copy' } },
+      ]),
       ...writeTemplates(() => 'old'),
     });
     write(writeTemplates(String));
@@ -63,8 +67,8 @@ describe('what a template may read, with Git', () => {
     for (const args of [
       ['render', 'web1', '--reveal', '--json'],
       ['diff', '--files'],
- ['get', 'web1', 'kept', '--playbook', 'site.yml'],
- ['explain', 'web1', 'read'],
+      ['get', 'web1', 'kept', '--playbook', 'site.yml'],
+      ['explain', 'web1', 'read'],
     ])
       outputs.push(await runCommandLine(system(), args));
     expect(outputs[0]?.stdout).to.include('"/etc/copy"');

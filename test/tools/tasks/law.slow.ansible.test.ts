@@ -5,7 +5,12 @@
 import { delimiter, join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
-import { exampleVersions, projectRoot, temporaryFolder, type Ansible } from '../../support/ansible.js';
+import {
+  exampleVersions,
+  projectRoot,
+  temporaryFolder,
+  type Ansible,
+} from '../../support/ansible.js';
 import { buildFlags, buildProjectWithCalls } from '../../support/file-law/calls.js';
 import { findMisfit, listCalls } from '../../support/file-law/judge-tasks.js';
 import { hostNames, renderProject, worlds } from '../../support/file-law/project.js';
@@ -16,26 +21,50 @@ import { writeFiles } from '../../support/repository.js';
 const projectCount = Number(process.env.TASK_PROJECTS ?? 3);
 const firstSeed = Number(process.env.SEED ?? 1);
 
-async function judgeBatch(seeds: readonly number[], ansible: Ansible, verdicts: ReturnType<typeof startVerdicts>): Promise<void> {
-  const cases = seeds.map(buildProjectWithCalls).flatMap((project) => worlds.map((world) => ({ project, world, flags: buildFlags(project.draft) })));
-  const runs = await recordCalls(ansible, cases.map(({ project, world, flags }) => jobOf(project, world, flags)));
+async function judgeBatch(
+  seeds: readonly number[],
+  ansible: Ansible,
+  verdicts: ReturnType<typeof startVerdicts>,
+): Promise<void> {
+  const cases = seeds
+    .map(buildProjectWithCalls)
+    .flatMap((project) =>
+      worlds.map((world) => ({ project, world, flags: buildFlags(project.draft) })),
+    );
+  const runs = await recordCalls(
+    ansible,
+    cases.map(({ project, world, flags }) => jobOf(project, world, flags)),
+  );
   const PATH = [ansible.programs, ansible.environment.PATH].join(delimiter);
   for (const [index, { project, world, flags }] of cases.entries()) {
     const { calls = {}, error } = runs[index] ?? {};
     const verdict = verdicts.about(project.seed);
     const files = renderProject(project, world);
-    const system = { ...nodeSystem, cwd: temporaryFolder('tasks'), env: { ...ansible.environment, ANSIBLE_CONFIG: undefined, PATH } };
+    const system = {
+      ...nodeSystem,
+      cwd: temporaryFolder('tasks'),
+      env: { ...ansible.environment, ANSIBLE_CONFIG: undefined, PATH },
+    };
     writeFiles(system.cwd, files);
     if (error !== undefined) verdict.fail('Ansible fails', error);
     for (const host of error === undefined ? hostNames : []) {
-      const listed = await listCalls(system, host, [...flags, ...(world === 0 ? ['--reveal', '--vault-password-file', 'password.txt'] : [])]);
+      const listed = await listCalls(system, host, [
+        ...flags,
+        ...(world === 0 ? ['--reveal', '--vault-password-file', 'password.txt'] : []),
+      ]);
       const misfit = findMisfit(listed, calls[host] ?? []);
-      if (misfit !== undefined) verdict.fail('the calls do not fit', `${host} ${flags.join(' ')}: ${misfit}`);
+      if (misfit !== undefined)
+        verdict.fail('the calls do not fit', `${host} ${flags.join(' ')}: ${misfit}`);
       for (const { status, task, conditions, reason } of listed) {
         verdict.count(`calls with the status ${status}`);
-        if (status === 'fails' || status === 'unknown') verdict.fail(`a task has the status ${status}`, `${task}: ${reason}`);
+        if (status === 'fails' || status === 'unknown')
+          verdict.fail(`a task has the status ${status}`, `${task}: ${reason}`);
         const needless = conditions.find((text) => !/handler|block fails|first host/.test(text));
-        if (project.draft.isDecided && needless) verdict.fail('a condition does not depend on a run', `${host} ${flags.join(' ')}: ${task}: ${needless}`);
+        if (project.draft.isDecided && needless)
+          verdict.fail(
+            'a condition does not depend on a run',
+            `${host} ${flags.join(' ')}: ${task}: ${needless}`,
+          );
       }
     }
     verdicts.keep(project.seed, files, {});
@@ -49,7 +78,8 @@ it(`real plays make the calls that tasks lists, in ${projectCount} projects from
     const seeds = Array.from({ length: projectCount }, (_, index) => firstSeed + index);
     while (seeds.length > 0) await judgeBatch(seeds.splice(0, 10), ansible, verdicts);
   }
-  for (const [what, count] of verdicts.counts) console.log(`${String(count).padStart(12)}  ${what}`);
+  for (const [what, count] of verdicts.counts)
+    console.log(`${String(count).padStart(12)}  ${what}`);
   expect(verdicts.describeFailures().join('\n')).to.equal('');
   expect(verdicts.counts.get('calls with the status runs')).to.be.above(0);
 });

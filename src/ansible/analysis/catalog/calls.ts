@@ -207,9 +207,12 @@ function findFailingCondition(
 ): string | undefined {
   const first = open.every(({ when }) => when?.step === step) ? open[0]?.when : undefined;
   const expression = first && parseWhen(first.node);
-  const result = expression && renderer.engine.capture(scope, expression);
-  const isFailure = result !== undefined && 'kind' in result && result.kind === 'undefined';
-  return isFailure ? describeFailure(renderer, result) : undefined;
+  if (expression === undefined) return undefined;
+  const result = renderer.engine.capture(scope, expression);
+  const place = { name: '', text: expression.text, offset: 0 };
+  return 'kind' in result && result.kind === 'undefined'
+    ? describeFailure(renderer, { ...result, place })
+    : undefined;
 }
 
 function makeCall(

@@ -79,7 +79,17 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
 /** The steps of a run, without those in the files that the host does not get to. */
 export function listStepsOf(run: PlayRun, host: string): readonly Step[] {
   return listSteps(run.steps, (_source, step) => findEntryDoubts(step, host) !== undefined).filter(
-    ({ use }) => !isOurs(use?.role.collection),
+    isListed,
+  );
+}
+
+/** An include whose name may be any is one unknown entry, and not all the files beside it. */
+export function isListed({ use, scope }: Step): boolean {
+  return (
+    !isOurs(use?.role.collection) &&
+    !scope.conditions.some(
+      ({ isWild, flush }) => isWild === true || (flush?.meta && !isListed(flush.meta)),
+    )
   );
 }
 

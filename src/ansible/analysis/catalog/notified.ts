@@ -1,16 +1,13 @@
 /** Keeps the handlers that something on the host may notify. The trace has each handler wherever any host may run it. */
-import { itemAt } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { stringsIn, itemsOf } from '../../playbooks/fields.js';
 import { mayBe, isTemplated } from '../../playbooks/name-pattern.js';
 import { isInclude } from '../../playbooks/tasks.js';
+import type { Verdict } from '../../playbooks/value.js';
 import { listChain } from '../../plays/open-conditions.js';
-import type { Step } from '../../plays/trace.js';
+import type { Step, Flush } from '../../plays/trace.js';
 import type { Entry } from './model.js';
-
-/** Stands for the notifications of tasks that could not be read. */
-const anyName = '⟦any⟧';
 
 /** Gives the entries of the steps in their order, with only those of the handlers that may run. */
 export function withNotified(
@@ -20,28 +17,32 @@ export function withNotified(
 ): readonly Entry[] {
   const entries: Entry[] = [];
   let pending = new Set<string>();
+  let hasUnknown = false as boolean;
   const add = (step: Step): void => {
     for (const entry of entriesOf(step)) {
       if (!step.isHandler || entry.kind !== 'skipped') entries.push(entry);
       if (entry.kind === 'call') for (const name of entry.notifies) pending.add(name);
-      if (entry.kind === 'unknown' && hidesTasks(entry)) pending.add(anyName);
+      hasUnknown ||= entry.kind === 'unknown' && hidesTasks(entry);
     }
   };
-  for (let index = 0; index < steps.length;) {
-    const start = index;
-    while (steps[index]?.isHandler === true) index++;
-    if (index === start) {
-      add(itemAt(steps, index++));
+  for (const own of groupedBy(steps, (step) => flushOf(step) ?? step).values()) {
+    const flush = flushOf(own[0]);
+    if (flush === undefined) {
+      add(own[0]);
       continue;
     }
-    const isCertain = certainlyFlushes(steps[start - 1], entriesOf);
+    const happens = findFlushing(flush, own[0], entriesOf);
     const before = new Set(pending);
-    flush(steps.slice(start, index), add, (handler) =>
-      isNamed(handler, nameOfHandler(handler), pending),
-    );
+    // A task that could not be read may notify any handler.
+    const takesAll = hasUnknown && flush.isLast;
+    if (happens !== 'no')
+      runHandlers(
+        own,
+        add,
+        (handler) => takesAll || isNamed(handler, nameOfHandler(handler), pending),
+      );
     // What a handler has notified may wait for the next flush.
-    if (isCertain)
-      pending = new Set([...pending].filter((name) => !before.has(name) || name === anyName));
+    if (happens === 'yes') pending = new Set([...pending].filter((name) => !before.has(name)));
   }
   return entries;
 }
@@ -54,19 +55,24 @@ function hidesTasks({ step, gap }: Extract<Entry, { kind: 'unknown' }>): boolean
   );
 }
 
-/** Whether the host certainly runs its notified handlers after a step. `--skip-tags` can suppress that at the end of a section. */
-function certainlyFlushes(
-  before: Step | undefined,
+function flushOf({ scope }: Step): Flush | undefined {
+  return scope.conditions[1]?.flush;
+}
+
+/** Whether the host runs its notified handlers. `--skip-tags` can suppress that at the end of a section. */
+function findFlushing(
+  { meta }: Flush,
+  { run }: Step,
   entriesOf: (step: Step) => readonly Entry[],
-): boolean {
-  if (before?.task?.operand !== 'flush_handlers')
-    return !before?.run.interpreter.flags?.skipTags.length;
-  const [entry] = entriesOf(before);
-  return entry?.kind === 'call' && entry.conditions.length === 0;
+): Verdict {
+  if (meta === undefined) return run.interpreter.flags?.skipTags.length ? 'may' : 'yes';
+  const call = entriesOf(meta).find((entry) => entry.kind === 'call');
+  if (call === undefined) return 'no';
+  return call.conditions.length === 0 ? 'yes' : 'may';
 }
 
 /** A handler may notify one that stands before it. */
-function flush(
+function runHandlers(
   steps: readonly Step[],
   add: (step: Step) => void,
   isNotified: (handler: Step) => boolean,

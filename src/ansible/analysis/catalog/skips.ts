@@ -3,7 +3,7 @@ import { itemAt } from '../../../base/data/arrays.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { readsOfTemplate } from '../../../inventory/expr/read-variables.js';
-import { itemsOf, textOf } from '../../playbooks/fields.js';
+import { itemsOf } from '../../playbooks/fields.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
 import { templateAt } from '../../playbooks/nodes.js';
 import { verdictOf, type Verdict } from '../../playbooks/value.js';
@@ -13,7 +13,7 @@ import { fromWhen } from '../../plays/open-conditions.js';
 import { variablesAt } from '../../plays/read.js';
 import { findRefusal, isSelected, listTags } from '../../plays/tags.js';
 import type { TaskStep } from '../../plays/trace.js';
-import { findFirstHosts } from '../../plays/writes.js';
+import { findFirstHosts, findBatchSize } from '../../plays/writes.js';
 import { globalNames, type TemplateScope } from '../../templates/scopes.js';
 import { openArguments } from '../host-files/arguments.js';
 import type { Renderer } from '../host-files/contents.js';
@@ -75,8 +75,8 @@ export function isFirstHost(step: TaskStep, host: string): Verdict {
 }
 
 function createFirstTest(step: TaskStep): (host: string) => Verdict {
-  const { run, play } = step;
-  const size = Number(textOf(nodeAt(play.node, 'serial')));
+  const { run } = step;
+  const size = findBatchSize(step) ?? 0;
   const inOrder = run.listInOrder();
   const allArrive = (): boolean =>
     inOrder.length === run.listHosts().size &&

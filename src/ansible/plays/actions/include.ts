@@ -6,11 +6,17 @@ import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import { keyOfOrigin } from '../../playbooks/describe-read.js';
 import { mapsOf } from '../../playbooks/fields.js';
-import { isTemplated } from '../../playbooks/name-pattern.js';
+import { isTemplated, hasFixedText, toPattern } from '../../playbooks/name-pattern.js';
 import { keyOfValue, mapAt, hasUnknownPart } from '../../playbooks/nodes.js';
 import { parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { searchBelow } from '../../playbooks/roles.js';
-import { isOptional, findLoop, nameOfFile, type Task } from '../../playbooks/tasks.js';
+import {
+  isOptional,
+  findLoop,
+  nameOfFile,
+  includesTasks,
+  type Task,
+} from '../../playbooks/tasks.js';
 import { unknownValue } from '../../playbooks/value.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import {
@@ -176,6 +182,10 @@ function withEntry(
     return isOpen ? withDoubt(others, itemAt(scope.conditions, -1)) : others;
   }, keyOfDoubts);
   const isGuess = [...branch.choices.values()].every(({ isKnown }) => !isKnown);
+  const isWild =
+    includesTasks(step.task) &&
+    !hasFixedText(toPattern(nameOfFile(step.task))) &&
+    [...branch.choices.values()].every(({ isKnown, gaps }) => !isKnown && gaps.length > 0);
   const isForAll =
     !isForFirstHost &&
     !branch.isGuess &&
@@ -188,7 +198,14 @@ function withEntry(
     const choice = branch.choices.get(of(host));
     return choice?.isKnown === true && !choice.iteration.isGuess && !isForFirstHost;
   };
-  const scope = withCondition(step.scope, { enters, stretch, isGuess, isForAll, isOnlyWay });
+  const scope = withCondition(step.scope, {
+    enters,
+    stretch,
+    isGuess,
+    isWild,
+    isForAll,
+    isOnlyWay,
+  });
   return { ...scope, hosts: branch.hosts ?? scope.hosts };
 }
 

@@ -12,7 +12,7 @@ export function meta(step: TaskStep, walker: Walker): void {
   const { run, task, hasEnded: before } = step;
   if (isSelected(step) === 'no') return;
   const word = task.operand ?? textOf(nodeAt(task.args, 'free_form')) ?? '';
-  if (word === 'flush_handlers') walker.flushHandlers();
+  if (word === 'flush_handlers') walker.flushHandlers(step);
   if (word === 'end_role') run.mayHaveLeftRole = true;
   if (!/^end_(?:host|play|batch)$/.test(word) && !isTemplated(word)) return;
   const { share, once } = run.interpreter.sharing;
@@ -21,7 +21,7 @@ export function meta(step: TaskStep, walker: Walker): void {
     const [only = 'no', other] = new Set(
       listArriving(step).map((host) => toVerdict(findDoubts(step, host))),
     );
-    const isExact = run.interpreter.takesVisible && !isTemplated(word) && !isOutOfStep(step.play);
+    const isExact = run.interpreter.takesVisible && !isTemplated(word) && !isOutOfStep(step);
     return other === undefined && (isExact || only === 'no') ? only : 'may';
   });
   run.hasEnded = share((host) => {
