@@ -51,7 +51,7 @@ function importReader(
   const { system } = files;
   const results = new Map<PlaybookFolder, Map<string, ReadPlays>>();
   const open = new Set<string>();
-  let importsWithVars = 0;
+  const follow = importFollower(files, open);
   const read = (path: string, importVars: readonly MapNode[], run: RunCollections): ReadPlays => {
     const varsKey = importVars.map(({ source, start }) => `${source.path}:${start}`);
     const ofFolder = memo(results, folderOf(path, run), () => new Map<string, ReadPlays>());
@@ -95,11 +95,17 @@ function importReader(
       };
     });
   };
-  const follow = (
-    target: Node,
-    folder: PlaybookFolder,
-    vars: readonly MapNode[],
-  ): string | undefined => {
+  return read;
+}
+
+/** Returns a function that gives the path of an import, unless it must not be followed. `open` has the playbooks around it. */
+function importFollower(
+  files: ProjectFiles,
+  open: ReadonlySet<string>,
+): (target: Node, folder: PlaybookFolder, vars: readonly MapNode[]) => string | undefined {
+  const { system } = files;
+  let importsWithVars = 0;
+  return (target, folder, vars) => {
     const path = locatePlaybook(files, target, folder, vars);
     if (path === undefined) return undefined;
     const name = displayName(system.cwd, path);
@@ -110,7 +116,6 @@ function importReader(
     else return path;
     return undefined;
   };
-  return read;
 }
 
 interface ImportedPlay {

@@ -41,7 +41,7 @@ export function openPlay(
   { state, before, index }: Before,
 ): Step {
   const { play, isForAnyHost = false } = entry;
-  const { project, hosts, layers, sharing, keep } = interpreter;
+  const { hosts, sharing } = interpreter;
   const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
   const listed = once(() => hosts.listAll().filter((host) => lookUp(host) !== 'no'));
   const decide = (host: string): Verdict => {
@@ -87,15 +87,21 @@ export function openPlay(
     }),
     listFirstHosts: () => (isOutOfStep(start) ? [] : run.listInOrder()),
     joinedBefore: (host) => sharing.ask(lookUpJoined, host),
-    exposed: () =>
-      keep(play, listExposed, () => {
-        const { defaults, vars } = listExposed(project, play);
-        return { defaults: layers.stack(defaults), vars: layers.stack(vars) };
-      }),
+    exposed: () => stackExposed(interpreter, play),
     ...startProgress(),
   };
   const start = toStart(run, index * timePerPlay, entry.imports ?? []);
   return start;
+}
+
+function stackExposed(
+  { project, layers, keep }: Interpreter,
+  play: Play,
+): ReturnType<PlayRun['exposed']> {
+  return keep(play, listExposed, () => {
+    const { defaults, vars } = listExposed(project, play);
+    return { defaults: layers.stack(defaults), vars: layers.stack(vars) };
+  });
 }
 
 type Progress =

@@ -1,6 +1,6 @@
 /** Ansible runs a role once in a play, unless its entries differ or it allows duplicates. */
 import { oncePerObject } from '../../base/data/memo.js';
-import { listSteps } from '../analysis/plays/steps.js';
+import { listSteps } from './list-steps.js';
 import type { ByHost } from './by-host.js';
 import { hasFlag, toVerdict, withCondition, noDoubts } from './conditions.js';
 import { listIterations, findDoubtsIn } from './loops.js';

@@ -63,7 +63,8 @@ export function runPlay(loading: Step): void {
   start.until = walk.addStep(start, start.scope, { kind: 'end' }).time;
 }
 
-function createWalk(steps: Step[], now: () => number, findStart: () => Step): Walk {
+/** `file` is the step of a postponed file, whose tasks do not see the `meta` tasks after it. */
+function createWalk(steps: Step[], now: () => number, findStart: () => Step, file?: Step): Walk {
   const walk: Walk = {
     now,
     isFull: () => steps.length >= maxSteps,
@@ -71,7 +72,7 @@ function createWalk(steps: Step[], now: () => number, findStart: () => Step): Wa
     runsAgain: createRepeatTest(),
     addStep(parent, scope, fields) {
       const { run, play, use, parents, taskFiles, node, isHandler } = parent;
-      const { hasEnded, mayHaveLeftRole } = run;
+      const { hasEnded, mayHaveLeftRole } = file ?? run;
       const time = now();
       const step: Step = {
         kind: 'file',
@@ -152,6 +153,7 @@ function enterFile(walk: Walk, parent: Step, scope: Scope, path: string): void {
         steps,
         () => step.time,
         () => step,
+        step,
       ),
     );
     return steps;

@@ -26,7 +26,14 @@ import { finderOf } from './finder.js';
 import { addOldCoreNote, isNumberOrNull, type LookedUp } from './old-cores.js';
 import { setOrderNote } from './set-order.js';
 import { createTrial } from './trial.js';
-import { addNotes, createFrame, inherit, inheritOrigin, type Frame } from './frames.js';
+import {
+  addNotes,
+  createFrame,
+  inherit,
+  inheritOrigin,
+  hasSameMarks,
+  type Frame,
+} from './frames.js';
 import {
   describeCycle,
   describeFailure,
@@ -47,7 +54,6 @@ import {
 import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
-import { includesNote } from './notes.js';
 
 export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
   readonly inventory: TemplateInventory;
@@ -159,25 +165,14 @@ function openEvaluator(
     latest: noteRead ? undefined : new Map(),
   };
 
-  return present(
-    inventory,
-    state,
-    {
-      stack,
-      parse,
-      convert,
-      interpreter,
-      finish: (span, action) => finish(state, span, action),
-      lookUp: scopes.lookUp,
-    },
-    { listPaths, noteWritten },
-  );
+  const parts = { stack, parse, convert, interpreter, lookUp: scopes.lookUp };
+  return present(inventory, state, parts, { listPaths, noteWritten });
 }
 
 function present(
   inventory: TemplateInventory,
   state: State,
-  parts: EvaluatorParts,
+  parts: Omit<EvaluatorParts, 'finish'>,
   {
     listPaths,
     noteWritten,
@@ -191,7 +186,7 @@ function present(
     scopeInHostvars: scopes.scopeInHostvars,
     listPaths,
     isWritten,
-    parts,
+    parts: { ...parts, finish: (span, action) => finish(state, span, action) },
     listLookups: (scope, node) => {
       const { lookups = [], indirect = [] } = scope.frames.get(node) ?? {};
       return [...lookups, ...indirect];
@@ -365,15 +360,7 @@ function hasSameInput(
     return false;
   for (const { name, value } of earlier.lookups)
     if (scopes.lookUp(scope, name) !== value) return false;
-  return (
-    !frame.isSecret &&
-    frame.hasPassword === earlier.hasPassword &&
-    frame.readsHidden === earlier.readsHidden &&
-    frame.readsEscaped === earlier.readsEscaped &&
-    frame.readsDiffering === earlier.readsDiffering &&
-    frame.notes.length === earlier.notes.length &&
-    frame.notes.every((note) => includesNote(earlier.notes, note))
-  );
+  return !frame.isSecret && hasSameMarks(frame, earlier);
 }
 
 function render(state: State, scope: TemplateScope, node: StringNode, frame: Frame): Value {

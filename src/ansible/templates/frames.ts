@@ -100,3 +100,15 @@ export function inheritOrigin(reader: Frame, { inputs, readsHidden, notes }: Ori
   addNotes(reader, notes);
   if (inputs !== undefined) (reader.inputs ??= []).push(inputs);
 }
+
+/** Whether two evaluations pass the same secrecy and notes on to their readers. */
+export function hasSameMarks(frame: Frame, earlier: Frame): boolean {
+  return (
+    frame.hasPassword === earlier.hasPassword &&
+    frame.readsHidden === earlier.readsHidden &&
+    frame.readsEscaped === earlier.readsEscaped &&
+    frame.readsDiffering === earlier.readsDiffering &&
+    frame.notes.length === earlier.notes.length &&
+    frame.notes.every((note) => includesNote(earlier.notes, note))
+  );
+}

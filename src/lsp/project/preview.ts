@@ -24,10 +24,10 @@ export interface Preview {
 }
 
 /** The hosts that get the template, or else a file that includes it. Without any, `notes` says why. */
-export async function listTemplateHosts(
+export function listTemplateHosts(
   views: readonly ProjectView[],
   template: string,
-): Promise<{ readonly hosts: readonly TemplateHost[]; readonly notes: readonly string[] }> {
+): { readonly hosts: readonly TemplateHost[]; readonly notes: readonly string[] } {
   const environments = views.flatMap(({ opened }) => opened ?? []);
   const lists: TemplateHost[][] = [];
   for (const opened of environments) {

@@ -16,7 +16,7 @@ export function servePreview(
 ): void {
   const answer = async (
     params: unknown,
-    feature: (views: readonly ProjectView[], template: string) => Promise<object>,
+    feature: (views: readonly ProjectView[], template: string) => Promise<object> | object,
   ): Promise<object> => {
     const uri = propertyOf(params, 'uri');
     const path = typeof uri === 'string' ? paths.pathOf(uri) : undefined;

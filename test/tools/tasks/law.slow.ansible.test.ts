@@ -21,6 +21,13 @@ import { writeFiles } from '../../support/repository.js';
 const projectCount = Number(process.env.TASK_PROJECTS ?? 3);
 const firstSeed = Number(process.env.SEED ?? 1);
 
+/** Which hosts have run a role through a task with `run_once` is left open. */
+function isJustified(condition: string, files: ReturnType<typeof renderProject>): boolean {
+  if (condition !== 'its role has not run yet')
+    return /handler|block fails|first host/.test(condition);
+  return String(files['roles/shared/tasks/main.yml']).includes('run_once');
+}
+
 async function judgeBatch(
   seeds: readonly number[],
   ansible: Ansible,
@@ -59,7 +66,7 @@ async function judgeBatch(
         verdict.count(`calls with the status ${status}`);
         if (status === 'fails' || status === 'unknown')
           verdict.fail(`a task has the status ${status}`, `${task}: ${reason}`);
-        const needless = conditions.find((text) => !/handler|block fails|first host/.test(text));
+        const needless = conditions.find((text) => !isJustified(text, files));
         if (project.draft.isDecided && needless)
           verdict.fail(
             'a condition does not depend on a run',

@@ -148,32 +148,41 @@ interface PassOfLoop {
   readonly notes: readonly string[];
 }
 
-function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly Entry[] {
-  const { renderer, step, host } = job;
-  const { scopes } = renderer;
-  const locals = new Map(pass.locals);
-  const scope = scopes.open({ step, host }, locals);
+/** The doubts that stay open in one pass, or else the one that does not hold. */
+function decideDoubts(
+  { renderer: { scopes, engine }, step, host }: Job,
+  scope: TemplateScope,
+  doubts: readonly Doubt[],
+): readonly (OpenCondition & Doubt)[] | Doubt {
   const open = new Map<string, OpenCondition & Doubt>();
   for (const doubt of doubts) {
     const { when, include } = doubt;
-    const ofInclude =
-      include && renderer.engine.isCompared ? scopes.traceTask({ step: include, host }) : [];
+    const ofInclude = include && engine.isCompared ? scopes.traceTask({ step: include, host }) : [];
     const inputs = when
       ? scopes.decide(
           when.step === step ? scope : scopes.open({ step: when.step, host }),
           when.node,
         )
       : ofInclude;
-    if (inputs === false) return when ? skipFor(job, scope, when.node) : [];
+    if (inputs === false) return doubt;
     if (inputs !== true) open.set(doubt.written, { ...doubt, inputs });
   }
+  return [...open.values()];
+}
+
+function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly Entry[] {
+  const { renderer, step, host } = job;
+  const locals = new Map(pass.locals);
+  const scope = renderer.scopes.open({ step, host }, locals);
+  const open = decideDoubts(job, scope, doubts);
+  if ('written' in open) return open.when ? skipFor(job, scope, open.when.node) : [];
   const loopFailure = items.failure && describeFailure(renderer, items.failure);
-  const conditions = [...open.values(), ...describePass(pass, items.inputs)];
+  const conditions = [...open, ...describePass(pass, items.inputs)];
   // Only what is decided before the task is reached can spare it these failures.
-  const early = pass.doubt ? undefined : findFailingCondition(job, scope, [...open.values()]);
+  const early = pass.doubt ? undefined : findFailingCondition(job, scope, open);
   const isCertain =
     early !== undefined ||
-    (loopFailure !== undefined && open.size === 0 && items.failure?.kind !== 'limit');
+    (loopFailure !== undefined && open.length === 0 && items.failure?.kind !== 'limit');
   if (
     steers(step) &&
     !isCertain &&

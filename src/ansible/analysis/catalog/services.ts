@@ -91,26 +91,11 @@ export function listComponents(
     span: Name & Pick<Process, 'special'>,
     fields: Fields,
     more: Partial<Call> = {},
-  ): Call => {
-    const args = new Map(
-      Object.entries(fields).flatMap(([key, text]) =>
-        text ? [[key, textArgument(text)] as const] : [],
-      ),
-    );
-    for (const [key, node] of span.special ?? [])
-      args.set(key, {
-        kind: 'leaf',
-        segments: [
-          toHole(key, unknownFor('upstream', 'it is not known yet'), [
-            decisive(key, keyOfValue(node)),
-          ]),
-        ],
-      });
-    return madeUpCall(
+  ): Call =>
+    madeUpCall(
       { step, span, role: service.name, name: textArgument(span.name), module, tags: [] },
-      { args, ...more },
+      { args: toArguments(fields, span.special), ...more },
     );
-  };
   const configs = placeConfigs(service.name, service.components).map((placed) => {
     const { config, path, source, notifies } = placed;
     if (!isPresent || config.absent) return toCall('config', config, { path, state: 'absent' });
@@ -139,6 +124,22 @@ export function listComponents(
     inStartOrder(processes).map((one) => toCall('process', one, describeProcess(one, isPresent))),
   ];
   return (isPresent ? kinds : kinds.toReversed()).flat();
+}
+
+/** `special` has the fields whose values an upstream has yet to give. */
+function toArguments(fields: Fields, special: Process['special']): Call['args'] {
+  const args = new Map(
+    Object.entries(fields).flatMap(([key, text]) =>
+      text ? [[key, textArgument(text)] as const] : [],
+    ),
+  );
+  for (const [key, node] of special ?? []) {
+    const hole = toHole(key, unknownFor('upstream', 'it is not known yet'), [
+      decisive(key, keyOfValue(node)),
+    ]);
+    args.set(key, { kind: 'leaf', segments: [hole] });
+  }
+  return args;
 }
 
 function describeProcess(

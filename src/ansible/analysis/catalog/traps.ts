@@ -100,7 +100,7 @@ function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): re
   const tasks = steps.filter(({ task }) => task?.action.startsWith('import_') === false);
   return [...groupedBy(tasks, (step) => listChain(step).slice(0, -1).findLast(isDynamic))].flatMap(
     ([include, inner]): Trap | [] => {
-      if (include === undefined || findEntryDoubts(include, host) === undefined) return [];
+      if (findEntryDoubts(include, host) === undefined) return [];
       if (isAskedFor(include) && inner.every((step) => isSelected(step) === 'no'))
         return { kind: 'empty include', span: include.node };
       const isLeftOut =

@@ -47,6 +47,15 @@ export type ListTasks = (host: ResolvedHost) => readonly Task[];
 /** The task of one step. Only the files that set what its templates read are parsed. */
 export type OpenStep = (step: Step, host: ResolvedHost) => Task;
 
+interface TaskOptions extends PlaybookOptions, Pick<EvaluatorOptions, 'reveals'> {
+  /** True if `attempt` needs only steps, and the values of the inventory. */
+  readonly skipsPlays?: boolean;
+  /** True to leave out the notes on what plays may do to the values of the inventory. */
+  readonly skipsNotes?: boolean;
+  /** True if `attempt` reads so few variables that the other files of the plays are not worth parsing. */
+  readonly readsFew?: boolean;
+}
+
 /**
  * `shown` has the hosts in question, with their variables files. `attempt` is called again whenever
  * something that it needs has been decrypted.
@@ -54,15 +63,7 @@ export type OpenStep = (step: Step, host: ResolvedHost) => Task;
 export async function withTasks<T>(
   inventory: OpenInventory,
   shown: ResolvedInventory,
-  options: PlaybookOptions &
-    Pick<EvaluatorOptions, 'reveals'> & {
-      /** True if `attempt` needs only steps, and the values of the inventory. */
-      readonly skipsPlays?: boolean;
-      /** True to leave out the notes on what plays may do to the values of the inventory. */
-      readonly skipsNotes?: boolean;
-      /** True if `attempt` reads so few variables that the other files of the plays are not worth parsing. */
-      readonly readsFew?: boolean;
-    },
+  options: TaskOptions,
   attempt: (listTasks: ListTasks, openStep: OpenStep) => T,
 ): Promise<T> {
   const { playbooks, openKeyring, reveals, readsFew = false } = options;
