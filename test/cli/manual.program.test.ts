@@ -104,7 +104,7 @@ describe('incorrect usage', () => {
     ['--lsit', 'unknown flag --lsit; did you mean --list? (see inventory-script --help)'],
     [
       'show --strict',
-      '--strict is not a flag of show; it is a flag of validate, lint, doctor, hosts, render (see inventory-script show --help)',
+      '--strict is not a flag of show; it is a flag of validate, lint, doctor, hosts, tasks, render (see inventory-script show --help)',
     ],
     ['validate -x', 'unknown flag -x (see inventory-script validate --help)'],
     [

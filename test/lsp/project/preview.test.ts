@@ -6,7 +6,10 @@ import { shop, template } from './shop.js';
 const included = 'roles/nginx/templates/extra.j2';
 const project = { ...shop, [template]: "listen {{ http_port }};\n{% include 'extra.j2' %}\n" };
 
-function listHosts(editor: ProjectEditor, name = template): ReturnType<typeof listTemplateHosts> {
+function listHosts(
+  editor: ProjectEditor,
+  name = template,
+): Promise<ReturnType<typeof listTemplateHosts>> {
   return editor.request('inventoryScript/templateHosts', { uri: editor.uri(name) });
 }
 
