@@ -75,6 +75,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:crypto': [
     'inventory/state/s3/objects.ts',
     'inventory/host-sources/source-digest.ts',
+    'ansible/analysis/host-files/digests.ts',
     'tools/cache',
     'base/platform/system.ts',
     'base/platform/machine.ts',

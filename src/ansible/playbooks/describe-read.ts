@@ -62,8 +62,3 @@ function listOrigins(node: Node): readonly Origin[] {
   const origin = originOfResult(node);
   return [...(origin ? [origin] : []), ...listParts(node).flatMap(listOrigins)];
 }
-
-/** An input with which a hole changes. */
-export function decisive(name: string, text: string): Input {
-  return { kind: 'decides', name, text };
-}

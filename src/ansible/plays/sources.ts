@@ -12,11 +12,15 @@ import { relativePath } from '../../base/source/relative-path.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { nowhere } from '../../base/source/source.js';
 import { dictOf, stopAt, type Raw, type Unknown } from '../../inventory/expr/expressions.js';
-import type { Finder, Inputs } from '../../inventory/expr/template-files.js';
+import {
+  anything,
+  decisive,
+  type Finder,
+  type Inputs,
+} from '../../inventory/expr/template-files.js';
 import { createIgnoreTest } from '../files/ignored-paths.js';
 import { matchHosts } from '../output/host-pattern.js';
 import { splitPattern } from '../output/split-pattern.js';
-import { decisive } from '../playbooks/describe-read.js';
 import { unknownFor } from '../templates/convert-value.js';
 import type { HostVariables } from '../templates/template-inventory.js';
 import { countWrites } from './state.js';
@@ -129,6 +133,7 @@ export function openSources(
       if (path === undefined || !mayRead(path)) return stop(notReadable);
       const content = read(path);
       if (use !== 'include' || content.unknown) note(content.inputs);
+      if (use !== 'file' && content.unknown) note([anything]);
       return content.unknown ? stopAt(content.unknown) : { name: path, text: content.text };
     },
     list(plugin, term) {

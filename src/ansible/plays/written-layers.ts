@@ -33,6 +33,8 @@ export interface Stack {
   (names: Names): readonly PlayLayer[];
   /** Set for the candidates of a name. It gives a layer without a value if parsing those with the variable takes too long. */
   readonly giveUp?: (name: string) => PlayLayer | undefined;
+  /** Set with `giveUp`: the candidates. */
+  readonly paths?: readonly string[];
 }
 
 export interface WrittenLayers {
@@ -83,6 +85,7 @@ export function openWrittenLayers(
         ? layer
         : undefined;
     return Object.assign((names: Names) => whole(names), {
+      paths,
       giveUp: (name: string) => memo(answers, name, giveUp),
     });
   };

@@ -5,7 +5,7 @@
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { runDiff } from '../diff/run-diff.js';
-import { flags, formatFlag, printsByJson } from '../flags.js';
+import { flags, formatFlag, printsByJson, commonFlags } from '../flags.js';
 import { filesOperand, targetFlags } from '../several/targets.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
@@ -55,6 +55,15 @@ export const diffCommand = defineCommand({
       description:
         'also show the files that change on each host, from the templates and copies of the plays and services',
     },
+    tasks: {
+      kind: 'switch',
+      description:
+        'show all that the change does: the tasks and files of each host, in every playbook or those of --playbook',
+    },
+    verbose: {
+      ...commonFlags.verbose,
+      description: 'with --tasks, list each task in place of one line for a role or a cause',
+    },
     ...unconvertedFlags,
     format: formatFlag('text', 'json', 'markdown'),
     json: flags.json,
@@ -66,9 +75,9 @@ export const diffCommand = defineCommand({
   },
   examples: [
     'inventory-script diff main...HEAD',
-    'inventory-script diff main...HEAD --files',
+    'inventory-script diff main...HEAD --tasks',
     'inventory-script diff main...HEAD --playbook site.yml',
-    'inventory-script diff --recursive main...HEAD --all-playbooks --markdown',
+    'inventory-script diff --recursive main...HEAD --tasks --markdown',
   ],
   prints: printsByJson,
   isAboutInventory: false,
@@ -91,6 +100,8 @@ export const diffCommand = defineCommand({
         ...readPlayFlags(context.system, options),
         takesAll,
         comparesFiles: options.files,
+        comparesTasks: options.tasks,
+        isUnfolded: options.verbose,
         keepsValues: format === 'json',
       },
       consumers: consumers.length === 0 ? undefined : consumers,

@@ -76,7 +76,10 @@ export async function compareOrigins(
           settings.play,
         )
       : {
-          value: { diff: listed, claims: claimOwnFiles([before, after], inGit.value) },
+          value: {
+            diff: settings.play.comparesTasks ? { ...listed, tasks: [] } : listed,
+            claims: claimOwnFiles([before, after], inGit.value),
+          },
           diagnostics: [],
         };
   const warnings = [

@@ -177,14 +177,15 @@ async function runSeveral(
   const settings = { ...options, colour, mainSources, showsMain: options.format === 'json' };
   const compared = await diffSeveral(machine, pairs.value, settings);
   if (!compared.ok) return failureResult(compared.error);
-  const { inventories, rest, stderr } = compared.value;
+  const { inventories, stderr } = compared.value;
+  const rest = { ...compared.value.rest, tasks: options.play.comparesTasks ? [] : undefined };
   const render = {
     text: () => renderSeveralText(inventories, rest, painter(system, colour)),
     json: () => renderSeveralJson(inventories, rest),
     markdown: () => renderSeveralMarkdown(inventories, rest, textCommandLine(options)),
   };
   const stdout = render[options.format]();
-  return { exitCode: exitCodeOf(inventories), exitCodeOnWriteError: 2, stdout, stderr };
+  return { exitCode: exitCodeOf(inventories, rest), exitCodeOnWriteError: 2, stdout, stderr };
 }
 
 /** Builds the command line that prints the same comparison in text format. */
@@ -201,6 +202,7 @@ function textCommandLine(options: DiffOptions): string {
     ...(options.open.runsSources ? ['--run-sources'] : []),
     ...(play.takesAll ? ['--all-playbooks'] : []),
     ...(play.comparesFiles ? ['--files'] : []),
+    ...(play.comparesTasks ? ['--tasks'] : []),
     ...play.playbooks.flatMap((playbook) => ['--playbook', shellWord(playbook)]),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];

@@ -1,5 +1,8 @@
 /** The part of the Jinja engine that renders template files with holes. Only modules that load late import it. */
 export {
+  anything,
+  decisive,
+  formula,
   checkSyntax,
   createFileInterpreter,
   isTemplateOption,

@@ -22,9 +22,8 @@ import { comparePlayHosts } from './account/play-hosts.js';
 import { addReorderedFiles } from './account/reordered-files.js';
 import { findClaims, type ChangedFiles, type Claims } from './account/unclaimed-files.js';
 import { listUnreadable, withoutUnreadable } from './account/unreadable-files.js';
+import { addCalls } from './add-calls.js';
 import { mapBoth, type Both } from './both.js';
-import { addFiles, listReaders } from './files/add-files.js';
-import { chooseReadersOfHosts } from './files/find-sought.js';
 import type { Change, Diff } from './model.js';
 import { findChangedOwners } from './plays/changed-folders.js';
 import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
@@ -32,12 +31,16 @@ import { openPlaySides, type OpenSide, type PlaySide } from './plays/play-side.j
 import { findLabelledVariables } from './secrets/find-labelled.js';
 import { listTemplates } from './secrets/list-templates.js';
 import { listMissing } from '../../ansible/analysis/project-gaps.js';
+import type { Extent } from './tasks/edits.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--all-playbooks`. */
   readonly takesAll: boolean;
   /** True for `--files`. */
   readonly comparesFiles?: boolean;
+  /** True for `--tasks`, and for `--verbose`. */
+  readonly comparesTasks?: boolean;
+  readonly isUnfolded?: boolean;
   /** True for JSON, which has the values of unencrypted secrets. */
   readonly keepsValues?: boolean;
 }
@@ -85,17 +88,31 @@ export async function addPlays(
       listMissing(sides.new.plays().project).length > 0,
   };
   const claims = findClaims(sides, changed, () => inPlays?.coverage());
-  const onHosts = options.comparesFiles
-    ? addFiles(sides, complete, { changed: differing, all })
-    : addReaders(sides, complete, touched);
-  return { value: { diff: onHosts, claims }, diagnostics: inPlays?.warnings ?? [] };
+  const extent = findExtent(sides, complete, options);
+  const request = {
+    all,
+    owners,
+    files: changed.reachable,
+    changes: [...listed.changes, ...(listed.reordered ?? [])],
+    skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
+  };
+  const onHosts = extent ? addCalls(sides, complete, { ...request, extent }) : complete;
+  return {
+    value: { diff: { ...onHosts, isUnfolded: options.isUnfolded }, claims },
+    diagnostics: inPlays?.warnings ?? [],
+  };
 }
 
-/** `touched` has the hosts that the diff names anyway. */
-function addReaders(sides: Both<PlaySide>, diff: Diff, touched: ReadonlySet<string>): Diff {
-  const isNeeded = touched.size > 0 && diff.hosts.touched < diff.hosts.new;
-  const choices = isNeeded ? chooseReadersOfHosts(sides, diff) : undefined;
-  return choices ? { ...diff, readers: listReaders(sides, choices, touched) } : diff;
+/** Without a flag, calls are compared only if some hosts have changed, and others may read them. */
+function findExtent(
+  sides: Both<PlaySide>,
+  { hosts, changes }: Diff,
+  options: DiffPlayOptions,
+): Extent | undefined {
+  if (options.comparesTasks) return 'tasks';
+  if (options.comparesFiles) return 'files';
+  const hasOthers = hosts.touched < hosts.new && changes.some((change) => change.hosts?.length);
+  return hasOthers && sides.new.plays().project.plays.length > 0 ? 'readers' : undefined;
 }
 
 async function compareWithPlays(

@@ -27,6 +27,7 @@ import type { Aspect, Change, Diff, Subject, DisplayValue } from './model.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
+import { listTaskSections } from './task-sections.js';
 
 export type { Block, ChangeLine, DiffSection } from './change-line.js';
 
@@ -47,7 +48,12 @@ const titles: Readonly<Record<Subject, string>> = {
 
 /** Returns the sections that have changes, in the order of `titles`. */
 export function sectionsOf(diff: Diff): readonly DiffSection[] {
-  return [...listChangeSections(diff), ...listHostFileSections(diff), ...listFileSections(diff)];
+  return [
+    ...listChangeSections(diff),
+    ...listTaskSections(diff),
+    ...listHostFileSections(diff.tasks ? { hostFiles: diff.hostFiles ?? [] } : diff),
+    ...listFileSections(diff),
+  ];
 }
 
 function listChangeSections({

@@ -2,11 +2,11 @@
  * Matches the hosts of both sides by name. A removed and an added host count as a rename only if
  * they have the same address and no other host on either side has it.
  */
+import { longestIncreasingSubsequence } from '../../base/data/increasing.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { connectionIn, publicText } from '../../inventory/resolve/connection-settings.js';
 import { receivedValues } from '../../inventory/resolve/received-values.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { countBefore } from '../../base/data/arrays.js';
 
 /** A host on both sides. The names differ if it was renamed. */
 export interface HostPair {
@@ -82,18 +82,4 @@ export function movedHosts(
     return [];
   const unmoved = longestIncreasingSubsequence(order);
   return pairs.filter((_, index) => !unmoved.has(index));
-}
-
-/** The positions of a longest increasing subsequence. */
-function longestIncreasingSubsequence(order: readonly number[]): ReadonlySet<number> {
-  const ends: number[] = [];
-  const before: number[] = [];
-  for (const [index, value] of order.entries()) {
-    const low = countBefore(ends, (end) => (order[end] ?? 0) < value);
-    before[index] = low === 0 ? -1 : (ends[low - 1] ?? -1);
-    ends[low] = index;
-  }
-  const unmoved = new Set<number>();
-  for (let index = ends.at(-1) ?? -1; index >= 0; index = before[index] ?? -1) unmoved.add(index);
-  return unmoved;
 }

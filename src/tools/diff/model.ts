@@ -15,6 +15,7 @@ import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
 import type { FileChanges } from './files/model.js';
 import type { ResultNote } from '../../ansible/templates/notes.js';
 import type { SecretPath, SecretTest } from './secrets/secret-paths.js';
+import type { TaskChanges } from './tasks/model.js';
 
 /** One of the two inventories. */
 export interface Side {
@@ -270,7 +271,7 @@ export interface UncomparedFile {
 export type OtherFile = Pick<UncomparedFile, 'file' | 'action'>;
 
 /** All changes, in the order in which they are displayed. */
-export interface Diff extends FileChanges {
+export interface Diff extends FileChanges, TaskChanges {
   readonly changes: readonly Change[];
   /** What a reviewer should know too, but does not count as a difference. */
   readonly notices?: readonly Change[];
@@ -301,6 +302,11 @@ export function listPossibleHosts({ hosts = [], possibleHosts }: Change): readon
 }
 
 /** Whether the command exits with 1. */
-export function hasDifferences({ changes, hostFiles = [] }: Diff): boolean {
-  return changes.length + hostFiles.length > 0;
+export function hasDifferences({
+  changes,
+  hostFiles = [],
+  tasks,
+  notCompared = [],
+}: Diff): boolean {
+  return changes.length + hostFiles.length + (tasks ? tasks.length + notCompared.length : 0) > 0;
 }

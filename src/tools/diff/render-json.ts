@@ -3,9 +3,10 @@
  * marked with `redacted`. Each list of hosts is written once, and changes refer to it by index.
  */
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
-import { positionAt } from '../../base/source/position.js';
+import { positionAt, formatLocation } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import { originData } from '../query/explain/explain-text.js';
+import { listAssumptions } from './account/account-lines.js';
 import { createAllowance } from './derived/allowance.js';
 import { derivedJson } from './derived/derived-json.js';
 import { hostSets } from './host-groups.js';
@@ -21,6 +22,8 @@ import {
   type UncomparedFile,
 } from './model.js';
 import type { SideName, SideNames } from './render-text.js';
+import { isCertain } from './task-sections.js';
+import type { TaskNotice } from './tasks/model.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 type Pairs = readonly (readonly [string, string])[];
@@ -53,9 +56,12 @@ export function listDiffFields(
   // The sets of the changes themselves keep their numbers, whatever their templates add.
   for (const change of changes) if (change.hosts !== undefined) numberOf(change.hosts);
   const texts = changes.map((change) => changeJson(change, numberOf, allowance));
-  const noticeTexts = notices.map((notice) => changeJson(notice, numberOf, allowance));
+  const noticeTexts = [
+    ...notices.map((notice) => changeJson(notice, numberOf, allowance)),
+    ...(diff.taskNotices ?? []).map(taskNoticeJson),
+  ];
   const fileTexts = notCompared?.map((file) => uncomparedJson(file, numberOf));
-  const onHosts = listFileFields(diff, numberOf).map(
+  const onHosts = [...listFileFields(diff, numberOf), ...listTaskFields(diff, numberOf)].map(
     ([key, items]) =>
       [
         key,
@@ -80,7 +86,7 @@ export function listDiffFields(
       ]),
     ],
     ['changes', jsonList(texts, style, '  ')],
-    ...(notices.length === 0 ? [] : [['notices', jsonList(noticeTexts, style, '  ')] as const]),
+    ...(noticeTexts.length === 0 ? [] : [['notices', jsonList(noticeTexts, style, '  ')] as const]),
     ...onHosts,
     ...optional('not_compared', fileTexts, (items) => jsonList(items, style, '  ')),
     ...optional('other_files', otherFiles, otherFilesJson),
@@ -94,6 +100,64 @@ export function listDiffFields(
       ),
     ],
   ];
+}
+
+function taskNoticeJson({ name, span, reason }: TaskNotice): string {
+  return JSON.stringify({
+    subject: 'task',
+    action: 'changed',
+    name,
+    task: formatLocation(span),
+    reason,
+  });
+}
+
+function listTaskFields(
+  diff: Diff,
+  numberOf: (hosts: readonly string[]) => number,
+): readonly (readonly [string, readonly unknown[]])[] {
+  const tasks = diff.tasks?.map((change) => {
+    const {
+      status,
+      module,
+      name = null,
+      role,
+      span,
+      playbooks,
+      hosts,
+      standIn,
+      conditions,
+      onlyWith,
+      notifies,
+      reason,
+      readers,
+      lines,
+    } = change;
+    return {
+      status: status.replaceAll(' ', '_'),
+      certain: isCertain(change),
+      module,
+      name,
+      role,
+      task: formatLocation(span),
+      playbooks,
+      host_count: hosts.length,
+      host_set: numberOf(hosts),
+      stand_in: standIn,
+      conditions,
+      only_with_tags: onlyWith,
+      notifies,
+      reason,
+      readers,
+      lines: lines.map(({ sign, text }) => (sign === ' ' ? text : sign + text)),
+    };
+  });
+  return tasks
+    ? [
+        ['tasks', tasks],
+        ['assumptions', listAssumptions(diff, String)],
+      ]
+    : [];
 }
 
 /** Without `numberOf`, the hosts are left out. */

@@ -111,7 +111,7 @@ export function renderSeveralJson(inventories: readonly InventoryDiff[], rest: R
   const fields = {
     ...(isCompared(main) && Object.fromEntries(listDiffFields(main.diff, main.names))),
     format: '1',
-    equal: String(exitCodeOf(inventories) === 0),
+    equal: String(exitCodeOf(inventories, rest) === 0),
     not_compared: jsonList(
       listUncompared(inventories, rest).map((file) => uncomparedJson(file)),
       style,
@@ -175,9 +175,12 @@ export function renderSeveralMarkdown(
   );
 }
 
-/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes. */
-export function exitCodeOf(inventories: readonly InventoryDiff[]): 0 | 1 | 2 {
+/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes, or with `--tasks` may have. */
+export function exitCodeOf(inventories: readonly InventoryDiff[], rest: Rest): 0 | 1 | 2 {
   if (inventories.some((inventory) => statusOf(inventory) === 'errors')) return 2;
+  const isUnknown = (one: InventoryDiff): boolean =>
+    statusOf(one) === 'not_compared' && (one.causes.length > 0 || one.isReached);
+  if (rest.tasks && (rest.notCompared.length > 0 || inventories.some(isUnknown))) return 1;
   return inventories.some((inventory) => statusOf(inventory) === 'changed') ? 1 : 0;
 }
 

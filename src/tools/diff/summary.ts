@@ -1,9 +1,13 @@
-/** The line that sums up a diff. */
+/** The verdict on a diff: its first line, the line of an environment, and the heading of a comment. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { formatLocation } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
 import { summarizeDerived } from './derived/derived-lines.js';
 import type { DiffSection } from './change-line.js';
 import { summarizeFiles } from './files/file-sections.js';
 import { hasDifferences, type Change, type Diff } from './model.js';
+import { isCertain } from './task-sections.js';
+import type { CallChange } from './tasks/model.js';
 
 /**
  * The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that
@@ -13,6 +17,12 @@ export function summaryOf(diff: Diff, sections: readonly DiffSection[]): string 
   const { changes, notCompared = [] } = diff;
   const files =
     notCompared.length === 0 ? [] : [`${counted(notCompared.length, 'changed file')} not compared`];
+  if (diff.tasks && hasNews(diff))
+    return [
+      ...summarizeTasks(diff, files.length === 0),
+      ...(changes.length === 0 ? [] : [`in the inventory, ${countChanges(diff, sections)}`]),
+      ...files,
+    ].join('; ');
   const onHosts = summarizeFiles(diff);
   const noFile = leavesFilesAlone(diff) ? ['no file on a host changes'] : [];
   if (changes.length > 0)
@@ -36,17 +46,98 @@ function leavesFilesAlone(diff: Diff): boolean {
 
 /** Whether a run may change in a way that the differences do not show. */
 export function mayChangeMore(diff: Diff): boolean {
-  const { notices = [], notCompared = [], otherTasks = [], ownLookups = [] } = diff;
+  // With `--tasks`, all that a change may reach is among its differences.
+  if (diff.tasks) return false;
+  const {
+    notices = [],
+    notCompared = [],
+    otherTasks = [],
+    ownLookups = [],
+    unreadReaders = [],
+  } = diff;
   return (
     diff.hasUnread === true ||
-    [notices, notCompared, otherTasks, ownLookups].some(({ length }) => length > 0)
+    [notices, notCompared, otherTasks, ownLookups, unreadReaders].some(({ length }) => length > 0)
   );
 }
 
 /** Whether there is more to show than "no differences". */
 export function hasNews(diff: Diff): boolean {
-  const { notices = [], notCompared = [], otherTasks = [] } = diff;
-  return hasDifferences(diff) || notices.length + notCompared.length + otherTasks.length > 0;
+  const { notices = [], notCompared = [], otherTasks = [], taskNotices = [] } = diff;
+  return (
+    hasDifferences(diff) ||
+    taskNotices.length + notices.length + notCompared.length + otherTasks.length > 0
+  );
+}
+
+/** Such as "3 of 48 hosts: 1 task changed, 1 added; 1 file changed; 1 role could not be read". */
+function summarizeTasks(
+  { tasks = [], hostFiles = [], hosts, unreadReaders = [], ownLookups = [] }: Diff,
+  isAllCompared: boolean,
+): readonly string[] {
+  const all = [...tasks, ...hostFiles];
+  if (all.length === 0) {
+    if (!isAllCompared) return [];
+    return [
+      unreadReaders.length + ownLookups.length === 0
+        ? 'no task or file changes'
+        : 'the tasks and files that could be read are the same',
+    ];
+  }
+  const isUnread = ({ status, module }: CallChange): boolean =>
+    status === 'may change' && (module === 'role' || module === 'unknown');
+  const unread = Array.from(
+    groupedBy(tasks.filter(isUnread), ({ module }) => module),
+    ([module, own]) =>
+      `${counted(new Set(own.map(({ name }) => name)).size, module === 'role' ? 'role' : 'part')} could not be read`,
+  );
+  const counts = [
+    ...countByStatus(
+      tasks.filter((task) => !isUnread(task)),
+      'task',
+      ({ span }) => formatLocation(span),
+    ),
+    ...countByStatus(hostFiles, 'file', ({ path }) => path),
+    ...unread,
+  ];
+  const certain = new Set(all.flatMap((one) => (isCertain(one) ? one.hosts : []))).size;
+  const possible = new Set(all.flatMap((one) => one.hosts)).size - certain;
+  const total = counted(Math.max(hosts.old, hosts.new, certain + possible), 'host');
+  const reached =
+    certain === 0
+      ? `possibly ${possible} of ${total}`
+      : `${certain} of ${total}${possible === 0 ? '' : `, possibly ${possible} more`}`;
+  return [
+    `${certain + possible === 0 ? 'no host of this inventory' : reached}: ${counts.join('; ')}`,
+  ];
+}
+
+const statuses = [
+  'fails',
+  'changed',
+  'added',
+  'no longer run',
+  'no longer written',
+  'moved',
+  'may change',
+];
+
+function countByStatus<T extends { readonly status: string }>(
+  items: readonly T[],
+  noun: string,
+  keyOf: (item: T) => string,
+): readonly string[] {
+  const counts = statuses
+    .map((status) => ({
+      status,
+      count: new Set(items.filter((one) => one.status === status).map(keyOf)).size,
+    }))
+    .filter(({ count }) => count > 0);
+  const texts = counts.map(
+    ({ status, count }, index) =>
+      `${index === 0 ? counted(count, noun) : count} ${status === 'fails' && count > 1 ? 'fail' : status}`,
+  );
+  return texts.length === 0 ? [] : [texts.join(', ')];
 }
 
 function countChanges(

@@ -5,7 +5,7 @@
 import { resolve } from 'node:path';
 import { openCatalog, listUnreadVaults } from '../../ansible/analysis/catalog/catalog.js';
 import { listHostFiles, listUnknownOf } from '../../ansible/analysis/catalog/files-of-hosts.js';
-import { chooseByPath } from '../../ansible/analysis/host-files/choose-tasks.js';
+import { chooseByPath } from '../../ansible/analysis/host-files/choose-by-path.js';
 import { nameOf } from '../../ansible/analysis/host-files/contents.js';
 import { liesBeside, type FileWrite } from '../../ansible/analysis/host-files/model.js';
 import type { Plays } from '../../ansible/analysis/plays/open-plays.js';

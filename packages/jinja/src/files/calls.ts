@@ -21,6 +21,13 @@ export function callInFile(frame: Frame, callee: Callable, args: Arguments): Val
     renderMacro(macro, args, output);
     return joinSegments(frame, output);
   }
+  // What only may be added to a list decides what the list becomes.
+  if (
+    callee.self !== undefined &&
+    frame.mutations.findDoubts() &&
+    /^(?:append|extend|update)$/.test(callee.name)
+  )
+    noteValue(frame, '', list([callee, ...args.positional, dictOf(args.named)]));
   if (callee.self !== undefined) return frame.mutations.call(callee, args);
   if (callee.name === 'namespace' && args.positional.length === 0)
     return { ...dictOf(args.named), isNamespace: true };

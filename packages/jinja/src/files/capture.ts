@@ -1,8 +1,8 @@
 /**
- * Evaluates one expression of a file, together with what it reads. If it is not known, the parts of it that
- * are known become its inputs, so that two holes can be compared.
+ * Evaluates one expression of a file, together with what it reads. If it is not known, its formula
+ * becomes an input, so that two holes can be compared.
  */
-import { getAttribute } from '../access.js';
+import { getItem } from '../access.js';
 import { JinjaError, UnknownSignal } from '../error.js';
 import { evaluateNode, type Names } from '../evaluate.js';
 import { truthy } from '../compare.js';
@@ -10,18 +10,29 @@ import { spend } from '../limits.js';
 import type { Node } from '../nodes.js';
 import { partsOf } from '../parts.js';
 import { deeper, repr } from '../repr.js';
-import { errorOf, force, type Run } from '../run.js';
+import { force, requireDefined } from '../run.js';
 import {
   isDict,
   isObject,
   isSequence,
   isUndefined,
+  tuple,
   type Raw,
   type Unknown,
   type Value,
 } from '../values.js';
 import { isMutation, type Mutations } from './mutations.js';
-import { failedFiles, type FileHost, type Inputs, type Finder } from './segments.js';
+import { isName, mayReadMore, operationOf } from './operations.js';
+import {
+  anything,
+  decisive,
+  formula,
+  type Input,
+  failedFiles,
+  type FileHost,
+  type Inputs,
+  type Finder,
+} from './segments.js';
 
 export interface Context extends Names {
   readonly host: FileHost;
@@ -43,10 +54,12 @@ export function capture<T>(context: Context, node: Node, use: (value: Value) => 
   let outcome = { unknown: { kind: 'unknown', reason: '' } } as Outcome<T>;
   const inputs = context.host.watch(() => {
     let isMissing = false as boolean;
+    let usedFrom = Infinity;
     try {
       outcome = attempt(context, () => {
         const value = evaluateNode(context, node);
         isMissing = isUndefined(value);
+        if (!isMissing) usedFrom = context.host.inputs().length;
         return use(value);
       });
     } catch (error) {
@@ -54,7 +67,9 @@ export function capture<T>(context: Context, node: Node, use: (value: Value) => 
       if (error instanceof JinjaError && !failedFiles.has(error)) error.span = node;
       throw error;
     }
-    if (outcome.unknown !== undefined || isMissing) touch(context, node);
+    if (outcome.unknown === undefined && !isMissing) return;
+    const ofUse = context.host.inputs().slice(usedFrom);
+    context.host.inputs().push(formula('', [formulaOf(context, node), ofUse]));
   }, node);
   return { ...outcome, inputs };
 }
@@ -66,7 +81,7 @@ export function withInputs({ host }: Pick<Context, 'host'>, raw: Raw, inputs: In
     // `force` resolves a placeholder that a placeholder returns.
     return raw as Value;
   };
-  return { kind: 'template', text: '', resolve };
+  return lazily(resolve);
 }
 
 export function toRaw(context: Context, captured: Captured): Raw {
@@ -126,90 +141,140 @@ function tryQuietly<T>(context: Context, action: () => T): { value: T } | undefi
   }
 }
 
-/** Adds all that decides the value of a node to the inputs. What it may have changed becomes unknown. */
-export function touch(context: Context, node: Node): void {
-  context.mutations.asPossible(() => {
-    touchNode(context, node);
-  });
+/** What remains of a node when its known parts are replaced by their values. What it may have changed becomes unknown. */
+export function formulaOf(context: Context, node: Node): Input {
+  return context.mutations.asPossible(() => reduce(context, node));
 }
 
-function touchNode(context: Context, node: Node): void {
-  if (node.type === 'name' && node.name === 'hostvars') return;
-  const result = tryValue(context, node);
-  if (result !== undefined) {
-    noteValue(context, codeOf(context, node), result.value);
-    return;
-  }
-  if (node.type === 'call' && isMutation(node.callee)) {
-    const { object } = node.callee;
-    context.mutations.giveUp(attempt(context, () => evaluateNode(context, object)));
-  }
-  if (node.type === 'filter' && node.name === 'map') touchEach(context, node);
-  if (node.type === 'attribute' || node.type === 'item') touchAnyHost(context, node);
-  for (const part of listDeciding(context, node)) touchNode(context, part);
+function reduce(context: Context, node: Node): Input {
+  if (isName(node, 'hostvars') || isName(node, 'vars')) return readsAnything(context, node);
+  const [result, read] = withReads(context, () => tryValue(context, node));
+  if (result !== undefined) return noteValue(context, codeOf(context, node), result.value);
+  if (node.type === 'name') return formula('', read, node.name);
+  const special = reduceSpecial(context, node);
+  if (special !== undefined) return special;
+  const parts = partsOf(node).map((part) => reduce(context, part));
+  if (node.type !== 'call') return formula(operationOf(node), parts);
+  const { callee } = node;
+  if (isMutation(callee))
+    context.mutations.giveUp(attempt(context, () => evaluateNode(context, callee.object)));
+  if (mayReadMore(node, read)) context.host.inputs().push(anything);
+  // A macro or a lookup reads more than its arguments.
+  return formula(operationOf(node), [...parts, read]);
+}
+
+function readsAnything(context: Context, node: Node): Input {
+  context.host.inputs().push(anything);
+  return decisive('', codeOf(context, node));
+}
+
+/** The result of the action, and what it has read. A name that nothing sets, such as a fact, stands for itself. */
+function withReads<T>({ host }: Context, action: () => T): readonly [T, Inputs] {
+  const { length } = host.inputs();
+  const result = action();
+  const read = host.inputs().slice(length);
+  return [
+    result,
+    read.map((one) =>
+      'kind' in one && one.kind === 'unset' ? unsetName(one.name, one.text) : one,
+    ),
+  ];
+}
+
+function unsetName(name: string, host: string): Input {
+  return decisive('', `${name} of ${host}`);
 }
 
 function tryValue(context: Context, node: Node): { value: Value } | undefined {
-  return tryQuietly(context, () => {
-    const value = evaluateNode(context, node);
-    if (isUndefined(value)) throw errorOf(value);
-    return value;
-  });
+  return tryQuietly(context, () => requireDefined(evaluateNode(context, node)));
 }
 
-/** The parts of a node that is not known, without those that it does not use. */
-function listDeciding(context: Context, node: Node): readonly Node[] {
-  if (node.type === 'conditional') {
-    const test = tryQuietly(context, () => truthy(evaluateNode(context, node.test)));
-    if (test !== undefined) return test.value ? [node.then] : partsOf(node).slice(2);
-  }
-  if (node.type !== 'attribute' && node.type !== 'item') return partsOf(node);
-  const isFound = partsOf(node).every((part) => tryValue(context, part));
-  return isFound ? partsOf(node).slice(1) : partsOf(node);
+/** For the nodes that do not depend on all their parts. */
+function reduceSpecial(context: Context, node: Node): Input | undefined {
+  if (node.type === 'attribute' || node.type === 'item') return reduceAccess(context, node);
+  if (node.type === 'filter' && /(?:^|\.)(?:map|extract)$/.test(node.name))
+    return reduceExtract(context, node);
+  if (node.type !== 'conditional') return undefined;
+  const test = tryQuietly(context, () => truthy(evaluateNode(context, node.test)));
+  const taken = test && (test.value ? node.then : node.otherwise);
+  return taken && reduce(context, taken);
 }
 
-/** `map` stops at the first item that is not known. */
-function touchEach(context: Context, node: Extract<Node, { type: 'filter' | 'test' }>): void {
-  const list = tryValue(context, node.value)?.value ?? null;
-  const value: Node = { ...node.value, type: 'name', name: '' };
-  for (const item of isSequence(list) ? list.items : []) {
-    const locals = new Map(context.locals).set('', { kind: 'list', items: [item] });
-    const result = tryValue({ ...context, locals }, { ...node, value });
-    if (result !== undefined) noteValue(context, codeOf(context, node), result.value);
-  }
-}
-
-/** `hostvars[name].port` with an unknown name depends on the port of every host. */
-function touchAnyHost(context: Context, node: Extract<Node, { type: 'attribute' | 'item' }>): void {
+function reduceAccess(
+  context: Context,
+  node: Extract<Node, { type: 'attribute' | 'item' }>,
+): Input | undefined {
   const { object } = node;
-  if (object.type !== 'item' || object.object.type !== 'name' || object.object.name !== 'hostvars')
-    return;
-  const name = node.type === 'attribute' ? node.name : tryValue(context, node.key)?.value;
-  const hosts = tryValue(context, object.key) ? null : evaluateNode(context, object.object);
-  if (typeof name !== 'string' || !isDict(hosts)) return;
-  for (const { value } of hosts.entries.values()) {
-    const own = tryQuietly(context, () =>
-      getAttribute(context.run, force(context.run, value), name),
+  const key = node.type === 'attribute' ? node.name : tryValue(context, node.key)?.value;
+  if (key === undefined) return undefined;
+  if (isName(object, 'ansible_facts') && typeof key === 'string')
+    return unsetName(key.replace(/^(?!ansible_)/, 'ansible_'), '');
+  const owner = tryValue(context, object);
+  if (owner !== undefined) {
+    const [, read] = withReads(context, () =>
+      tryQuietly(context, () => getItem(context.run, owner.value, key)),
     );
-    if (own !== undefined) noteValue(context, codeOf(context, node), own.value);
+    return formula('', read, codeOf(context, node));
   }
+  if (object.type !== 'item' || !isName(object.object, 'hostvars'))
+    return formula('item', [reduce(context, object), noteValue(context, '', key)]);
+  // With an unknown name, `hostvars[name].port` depends on the port of every host.
+  const hosts = evaluateNode(context, object.object);
+  const values = Array.from(isDict(hosts) ? hosts.entries.values() : [], ({ value }) =>
+    lazily(() => getItem(context.run, force(context.run, value), key)),
+  );
+  return formula('of host', [
+    reduce(context, object.key),
+    noteValue(context, codeOf(context, node), tuple([key, ...values])),
+  ]);
 }
 
-/** Makes a value an input, with those parts of it that are known. */
-export function noteValue(context: Context, name: string, raw: Raw): void {
-  const text = fingerprint(context, context.run, raw);
-  context.host.inputs().push({ kind: 'decides', name, text });
+/** `hosts | map('extract', hostvars, 'port')` depends on nothing else of these hosts. */
+function reduceExtract(
+  context: Context,
+  node: Extract<Node, { type: 'filter' | 'test' }>,
+): Input | undefined {
+  const others = partsOf(node).filter((part) => !isName(part, 'hostvars'));
+  const hosts =
+    others.length < partsOf(node).length ? (tryValue(context, node.value)?.value ?? null) : null;
+  if (!isSequence(hosts) || !others.every((part) => tryValue(context, part))) return undefined;
+  const value: Node = { ...node.value, type: 'name', name: '' };
+  // `map` stops at the first item that is not known.
+  const values = hosts.items.map((item) => {
+    const locals = new Map(context.locals).set('', { kind: 'list', items: [item] });
+    return lazily(() => evaluateNode({ ...context, locals }, { ...node, value }));
+  });
+  return formula('extract', [
+    ...others.map((part) => reduce(context, part)),
+    noteValue(context, codeOf(context, node), tuple(values)),
+  ]);
 }
 
-function fingerprint(context: Context, run: Run, raw: Raw): string {
-  spend(run.budget);
-  const inner = (part: Raw): string => deeper(run, () => fingerprint(context, run, part));
-  const print = (): string => {
-    const value = force(run, raw);
-    if (isUndefined(value)) throw errorOf(value);
-    if (isSequence(value)) return `[${value.items.map(inner).join()}]`;
-    if (!isDict(value)) return isObject(value) && value.kind === 'callable' ? '' : repr(run, value);
-    return `{${Array.from(value.entries.values(), (one) => inner(one.key) + inner(one.value)).join()}}`;
+function lazily(resolve: () => Value): Raw {
+  return { kind: 'template', text: '', resolve };
+}
+
+/** Makes a value an input, and gives its formula: the parts that are known, and what the others depend on. */
+export function noteValue(context: Context, name: string, whole: Raw): Input {
+  const { run } = context;
+  const open: Input[] = [];
+  const print = (value: Value): string => {
+    if (isSequence(value)) return `[${value.items.map(printPart).join()}]`;
+    if (isDict(value))
+      return `{${Array.from(value.entries.values(), (one) => printPart(one.key) + printPart(one.value)).join()}}`;
+    return isObject(value) && value.kind === 'callable'
+      ? value.name + printPart(value.self ?? null)
+      : repr(run, value);
   };
-  return tryQuietly(context, print)?.value ?? '?';
+  const printPart = (raw: Raw): string => {
+    spend(run.budget);
+    const [text, read] = withReads(context, () =>
+      tryQuietly(context, () => deeper(run, () => print(requireDefined(force(run, raw))))),
+    );
+    if (text === undefined) open.push(formula('?', read));
+    return text?.value ?? '?';
+  };
+  const input = decisive(name, printPart(whole));
+  context.host.inputs().push(input);
+  return formula('value', [input, ...open]);
 }

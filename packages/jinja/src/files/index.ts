@@ -7,13 +7,12 @@ import { fail, JinjaError, UnknownSignal, type ErrorKind } from '../error.js';
 import { createRun, interpret, type Interpreter } from '../interpreter.js';
 import { tryParse, type parseTemplate, type TemplateText, type Expression } from '../jinja.js';
 import type { Node, Statement } from '../nodes.js';
-import { expressionsIn } from '../parts.js';
 import { shortName } from '../registry.js';
 import { force, requireDefined, rawItems, type Run, type ReadVariable } from '../run.js';
 import type { Layout } from '../split-template.js';
 import { isSequence, isUndefined, isObject, isDict, type Raw, type Value } from '../values.js';
 import { callInFile } from './calls.js';
-import { capture, touch, type Captured } from './capture.js';
+import { capture, formulaOf, type Captured } from './capture.js';
 import { joinSegments, type Frame } from './frame.js';
 import { asItems, listItems, possibleLists } from './list-items.js';
 import { createMutations } from './mutations.js';
@@ -21,6 +20,8 @@ import { renderWhole, type Use } from './other-files.js';
 import { fileLayout, parseFile, variableLayout, type FileText } from './parse-file.js';
 import { renderBody } from './render-body.js';
 import {
+  decisive,
+  formula,
   failedFiles,
   type FileHost,
   type LookUp,
@@ -31,6 +32,9 @@ import {
 import { yamlFilters } from './to-yaml.js';
 
 export {
+  anything,
+  decisive,
+  formula,
   inputsOf,
   listInputs,
   type FileHost,
@@ -187,11 +191,13 @@ function parseOnce(parsed: ParsedFiles, text: string, layout: Layout, isInner: b
   return file;
 }
 
-function isOutput({ type }: Statement): boolean {
-  return type === 'text' || type === 'output';
+function isOutput(
+  statement: Statement,
+): statement is Extract<Statement, { type: 'text' | 'output' }> {
+  return statement.type === 'text' || statement.type === 'output';
 }
 
-/** If the result is not known, all that decides it becomes an input. */
+/** If the result is not known, its formula becomes an input. */
 function renderVariable(base: Interpreter, frame: Frame, template: TemplateText): Value {
   const { text, statements } = template;
   if (!statements.every(isOutput)) {
@@ -203,17 +209,21 @@ function renderVariable(base: Interpreter, frame: Frame, template: TemplateText)
     return base.render(output, () => ({ kind: 'template', text: '', resolve }), frame.lookup);
   }
   const { depth } = frame.run;
-  const touchAll = (): void => {
+  const noteFormula = (): void => {
     frame.run.depth = depth;
-    frame.host.inputs().push({ kind: 'decides', name: '', text });
-    for (const node of expressionsIn(statements)) touch(frame, node);
+    const parts = statements.map((one) =>
+      one.type === 'output' ? formulaOf(frame, one.value) : decisive('', one.text),
+    );
+    frame.host
+      .inputs()
+      .push(formula('', [...parts, text.endsWith('\n') ? decisive('', '\n') : []]));
   };
   try {
     const value = base.render(template, frame.lookup);
-    if (isUndefined(value)) touchAll();
+    if (isUndefined(value)) noteFormula();
     return value;
   } catch (error) {
-    if (error instanceof UnknownSignal) touchAll();
+    if (error instanceof UnknownSignal) noteFormula();
     throw error;
   }
 }

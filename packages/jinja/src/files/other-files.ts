@@ -18,13 +18,13 @@ import {
   type Unknown,
   type Value,
 } from '../values.js';
-import { attempt, capture, codeOf, toRaw } from './capture.js';
+import { attempt, capture, codeOf, toRaw, withInputs } from './capture.js';
 import { inFile, innerFrame, type Frame, type Macro } from './frame.js';
 import { asItems } from './list-items.js';
 import { withLastNewlines } from './newlines.js';
 import { applyOptions } from './options.js';
 import { variableLayout } from './parse-file.js';
-import type { NamedText, Segment } from './segments.js';
+import { anything, type NamedText, type Segment } from './segments.js';
 
 const macros = new WeakMap<object, Macro>();
 
@@ -150,7 +150,12 @@ function enter(frame: Frame, node: Node, target: Frame, mayBeMissing = false): U
         );
   });
   if (loaded.unknown !== undefined)
-    target.output.push({ kind: 'hole', written: `include ${codeOf(frame, node)}`, ...loaded });
+    target.output.push({
+      kind: 'hole',
+      written: `include ${codeOf(frame, node)}`,
+      ...loaded,
+      inputs: [loaded.inputs, anything],
+    });
   else if (loaded.value !== undefined) renderTemplate(target, loaded.value, true);
   return loaded.unknown;
 }
@@ -178,7 +183,10 @@ export function renderFileStatement(
       const module = withoutBlocks(statement.hasContext ? frame : alone, []);
       const unknown = enter(frame, statement.file, module);
       for (const { name, alias } of statement.names)
-        frame.locals.set(alias, unknown ?? findExport(module, name));
+        frame.locals.set(
+          alias,
+          unknown ? withInputs(frame, unknown, [anything]) : findExport(module, name),
+        );
     }
   }
 }

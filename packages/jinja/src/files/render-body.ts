@@ -13,6 +13,7 @@ import { deeper } from '../repr.js';
 import { force, rawItems, requireDefined } from '../run.js';
 import {
   isDict,
+  isObject,
   tuple,
   type Entry,
   type Key,
@@ -31,7 +32,9 @@ import {
 } from './capture.js';
 import { innerFrame, joinSegments, type Frame } from './frame.js';
 import { renderCall, renderFileStatement } from './other-files.js';
-import type { Input, Inputs, OpenBranch, Segment } from './segments.js';
+import { decisive, type Input, type Inputs, type OpenBranch, type Segment } from './segments.js';
+
+import { readsOnlyHosts } from './shared-loops.js';
 
 type For = Extract<Statement, { type: 'for' }>;
 
@@ -50,7 +53,7 @@ export function renderBody(frame: Frame, statements: readonly Statement[]): void
         renderIf(frame, statement.branches);
         break;
       case 'for':
-        renderFor(frame, statement);
+        renderLoop(frame, statement);
         break;
       case 'set':
         assign(frame, statement.targets, readAssigned(frame, statement.value));
@@ -135,7 +138,7 @@ function renderIf(frame: Frame, branches: readonly Branch[]): void {
     unknown ??= result.unknown;
   }
   if (unknown === undefined) return;
-  const doubts = open.map(({ written, inputs }) => [decisive(written), inputs]);
+  const doubts = open.map(({ written, inputs }) => [decisive('', written), inputs]);
   const frames = open.map(({ body }) => renderPossible(innerFrame(frame, []), body, doubts));
   forgetNames(frame, frames, unknown, doubts);
   const toBranch = ({ written, inputs }: (typeof open)[number], index: number): OpenBranch => ({
@@ -176,10 +179,6 @@ function isFailure(error: unknown): error is JinjaError {
   return error instanceof JinjaError && !/^(?:limit|unsupported|syntax)$/.test(error.kind);
 }
 
-function decisive(text: string): Input {
-  return { kind: 'decides', name: '', text };
-}
-
 /** Renders statements that only may run. A failure in them is a hole. */
 function renderPossible(frame: Frame, body: readonly Statement[], doubts: Inputs): Frame {
   const { depth } = frame.run;
@@ -207,17 +206,43 @@ function forgetNames(
   const names = branches.flatMap(({ locals }) =>
     [...locals].flatMap(([name, raw]) => (frame.locals.get(name) === raw ? [] : name)),
   );
+  const isAlwaysSet = (name: string): boolean =>
+    branches.length > 1 && branches.every(({ locals }) => locals.has(name));
   for (const name of new Set(names)) {
-    const options = [frame, ...branches].map(({ locals }) => locals.get(name) ?? null);
+    const options = [frame, ...branches].map(
+      ({ locals }) => locals.get(name) ?? (isAlwaysSet(name) ? null : frame.lookup(name)) ?? null,
+    );
     frame.locals.set(name, eitherOf(frame, options, unknown, doubts));
   }
 }
 
 function eitherOf(frame: Frame, options: readonly Raw[], unknown: Unknown, doubts: Inputs): Raw {
   const inputs = frame.host.watch(() => {
-    noteValue(frame, '', tuple(options));
+    frame.host.inputs().push(noteValue(frame, '', tuple(options)));
   });
   return withInputs(frame, unknown, [inputs, doubts]);
+}
+
+function renderLoop(frame: Frame, statement: For): void {
+  const { host, locals, mutations } = frame;
+  const isShared =
+    host.shareLoop &&
+    readsOnlyHosts(statement) &&
+    !locals.has('groups') &&
+    !locals.has('hostvars') &&
+    mutations.count() === 0;
+  const hostvars = isShared ? (frame.lookup('hostvars') ?? null) : null;
+  if (!isObject(hostvars)) {
+    renderFor(frame, statement);
+    return;
+  }
+  const render = (): readonly Segment[] => {
+    const inner = innerFrame(frame, []);
+    renderFor(inner, statement);
+    return inner.output;
+  };
+  for (const segment of host.shareLoop?.(statement, hostvars, render) ?? [])
+    frame.output.push(segment);
 }
 
 /** Names that are set inside a loop are removed after each iteration, as in Jinja2. */
@@ -279,12 +304,12 @@ function listLoopItems(frame: Frame, node: Node): Captured<readonly Raw[]> {
 function renderOpenFor(frame: Frame, statement: For, unknown: Unknown, inputs: Inputs): void {
   const { targets, iterable, condition, body, otherwise } = statement;
   const written = `for ${targets.names.join(', ')} in ${codeOf(frame, iterable)}`;
-  const doubts = [decisive(written), inputs];
+  const doubts = [decisive('', written), inputs];
   const guarded: Statement[] = [{ type: 'if', branches: [{ test: condition, body }] }];
   const render = (): readonly Segment[] => {
     const inner = innerFrame(frame, []);
     for (const name of [...targets.names, 'loop'])
-      inner.locals.set(name, withInputs(frame, unknown, inputs));
+      inner.locals.set(name, withInputs(frame, unknown, [inputs, decisive('', name)]));
     return renderPossible(inner, condition ? guarded : body, doubts).output;
   };
   // The next iteration sees what this one has changed.
@@ -304,8 +329,8 @@ function renderOpenFor(frame: Frame, statement: For, unknown: Unknown, inputs: I
 function readAssigned(frame: Frame, node: Node): Raw {
   const result = capture(frame, node, (value) => value);
   const own = listLiterals(node).map((text): Input => ({ kind: 'string', name: '', text }));
-  const code = result.unknown ? [decisive(codeOf(frame, node))] : [];
-  return toRaw(frame, { ...result, inputs: [result.inputs, own, code] });
+
+  return toRaw(frame, { ...result, inputs: [result.inputs, own] });
 }
 
 function listLiterals(node: Node): readonly string[] {
@@ -331,7 +356,10 @@ function assign(frame: Frame, target: Target, raw: Raw): void {
   if (parts.length !== names.length)
     withSpan(target, () => fail('value', `expected ${names.length} values to unpack`));
   for (const [index, name] of names.entries())
-    locals.set(name, withInputs(frame, parts[index] ?? null, inputs));
+    locals.set(
+      name,
+      withInputs(frame, parts[index] ?? null, [inputs, decisive('', String(index))]),
+    );
 }
 
 function setAttribute(

@@ -8,15 +8,39 @@ import type { TemplateOptions } from './options.js';
 export interface Input {
   /**
    * - `string`, `scalar`: a written value.
-   * - `decides`: a hole stays the same as long as all inputs of this kind do.
+   * - `decides`: a hole stays the same as long as the texts of these inputs do, in their order. The name is only a label.
+   * - `formula`: what remains of code that is not known: the operation in `text`, applied to `parts`. It decides in
+   *   place of the other inputs of its list. Without an operation it is just its parts, or if these are empty its name.
+   * - `unread`: a file that was not read may set a name.
    * - `secret`: a secret was read. `file`: the content of a file was read.
    * - `unset`: a name was looked up, and its text is the host that lacks it.
    * - `anything`: code that was not evaluated may read more than the other inputs.
    */
-  readonly kind: 'string' | 'scalar' | 'decides' | 'secret' | 'file' | 'unset' | 'anything';
+  readonly kind:
+    | 'string'
+    | 'scalar'
+    | 'decides'
+    | 'formula'
+    | 'unread'
+    | 'secret'
+    | 'file'
+    | 'unset'
+    | 'anything';
   readonly name: string;
   readonly text: string;
+  readonly parts?: Inputs;
 }
+
+export function formula(text: string, parts: Inputs, name = ''): Input {
+  return { kind: 'formula', name, text, parts };
+}
+
+export function decisive(name: string, text: string): Input {
+  return { kind: 'decides', name, text };
+}
+
+/** The input of code that may read more than its other inputs. */
+export const anything: Input = { kind: 'anything', name: '', text: '' };
 
 /** Lists are shared, not copied, and may contain each other. */
 export type Inputs = readonly (Input | Inputs)[];
@@ -85,6 +109,12 @@ export interface FileHost {
   readonly inputs: () => (Input | Inputs)[];
   /** Set if a name that was just missed may be in a file that was not read. */
   readonly excuse: (name: string) => Unknown | undefined;
+  /** Gives what `render` has given for the same loop and `hostvars`, or else calls it. */
+  readonly shareLoop?: (
+    loop: object,
+    hostvars: object,
+    render: () => readonly Segment[],
+  ) => readonly Segment[];
   /** The template of the variable that the innermost action has read last, unless it is a secret. */
   readonly findLastTemplate: () =>
     | (TemplateText & { readonly lookUp: LookUp; readonly finder: Finder | undefined })
@@ -102,13 +132,29 @@ export function listInputs(inputs: Inputs): readonly Input[] {
   return [...distinct];
 }
 
-/** All that the segments have read. Their own text decides too. */
+/** All that the segments have read, with the formula of their text. */
 export function inputsOf(segments: readonly Segment[]): Inputs {
-  const own = (text: string): Input => ({ kind: 'decides', name: '', text });
-  return segments.map((segment) => {
-    if (segment.kind === 'text') return own(segment.text);
-    if (segment.kind !== 'open')
-      return [own(segment.kind === 'value' ? segment.text : segment.written), segment.inputs];
-    return segment.branches.map((one) => [own(one.written), one.inputs, inputsOf(one.segments)]);
-  });
+  const [read, parts]: [Inputs[], Input[]] = [[], []];
+  for (const segment of segments) {
+    if (segment.kind === 'open') {
+      const branches = segment.branches.map((one) => [
+        one.inputs,
+        [formula('then', [one.inputs])],
+        inputsOf(one.segments),
+      ]);
+      read.push(branches);
+      parts.push(formula(segment.statement, branches));
+      continue;
+    }
+    if (segment.kind !== 'text') read.push(segment.inputs);
+    if (segment.kind === 'hole') parts.push(formula('', [segment.inputs], segment.written));
+    else
+      parts.push(
+        decisive(
+          '',
+          (parts.at(-1)?.kind === 'decides' ? (parts.pop()?.text ?? '') : '') + segment.text,
+        ),
+      );
+  }
+  return [read, formula('', parts)];
 }

@@ -1,30 +1,20 @@
 /** What one task does on one host: a call for each item of its loop, or the reason why there is none. */
 import { basename } from 'node:path';
-import { nowhere } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
 import { lineOf } from '../../playbooks/model.js';
-import { templateAt } from '../../playbooks/nodes.js';
 import { isInclude } from '../../playbooks/tasks.js';
-import { notSet } from '../../playbooks/value.js';
 import { findEntryDoubts, hasFlag } from '../../plays/conditions.js';
 import { findTaskDoubts, type Pass } from '../../plays/loops.js';
 import { describeDoubts, fromWhen, type Doubt } from '../../plays/open-conditions.js';
-import { read as readVariable } from '../../plays/read.js';
 import { listTags } from '../../plays/tags.js';
 import type { Step, TaskStep } from '../../plays/trace.js';
 import { parseWhen } from '../../templates/decide-condition.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import {
-  listLeaves,
-  openArguments,
-  segmentsOf,
-  isOn,
-  type ArgumentReader,
-} from '../host-files/arguments.js';
+import { listLeaves, openArguments, segmentsOf, isOn } from '../host-files/arguments.js';
 import { describeFailure, nameOf, type Renderer } from '../host-files/contents.js';
-import type { Argument, Inputs, OpenCondition, FileWrite } from '../host-files/model.js';
+import type { Inputs, OpenCondition, FileWrite } from '../host-files/model.js';
 import { readItems, type Items } from '../host-files/read-items.js';
 import {
   listWrites,
@@ -32,13 +22,14 @@ import {
   type FileFilter,
   type WriteJob,
 } from '../host-files/task-files.js';
+import { forComparison } from './compared-calls.js';
 import {
   callOf,
   listSections,
   readArguments,
   readModule,
   readKeywords,
-  connectionVariables,
+  readConnection,
 } from './keywords.js';
 import type { Call, Entry, Named, SkipReason } from './model.js';
 import { listNamedInputs } from './named-files.js';
@@ -234,7 +225,10 @@ function makeCall(
   const module = readModule(step, read);
   const { result: args, notes } = renderer.engine.observe(() => readArguments(step, module, read));
   const [failure] = failures;
-  const keywords = new Map([...readKeywords(step, read), ...readConnection(job, read)]);
+  const keywords = new Map([
+    ...readKeywords(step, read),
+    ...readConnection(job, read, renderer.engine.isCompared),
+  ]);
   const notify = keywords.get('notify');
   const notifies = (notify ? listLeaves(notify) : []).map((leaf) => nameOf(leaf)).filter(Boolean);
   const target = segmentsOf(keywords.get('delegate_to'));
@@ -250,9 +244,10 @@ function makeCall(
         isWanted,
       })
     : [];
-  return {
+  const call: Call = {
     ...named,
     kind: 'call',
+    used: renderer.sources.used,
     module,
     args,
     keywords,
@@ -267,19 +262,7 @@ function makeCall(
       keywords.has('failed_when'),
     notes: [...notes.keys()],
   };
-}
-
-function readConnection(
-  { step, host }: Job,
-  read: ArgumentReader['read'],
-): readonly (readonly [string, Argument])[] {
-  return connectionVariables.flatMap((name) => {
-    const value =
-      readVariable({ step, host }, name) === notSet
-        ? undefined
-        : read(templateAt(nowhere, `{{ ${name} }}`), [name]);
-    return value ? [[name, value] as const] : [];
-  });
+  return renderer.engine.isCompared ? forComparison(renderer, job.host, pass.locals, call) : call;
 }
 
 /** Whether `no_log` or `diff: false` may hide what a call changes. */
@@ -310,6 +293,7 @@ export function madeUpCall(named: Named, fields: Partial<Call>): Call {
     files: [],
     inputs: [],
     notes: [],
+    used: new Set<string>(),
   };
   return { ...named, ...empty, kind: 'call', failure: undefined, isCaught: false, ...fields };
 }

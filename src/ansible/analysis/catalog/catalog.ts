@@ -7,6 +7,7 @@ import { isTemplated } from '../../playbooks/name-pattern.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import type { ByHost } from '../../plays/by-host.js';
 import { findEntryDoubts } from '../../plays/conditions.js';
+import { otherHost } from '../../plays/hosts.js';
 import { listSteps, maxSteps } from '../../plays/list-steps.js';
 import type { PlannedPlay } from '../../plays/run-playbooks.js';
 import { accessOf, type Access } from '../../plays/sources.js';
@@ -44,6 +45,8 @@ export interface Catalog {
   /** In the order of their runs. */
   readonly planned: readonly PlannedPlay[];
   readonly access: Access;
+  /** True for the hosts of the inventory, and for those that the interpreter adds. */
+  readonly hasHost: (host: string) => boolean;
   /** Each run of a play has limits of its own. */
   readonly engineOf: (run: PlayRun) => Engine;
   /** The calls of a step, or why it is skipped. A handler counts as notified. */
@@ -72,7 +75,10 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
     const callsOf = oncePerObject((step: Step) =>
       interpreter.sharing.share((host) => list(step, host)),
     );
-    return { plays, question, interpreter, planned, access, engineOf, callsOf };
+    const { hosts } = interpreter;
+    const hasHost = (host: string): boolean =>
+      host === otherHost || host === hosts.implicit || hosts.read().hosts.has(host);
+    return { hasHost, plays, question, interpreter, planned, access, engineOf, callsOf };
   });
 }
 

@@ -17,13 +17,12 @@ import type { Project } from '../../playbooks/model.js';
 import { listDistinctScopes, listTaskFiles } from '../../playbooks/scope-files.js';
 import { findKeyword } from '../../plays/conditions.js';
 import { otherHost } from '../../plays/hosts.js';
-import type { TaskStep } from '../../plays/trace.js';
+import type { TaskStep, Step } from '../../plays/trace.js';
 import { appliesTo, type Plays } from '../plays/open-plays.js';
 import { listSteps, type PlannedPlay } from '../plays/steps.js';
-import { chooseByPath, type TaskChoice } from '../host-files/choose-tasks.js';
+import type { TaskChoice } from '../host-files/choose-by-path.js';
 import { keepAttributes } from '../host-files/keep-attributes.js';
 import { liesBeside, type FileWrite, type HostFile } from '../host-files/model.js';
-import { createReachTest, type Edits } from '../host-files/reach.js';
 import { writesFiles } from '../host-files/task-files.js';
 import { listAssignedServices, listComponents } from './services.js';
 
@@ -33,48 +32,62 @@ export interface FileQuestion extends CatalogQuestion {
 
   /** Without it, all tasks. */
   readonly tasks?: TaskChoice | undefined;
-  readonly edits?: Edits | undefined;
+  /** For a caller that has evaluated some of the calls already. */
+  readonly within?: Within;
 }
 
-const allTasks: TaskChoice = { hasPlay: () => true, hasFile: () => true, hasStep: () => true };
+export interface Within {
+  readonly hasPlaybook: (path: string) => boolean;
+  /** The hosts whose files are needed. */
+  readonly hosts: ReadonlySet<string>;
+  /** The calls that a host makes at a step. */
+  readonly calls: ReadonlyMap<Step, ReadonlyMap<string, readonly Entry[]>>;
+}
 
-/**
- * In the order in which they are first written. With `edits`, only from the tasks that these may reach, and
- * from all that write one of the `paths`. A second call with the same question renders nothing again.
- */
+const allTasks: TaskChoice = { hasFile: () => true, hasStep: () => true };
+
+/** In the order in which they are first written. A second call with the same question renders nothing again. */
 export function listHostFiles(
   plays: Plays,
   question: FileQuestion,
-  paths: ReadonlySet<string> = new Set(),
+  ofServices = plays,
 ): readonly HostFile[] {
-  const { host: only, tasks = allTasks, edits } = question;
+  const { host: only, tasks = allTasks, within } = question;
   const catalog = openCatalog(plays, question);
-  const ofRivals = openCatalog(plays, { ...question, isWanted: (path) => paths.has(path) });
-  const { interpreter, planned } = catalog;
-  const { add, list } = createCollector(interpreter.hosts.read().hosts, only);
-  const [testRun, rivals] = [edits && createReachTest(edits), chooseByPath([...paths])];
+  const { add, list } = createCollector(catalog.interpreter.hosts.read().hosts, only);
   const mayWrite = (one: PlannedPlay): boolean =>
-    only === undefined || appliesTo(one, only) !== 'no' || mayDelegate(plays.project, one, only);
-  for (const one of planned.filter((each) => tasks.hasPlay(each.play) && mayWrite(each))) {
-    const run = one.run();
-    const testStep = testRun?.(run);
+    within?.hasPlaybook(one.playbook) ??
+    (only === undefined || appliesTo(one, only) !== 'no' || mayDelegate(plays.project, one, only));
+  for (const one of catalog.planned.filter(mayWrite)) {
     const steps = listSteps(
-      run.steps,
-      (source, step) => /template|copy/.test(source.text) && tasks.hasFile(source, step),
+      one.run().steps,
+      (source, step) =>
+        /template|copy/.test(source.text) && (within !== undefined || tasks.hasFile(source, step)),
     );
-    for (const step of steps.filter(writesFiles).filter(tasks.hasStep)) {
-      const isReached = testStep?.(step);
-      const all = catalog.callsOf(step);
-      const ofRival = paths.size > 0 && rivals.hasStep(step) ? ofRivals.callsOf(step) : undefined;
-      for (const host of listRunners(step, only))
-        for (const write of filesOf((isReached?.(host) === false ? ofRival : all)?.(host) ?? []))
+    for (const step of steps
+      .filter(writesFiles)
+      .filter((own) => within?.calls.has(own) === true || tasks.hasStep(own)))
+      for (const host of listRunners(step, only, within?.hosts))
+        for (const write of filesOf(
+          within?.calls.get(step)?.get(host) ?? catalog.callsOf(step)(host),
+        ))
           add(plays.project.isNamed ? '' : one.playbook, host, write);
-    }
   }
-  for (const [host, services] of listAssignedServices(catalog, only))
-    for (const write of filesOf(services.flatMap((one) => listComponents(catalog, one, host))))
-      add('', host, write);
+  for (const [host, entries] of listServiceCalls(openCatalog(ofServices, question), question))
+    for (const write of filesOf(entries)) add('', host, write);
   return list();
+}
+
+function listServiceCalls(
+  catalog: Catalog,
+  { host: only, within }: FileQuestion,
+): readonly (readonly [string, readonly Entry[]])[] {
+  return [...listAssignedServices(catalog, only)]
+    .filter(([host]) => within?.hosts.has(host) !== false)
+    .map(([host, services]) => [
+      host,
+      services.flatMap((one) => listComponents(catalog, one, host)),
+    ]);
 }
 
 export function filesOf(entries: readonly Entry[]): readonly FileWrite[] {
@@ -111,11 +124,15 @@ function createCollector(
   return { add, list: () => [...files.values()] };
 }
 
-function listRunners(step: TaskStep, only: string | undefined): readonly string[] {
+function listRunners(
+  step: TaskStep,
+  only: string | undefined,
+  needed: ReadonlySet<string> | undefined,
+): readonly string[] {
   const isOwn = findKeyword(step, 'delegate_to') === undefined && only !== 'localhost';
   const hosts =
     only !== undefined && isOwn ? [only] : [...(step.scope.hosts ?? step.run.listHosts())];
-  return hosts.filter((host) => host !== otherHost);
+  return hosts.filter((host) => host !== otherHost && (!isOwn || needed?.has(host) !== false));
 }
 
 /** Whether the destination may be a folder, into which both files go under their own names. A config, and `content`, always write a file. */

@@ -1,16 +1,20 @@
 /** The calls that no task writes down: the start of a play, and the check of a role's arguments. */
 import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { collectFromNodes } from '../../../formats/yaml/walk.js';
+import { anything, decisive, type Inputs } from '../../../inventory/expr/template-files.js';
 import { textOf, flagOf } from '../../playbooks/fields.js';
+import { keyOfValue } from '../../playbooks/nodes.js';
 import { listPart } from '../../playbooks/roles.js';
 import { findDoubts } from '../../plays/conditions.js';
 import { describeDoubts } from '../../plays/open-conditions.js';
 import { findRefusal, listTags } from '../../plays/tags.js';
-import type { Step } from '../../plays/trace.js';
+import type { Step, JoinWrite } from '../../plays/trace.js';
+import { findFirstHosts } from '../../plays/writes.js';
 import { openArguments, isOn, textArgument } from '../host-files/arguments.js';
 import type { Renderer } from '../host-files/contents.js';
 import type { Argument } from '../host-files/model.js';
 import { madeUpCall } from './calls.js';
-import { playKeywords } from './keywords.js';
+import { playKeywords, readConnection } from './keywords.js';
 import type { Call } from './model.js';
 
 /** Its arguments are the keywords of the play, such as `serial`. */
@@ -26,7 +30,12 @@ export function startPlay(renderer: Renderer, step: Step, host: string): Call {
   });
   const conditions = describeDoubts({ step, host }, [])
     .filter(({ kind }) => kind === 'play')
-    .map((doubt) => ({ ...doubt, inputs: [] }));
+    .map((doubt) => ({ ...doubt, inputs: tracePattern(renderer, step, host) }));
+  const keywords = new Map(
+    renderer.engine.isCompared
+      ? renderer.engine.evaluate(() => readConnection({ step, host }, read))
+      : [],
+  );
   const named = {
     step,
     span: step.node,
@@ -35,7 +44,27 @@ export function startPlay(renderer: Renderer, step: Step, host: string): Call {
     module: 'play',
     tags: listTags(step),
   };
-  return madeUpCall(named, { args: new Map(args), conditions });
+  return madeUpCall(named, { args: new Map(args), keywords, conditions });
+}
+
+/** What decides whether a play runs on a host: its pattern, and the earlier tasks that may add the host to a group. */
+function tracePattern({ engine, scopes }: Renderer, step: Step, host: string): Inputs {
+  const pattern = nodeAt(step.node, 'hosts');
+  if (!engine.isCompared || pattern === undefined) return [];
+  const { state, interpreter } = step.run;
+  const joins = state.joins.filter(
+    (join) => join.step.time < step.time && join.step.task?.action === 'add_host',
+  );
+  const traceJoin = (join: JoinWrite): Inputs =>
+    findFirstHosts(join.step)
+      .hosts.slice(0, 1)
+      .map((one) => scopes.traceTask({ step: join.step, host: one }));
+  return (
+    engine.evaluate(() => [
+      scopes.traceValue(scopes.open({ step, host }), 'hosts', pattern),
+      interpreter.sharing.apart(() => joins.map(traceJoin)),
+    ]) ?? [anything]
+  );
 }
 
 const gathering = {
@@ -90,13 +119,23 @@ export function checkArguments(step: Step, host: string): readonly Call[] {
   if (doubts === undefined) return [];
   const conditions = describeDoubts({ step: inner, host }, doubts).map((doubt) => ({
     ...doubt,
-    inputs: [],
+    inputs: [decisive('', doubt.written)],
   }));
   const name = textArgument(`Validating arguments against arg spec '${entryPoint}'`);
   return [
     madeUpCall(
       { step, span: spec, role: use.role.name, name, module: 'validate_argument_spec', tags },
-      { conditions },
+      {
+        conditions,
+        inputs: collectFromNodes([spec], (node, entry) =>
+          entry && !entry.key.includes('description')
+            ? decisive(
+                'its specification',
+                entry.key + (node.kind === 'map' ? '' : keyOfValue(node)),
+              )
+            : undefined,
+        ),
+      },
     ),
   ];
 }

@@ -34,6 +34,10 @@ export interface Call extends Named {
   readonly files: readonly FileWrite[];
   /** What it depends on beside all of these, such as the script that it runs. */
   readonly inputs: Inputs;
+  /** The real paths of the files that it has read. */
+  readonly used: ReadonlySet<string>;
+  /** Set if it stands for something that could not be read. Its arguments are then the parameters of that. */
+  readonly gap?: Gap;
   /** Why Ansible fails before it calls the module. */
   readonly failure: string | undefined;
   /** True if `ignore_errors` or a `rescue` may let the host go on after a failure. */

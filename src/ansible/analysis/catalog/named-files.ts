@@ -1,8 +1,7 @@
 /** The files of the project that the arguments of any module name, such as the script of `script`. They are inputs of its call. */
-import { isWithin } from '../../../base/source/relative-path.js';
-import { inputsOf } from '../../../inventory/expr/template-files.js';
+import { isWithin, relativePath } from '../../../base/source/relative-path.js';
+import { inputsOf, decisive, anything } from '../../../inventory/expr/template-files.js';
 import { isAbsolute } from 'node:path';
-import { decisive } from '../../playbooks/describe-read.js';
 import { locate } from '../../playbooks/locate-files.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
 import { listOwnPlugins } from '../../playbooks/own-plugins.js';
@@ -11,12 +10,12 @@ import type { Step } from '../../plays/trace.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { listLeaves, isOn } from '../host-files/arguments.js';
 import { nameOf, renderTemplateAt, type Renderer } from '../host-files/contents.js';
-import { anything, type Inputs, type Segment } from '../host-files/model.js';
+import type { Inputs, Segment } from '../host-files/model.js';
 import { writesFiles } from '../host-files/task-files.js';
 import type { Call } from './model.js';
 
 /** These arguments name something on the controller, so even a plain word may be a file or a folder. */
-const sourceKey =
+export const sourceKey =
   /^(?:src|source|sources|template|file|patchfile|\w+_(?:src|file|files|template))$/;
 
 export function listNamedInputs(
@@ -24,22 +23,18 @@ export function listNamedInputs(
   scope: TemplateScope,
   { step, module, args }: Pick<Call, 'step' | 'module' | 'args'>,
 ): Inputs {
-  const isOwnAction = listOwnPlugins(step.run.interpreter.project).actions.has(
-    module.split('.').at(-1) ?? '',
-  );
-  const isRemote =
-    isOn(args.get('remote_src')) === 'yes' ||
-    /^(?:file|fetch|slurp|debug|fail|assert)$/.test(module);
+  const isRemote = isOn(args.get('remote_src')) === 'yes' || namesNoFile(module);
   const paths = [...(isRemote || writesFiles(step) ? [] : args)].flatMap(([key, value]) => {
     const isSource = sourceKey.test(key) || module === 'script';
     return listLeaves(value).flatMap((leaf) => listPaths(renderer, step, leaf, isSource));
   });
-  const mayRender =
-    !/^(?:script|shell|command)$|(?:unarchive|synchronize|assemble|patch|copy)$/.test(module);
+
   const inputs = [...new Set(paths)].map((path): Inputs => {
     const content = renderer.sources.read(path);
-    const bytes = content.unknown ? [] : [decisive('', content.text)];
-    if (!mayRender || (content.unknown === undefined && !isTemplated(content.text)))
+    const bytes = content.unknown
+      ? []
+      : [decisive(relativePath(renderer.access.root, path), content.text)];
+    if (!mayRender(module) || (content.unknown === undefined && !isTemplated(content.text)))
       return [content.inputs, bytes];
     const rendered = renderTemplateAt(renderer, scope, path);
     return [
@@ -48,7 +43,20 @@ export function listNamedInputs(
       'segments' in rendered ? inputsOf(rendered.segments) : [rendered.inputs, anything],
     ];
   });
-  return isOwnAction ? [inputs, anything] : inputs;
+  return isOwnAction(step, module) ? [inputs, anything] : inputs;
+}
+
+/** An action plugin can read any variable. */
+export function isOwnAction({ run }: Step, module: string): boolean {
+  return listOwnPlugins(run.interpreter.project).actions.has(module.replace(/^.*\./, ''));
+}
+
+export function namesNoFile(module: string): boolean {
+  return /(?:^|\.)(?:file|fetch|slurp|debug|fail|assert|mount)$/.test(module);
+}
+
+export function mayRender(module: string): boolean {
+  return !/^(?:script|shell|command)$|(?:unarchive|synchronize|assemble|patch|copy)$/.test(module);
 }
 
 /** In a command, any word may be a path. */

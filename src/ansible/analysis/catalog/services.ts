@@ -1,9 +1,9 @@
 /** The entries of the services of a typed inventory: their task files, roles and components, in the order of a run. */
 import { oncePerObject } from '../../../base/data/memo.js';
+import { decisive } from '../../../inventory/expr/template-files.js';
 import type { Components, Name, Process } from '../../../inventory/model/inventory.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import { everything } from '../../../inventory/resolve/select.js';
-import { decisive } from '../../playbooks/describe-read.js';
 import { keyOfValue } from '../../playbooks/nodes.js';
 import { describeEntry } from '../../playbooks/role-entries.js';
 import { listChain } from '../../plays/open-conditions.js';
@@ -20,7 +20,7 @@ import { listUnrendered } from './unknown.js';
 
 type Assigned = ResolvedHost['services'][number];
 
-const writerOf = oncePerObject(({ plays, interpreter, access, engineOf }: Catalog) =>
+export const writerOf = oncePerObject(({ plays, interpreter, access, engineOf }: Catalog) =>
   openConfigWriter(plays.inventory, interpreter, access, engineOf),
 );
 

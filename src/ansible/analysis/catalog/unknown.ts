@@ -2,6 +2,7 @@
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { anything } from '../../../inventory/expr/template-files.js';
 import { itemsOf, textOf } from '../../playbooks/fields.js';
 import { noteWrongKind, type Gap } from '../../playbooks/project-files.js';
 import { findRoleFiles } from '../../playbooks/roles.js';
@@ -15,7 +16,6 @@ import type { Node } from '../../../formats/yaml/node.js';
 import { variablesAt } from '../../plays/read.js';
 import type { GapWrite, PlayRun, Step } from '../../plays/trace.js';
 import { nameOf } from '../host-files/contents.js';
-import { anything } from '../host-files/model.js';
 import type { Call, Unknown } from './model.js';
 
 export function toUnknown(gap: Gap, step: Step | undefined): Unknown {
@@ -63,7 +63,7 @@ export function listMissed(step: Step, host: string): readonly Unknown[] {
 }
 
 /** When a role is loaded, the interpreter also notes its broken files of tasks. These are entries only where they run. */
-function indexGaps({ gaps }: PlayRun): ReadonlyMap<number, readonly GapWrite[]> {
+export function indexGaps({ gaps }: PlayRun): ReadonlyMap<number, readonly GapWrite[]> {
   const isEarly = ({ step, gap }: GapWrite): boolean =>
     (step.kind === 'role' || step.kind === 'play') &&
     /^(?:invalid|encrypted)$/.test(gap.kind) &&
@@ -75,7 +75,7 @@ function indexGaps({ gaps }: PlayRun): ReadonlyMap<number, readonly GapWrite[]> 
 }
 
 /** A missing role may set the variables of its own condition, so only a condition on set variables rules it out. */
-function mayRun({ gap, step }: GapWrite, host: string): boolean {
+export function mayRun({ gap, step }: GapWrite, host: string): boolean {
   if (step.hasEnded?.(host) === 'yes') return false;
   const own =
     gap.isRole === true && 'kind' in gap.span ? itemsOf(nodeAt(gap.span as Node, 'when')) : [];
@@ -105,7 +105,7 @@ export function listBroken(step: Step, host: string): readonly Unknown[] {
   return gaps.map((gap) => toUnknown(gap, step));
 }
 
-function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] {
+export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] {
   const { files } = run.interpreter.project;
   if (files.readIf(path, (text) => !isVaultText(text)) === undefined) return [];
   const { root, gap } = files.parseIf(path);

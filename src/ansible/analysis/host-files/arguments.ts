@@ -3,6 +3,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import { nowhere } from '../../../base/source/source.js';
 import { pathText } from '../../../base/text/path-text.js';
+import { anything } from '../../../inventory/expr/template-files.js';
 import { flagOf } from '../../playbooks/fields.js';
 import { textAt } from '../../playbooks/nodes.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -15,7 +16,6 @@ import { givenName, type Engine } from './engine.js';
 import {
   toHole,
   holdsSecret,
-  anything,
   knownText,
   type Argument,
   type Inputs,

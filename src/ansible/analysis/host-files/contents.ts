@@ -2,13 +2,14 @@
 import { relativePath } from '../../../base/source/relative-path.js';
 import { nowhere, type Span } from '../../../base/source/source.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import type {
-  FileFailure,
-  NamedText,
-  TemplateOptions,
+import {
+  anything,
+  decisive,
+  type FileFailure,
+  type NamedText,
+  type TemplateOptions,
 } from '../../../inventory/expr/template-files.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
-import { decisive } from '../../playbooks/describe-read.js';
 import { lineOf } from '../../playbooks/model.js';
 import { templateAt } from '../../playbooks/nodes.js';
 import type { TemplateScope } from '../../templates/scopes.js';
@@ -18,7 +19,6 @@ import {
   inBrackets,
   notRendered,
   toHole,
-  anything,
   holdsSecret,
   type Content,
   type Inputs,

@@ -164,7 +164,7 @@ function findOutput(parsed: ParsedTemplate): Expression | undefined {
 
 interface Recorder
   extends
-    Pick<FileHost, 'watch' | 'inputs' | 'findLastTemplate'>,
+    Pick<FileHost, 'shareLoop' | 'watch' | 'inputs' | 'findLastTemplate'>,
     Pick<Engine, 'noteUnset' | 'observe'> {
   readonly excuse: (name: string, isLenient: boolean) => Unknown | undefined;
   readonly noteRead: (node: Node, path: Path, scope?: TemplateScope) => void;
@@ -172,13 +172,24 @@ interface Recorder
 
 const readsSecret: Input = { kind: 'secret', name: '', text: '' };
 
+interface Watcher extends Pick<Recorder, 'watch' | 'observe' | 'shareLoop'> {
+  readonly noteExcused: (name: string) => void;
+}
+
 /** Gives each expression of a file a frame of its own, and collects the notes of all of them. */
-function createWatcher(
-  parts: () => Evaluator['parts'],
-  { oldCore }: Controller,
-): Pick<Recorder, 'watch' | 'observe'> & { readonly noteExcused: (name: string) => void } {
+function createWatcher(parts: () => Evaluator['parts'], { oldCore }: Controller): Watcher {
   let observed: Observed | undefined;
-  return {
+  const loops = oncePerObject(
+    (_hostvars: object) => new Map<object, Observed & { readonly result: readonly Segment[] }>(),
+  );
+  const watcher: Watcher = {
+    shareLoop(loop, hostvars, render) {
+      const shared = loops(hostvars).get(loop) ?? watcher.observe(render);
+      if (shared.excused.size === 0) loops(hostvars).set(loop, shared);
+      for (const name of shared.excused) observed?.excused.add(name);
+      for (const [text, note] of shared.notes) observed?.notes.set(text, note);
+      return shared.result;
+    },
     noteExcused: (name) => observed?.excused.add(name),
     observe(action) {
       const outer = observed;
@@ -212,6 +223,7 @@ function createWatcher(
       return own;
     },
   };
+  return watcher;
 }
 
 function createInputs(parts: () => Evaluator['parts'], controller: Controller): Recorder {

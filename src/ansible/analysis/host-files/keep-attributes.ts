@@ -1,6 +1,5 @@
 /** A file keeps the mode, owner and group that an earlier task gave it, unless the later one names its own. */
-import { inputsOf } from '../../../inventory/expr/template-files.js';
-import { decisive } from '../../playbooks/describe-read.js';
+import { inputsOf, decisive } from '../../../inventory/expr/template-files.js';
 import { unknownFor } from '../../templates/convert-value.js';
 import { toHole, type FileWrite, type Segment } from './model.js';
 

@@ -4,6 +4,7 @@ import type { Span } from '../../../base/source/source.js';
 import type { Unknown } from '../../../inventory/expr/expressions.js';
 import {
   listInputs,
+  anything,
   type Input,
   type Inputs,
   type Segment,
@@ -65,6 +66,8 @@ export interface OpenCondition {
   /** It continues "if …". */
   readonly written: string;
   readonly inputs: Inputs;
+  /** Set for a `when`. Each of its inputs then stands for one operand of `and`. */
+  readonly when?: Doubt['when'];
   /** `folder`: a later task has the same destination, and so replaces this file unless that is a folder. */
   readonly kind?: Doubt['kind'] | 'folder' | 'loop';
 }
@@ -104,9 +107,6 @@ export type Argument =
   | { readonly kind: 'leaf'; readonly segments: readonly Segment[] }
   | { readonly kind: 'list'; readonly items: readonly Argument[] }
   | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, Argument> };
-
-/** The input of what may read every variable and group, and every file on its search path. */
-export const anything: Input = { kind: 'anything', name: '', text: '' };
 
 export function holdsSecret(inputs: Inputs): boolean {
   return listInputs(inputs).some(({ kind }) => kind === 'secret');

@@ -2,7 +2,12 @@
 import { once } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { dictOf, list, type Raw, type Value } from '../../../inventory/expr/expressions.js';
-import type { FileFailure, Inputs } from '../../../inventory/expr/template-files.js';
+import {
+  anything,
+  decisive,
+  type FileFailure,
+  type Inputs,
+} from '../../../inventory/expr/template-files.js';
 import { findLoop, listLoopVariables } from '../../playbooks/tasks.js';
 import { listPasses, type Pass } from '../../plays/loops.js';
 import { variablesAt } from '../../plays/read.js';
@@ -54,7 +59,15 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
         }));
       else {
         unknown = result.unknown;
-        trace = () => result.inputs;
+        trace = () => [
+          result.inputs,
+          /^(?:items|list|dict|nested|subelements|flattened|together|sequence|indexed_items)$/.test(
+            plugin ?? 'list',
+          )
+            ? []
+            : anything,
+          decisive('', plugin?.replace('items', 'list') ?? 'list'),
+        ];
       }
       return undefined;
     },

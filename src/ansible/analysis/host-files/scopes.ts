@@ -3,7 +3,7 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { rawOfNode } from '../../../inventory/expr/convert.js';
 import { lazyDict, list, stopAt, type Raw } from '../../../inventory/expr/expressions.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
-import { decisive } from '../../playbooks/describe-read.js';
+import { anything, decisive } from '../../../inventory/expr/template-files.js';
 import { textOf } from '../../playbooks/fields.js';
 import { keyOf, nodeOf, knownValue, notSet, type Value } from '../../playbooks/value.js';
 import { readMagicOfHost, readOfHost } from '../../plays/hostvars.js';
@@ -18,7 +18,8 @@ import type { TemplateScope } from '../../templates/scopes.js';
 import type { HostVariables } from '../../templates/template-inventory.js';
 import type { Engine } from './engine.js';
 import type { Inputs } from './model.js';
-import { createTracer, type Tracer } from './undecided.js';
+import type { Tracer } from './trace-writers.js';
+import { createTracer } from './undecided.js';
 import { listUnread } from './unread.js';
 
 /** Use them within one computation for one host, since they remember what they have read. */
@@ -59,8 +60,9 @@ function openTask(
     memo(values, name, () => read(viewpoint, name));
   const raws = new Map<string, Raw | undefined>();
   const findRaw = (name: string): Raw | undefined => {
-    if (name === 'hostvars') return openHostvars(context, viewpoint.step);
-    const magic = findMagic(engine, viewpoint.step, name, readMagic(viewpoint, name));
+    if (name === 'hostvars')
+      return memo(hostvarsOf(engine), viewpoint.step, (step) => openHostvars(context, step));
+    const magic = findMagic(engine, viewpoint, name, readMagic(viewpoint, name));
     if (magic !== undefined) return magic;
     const value = valueOf(name);
     if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
@@ -86,15 +88,23 @@ function openTask(
 /** The names of hosts, groups and folders are no secrets, and so no inputs. */
 function findMagic(
   engine: Engine,
-  step: Step,
+  { step, host }: Viewpoint,
   name: string,
   value: Value | undefined,
 ): Raw | undefined {
+  const { hosts, sharing } = step.run.interpreter;
+  const listGroups = (): readonly string[] =>
+    name === 'group_names' && engine.isCompared
+      ? [sharing.ask((one) => hosts.listGroups(one).join(), host)]
+      : [];
   if (name === 'groups') return openGroups(engine, step);
   const node = value && nodeOf(value);
   if (value?.kind === 'known') return node && rawOfNode(node);
   return (
-    value && holeOf(engine, 'a play may add the host to groups', [decisive(name, keyOf(value))])
+    value &&
+    holeOf(engine, 'a play may add the host to groups', [
+      decisive(name, name + (value.kind === 'unknown' ? listGroups().join() : keyOf(value))),
+    ])
   );
 }
 
@@ -121,7 +131,7 @@ function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | 
   }
   if (!namesPlayHosts(name)) return undefined;
   return holeOf(engine, 'only a run knows the hosts of the play', [
-    decisive(name, [...step.run.listHosts()].join()),
+    decisive(name, [name, ...step.run.listHosts()].join()),
   ]);
 }
 
@@ -133,7 +143,7 @@ function openGroups(engine: Engine, step: Step): Raw {
       const hosts = inventory.groups.has(group) ? inventory.membersOf(group) : undefined;
       return isOpen && mayHaveGained(step, group)
         ? holeOf(engine, 'a play may add hosts to the group', [
-            decisive(`groups.${group}`, hosts?.join() ?? ''),
+            decisive(`groups.${group}`, [group, hosts].join()),
           ])
         : hosts && list(hosts);
     },
@@ -151,16 +161,14 @@ function openGroups(engine: Engine, step: Step): Raw {
 }
 
 /** All hosts that run a step see the same in `hostvars`. */
-const otherHosts = oncePerObject((_engine: Engine) =>
-  oncePerObject((_step: Step) => new Map<string, Raw>()),
-);
+const hostvarsOf = oncePerObject((_engine: Engine) => new Map<Step, Raw>());
 
 function openHostvars(context: Context, step: Step): Raw {
   const { hosts } = step.run.interpreter.hosts.read();
   const mayAdd = step.run.state.joins.some(({ written }) =>
     written.some(({ kind }) => kind === 'host'),
   );
-  const byHost = otherHosts(context.engine)(step);
+  const byHost = new Map<string, Raw>();
   return lazyDict(
     (host) => {
       if (hosts.has(host)) return memo(byHost, host, () => openOtherHost(context, { step, host }));
@@ -175,7 +183,7 @@ function openHostvars(context: Context, step: Step): Raw {
 function openOtherHost({ engine, scopes, finderOf }: Context, viewpoint: Viewpoint): Raw {
   const { step, host } = viewpoint;
   const findRaw = (name: string): Raw | undefined => {
-    const magic = findMagic(engine, step, name, readMagicOfHost(step, host, name));
+    const magic = findMagic(engine, viewpoint, name, readMagicOfHost(step, host, name));
     if (magic !== undefined) return magic;
     const fact = listGivenFacts(step).get(name);
     const value = fact ? knownValue(fact) : readOfHost({ step }, host, name);
@@ -198,7 +206,8 @@ function openOtherHost({ engine, scopes, finderOf }: Context, viewpoint: Viewpoi
     }),
     isTask: false,
   };
-  return lazyDict(getRaw, () =>
-    stopAt(unknownFor('run-time', 'the variables of a host include its facts')),
-  );
+  return lazyDict(getRaw, () => {
+    engine.note([anything, decisive('', host)]);
+    return stopAt(unknownFor('run-time', 'the variables of a host include its facts'));
+  });
 }

@@ -4,42 +4,35 @@
  */
 import { memo } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
-import { nodeAt } from '../../../formats/yaml/look-up.js';
-import { findEntry, type Node } from '../../../formats/yaml/node.js';
-import { stopAt, type Raw, type Unknown } from '../../../inventory/expr/expressions.js';
-import { inputsOf } from '../../../inventory/expr/template-files.js';
-import { decisive } from '../../playbooks/describe-read.js';
-import { itemsOf } from '../../playbooks/fields.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { listParts } from '../../../formats/yaml/walk.js';
+import {
+  stopAt,
+  listOperands,
+  type Raw,
+  type Unknown,
+  type Expression,
+} from '../../../inventory/expr/expressions.js';
+import { inputsOf, anything, formula, decisive } from '../../../inventory/expr/template-files.js';
 import { keyOfValue } from '../../playbooks/nodes.js';
-import { findLoop } from '../../playbooks/tasks.js';
 import { optionsOf, type Value } from '../../playbooks/value.js';
-import { listWritesOf } from '../../plays/hostvars.js';
-import { askView } from '../../plays/magic.js';
-import { listLayers } from '../../plays/read.js';
 import { recipeOf, type Recipe } from '../../plays/recipes.js';
-import { visitChanges } from '../../plays/state.js';
-import type { Step, Viewpoint, Write } from '../../plays/trace.js';
-import type { Stack } from '../../plays/written-layers.js';
-import { deferred, listTemplates, unknownFor } from '../../templates/convert-value.js';
-import { decideCondition, dependsOnTypes } from '../../templates/decide-condition.js';
+import type { Step, Viewpoint } from '../../plays/trace.js';
+import {
+  deferred,
+  unknownFor,
+  containsTemplate,
+  isTemplate,
+} from '../../templates/convert-value.js';
+import { decideCondition, dependsOnTypes, parseWhen } from '../../templates/decide-condition.js';
 import { isOldCoreNote } from '../../templates/notes.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import type { Engine } from './engine.js';
-import type { Input, Inputs, Segment } from './model.js';
+import { knownText, type Inputs } from './model.js';
 import { readItems, type LoopReader } from './read-items.js';
+import { traceTask, traceVariable, type Tracer } from './trace-writers.js';
 
-export interface Tracer {
-  /** A value that the interpreter does not know whole. Without a recipe, it is one hole. */
-  readonly readUndecided: (viewpoint: Viewpoint, name: string, value: Value) => Raw;
-  /** A value as it is written, and all that its templates read. */
-  readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
-  /** The same for a task, with its conditions. Its name does not count. */
-  readonly traceTask: (viewpoint: Viewpoint) => Inputs;
-  /** True or false, or else what the condition depends on. */
-  readonly decide: (scope: TemplateScope, condition: Node) => boolean | Inputs;
-}
-
-/** Each task behind a value takes two levels. Of deeper ones, only the text counts. */
+/** Each task behind a value takes two levels. Deeper ones may read anything. */
 const maxDepth = 12;
 
 export function createTracer(
@@ -61,23 +54,22 @@ export function createTracer(
     }
   };
   const tracer: Tracer = {
-    traceValue(scope, name, node) {
-      const templates = depth >= maxDepth || isSensitive(node) ? [] : listTemplates(node, []);
-      const read = descend(() =>
-        templates.map((one) => inputsOf(render(engine, scope, one.node.value) ?? [])),
-      );
-      return [decisive(name, keyOfValue(node)), read];
-    },
+    traceValue: (scope, name, node) =>
+      depth >= maxDepth
+        ? [decisive(name, keyOfValue(node)), anything]
+        : descend(() => traceValue(engine, scope, name, node)),
     decide: (scope, condition) =>
-      decide(engine, scope, condition) ?? tracer.traceValue(scope, '', condition),
-    traceTask(viewpoint) {
-      const byHost = memo(traced, viewpoint.step, () => new Map<string, Inputs>());
-      const earlier = byHost.get(viewpoint.host);
+      decide(engine, scope, condition) ?? [[tracer.traceValue(scope, '', condition), anything]],
+    traceTask(viewpoint, fact) {
+      const byKey = memo(traced, viewpoint.step, () => new Map<string, Inputs>());
+      const key = `${viewpoint.host}\n${fact ?? ''}`;
+      const earlier = byKey.get(key);
       if (earlier !== undefined) return earlier;
       // A task in a loop may read what it has set itself.
-      const inputs: (Input | Inputs)[] = [];
-      byHost.set(viewpoint.host, inputs);
-      inputs.push(traceTask(tracer, open(viewpoint), viewpoint.step, depth < maxDepth));
+      byKey.set(key, [decisive('', 'its earlier result')]);
+      const inputs =
+        depth >= maxDepth ? [anything] : traceTask({ ...tracer, open }, viewpoint, fact);
+      byKey.set(key, inputs);
       return inputs;
     },
     readUndecided(viewpoint, name, value) {
@@ -86,11 +78,13 @@ export function createTracer(
         recipe &&
         followRecipe({ engine, scopes: { ...tracer, open } }, recipe, viewpoint.host, name);
       if (followed !== undefined) return followed;
-      const options = optionsOf(value).map((one) => decisive(name, one ? keyOfValue(one) : ''));
+      const options = optionsOf(value).map((one) =>
+        decisive(name, one && !containsTemplate(one) ? keyOfValue(one) : ''),
+      );
       let inputs: Inputs | undefined;
       return deferred(() => {
         inputs ??= engine.isCompared
-          ? descend(() => traceVariable(tracer, open, viewpoint, name))
+          ? descend(() => traceVariable({ ...tracer, open }, viewpoint, name))
           : [];
         engine.note([inputs, options]);
         return stopAt(toUnknown(value));
@@ -100,13 +94,28 @@ export function createTracer(
   return tracer;
 }
 
-function render(
-  engine: Engine,
-  scope: TemplateScope,
-  text: string,
-): readonly Segment[] | undefined {
-  const result = engine.leniently(() => engine.render(scope, { name: '', text }, 'argument'));
-  return 'kind' in result ? undefined : result;
+function traceValue(engine: Engine, scope: TemplateScope, name: string, node: Node): Inputs {
+  if (isSensitive(node) || !containsTemplate(node)) return [decisive(name, keyOfValue(node))];
+  if (node.kind !== 'string') {
+    const keys = node.kind === 'map' ? node.entries.map(({ key }) => key) : 'list';
+    return [
+      decisive(name, JSON.stringify(keys)),
+      ...listParts(node).map((part) => traceValue(engine, scope, name, part)),
+    ];
+  }
+  const result = engine.leniently(() =>
+    engine.render(scope, { name: '', text: node.value }, 'argument'),
+  );
+  if ('kind' in result) return [decisive(name, node.value), anything];
+  const text = result.every(
+    (one) => one.kind !== 'value' || typeof one.value === 'string' || result.length > 1,
+  )
+    ? knownText(result)
+    : undefined;
+  // A text is the same whether it is written or computed.
+  return text === undefined
+    ? inputsOf(result)
+    : [inputsOf(result), formula('', [decisive(name, keyOfValue({ ...node, value: text }))])];
 }
 
 /** Undefined if the condition cannot be evaluated. */
@@ -115,19 +124,45 @@ function decide(
   scope: TemplateScope,
   condition: Node,
 ): boolean | Inputs | undefined {
-  let inputs: Inputs | undefined;
-  const holds = decideCondition(condition, (expression) => {
+  const test = (expression: Expression): boolean | Inputs | undefined => {
     const { result, notes } = engine.observe(() =>
       engine.leniently(() => engine.capture(scope, expression)),
     );
     if ('kind' in result) return undefined;
-    inputs ??= [decisive('', expression.text), result.inputs];
+    if (result.unknown) return result.inputs;
+    const { value, inputs } = result;
     const mayDiffer = [...notes.values()].some(isOldCoreNote) && dependsOnTypes(expression.node);
-    if (result.unknown || typeof result.value !== 'boolean') return undefined;
-    if (mayDiffer) inputs = [inputs, decisive('', String(result.value))];
-    return mayDiffer ? undefined : result.value;
+    if (typeof value === 'boolean' && !mayDiffer) return value;
+    return [
+      inputs,
+      decisive('', expression.text),
+      typeof value === 'boolean' ? decisive('', String(value)) : anything,
+    ];
+  };
+  let whole: Inputs | undefined;
+  const holds = decideCondition(condition, (expression) => {
+    const result = test(expression);
+    if (typeof result !== 'object') return result;
+    whole ??= result;
+    return undefined;
   });
-  return holds ?? inputs;
+  const parsed = parseWhen(condition);
+  if (holds !== undefined || whole === undefined || parsed === undefined) return holds;
+  if (!engine.isCompared || isTemplate(condition)) return [whole];
+  const inputs = whole;
+  return listOperands(parsed.node, 'and').flatMap((operand) => {
+    const node = {
+      start: operand.start,
+      end: operand.end,
+      type: 'unary',
+      operator: 'not',
+      operand,
+    } as const;
+    const result = test({ ...parsed, node });
+    return result === false
+      ? []
+      : [typeof result === 'object' ? result : [inputs, decisive('', parsed.text)]];
+  });
 }
 
 function followRecipe(
@@ -153,68 +188,4 @@ function toUnknown(value: Value): Unknown {
       'it exceeds the limits on the work of templates, or on the reads of `hostvars`',
     );
   return unknownFor('run-time', 'only a run decides its value');
-}
-
-function traceTask(tracer: Tracer, scope: TemplateScope, step: Step, isFollowed: boolean): Inputs {
-  const {
-    node,
-    scope: { conditions },
-  } = step;
-  const entries = node.kind === 'map' ? node.entries : [];
-  const own = entries.filter(({ key }) => !/^(?:name|tags|when|vars)$/.test(key));
-  const all = [...conditions.flatMap(({ when = [] }) => when), ...itemsOf(nodeAt(node, 'when'))];
-  return [
-    ...own.map(({ key, value }) => [decisive('', key), tracer.traceValue(scope, '', value)]),
-    ...all.flatMap((condition) => {
-      const verdict = isFollowed
-        ? tracer.decide(scope, condition)
-        : [decisive('', keyOfValue(condition))];
-      return verdict === true ? [] : [verdict || decisive('', 'skipped')];
-    }),
-  ];
-}
-
-function traceVariable(
-  tracer: Tracer,
-  open: (viewpoint: Viewpoint) => TemplateScope,
-  viewpoint: Viewpoint,
-  name: string,
-): Inputs {
-  const { step, host } = viewpoint;
-  const { below, above } = listLayers(step, host, [name]).possible;
-  const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
-  const winner = layers.findLastIndex(
-    ({ condition, hidesLower }) => condition === undefined || hidesLower,
-  );
-  const nodes = layers
-    .slice(Math.max(winner, 0))
-    .flatMap(({ kind, vars }) => (kind === 'set_fact' ? [] : (findEntry(vars, name)?.value ?? [])));
-  const loops: Step[] = [];
-  for (let outer = step.parent; outer !== undefined; outer = outer.parent)
-    if (outer.task !== undefined && findLoop(outer.task) !== undefined) loops.push(outer);
-  return [
-    ...nodes.map((node) => tracer.traceValue(open(viewpoint), name, node)),
-    ...[...listWrites(viewpoint, name).map((write) => write.step), ...loops].map((one) =>
-      tracer.traceTask({ step: one, host }),
-    ),
-  ];
-}
-
-/** The tasks that may have set a variable, the latest first, back to one that certainly has. */
-function listWrites(
-  viewpoint: Viewpoint,
-  name: string,
-): readonly { readonly step: Step; readonly isCertain: boolean }[] {
-  const { facts } = viewpoint.step.run.state;
-  const writes: { step: Step; isCertain: boolean }[] = [];
-  for (const write of listWritesOf(viewpoint.step, name).toReversed()) {
-    visitChanges([write], viewpoint, (change, isCertain) => {
-      const sets =
-        typeof change !== 'function' || (change as Stack)([name]).some(({ isUnread }) => !isUnread);
-      if (sets) writes.push({ step: write.step, isCertain });
-      return sets;
-    });
-    if (writes.at(-1)?.isCertain === true && facts.namesOf(write as Write<never>)) break;
-  }
-  return writes;
 }

@@ -1,6 +1,8 @@
 /** What may set a name that nothing visible sets: a file that was not read, a missing role, or an earlier run. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Input } from '../../../inventory/expr/template-files.js';
 import { flagOf } from '../../playbooks/fields.js';
 import { listOwnPlugins } from '../../playbooks/own-plugins.js';
 import { findModule } from '../../playbooks/written-call.js';
@@ -9,7 +11,6 @@ import { listGapsUpTo } from '../../plays/state.js';
 import type { PlayRun, Step, Viewpoint } from '../../plays/trace.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { relativePath } from '../../../base/source/relative-path.js';
-import { decisive } from '../../playbooks/describe-read.js';
 import type { Project } from '../../playbooks/model.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { listDistinctScopes, listTasks } from '../../playbooks/scope-files.js';
@@ -17,6 +18,8 @@ import { listAssigned } from '../../playbooks/tasks.js';
 import { askView } from '../../plays/magic.js';
 import { listLayers } from '../../plays/read.js';
 import type { Inputs } from './model.js';
+
+const unseen: Input = { kind: 'unread', name: '', text: '' };
 
 export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean): Inputs {
   const { step, host } = viewpoint;
@@ -29,10 +32,11 @@ export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean):
   ];
   const describe = (path: string): Inputs[number] => {
     const source = files.admits(path) ? files.all.read(path) : undefined;
-    return decisive(
-      relativePath(project.root, files.system.realPath(path)),
-      source?.ok ? source.value.text : '',
-    );
+    return {
+      kind: 'unread',
+      name: relativePath(project.root, files.system.realPath(path)),
+      text: source?.ok ? source.value.text : '',
+    };
   };
   return [
     ...askView(viewpoint, (view) => view.listUnread())
@@ -40,9 +44,9 @@ export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean):
       .filter(Boolean)
       .map(describe),
     ...ofPlays.map(({ kind, span }) =>
-      kind === 'encrypted' ? describe(span.source.path) : decisive('', ''),
+      kind === 'encrypted' ? describe(span.source.path) : unseen,
     ),
-    ...(hosts.isComplete && !mayBeSetUnseen(step, name) ? [] : [decisive('', '')]),
+    ...(hosts.isComplete && !mayBeSetUnseen(step, name) ? [] : [unseen]),
   ];
 }
 
@@ -98,3 +102,13 @@ const listSetters = oncePerObject((project: Project) => {
   );
   return groupedBy(setters, ({ key }) => key);
 });
+
+/** The paths of the encrypted files of variables that a host has loaded at a step. */
+export function listVaultsAt(viewpoint: Viewpoint): readonly string[] {
+  const { files } = viewpoint.step.run.interpreter.project;
+  const ofInventory = askView(viewpoint, (view) => view.listUnread()).split('\n');
+  return [
+    ...ofInventory,
+    ...listUnreadLayers(viewpoint).map(({ span }) => span.source.path),
+  ].filter((path) => path !== '' && files.readIf(path, isVaultText));
+}

@@ -6,6 +6,7 @@ import { namesText } from '../../../base/text/fold-ranges.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { line, type Block, type DiffSection } from '../change-line.js';
 import type { Change, Diff, UncomparedFile } from '../model.js';
+import type { TaskChanges } from '../tasks/model.js';
 
 const maxLines = 12;
 
@@ -28,7 +29,8 @@ export function describeNotices(
 export function listFileSections({
   notCompared = [],
   comparesPlays,
-}: Pick<Diff, 'notCompared' | 'comparesPlays'>): readonly DiffSection[] {
+  tasks,
+}: Pick<Diff, 'notCompared' | 'comparesPlays' | 'tasks'>): readonly DiffSection[] {
   if (notCompared.length === 0) return [];
   const hasVariables = notCompared.some(
     ({ kind, reordered, isUncertain }) =>
@@ -43,20 +45,55 @@ export function listFileSections({
     ...withinBound(unreadable, 'file', (block) => block),
     ...fileBlocks(readable.filter(({ isUncertain }) => !isUncertain)),
     ...fileBlocks(readable.filter(({ isUncertain }) => isUncertain)),
-    ...(hasVariables && !comparesPlays ? [[hint]] : []),
+    ...(hasVariables && !comparesPlays && !tasks ? [[hint]] : []),
+    ...(!tasks &&
+    readable.some(
+      ({ kind, isUncertain }) => kind !== 'settings' && kind !== 'source' && !isUncertain,
+    )
+      ? [[line(' ', ['--tasks compares the tasks and files of each host'])]]
+      : []),
   ];
   return [{ title: 'Not compared', count: 0, label: counted(notCompared.length, 'file'), blocks }];
 }
 
+/** What a comparison of tasks or files takes for granted. */
+export function listAssumptions(
+  { unreadReaders = [], unreadVaults = [] }: TaskChanges,
+  quote: (name: string) => string,
+): readonly string[] {
+  return [
+    ...(unreadReaders.length === 0
+      ? []
+      : [
+          `What is missing or could not be read might also read the changed values or groups of other hosts: ${listSome(unreadReaders.map(quote))}`,
+        ]),
+    ...(unreadVaults.length === 0
+      ? []
+      : [
+          `Encrypted files are assumed to override no visible value: ${listSome(unreadVaults.map(quote))}`,
+        ]),
+  ];
+}
+
 /** The last lines of a diff. `quote` marks a name. */
 export function listClosingLines(
-  { ownLookups = [], otherFiles = [] }: Pick<Diff, 'ownLookups' | 'otherFiles'>,
+  diff: Pick<Diff, 'ownLookups' | 'otherFiles' | 'hostFiles'> & TaskChanges,
   quote: (name: string) => string = escapeControls,
 ): readonly string[] {
   const list = (names: readonly string[]): string => listSome(names.map(quote), 3);
+  const { ownLookups = [], otherFiles = [], tasks, hostFiles = [] } = diff;
+  const hasTemplates =
+    tasks &&
+    [...tasks, ...hostFiles].some(({ lines }) => lines.some(({ text }) => text.includes('{{')));
   const plugins = ownLookups.length === 1 ? 'plugin' : 'plugins';
   const files = counted(otherFiles.length, 'other file');
   return [
+    ...(hasTemplates
+      ? [
+          `${quote('{{ … }}')} is not filled in where it reads text that the change did not touch, since that may be a secret`,
+        ]
+      : []),
+    ...listAssumptions(diff, quote),
     ...(ownLookups.length === 0
       ? []
       : [`The project's lookup ${plugins} ${list(ownLookups)} may read what changed`]),

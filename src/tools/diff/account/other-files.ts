@@ -23,6 +23,8 @@ import { differs, type ChangedFile } from './changed-files.js';
 export interface Rest {
   readonly notCompared: readonly UncomparedFile[];
   readonly otherFiles: readonly OtherFile[];
+  /** Empty with `--tasks`, for which a file that is not compared counts as a difference. */
+  readonly tasks?: readonly never[] | undefined;
 }
 
 export interface Surroundings {

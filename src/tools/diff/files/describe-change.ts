@@ -1,5 +1,7 @@
 /** What changes between two writes of one destination. */
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
+import { certainlyDiffer, type Digests } from '../../../ansible/analysis/host-files/digests.js';
+import { givenName } from '../../../ansible/analysis/host-files/engine.js';
 import {
   inBrackets,
   knownText,
@@ -14,18 +16,17 @@ import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
 import { describeConditions } from '../../render/describe-conditions.js';
-import { showCode } from '../../render/show-content.js';
+import { showCode, showCondition } from '../../render/show-content.js';
 import { listSome } from '../account/account-lines.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { splitLines } from './file-lines.js';
-import { certainlyDiffer, type Fingerprints } from './fingerprints.js';
 import type { FileChange } from './model.js';
 import { publishLines, type Publicity } from './publish-lines.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
 
 interface Tools extends Publicity {
-  readonly prints: Fingerprints;
+  readonly digests: Digests;
 }
 
 /** Undefined if there is nothing to say. */
@@ -53,8 +54,8 @@ export function describeChange(
   const ofContent = compareContents(writes, tools);
   const all = [
     ofContent,
-    ...compareAttributes(writes, tools.prints),
-    ...compareConditions(writes, tools.prints),
+    ...compareAttributes(writes, tools.digests),
+    ...compareConditions(writes, tools.digests),
     ...compareNotes(writes, ofContent !== undefined),
   ].filter((one) => one !== undefined);
   if (all.length === 0) return undefined;
@@ -94,9 +95,9 @@ function describeSize(content: Content): readonly string[] {
 }
 
 function compareContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
-  const { prints } = tools;
+  const { digests } = tools;
   const { old, new: current } = mapBoth(writes, ({ content }) => content);
-  const texts = mapBoth(writes, ({ content }) => prints.ofContent(content));
+  const texts = mapBoth(writes, ({ content }) => digests.ofContent(content));
   // No revision has a file that Git ignores.
   if (texts.old === texts.new || (old.kind === 'missing' && current.kind === 'not rendered'))
     return undefined;
@@ -119,7 +120,7 @@ function compareContents(writes: Both<FileWrite>, tools: Tools): Finding | undef
   const remarks = [
     ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),
     ...(hasMoved ? ['lines change their order'] : []),
-    ...compareHoles(contents, prints),
+    ...compareHoles(contents, digests),
   ];
   if (remarks.length + lines.length === 0)
     remarks.push(isCertain ? 'its last newline changes' : 'its holes change their order');
@@ -150,7 +151,7 @@ function listUnknown(segments: readonly Segment[]): readonly Unknown[] {
 }
 
 /** The holes that read alike on both sides, but depend on something else. Those with one reason share a remark. */
-function compareHoles(contents: Both<readonly Segment[]>, prints: Fingerprints): readonly string[] {
+function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): readonly string[] {
   const holes = mapBoth(contents, (segments) =>
     groupedBy(listUnknown(segments), ({ written }) => written),
   );
@@ -158,13 +159,11 @@ function compareHoles(contents: Both<readonly Segment[]>, prints: Fingerprints):
     const lists = mapBoth({ old: holes.old.get(written) ?? [], new: current }, (own) =>
       own.map(({ inputs }) => inputs),
     );
-    const keys = mapBoth(lists, (own) => new Set(own.map(prints.ofInputs)));
+    const keys = mapBoth(lists, (own) => new Set(own.map(digests.ofInputs)));
     const own = mapBoth(lists, (all, key) =>
-      all.filter((inputs) => !keys[otherOf(key)].has(prints.ofInputs(inputs))),
+      all.filter((inputs) => !keys[otherOf(key)].has(digests.ofInputs(inputs))),
     );
-    return own.old.length > 0 && own.new.length > 0
-      ? { written, reason: describeReason(own, prints) }
-      : [];
+    return own.old.length > 0 && own.new.length > 0 ? { written, reason: describeReason(own) } : [];
   });
   return Array.from(
     groupedBy(reasons, ({ reason }) => reason),
@@ -173,26 +172,40 @@ function compareHoles(contents: Both<readonly Segment[]>, prints: Fingerprints):
   );
 }
 
-function describeReason(inputs: Both<Inputs>, prints: Fingerprints): string {
+/** Names the inputs that only one side has. */
+export function describeReason(inputs: Both<Inputs>): string {
   const all = mapBoth(inputs, (own) =>
-    listInputs(own).filter(({ kind, name }) => name !== '' && !/^(?:unset|secret)$/.test(kind)),
+    listInputs(own).filter(
+      ({ kind, name }) =>
+        name !== '' && name !== givenName && !/^(?:unset|secret|formula)$/.test(kind),
+    ),
   );
-  const keys = mapBoth(all, (own) => new Set(own.map(prints.ofInput)));
+  const texts = mapBoth(
+    all,
+    (own) =>
+      new Map(
+        Array.from(
+          groupedBy(own, ({ name }) => name),
+          ([name, same]) => [name, new Set(same.map(({ text }) => text))],
+        ),
+      ),
+  );
   const changed = [...all.new, ...all.old].filter(
-    (one) => !keys.old.has(prints.ofInput(one)) || !keys.new.has(prints.ofInput(one)),
+    ({ name, text }) =>
+      texts.old.get(name)?.has(text) !== true || texts.new.get(name)?.has(text) !== true,
   );
-  const written = changed.filter(({ kind }) => kind !== 'decides');
+  const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
   const names = new Set(
-    (written.length > 0 ? written : changed).map(({ name }) => shorten(name, 60)),
+    (written.length > 0 ? written : changed).map(({ name }) => shorten(showCode(name, true), 60)),
   );
   return `${names.size === 0 ? 'what gives its value' : listSome([...names])} changed`;
 }
 
 /** Without `mode`, a file keeps the one that it has, so only two known values make a certain change. */
-function compareAttributes(writes: Both<FileWrite>, prints: Fingerprints): readonly Finding[] {
+function compareAttributes(writes: Both<FileWrite>, digests: Digests): readonly Finding[] {
   return (['mode', 'owner', 'group'] as const).flatMap((key) => {
     const values = mapBoth(writes, ({ attributes }) => attributes.get(key) ?? []);
-    if (prints.ofSegments(values.old) === prints.ofSegments(values.new)) return [];
+    if (digests.ofSegments(values.old) === digests.ofSegments(values.new)) return [];
     const { old, new: current } = mapBoth(values, (own) => nameOf(own) || 'not set');
     const isSymbolic = key === 'mode' && !/^\d+$/.test(old + current);
     const isCertain = !isSymbolic && [values.old, values.new].every((own) => knownText(own));
@@ -203,21 +216,23 @@ function compareAttributes(writes: Both<FileWrite>, prints: Fingerprints): reado
   });
 }
 
-function compareConditions(writes: Both<FileWrite>, prints: Fingerprints): readonly Finding[] {
-  const texts = mapBoth(writes, ({ conditions }) => conditions.map(({ written }) => written));
+function compareConditions(writes: Both<FileWrite>, digests: Digests): readonly Finding[] {
+  const texts = mapBoth(writes, ({ conditions }) =>
+    conditions.map(({ written }) => showCondition(written)),
+  );
   const inputs = mapBoth(writes, (write) => write.conditions.map((one) => one.inputs));
   const places = mapBoth(writes, (write) => write.inputs);
   const differ = (both: Both<Inputs>): boolean =>
-    prints.ofInputs(both.old) !== prints.ofInputs(both.new);
+    digests.ofInputs(both.old) !== digests.ofInputs(both.new);
   const [before = 'in any case'] = describeConditions(texts.old);
-  const isReworded = texts.old.join('\n') !== texts.new.join('\n');
+  const isSame =
+    digests.ofConditions(writes.old.conditions) === digests.ofConditions(writes.new.conditions);
+  const isReworded = !isSame && texts.old.join('\n') !== texts.new.join('\n');
   return [
     ...(isReworded ? [`it was written ${before}`] : []),
-    ...(!isReworded && differ(inputs)
-      ? [`its condition may change, because ${describeReason(inputs, prints)}`]
+    ...(!isReworded && !isSame
+      ? [`its condition may change, because ${describeReason(inputs)}`]
       : []),
-    ...(differ(places)
-      ? [`its destination may change, because ${describeReason(places, prints)}`]
-      : []),
+    ...(differ(places) ? [`its destination may change, because ${describeReason(places)}`] : []),
   ].map((text) => ({ ...remark(false, text), isOfWriting: true }));
 }

@@ -126,6 +126,9 @@ function fileBlock(group: Group): Block {
   ];
   const details = [
     [...state, `on ${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`].join(', '),
+    ...(first.isCopy && first.source && status !== 'no longer written'
+      ? [`from ${listSome([...new Set(group.flatMap(({ source }) => source ?? []))], 1)}`]
+      : []),
     ...describeConditions(conditions),
     ...(notifies.length === 0 || status === 'fails' || status === 'no longer written'
       ? []

@@ -10,6 +10,8 @@ export interface FileChange {
   /** The task or config, and the display name of its source, on the newer side if that has it. */
   readonly span: Span;
   readonly source: string | undefined;
+  /** True if its content is that of its source, which Git shows. */
+  readonly isCopy: boolean;
   /** What only a run decides about whether it is written. */
   readonly conditions: readonly string[];
   readonly notifies: readonly string[];

@@ -1,31 +1,30 @@
 /** Pairs the files of both sides by playbook, host and destination, so that a task may move between roles. */
+import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
 import {
   liesBeside,
   type FileWrite,
   type HostFile,
 } from '../../../ansible/analysis/host-files/model.js';
-import type { OtherTask } from '../../../ansible/analysis/host-files/other-tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { formatLocation } from '../../../base/source/position.js';
 import { mapBoth, type Both } from '../both.js';
 import { pairBy } from '../plays/pair-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { Fingerprints } from './fingerprints.js';
-import type { TaskChange } from './model.js';
 
 export interface WritePair {
   readonly host: string;
   readonly writes: Both<FileWrite | undefined>;
   /** True if a side has another write that may come after it. */
   readonly hasRivals: boolean;
+  /** Set if the writes look the same: why they may differ. */
+  readonly doubt?: string;
 }
 
 /** Only those that differ. */
 export function pairFiles(
   sides: Both<PlaySide>,
   files: Both<readonly HostFile[]>,
-  { ofWrite }: Fingerprints,
+  { ofWrite }: Digests,
 ): readonly WritePair[] {
   const identify = mapBoth(sides, (side) => {
     const names = new Map<string, string>();
@@ -70,10 +69,7 @@ export function pairFiles(
   });
 }
 
-function differ(
-  { old, new: current }: WritePair['writes'],
-  ofWrite: Fingerprints['ofWrite'],
-): boolean {
+function differ({ old, new: current }: WritePair['writes'], ofWrite: Digests['ofWrite']): boolean {
   return !old || !current || ofWrite(old) !== ofWrite(current);
 }
 
@@ -96,7 +92,7 @@ const withHoles = oncePerObject((write: FileWrite): FileWrite => {
 /** Only those that differ. If the writers have merely changed places, the last such place counts. */
 function pairWrites(
   lists: Both<readonly FileWrite[]>,
-  ofWrite: Fingerprints['ofWrite'],
+  ofWrite: Digests['ofWrite'],
 ): readonly WritePair['writes'][] {
   const isChanged = (writes: WritePair['writes']): boolean => differ(writes, ofWrite);
   const changed = pairBy(lists, [
@@ -107,43 +103,4 @@ function pairWrites(
   if (changed.length > 0) return changed;
   const byPlace = lists.new.map((write, index) => ({ old: lists.old[index], new: write }));
   return byPlace.filter(isChanged).slice(-1);
-}
-
-/** The tasks that a host runs with other arguments or conditions than before, and those that it no longer runs. */
-export function compareTasks(
-  tasks: Both<readonly OtherTask[]>,
-  isCompared: (host: string) => boolean,
-  { ofInputs }: Fingerprints,
-): readonly TaskChange[] {
-  const runs = mapBoth(tasks, (all) =>
-    all.flatMap((task) =>
-      [...task.inputs].flatMap(([host, inputs]) =>
-        isCompared(host) ? { task, host, print: `${host}\n${ofInputs(inputs)}` } : [],
-      ),
-    ),
-  );
-  const prints = mapBoth(runs, (all) => new Set(all.map(({ print }) => print)));
-  const fresh = runs.new.filter(({ print }) => !prints.old.has(print));
-  const edited = new Set(
-    fresh.flatMap(({ task, host }) => [
-      `${host}\n${task.name ?? ''}`,
-      `${host}\n${formatLocation(task.span)}`,
-    ]),
-  );
-  const gone = runs.old.filter(
-    ({ task, host, print }) =>
-      !prints.new.has(print) &&
-      ![task.name ?? '', formatLocation(task.span)].some((name) => edited.has(`${host}\n${name}`)),
-  );
-  return Array.from(
-    groupedBy(
-      [...fresh, ...gone],
-      ({ task }) => `${formatLocation(task.span)} ${task.name ?? ''}`,
-    ).values(),
-    (own) => ({
-      name: own[0].task.name,
-      span: own[0].task.span,
-      hosts: [...new Set(own.map(({ host }) => host))],
-    }),
-  );
 }

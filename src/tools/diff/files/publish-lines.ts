@@ -5,7 +5,7 @@
 import type { Input, Segment } from '../../../ansible/analysis/host-files/model.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo, once } from '../../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { redactRanges } from '../../../base/secrecy/redact-text.js';
 import { redacted } from '../../../base/secrecy/secrecy.js';
 import { shorten } from '../../../base/text/shorten.js';
@@ -26,7 +26,7 @@ import {
 export interface Publicity {
   /** The sides that may have the plain text of a secret of the other one. */
   readonly hiddenSides: ReadonlySet<SideKey>;
-  /** Whether the changed files have a text on this side, and not on the other. */
+  /** Whether the changed files have a text more often on this side than on the other. */
   readonly isEdited: (text: string, key: SideKey) => boolean;
   /** The names of hosts and groups are no secrets. */
   readonly isName: (text: string) => boolean;
@@ -176,7 +176,29 @@ function createValueTest(
     );
   };
   const answers = new Map<Value, boolean>();
-  return (value, { secrets }) => secrets.length === 0 && memo(answers, value, test);
+  const leavesOf = oncePerObject((value: Value) =>
+    isDump(value)
+      ? groupedBy(listInputs(value.inputs).filter(isWritten), ({ text }) => text.toLowerCase())
+      : undefined,
+  );
+  // Each line of YAML or JSON has at most one value, and can be judged alone.
+  const showsLine = (value: Value, text: string): boolean => {
+    const [, own] =
+      /^[\s-]*(?:["']?[\w./-]+["']?: )?["']?(.*?)["']?,? ?$/.exec(text.slice(0, 2 * maxWidth)) ??
+      [];
+    return (
+      leavesOf(value)
+        ?.get(own?.toLowerCase() ?? '')
+        ?.every((one) => one.kind !== 'file' && mayBeShown(one) && !publicity.isSecret(one)) ===
+      true
+    );
+  };
+  return (value, { secrets, text }) =>
+    secrets.length === 0 && (memo(answers, value, test) || showsLine(value, text));
+}
+
+function isDump(value: Value): boolean {
+  return /\bto_(?:nice_)?(?:yaml|json)\b/.test(value.written) && !readsSecret(value);
 }
 
 function listChangedInputs(values: readonly Value[], other: FileSide): readonly string[] {

@@ -127,3 +127,15 @@ export function findCopies(system: System, sides: Both<OpenSide>): Both<string> 
   if (old === undefined || current === undefined) return undefined;
   return isWithin(old, current) || isWithin(current, old) ? undefined : { old, new: current };
 }
+
+const rankHosts = oncePerObject(
+  ({ inventory }: PlaySide) => new Map(inventory.listHosts().map((host, rank) => [host, rank])),
+);
+
+/** Hosts that the inventory lacks come last. */
+export function inHostOrder(side: PlaySide, hosts: readonly string[]): readonly string[] {
+  const ranks = rankHosts(side);
+  return [...new Set(hosts)].sort(
+    (a, b) => (ranks.get(a) ?? ranks.size) - (ranks.get(b) ?? ranks.size),
+  );
+}

@@ -1,0 +1,41 @@
+/** What a node does with its parts, without the spelling. */
+import type { Node } from '../nodes.js';
+import type { Inputs } from './segments.js';
+
+export function isName(node: Node, name: string): boolean {
+  return node.type === 'name' && node.name === name;
+}
+
+/** Equal for nodes that give the same for the same parts. */
+export function operationOf(node: Node): string {
+  if ('operator' in node) return node.operator;
+  if (node.type === 'compare') return node.rest.map(({ operator }) => operator).join();
+  if (node.type === 'slice') return `slice ${[node.from, node.to].map(Boolean).join()}`;
+  if (!('args' in node)) return node.type;
+  const { named, star, starStar } = node.args;
+  const name = node.type === 'call' ? '' : node.name.replace(/^.*\./, '').replace(/^d$/, 'default');
+  return [
+    node.type,
+    name,
+    Boolean(star),
+    Boolean(starStar),
+    ...named.map((one) => one.name),
+  ].join();
+}
+
+/** These lookups read neither variables nor the files of a project. */
+const closedLookup =
+  /(?:^|\.)(?:env|url|dig|password|random_\w+|sequence|items|dict|nested|flattened|subelements)$/;
+
+/** Whether a call that is not known may read a variable or file which is not among its inputs. */
+export function mayReadMore(
+  { callee, args }: Extract<Node, { type: 'call' }>,
+  read: Inputs,
+): boolean {
+  if (callee.type !== 'name' || !/^(?:lookup|query|q)$/.test(callee.name)) return false;
+  const [plugin] = args.positional;
+  const hasReadFile = read.some(
+    (one) => !('kind' in one) && one.some((part) => 'kind' in part && part.kind === 'file'),
+  );
+  return !hasReadFile && (plugin?.type !== 'constant' || !closedLookup.test(String(plugin.value)));
+}

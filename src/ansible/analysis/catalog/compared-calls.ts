@@ -1,0 +1,97 @@
+/** What a call needs beside its arguments, so that two calls can be compared. */
+import { once, oncePerObject } from '../../../base/data/memo.js';
+import { nowhere } from '../../../base/source/source.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { stopAt, type Raw } from '../../../inventory/expr/expressions.js';
+import {
+  anything,
+  decisive,
+  inputsOf,
+  listInputs,
+  type Inputs,
+  type Segment,
+} from '../../../inventory/expr/template-files.js';
+import { textOf, itemsOf } from '../../playbooks/fields.js';
+import { templateAt } from '../../playbooks/nodes.js';
+import { findLoop, listLoopVariables } from '../../playbooks/tasks.js';
+import { fromWhen } from '../../plays/open-conditions.js';
+import { unknownFor, deferred } from '../../templates/convert-value.js';
+import { listLeaves, textArgument, textOfArgument } from '../host-files/arguments.js';
+import type { Renderer } from '../host-files/contents.js';
+import { toHole, type Argument } from '../host-files/model.js';
+import { resultKeywords } from './keywords.js';
+import type { Call } from './model.js';
+
+/** Evaluates the code that the module gets as text, such as that of `failed_when`. `locals` has the item of the loop. */
+export function forComparison(
+  renderer: Renderer,
+  host: string,
+  locals: ReadonlyMap<string, Raw>,
+  call: Call,
+): Call {
+  const { engine, scopes } = renderer;
+  const { step, module } = call;
+  const unknown = unknownFor('result', 'it is the result of the task');
+  const result = deferred(() => {
+    engine.note(decisive('', 'its own result'));
+    return stopAt(unknown);
+  });
+  const scope = once(() =>
+    scopes.open(
+      { step, host },
+      new Map(locals).set(textOf(nodeAt(step.node, 'register')) ?? '', result),
+    ),
+  );
+  const readCode = (nodes: readonly Node[]): Argument => {
+    const verdicts = nodes.map((node) => scopes.decide(scope(), node));
+    const inputs = verdicts.flatMap((verdict) => (typeof verdict === 'object' ? verdict : []));
+    if (inputs.length === 0 || verdicts.includes(false))
+      return textArgument(String(!verdicts.includes(false)));
+    return {
+      kind: 'leaf',
+      segments: [
+        toHole(nodes.map((node) => fromWhen(node, step).written).join(' and '), unknown, inputs),
+      ],
+    };
+  };
+  const [args, keywords] = [new Map(call.args), new Map(call.keywords)];
+  for (const key of resultKeywords)
+    if (keywords.has(key)) keywords.set(key, readCode(itemsOf(nodeAt(step.node, key))));
+  const that = module === 'assert' ? nodeAt(step.task?.args, 'that') : undefined;
+  if (that !== undefined) args.set('that', readCode(itemsOf(that)));
+  const shown = module === 'debug' ? textOfArgument(args.get('var')) : undefined;
+  // What we cannot read may use any part of the item.
+  const names = [
+    ...(shown === undefined ? [] : [shown]),
+    ...(step.task && findLoop(step.task) && isOpaque(call) ? listLoopVariables(step.task) : []),
+  ];
+  const inputs = names.map((name) =>
+    scopes.traceValue(scope(), name, templateAt(nowhere, `{{ ${name} }}`)),
+  );
+  return { ...call, args, keywords, inputs: [call.inputs, inputs] };
+}
+
+/** All that the parts of a call depend on which only a run knows. */
+export function listOpenInputs({ args, keywords, conditions, files, inputs }: Call): Inputs {
+  const ofHoles = (segments: readonly Segment[]): Inputs =>
+    segments.filter((one) => !('text' in one)).map(inputsOfHole);
+  return [
+    inputs,
+    conditions.map((one) => one.inputs),
+    [...args.values(), ...keywords.values()].flatMap(listLeaves).map(ofHoles),
+    files.map(({ content }) => {
+      const own = ('withHoles' in content ? content.withHoles?.content : undefined) ?? content;
+      return 'segments' in own
+        ? ofHoles(own.segments)
+        : [own.inputs, own.kind === 'fails' ? anything : []];
+    }),
+  ];
+}
+
+const inputsOfHole = oncePerObject((segment: Segment) => inputsOf([segment]));
+
+/** Whether a call may depend on more than we have evaluated. Two such calls may differ although they look the same. */
+export const isOpaque = oncePerObject((call: Call): boolean =>
+  listInputs(listOpenInputs(call)).includes(anything),
+);

@@ -1,0 +1,274 @@
+/** What each stop of a run may read and write, as words. A change flows along these, and reaches nothing else. */
+import { oncePerObject } from '../../../base/data/memo.js';
+import { fileWord } from '../../../base/text/shell-word.js';
+import { nodeAt, entriesOf } from '../../../formats/yaml/look-up.js';
+import type { MapNode, Node } from '../../../formats/yaml/node.js';
+import { stringsIn, mapsOf, textOf } from '../../playbooks/fields.js';
+import type { Project } from '../../playbooks/model.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
+import { templateAt } from '../../playbooks/nodes.js';
+import type { TextTest } from '../../playbooks/project-files.js';
+import { listAssigned, type Task } from '../../playbooks/tasks.js';
+import { takesCommand } from '../../playbooks/written-call.js';
+import { noHost } from '../../plays/hosts.js';
+import { listVarsFiles, listPlayVars } from '../../plays/play-vars.js';
+import { hasFlag } from '../../plays/conditions.js';
+import { countWrites } from '../../plays/state.js';
+import type { Step } from '../../plays/trace.js';
+import { listArriving } from '../../plays/writes.js';
+import type { PlayLayer, Stack } from '../../plays/written-layers.js';
+import { containsTemplate } from '../../templates/convert-value.js';
+import { placeConfigs } from '../host-files/service-files.js';
+import { listNamedFiles, endOf } from '../plays/steps.js';
+import { locate } from '../../playbooks/locate-files.js';
+import { placeOf } from '../../plays/find-files.js';
+import { steers } from './calls.js';
+import type { Catalog } from './catalog.js';
+import { callOf } from './keywords.js';
+import { namesNoFile, isOwnAction, sourceKey, mayRender } from './named-files.js';
+import { entryOf, type Stop } from './stops.js';
+import { checkTasks } from './unknown.js';
+import {
+  wordsIn,
+  playHosts,
+  wordsOfLookup,
+  unreadCode,
+  unknownTemplate,
+  nearFile,
+  type Words,
+} from './words.js';
+
+/** Every stop reads it. Tasks that change the groups or end a play write it. */
+export const courseOfRun = 'the run';
+
+/** The keys of a play or block that hold its tasks. */
+const inner = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers|roles)$/;
+
+/** The nodes that are written for a step itself, and around it. Of those with tasks, only the keywords count. */
+export function listWritten({ kind, node, scope, task }: Step): readonly Node[] {
+  return [
+    ...new Set([...scope.keywords, ...(task?.blocks ?? []), ...(kind === 'file' ? [] : [node])]),
+  ].map(withoutTasks);
+}
+
+/** The variables and hosts of a play are compared on their own. */
+const withoutTasks = oncePerObject((node: Node): Node => {
+  if (node.kind !== 'map' || nodeAt(node, 'role') !== undefined) return node;
+  const isPlay = nodeAt(node, 'hosts') !== undefined;
+  return {
+    ...node,
+    entries: node.entries.filter(
+      ({ key }) => !inner.test(key) && !(isPlay && /^(?:vars|hosts|name)$/.test(key)),
+    ),
+  };
+});
+
+const keywordReader = oncePerObject((project: Project) =>
+  oncePerObject((node: Node): Words => {
+    const { ofValue } = wordsIn(project);
+    if (node.kind !== 'map') return ofValue(node);
+    return node.entries.flatMap(({ key, value }) => {
+      if (key === 'name' && !containsTemplate(value)) return [];
+      const words = ofValue(
+        value,
+        /(?:when|until|assert|debug)$/.test(key) || nodeAt(value, 'apply') !== undefined,
+      );
+      if (/(?:^|\.)(?:run_once|pause|add_host)$/.test(key)) return [...words, playHosts];
+      return key.startsWith('with_')
+        ? [...words, ...wordsOfLookup(key.slice('with_'.length), false)]
+        : words;
+    });
+  }),
+);
+
+/** Without what the steps around it read. Lists that many steps have are the same object. */
+export const listReads = oncePerObject((step: Step): readonly Words[] => {
+  const { kind, scope, use, task, run } = step;
+  const isRepeated = use && scope.conditions.some(({ reason }) => reason === 'repeated role');
+  return [
+    ...listWritten(step).map(keywordReader(run.interpreter.project)),
+    ...(isRepeated ? [[`role ${use.role.name}`]] : []),
+    ...(kind === 'play'
+      ? [
+          [courseOfRun],
+          wordsIn(run.interpreter.project).ofValue(nodeAt(step.node, 'hosts') ?? step.node),
+        ]
+      : []),
+    ...(kind === 'file' && checkTasks(step).length > 0
+      ? [[...unreadCode, fileWord(step.path ?? '')]]
+      : []),
+    ...(task && !steers(step) ? [listSourceWords(step, task)] : []),
+  ];
+});
+
+/** What a stop reads beside its step. */
+export function listOwnReads(catalog: Catalog, { kind, step, missed }: Stop): Words {
+  const { project } = catalog.interpreter;
+  if (missed) {
+    const entry = entryOf(missed.gap, step);
+    return [
+      ...unreadCode,
+      fileWord(step.path ?? ''),
+      ...(entry ? keywordReader(project)(entry) : []),
+    ];
+  }
+  if (kind !== 'components') return [];
+  const { ofTemplate, ofValue } = wordsIn(project);
+  const services = [...(catalog.plays.inventory.loaded?.inventory.services.values() ?? [])];
+  return services
+    .flatMap(({ name, components }) => placeConfigs(name, components))
+    .flatMap(({ source, config }) =>
+      source === undefined
+        ? ofValue(templateAt(config, config.template?.inline?.value ?? ''))
+        : ofTemplate(source),
+    );
+}
+
+/** The files that a task renders or copies, with what these read. */
+function listSourceWords(step: Step, task: Task): Words {
+  const { project, keep } = step.run.interpreter;
+  const { module, entries, freeForm } = callOf(task);
+  if (namesNoFile(module)) return [];
+  if (isOwnAction(step, module) || isTemplated(module)) return unknownTemplate;
+  const args = nodeAt(task.node, 'args');
+  const all = [...entries, ...entriesOf(args)];
+  const names = [
+    ...stringsIn(
+      all.filter(({ key }) => sourceKey.test(key) || module === 'script').map(({ value }) => value),
+    ),
+    ...stringsIn(
+      [
+        (module === 'script' || !takesCommand(module) ? freeForm : undefined) ?? [],
+        args?.kind === 'string' ? args : [],
+      ].flat(),
+    ),
+  ];
+  if (names.length === 0) return module === 'template' ? unknownTemplate : [];
+  const isCode = all.some(({ key }) => key.endsWith('_start_string'));
+  const ofPath = (path: string): Words => {
+    if (project.files.system.kindOf(path) !== 'file')
+      return mayRender(module) ? unknownTemplate : [nearFile];
+    return mayRender(module)
+      ? wordsIn(project).ofTemplate(path, isCode)
+      : [fileWord(project.files.system.realPath(path))];
+  };
+  if (names.some(isTemplated)) {
+    const paths =
+      module === 'template' && freeForm === undefined ? resolveSources(step) : undefined;
+    return paths?.flatMap(ofPath) ?? (mayRender(module) ? unknownTemplate : [nearFile]);
+  }
+  const place = [
+    step.play.folder.path,
+    ...[step.use, ...step.parents].map((use) => use?.role.path),
+  ].join();
+  return keep(task, `words ${place}`, () =>
+    [...new Set(names.flatMap((name) => [name, ...name.split(/\s+/)]))]
+      .flatMap((name) =>
+        ['files', 'templates'].flatMap((folder) =>
+          name === '' ? [] : locate(placeOf(step), folder, name).paths,
+        ),
+      )
+      .filter((path) => project.files.admits(path))
+      .flatMap(ofPath),
+  );
+}
+
+/** The templates that a computed `src` names on any host. Undefined if it may name others. */
+function resolveSources(step: Step): readonly string[] | undefined {
+  const { share, classify } = step.run.interpreter.sharing;
+  const results = [
+    ...classify(
+      share((host) => listNamedFiles(step, host)),
+      () => listArriving(step),
+    ).keys(),
+  ];
+  return results.some(({ isOpen }) => isOpen)
+    ? undefined
+    : [...new Set(results.flatMap(({ paths }) => paths))];
+}
+
+export interface Writes {
+  /** The variables that later steps see differently if this one differs. */
+  readonly variables: Words;
+  /** The same for the result of a task, and for what is no variable. */
+  readonly others: Words;
+  /** True if other hosts get them too. */
+  readonly isShared: boolean;
+}
+
+export const listWrites = oncePerObject((step: Step): Writes => {
+  const { task, use, kind, node } = step;
+  const action = task?.action ?? '';
+  const facts = task && action === 'set_fact' ? listAssigned(task).map(({ key }) => key) : [];
+  const isOpen =
+    facts.some(isTemplated) ||
+    (action === 'set_fact' && facts.length === 0) ||
+    listStacks(step).some(({ paths }) => paths);
+  const steersRun =
+    isOpen ||
+    /^(?:group_by|add_host)$/.test(action) ||
+    (action === 'meta' && /end_|\{/.test(stringsIn([node]).join()));
+  const maps =
+    kind === 'play'
+      ? []
+      : [...listDefinitions(step), ...(kind === 'role' ? mapsOf(nodeAt(node, 'vars')) : [])];
+  return {
+    variables: [...facts, ...maps.flatMap(({ entries }) => entries.map(({ key }) => key))],
+    others: [
+      textOf(nodeAt(task?.node, 'register')) ?? [],
+      steersRun ? courseOfRun : [],
+      use ? `role ${use.role.name}` : [],
+    ].flat(),
+    isShared:
+      (steersRun && /^(?:add_host|meta)$/.test(action)) ||
+      hasFlag(step, 'run_once') ||
+      hasFlag(step, 'delegate_facts'),
+  };
+});
+
+/** The maps of variables that a play, a role or `include_vars` may load, for any host. */
+export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {
+  const { kind, run, scope } = step;
+  const { files } = run.interpreter.project;
+  const parse = (path: string, test?: TextTest): readonly MapNode[] =>
+    mapsOf(files.parseIf(path, test).root);
+  const toMaps = (layers: readonly PlayLayer[]): readonly MapNode[] =>
+    layers.flatMap(({ vars, holds = [] }) => [vars, ...holds.flatMap((path) => parse(path))]);
+  if (kind === 'role')
+    return toMaps([...scope.role().defaults(undefined), ...scope.role().vars(undefined)]);
+  // Of very many candidates, only those with templates are worth parsing.
+  if (kind !== 'play')
+    return listStacks(step).flatMap(
+      (stack) =>
+        stack.paths?.flatMap((path) => parse(path, isTemplated)) ?? toMaps(stack(undefined)),
+    );
+  const hosts = nodeAt(step.node, 'vars_files') === undefined ? [] : [...run.listHosts()];
+  const ofFiles = new Set(
+    hosts.flatMap((host) =>
+      [step, endOf(run)].flatMap((one) => listVarsFiles({ step: one, host }, undefined)),
+    ),
+  );
+  return toMaps([...listPlayVars(run, undefined), ...ofFiles]);
+});
+
+/** The files of variables that a step may load. It `holds` those whose variables do not keep their names. */
+export function listLoadedPaths(step: Step): Readonly<Record<'all' | 'holds', readonly string[]>> {
+  const holds = listStacks(step).flatMap((stack) =>
+    stack.paths ? [] : stack(undefined).flatMap((layer) => layer.holds ?? []),
+  );
+  return {
+    holds,
+    all: [
+      ...holds,
+      ...listStacks(step).flatMap(({ paths = [] }) => paths),
+      ...listDefinitions(step).map(({ source }) => source.path),
+    ],
+  };
+}
+
+function listStacks(step: Step): readonly Stack[] {
+  if (step.task?.action !== 'include_vars') return [];
+  const writes = step.run.state.loaded.find(undefined);
+  const write = writes[countWrites(writes, step.time)];
+  return write?.step === step ? write.guesses(noHost) : [];
+}

@@ -1,0 +1,243 @@
+/** A run as a list of the places at which a host may call something. Two revisions are compared stop by stop. */
+import { itemAt } from '../../../base/data/arrays.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { nowhere } from '../../../base/source/source.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import {
+  decisive,
+  listInputs,
+  anything,
+  type Inputs,
+} from '../../../inventory/expr/template-files.js';
+import { mapsOf, itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
+import type { Play } from '../../playbooks/model.js';
+import { keyOfValue, templateAt } from '../../playbooks/nodes.js';
+import type { Gap } from '../../playbooks/project-files.js';
+import { listParameters } from '../../playbooks/roles.js';
+import { findLoop, needsTags } from '../../playbooks/tasks.js';
+import { findEntryDoubts, withKeywords, findDoubts, findKeyword } from '../../plays/conditions.js';
+import { listSteps, maxSteps, isWork } from '../../plays/list-steps.js';
+import { findTaskDoubts } from '../../plays/loops.js';
+import { describeDoubts, fromWhen } from '../../plays/open-conditions.js';
+import { listWrittenLayers, type ScopeLayers } from '../../plays/read.js';
+import { planForAnyHost } from '../../plays/run-playbooks.js';
+import { listTags } from '../../plays/tags.js';
+import type { GapWrite, PlayRun, Step, TaskStep } from '../../plays/trace.js';
+import { textArgument, openArguments } from '../host-files/arguments.js';
+import { openRenderer } from '../host-files/contents.js';
+import type { Argument } from '../host-files/model.js';
+import { madeUpCall } from './calls.js';
+import { isListed, type Catalog } from './catalog.js';
+import { readKeywords } from './keywords.js';
+import type { Call, Unknown } from './model.js';
+import { findHandler, isNamed } from './notified.js';
+import { listComponents, listAssignedServices } from './services.js';
+import { indexGaps, listBroken, mayRun, toUnknown, unknownAtStep } from './unknown.js';
+
+export interface Stop {
+  /** `flush`: the handlers run before the play ends. `components`: the services apply theirs. */
+  readonly kind: 'step' | 'gap' | 'flush' | 'components';
+  readonly step: Step;
+  readonly missed?: GapWrite;
+}
+
+/** Each handler is there once, at the end of its play. */
+export function listStops(run: PlayRun): readonly Stop[] {
+  const [gaps, flushes] = [new Map(indexGaps(run)), new Set<unknown>()];
+  const steps = listSteps(run.steps, () => true);
+  return steps.filter(isListed).flatMap((step): readonly Stop[] => {
+    const flush = step.scope.conditions[1]?.flush;
+    if (flush?.isLast === false)
+      return flush.meta === undefined && flushes.size < flushes.add(flush).size
+        ? [{ kind: 'flush', step: itemAt(steps, 0) }]
+        : [];
+    const before = (gaps.get(step.time) ?? []).map((missed): Stop => ({
+      kind: 'gap',
+      step: missed.step,
+      missed,
+    }));
+    gaps.delete(step.time);
+    if (step.kind !== 'end') return [...before, { kind: 'step', step }];
+    if (steps.length < run.steps.length + maxSteps) return before;
+    const { gap } = unknownAtStep(step, 'limit', 'a play has too many tasks to follow');
+    return [...before, { kind: 'gap', step, missed: { gap, step, isMetBy: () => true } }];
+  });
+}
+
+/** What could not be read is a call too, with a `gap`. Hosts that make the same call share the object. */
+export function listCallsAt(
+  catalog: Catalog,
+  { kind, step, missed }: Stop,
+  host: string,
+): readonly Call[] {
+  if (kind === 'components')
+    return (servicesOf(catalog).get(host) ?? []).flatMap((one) =>
+      listComponents(catalog, one, host),
+    );
+  if (!catalog.hasHost(host) || findEntryDoubts(step, host) === undefined) return [];
+  if (kind === 'flush') return [flushAt(step)];
+  const standIn = (unknown: Unknown): Call =>
+    catalog.interpreter.keep(unknown.gap, step, () =>
+      catalog.interpreter.sharing.share((one) => standFor(catalog, unknown, step, one)),
+    )(host);
+  if (missed)
+    return missed.isMetBy(host) && mayRun(missed, host)
+      ? [standIn(toUnknown(missed.gap, step))]
+      : [];
+  const entries = catalog.callsOf(step)(host);
+  const calls = entries.filter((entry) => entry.kind === 'call');
+  // A file that was not rendered is part of its call.
+  const unknown = calls.length > 0 ? [] : entries.filter((entry) => entry.kind === 'unknown');
+  return [...calls, ...[...unknown, ...listBroken(step, host)].map(standIn)];
+}
+
+const servicesOf = oncePerObject((catalog: Catalog) => listAssignedServices(catalog));
+
+const flushAt = oncePerObject((step: Step) =>
+  madeUpCall(
+    { step, span: step.node, role: undefined, name: undefined, module: 'meta', tags: [] },
+    { args: new Map([['_raw_params', textArgument('flush_handlers')]]) },
+  ),
+);
+
+/** The entry of a missing role in a list. A task that includes one is the node of its step. */
+export function entryOf({ isRole, span }: Gap, { task }: Step): Node | undefined {
+  return task === undefined && isRole === true && 'kind' in span ? (span as Node) : undefined;
+}
+
+function standFor(
+  { access, engineOf }: Catalog,
+  { gap, span, role }: Unknown,
+  step: Step,
+  host: string,
+): Call {
+  const renderer = openRenderer(access, engineOf(step.run), step);
+  const { engine, scopes, sources } = renderer;
+  const entry = entryOf(gap, step);
+  const own = entry ?? step.task?.node;
+  const inner = entry ? { ...step, scope: withKeywords(step.scope, entry) } : step;
+  const given = [
+    ...(entry
+      ? listParameters(entry)
+      : (step.task?.args.entries ?? []).filter(({ key }) => key !== 'name' && key !== 'role')),
+    ...mapsOf(nodeAt(own, 'vars')).flatMap(({ entries }) => entries),
+    ...[(step.task && findLoop(step.task)) ?? []].flat(),
+  ];
+  const evaluate = (): Partial<Call> => {
+    const scope = scopes.open({ step, host });
+    const { read } = openArguments(renderer, scope);
+    const doubts = [
+      ...describeDoubts({ step, host }, findDoubts(step, host) ?? []),
+      ...itemsOf(nodeAt(entry, 'when')).map((node) => fromWhen(node, step)),
+    ];
+    const conditions = doubts.flatMap((doubt) => {
+      const verdict = doubt.when ? scopes.decide(scope, doubt.when.node) : [];
+      return verdict === true ? [] : { ...doubt, inputs: verdict || [decisive('', doubt.written)] };
+    });
+    const args = given.map(({ key, value }): [string, Argument] => [
+      key,
+      read(value, [key]) ?? textArgument(''),
+    ]);
+    const never =
+      entry && needsTags(entry)
+        ? [{ kind: 'never', written: '--tags names it', inputs: [] } as const]
+        : [];
+    return {
+      args: new Map(args),
+      keywords: readKeywords(inner as TaskStep, read),
+      conditions: [...conditions, ...never],
+    };
+  };
+  const text =
+    step.path === undefined
+      ? []
+      : listInputs(sources.read(step.path).inputs).map((one) => decisive(one.name, one.text));
+  const written = step.task && isWork(step) ? decisive('its text', keyOfValue(step.node)) : [];
+  const named = {
+    step,
+    span,
+    role,
+    name: undefined,
+    module: gap.isRole ? 'role' : 'unknown',
+    tags: listTags(inner),
+  };
+  return madeUpCall(named, {
+    ...engine.evaluate(evaluate),
+    gap,
+    inputs: [anything, text, written],
+  });
+}
+
+/** The value of a variable at a step, as the inputs of a digest. */
+export function traceName(
+  { access, engineOf }: Catalog,
+  step: Step,
+  host: string,
+  name: string,
+): Inputs {
+  const { engine, scopes } = openRenderer(access, engineOf(step.run), step);
+  return (
+    engine.evaluate(() =>
+      scopes.traceValue(scopes.open({ step, host }), name, templateAt(nowhere, `{{ ${name} }}`)),
+    ) ?? [anything]
+  );
+}
+
+/** The layers that plays, roles and tasks give a step. */
+export function listLayersAt(step: Step, host: string): ScopeLayers['possible'] {
+  return listWrittenLayers(step, host).possible;
+}
+
+/** The names of the handlers that a task notifies, as they are written. */
+export function listNotified(step: Step): readonly string[] {
+  return step.task === undefined ? [] : stringsIn(itemsOf(findKeyword(step, 'notify')));
+}
+
+/** Whether a host may run a task that notifies the handler which has this step. `stops` are those of its play. */
+export function mayBeNotified(
+  step: Step,
+  stops: readonly Stop[],
+  host: string,
+  seen = new Set<Step>(),
+): boolean {
+  const handler = findHandler(step);
+  if (handler === undefined) return true;
+  if (seen.size === seen.add(handler).size) return false;
+  const name = textOf(nodeAt(handler.node, 'name')) ?? '';
+  return stops.some(({ step: other, missed }) => {
+    if (missed) return missed.isMetBy(host);
+    const names = listNotified(other);
+    return (
+      names.length > 0 &&
+      isNamed(handler, name, names) &&
+      findTaskDoubts(other as TaskStep, host) !== undefined &&
+      mayBeNotified(other, stops, host, seen)
+    );
+  });
+}
+
+/** A run of a play for the other host, which stands in for the hosts that the play lacks. */
+export function runWithStandIn({ interpreter }: Catalog, play: Play): PlayRun {
+  const alone = interpreter.keep(interpreter, runWithStandIn, () => ({
+    ...interpreter,
+    hosts: { ...interpreter.hosts, listAll: () => [] },
+  }));
+  return planForAnyHost(alone, play).run();
+}
+
+/** Whether a host may make a call like one of another host. Its arguments are not evaluated. */
+export function mayCallToo(
+  catalog: Catalog,
+  { kind, step }: Stop,
+  { role }: Call,
+  host: string,
+): boolean {
+  if (kind === 'components')
+    return (
+      servicesOf(catalog)
+        .get(host)
+        ?.some(({ service }) => service.name === role) === true
+    );
+  return step.task !== undefined && findTaskDoubts(step as TaskStep, host) !== undefined;
+}

@@ -1,0 +1,176 @@
+/**
+ * What a text may read, found without evaluating it. A word is the name of a variable, or one of the kinds below.
+ * There may be too many words, but never too few.
+ */
+import { basename } from 'node:path';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { oncePerObject, once, memo } from '../../../base/data/memo.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { stringsIn } from '../../playbooks/fields.js';
+import type { Project } from '../../playbooks/model.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
+import { walkProject } from '../../playbooks/project-walk.js';
+
+export type Words = readonly string[];
+
+export const anyVariable = '*';
+export const anyGroup = 'group *';
+/** The hosts of the play, or the first of them. */
+export const playHosts = 'play hosts';
+/** A file with a computed name: of the task's own roles or outside all roles, or else anywhere. */
+export const nearFile = 'file *';
+export const anyFile = 'file **';
+
+export function ofOtherHost(name: string): string {
+  return `hostvars ${name}`;
+}
+
+export function groupWord(name: string): string {
+  return `group ${name}`;
+}
+
+/** `path` is a real path. */
+export function fileWord(path: string): string {
+  return `file ${path}`;
+}
+
+/** What code that cannot be read may read. Other hosts are left out, and the output says so. */
+export const unreadCode: Words = [anyVariable, nearFile];
+
+/** What a template may read that is found only while it is evaluated. */
+export const unknownTemplate: Words = [...unreadCode, ofOtherHost(anyVariable), anyGroup];
+
+export interface WordReader {
+  /** Of the templates in a value, and of the files that it names. With `isCode`, its strings need no delimiters. */
+  readonly ofValue: (node: Node, isCode?: boolean) => Words;
+  /** Of a template file, with those that it includes. */
+  readonly ofTemplate: (path: string, isCode?: boolean) => Words;
+}
+
+export const wordsIn = oncePerObject((project: Project): WordReader => {
+  const { files, root } = project;
+  const byName = once(() =>
+    groupedBy(walkProject(files.all, root).files, (path) => basename(path)),
+  );
+  const listNamed = (text: string): readonly string[] =>
+    [...new Set(text.match(/[\w.@+-]+/g))].flatMap((word) =>
+      word.includes('.') ? (byName().get(word) ?? []) : [],
+    );
+  const templates = new Map<string, Words>();
+  const readTemplate = (start: string, isCode: boolean): Words => {
+    const [paths, words] = [new Set([start]), new Set<string>()];
+    // Iterating over a set includes the items that are added meanwhile.
+    for (const path of paths) {
+      words.add(fileWord(files.system.realPath(path)));
+      const text = files.readIf(path, (own) => !isVaultText(own))?.text;
+      const code =
+        text !== undefined && !isCode && !text.startsWith('#jinja2:') ? codeIn(text) : text;
+      for (const word of code === undefined
+        ? unreadCode
+        : wordsOfCode(
+            code,
+            (name) => !files.isInstalled(path) && listNamed(basename(name)).length > 0,
+          ))
+        words.add(word);
+      for (const other of code && readsFiles.test(code) ? listNamed(code) : []) paths.add(other);
+    }
+    return [...words];
+  };
+  const ofTemplate: WordReader['ofTemplate'] = (path, isCode = false) =>
+    memo(templates, `${isCode} ${path}`, () => readTemplate(path, isCode));
+  const ofNamed = (path: string): Words =>
+    /[/\\](?:tasks|handlers|meta|defaults|(?:group_|host_)?vars)[/\\]/.test(path) ||
+    !files.readIf(path, isTemplated)
+      ? [fileWord(files.system.realPath(path))]
+      : ofTemplate(path);
+  const ofText = (text: string, isCode: boolean): Words => {
+    const code = isCode ? text : codeIn(text);
+    return [
+      ...(code === '' ? [] : wordsOfCode(code, (name) => listNamed(basename(name)).length > 0)),
+      ...(text.includes('.')
+        ? listNamed(text).flatMap(code.includes('template') ? (path) => ofTemplate(path) : ofNamed)
+        : []),
+      ...(/(?:^|\s)[\w.-]*\{\{[^{}]*\}\}[\w./-]*\.[a-z]|role_path|playbook_dir|inventory_dir/.test(
+        text,
+      )
+        ? [nearFile]
+        : []),
+      ...(/\.\.\/|\broles\//.test(text) ? [anyFile] : []),
+    ];
+  };
+  const reader = (isCode: boolean): ((node: Node) => Words) =>
+    oncePerObject((node: Node) => [
+      ...new Set(stringsIn([node], true).flatMap((text) => ofText(text, isCode))),
+    ]);
+  const [ofValue, ofCode] = [reader(false), reader(true)];
+  return { ofTemplate, ofValue: (node, isCode) => (isCode ? ofCode : ofValue)(node) };
+});
+
+function codeIn(text: string): string {
+  const start = text.search(/\{[{%]/);
+  const parts = start < 0 ? [] : text.slice(start).split(/(?=\{[{%])/);
+  return parts
+    .map(
+      (part) => part.slice(0, Math.max(part.lastIndexOf('}}'), part.lastIndexOf('%}')) + 1) || part,
+    )
+    .join('\n');
+}
+
+const readsFiles = /\b(?:lookup|query|q|include|import|from|extends)\b/;
+
+/** `hostvars[host].name`, `hostvars[host]['name']`, `hostvars[host].get('name')` or `map('extract', hostvars, 'name')`. */
+const fixedRead =
+  /\bhostvars(?:\[(?:[^[\]]|\[[^[\]]{0,99}\]){1,99}\](?:\.(\w+)\b(?!\()|(?:\[|\.get\()["'](\w+)["'](?=[\],)]))|, *\[?["'](\w+)["'](?= *[\],)]))/g;
+
+const groupRead =
+  /(?<![\w'"])groups\b(?! *[:=][^=])(?:(?:\.get\( *|\[ *)["']([^"'\n]{1,200})["'] *[\]),]|\.(\w+)\b(?!\())?/g;
+
+const lookup =
+  /\b(?:lookup|query|q)\s*\(\s*(?:["']([\w.]+)["']\s*,\s*(?:["']([^"'{\n]{1,200})["']\s*[,)])?)?/g;
+
+const include =
+  /\{%[-+]?\s*(?:include|import|from|extends)\b\s*(?:["']([^"'\n]{1,200})["']\s*(?:-?%|as\b|import\b|ignore\b|with))?/g;
+
+/** `isFound` says whether the words of a named file are added by the caller. */
+function wordsOfCode(code: string, isFound: (name: string) => boolean): Words {
+  const isFixed = (name: string | undefined): boolean => name !== undefined && isFound(name);
+  return [
+    ...new Set(code.match(/(?<![\w.])[A-Za-z_]\w*/g)),
+    ...wordsOfHosts(code),
+    ...(/(?<![\w.'"/])vars\b(?![/'"])/.test(code) ? [anyVariable] : []),
+    ...[...code.matchAll(lookup)].flatMap(([, plugin = '', term]) =>
+      plugin.endsWith('vars') && term ? [] : wordsOfLookup(plugin, isFixed(term)),
+    ),
+    ...[...code.matchAll(include)].flatMap(([, name]) => (isFixed(name) ? [] : unknownTemplate)),
+  ];
+}
+
+/** What some code reads of other hosts. */
+export function wordsOfHosts(code: string): Words {
+  if (!/hostvars|groups|play_(?:hosts|batch)/.test(code)) return [];
+  const rest = code.replaceAll(fixedRead, (read) => read.slice('hostvars'.length));
+  return [
+    ...Array.from(code.matchAll(fixedRead), (match) => ofOtherHost(match.slice(1).join(''))),
+    ...(code.includes('hostvars') ? ['hostvars'] : []),
+    ...(/\bhostvars\b/.test(rest) ? [ofOtherHost(anyVariable)] : []),
+    ...Array.from(code.matchAll(groupRead), ([, quoted, name = quoted]) =>
+      name === undefined ? anyGroup : groupWord(name),
+    ),
+    ...(/play_(?:hosts|batch)/.test(code) ? [playHosts] : []),
+  ];
+}
+
+const ofNothing =
+  /^(?:env|url|dig|password|config|random_\w+|sequence|list|(?:indexed_)?items|dict|nested|cartesian|together|flattened|subelements)$/;
+
+/** `isFixed` says that it names one file of the project. A lookup that we do not know may read any variable. */
+export function wordsOfLookup(plugin: string, isFixed: boolean): Words {
+  const name = plugin.replace(/^.*\./, '');
+  if (name === 'inventory_hostnames') return [anyGroup];
+  if (name === 'template') return isFixed ? [] : unknownTemplate;
+  if (name === 'vars' || name === 'varnames') return [anyVariable];
+  if (/^(?:file\w*|first_found|ini|csvfile|unvault|pipe|lines)$/.test(name))
+    return isFixed ? [] : [nearFile];
+  return ofNothing.test(name) ? [] : unreadCode;
+}

@@ -1,0 +1,182 @@
+/** The formula of a variable that only a run decides: the values and tasks that may set it, in order, each with its conditions. */
+import { basename } from 'node:path';
+import { byCodePoint } from '../../../base/data/order.js';
+import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { textAt } from '../../playbooks/nodes.js';
+import { findEntry, type Node } from '../../../formats/yaml/node.js';
+import type { Raw } from '../../../inventory/expr/expressions.js';
+import {
+  listInputs,
+  decisive,
+  anything,
+  type Inputs,
+  type Input,
+} from '../../../inventory/expr/template-files.js';
+import { findLoop } from '../../playbooks/tasks.js';
+import type { Value } from '../../playbooks/value.js';
+import { listWritesOf } from '../../plays/hostvars.js';
+import { isWork } from '../../plays/list-steps.js';
+import { findTaskDoubts, listLoopNames } from '../../plays/loops.js';
+import { askView } from '../../plays/magic.js';
+import { describeDoubts, listChain } from '../../plays/open-conditions.js';
+import { listLayers } from '../../plays/read.js';
+import { findKeyword } from '../../plays/conditions.js';
+import { readCall, findModule } from '../../playbooks/written-call.js';
+import { visitChanges } from '../../plays/state.js';
+import type { Step, Viewpoint, Write, TaskStep } from '../../plays/trace.js';
+import { findFirstHosts } from '../../plays/writes.js';
+import type { PlayLayer, Stack } from '../../plays/written-layers.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+
+export interface Tracer {
+  /** A value that the interpreter does not know whole. Without a recipe, it is one hole. */
+  readonly readUndecided: (viewpoint: Viewpoint, name: string, value: Value) => Raw;
+  /** A value as it is written, and all that its templates read. */
+  readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
+  /** The same for a task, with its conditions. Names and spelling do not count, nor the other facts beside `fact`. */
+  readonly traceTask: (viewpoint: Viewpoint, fact?: string) => Inputs;
+  /** True or false, or else what each open operand of `and` depends on. */
+  readonly decide: (scope: TemplateScope, condition: Node) => boolean | Inputs;
+}
+
+interface Tools extends Tracer {
+  readonly open: (viewpoint: Viewpoint) => TemplateScope;
+}
+
+const producers = new WeakMap<Input, Step>();
+
+/** The tasks whose registered results some inputs have read. */
+export function listProducers(inputs: Inputs): readonly Step[] {
+  return listInputs(inputs).flatMap((input) => producers.get(input) ?? []);
+}
+
+/** The keywords that can change what a task gives. */
+const keywords = ['delegate_to', 'become', 'become_user', 'environment', 'run_once', 'args'];
+
+export function traceTask(tools: Tools, viewpoint: Viewpoint, fact: string | undefined): Inputs {
+  const { step } = viewpoint;
+  if (step.task === undefined) return [];
+  const { node, action } = step.task;
+  const { module, entries, freeForm } = readCall(node, findModule(node));
+  const own = action === 'set_fact' ? entries.find(({ key }) => key === fact) : undefined;
+  const args = own
+    ? [{ ...own, key: '' }]
+    : entries.map((one) => (/^(?:cmd|file)$/.test(one.key) ? { ...one, key: '' } : one));
+  const loop = findLoop(step.task);
+  const parts = [
+    { key: '', value: freeForm },
+    ...args.toSorted((left, right) => byCodePoint(left.key, right.key)),
+    { key: loop?.key.replace('with_items', 'loop') ?? '', value: loop?.value },
+    ...(isWork(step) ? keywords : []).map((key) => ({ key, value: findKeyword(step, key) })),
+  ];
+  const start = decisive('', module.replace(/^.*\./, ''));
+  if (isWork(step)) producers.set(start, step);
+  return [
+    start,
+    ...parts.map(({ key, value }) =>
+      value
+        ? [
+            decisive('', key),
+            tools.traceValue(tools.open(viewpoint), own?.key ?? '', spelled(value, isWork(step))),
+          ]
+        : [],
+    ),
+    ...traceConditions(tools, viewpoint),
+  ];
+}
+
+/** To a module, `yes` and `true` are the same argument, and so are `80` and `"80"`. */
+function spelled(node: Node, isArgument: boolean): Node {
+  if (
+    !isArgument ||
+    isSensitive(node) ||
+    !/^(?:bool|int|string)$/.test(node.kind) ||
+    !('value' in node)
+  )
+    return node;
+  const text = spellingOf(String(node.value));
+  return text === node.value ? node : textAt(node, text);
+}
+
+/** The text of a scalar as an argument in the form `key=value`. */
+export function spellingOf(text: string): string {
+  if (/^(?:yes|true|on)$/i.test(text)) return 'true';
+  return /^(?:no|false|off)$/i.test(text) ? 'false' : text;
+}
+
+/** Also those of the includes around it. */
+function traceConditions(tools: Tools, viewpoint: Viewpoint): Inputs {
+  const { step, host } = viewpoint;
+  const doubts = findTaskDoubts(step as TaskStep, host);
+  if (doubts === undefined) return [decisive('', 'skipped')];
+  return describeDoubts(viewpoint, doubts).flatMap(({ written, when, include }): Inputs => {
+    if (when === undefined)
+      return [decisive('', written), include ? tools.traceTask({ step: include, host }) : []];
+    const verdict = tools.decide(tools.open({ step: when.step, host }), when.node);
+    return verdict === true ? [] : verdict || [decisive('', 'skipped')];
+  });
+}
+
+/** Of the hosts that may run a task for all, this many are followed. */
+const maxRunners = 4;
+
+export function traceVariable(tools: Tools, viewpoint: Viewpoint, name: string): Inputs {
+  const { step, host } = viewpoint;
+  const { below, above } = listLayers(step, host, [name]).possible;
+  const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
+  const winner = layers.findLastIndex(
+    ({ condition, hidesLower, vars, combines }) =>
+      vars.entries.length > 0 &&
+      (hidesLower === true || (condition === undefined && combines !== 'merge')),
+  );
+  const loops = listChain(step)
+    .slice(0, -1)
+    .filter(({ task }) => task && listLoopNames(task).includes(name));
+  return [
+    ...layers.slice(Math.max(winner, 0)).map((layer) => traceLayer(tools, viewpoint, name, layer)),
+    ...listWrites(viewpoint, name).map(({ step: writer, isShared }) => {
+      if (!isShared) return tools.traceTask({ step: writer, host }, name);
+      return step.run.interpreter.sharing.apart(() => {
+        const { hosts } = findFirstHosts(writer);
+        const traces = hosts
+          .slice(0, maxRunners)
+          .map((one) => tools.traceTask({ step: writer, host: one }, name));
+        return [traces, hosts.length > maxRunners ? anything : []];
+      });
+    }),
+    ...loops.map((loop) => tools.traceTask({ step: loop, host })),
+  ];
+}
+
+function traceLayer(tools: Tools, viewpoint: Viewpoint, name: string, layer: PlayLayer): Inputs {
+  const { kind, vars, condition, holds = [], isUnread } = layer;
+  if (kind === 'set_fact' || kind === 'register' || isUnread === true) return [];
+  const { files } = viewpoint.step.run.interpreter.project;
+  const own = findEntry(vars, name)?.value;
+  const nodes = [own ?? [], holds.flatMap((path) => files.parseIf(path).root ?? [])].flat();
+  // A fact chooses among files such as `Debian.yml` by their names.
+  const isChosen = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
+  return [
+    own === undefined || own.kind === 'unknown' ? decisive('', name) : [],
+    ...nodes.map((node) => [
+      isChosen ? decisive('', basename(node.source.path).replace(/\.ya?ml$/, '')) : [],
+      tools.traceValue(tools.open(viewpoint), name, node),
+    ]),
+  ];
+}
+
+/** The tasks that may have set a variable, the latest first, back to one that certainly has. */
+function listWrites(viewpoint: Viewpoint, name: string): readonly Write<unknown>[] {
+  const { facts } = viewpoint.step.run.state;
+  const writes: (Write<unknown> & { isCertain: boolean })[] = [];
+  for (const write of listWritesOf(viewpoint.step, name).toReversed()) {
+    visitChanges([write], viewpoint, (change, isCertain) => {
+      const sets =
+        typeof change !== 'function' || (change as Stack)([name]).some(({ isUnread }) => !isUnread);
+      if (sets) writes.push({ ...write, isCertain });
+      return sets;
+    });
+    if (writes.at(-1)?.isCertain === true && facts.namesOf(write as Write<never>)) break;
+  }
+  return writes;
+}

@@ -1,0 +1,145 @@
+/** A changed file leaves "Not compared" only if the catalogs of both sides cover all that it does. */
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { isOurs } from '../../../ansible/analysis/catalog/unknown.js';
+import { writesFiles } from '../../../ansible/analysis/host-files/task-files.js';
+import { once } from '../../../base/data/memo.js';
+import { fileWord } from '../../../base/text/shell-word.js';
+import type { UncomparedFile } from '../model.js';
+import type { CatalogDiff } from '../tasks/compare-catalogs.js';
+import { inputsOfArguments } from '../tasks/describe-calls.js';
+import type { EditedFile, Edits } from '../tasks/edits.js';
+import { listLoadedPaths, listReads } from '../../../ansible/analysis/catalog/flows.js';
+import { resolve } from 'node:path';
+import { isWork } from '../../../ansible/analysis/plays/steps.js';
+import { listInputs } from '../../../inventory/expr/template-files.js';
+
+export function withoutCovered(
+  listed: readonly UncomparedFile[],
+  edits: Edits,
+  compared: CatalogDiff,
+): readonly UncomparedFile[] {
+  const byName = new Map(edits.files.map((file) => [file.name, file]));
+  const uses = once(() => listUses(compared));
+  return listed.flatMap((one) => {
+    const file = byName.get(one.file);
+    if (one.reordered !== undefined && edits.extent === 'tasks') return [];
+    if (
+      file === undefined ||
+      one.reason !== undefined ||
+      one.isStillNamed === true ||
+      compared.leftOut.size > 0
+    )
+      return one;
+    const has = (paths: ReadonlySet<string>): boolean =>
+      paths.has(file.paths.old) || paths.has(file.paths.new);
+    if (edits.extent === 'tasks') return isCovered(file, uses(), has) ? [] : one;
+    if (file.kind !== 'content' || !has(uses().written)) return one;
+    return has(uses().inPart) || uses().openRoles.has(file.role)
+      ? { ...one, isPartlyCompared: true }
+      : [];
+  });
+}
+
+/** All are real paths. */
+interface Uses {
+  /** The files that were rendered or copied whole. */
+  readonly written: Set<string>;
+  /** Those that another call has read, or a template that was not rendered. */
+  readonly inPart: Set<string>;
+  /** Those that a step loads, or names without a template. */
+  readonly traced: Set<string>;
+  /** The roles with a task that may use any file. Undefined stands for the files outside roles. */
+  readonly openRoles: Set<string | undefined>;
+  /** The playbooks with a part that was not read. */
+  readonly broken: Set<string>;
+}
+
+function isCovered(
+  { kind, role, hidden, name }: EditedFile,
+  uses: Uses,
+  has: (paths: ReadonlySet<string>) => boolean,
+): boolean {
+  if (
+    kind === 'settings' ||
+    has(uses.broken) ||
+    /(?:^|\/)(?:library|module_utils|\w*plugins)\/.*\.(?:py|ps1)$/.test(
+      name.replace(/\b(?:files|templates)\/.*/, ''),
+    )
+  )
+    return false;
+  if (
+    hidden !== undefined ||
+    kind === 'playbook' ||
+    has(uses.written) ||
+    has(uses.inPart) ||
+    has(uses.traced)
+  )
+    return true;
+  // No run gets to it, unless through a name that is not known.
+  return (
+    kind !== 'content' && !uses.openRoles.has(role) && (role === undefined || uses.traced.has(role))
+  );
+}
+
+function listUses({ reached, playbooks, catalogs }: CatalogDiff): Uses {
+  const uses: Uses = {
+    written: new Set(),
+    inPart: new Set(),
+    traced: new Set(),
+    openRoles: new Set(),
+    broken: new Set(),
+  };
+  for (const key of ['old', 'new'] as const) {
+    const {
+      root,
+      files: { system },
+      gaps,
+    } = catalogs[key].plays.project;
+    const add = (into: Set<string>, paths: Iterable<string>): void => {
+      for (const path of paths) into.add(system.realPath(resolve(root, path)));
+    };
+    add(
+      uses.broken,
+      gaps.flatMap(({ name, span }) => (isOurs(name) ? [] : span.source.path)),
+    );
+    for (const { step, missed } of playbooks.flatMap(({ stops }) => stops[key])) {
+      const isOpen = missed
+        ? missed.gap.kind !== 'missing-role'
+        : step.task?.action === 'include_vars' &&
+          step.run.state.unread.some((write) => write.step === step);
+      if (isOpen) uses.openRoles.add(step.use?.role.path).add(undefined);
+      if (step.kind === 'role' && step.use) add(uses.traced, [step.use.role.path]);
+      add(uses.traced, [step.path ?? [], isWork(step) ? [] : listLoadedPaths(step).all].flat());
+    }
+    for (const [step, byHost] of reached[key]) {
+      const calls = new Set([...byHost.values()].flat());
+      if (calls.size === 0 && writesFiles(step))
+        add(
+          uses.traced,
+          listReads(step)
+            .flat()
+            .flatMap((word) =>
+              word.startsWith(fileWord('/')) ? word.slice(fileWord('').length) : [],
+            ),
+        );
+      for (const call of calls) addCall(uses, call, add);
+    }
+  }
+  return uses;
+}
+
+function addCall(
+  uses: Uses,
+  call: Call,
+  add: (into: Set<string>, paths: Iterable<string>) => void,
+): void {
+  for (const { content, source, used } of call.files) {
+    add(content.kind === 'text' || content.kind === 'copy' ? uses.written : uses.inPart, used);
+    if (content.kind === 'not rendered' && source === undefined)
+      uses.openRoles.add(call.step.use?.role.path).add(undefined);
+  }
+  const read = listInputs(inputsOfArguments(call)).flatMap(({ kind, name }) =>
+    kind === 'file' ? name : [],
+  );
+  add(call.files.length === 0 ? uses.inPart : uses.traced, [...call.used, ...read]);
+}

@@ -1,0 +1,155 @@
+/** What counts of a call, and the leaves in which two calls differ. Names, places and spelling do not count. */
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
+import type { Argument } from '../../../ansible/analysis/host-files/model.js';
+import { asMode } from '../../../ansible/analysis/host-files/task-files.js';
+import { spellingOf } from '../../../ansible/analysis/host-files/trace-writers.js';
+import { takesCommand, findModule } from '../../../ansible/playbooks/written-call.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { Segment } from '../../../inventory/expr/template-files.js';
+import { segmentsOf, isOn } from '../../../ansible/analysis/host-files/arguments.js';
+import { mapBoth, type Both } from '../both.js';
+import { pairBy } from '../plays/pair-plays.js';
+
+/** The arguments and the keywords, each in one spelling. */
+export const partsOfCall = oncePerObject(
+  ({
+    module,
+    args,
+    keywords,
+    files,
+  }: Call): Readonly<Record<'args' | 'keywords', ReadonlyMap<string, Argument>>> => {
+    const own = new Map<string, Argument>();
+    for (const [key, value] of args) {
+      // The content of a file counts, wherever it comes from.
+      if (files.length > 0 && (key === 'src' || key === 'content')) continue;
+      if (
+        module === 'play' &&
+        (key === 'become' || (key === 'gather_facts' && isOn(value) === 'yes'))
+      )
+        continue;
+      const segments = segmentsOf(value);
+      if (takesCommand(module) && /^(?:_raw_params|cmd)$/.test(key))
+        own.set('cmd', segments ? { kind: 'leaf', segments: withoutLastNewline(segments) } : value);
+      else
+        own.set(
+          key,
+          segments && /^(?:directory_)?mode$/.test(key)
+            ? { kind: 'leaf', segments: asMode(segments) }
+            : value,
+        );
+    }
+    return {
+      args: own,
+      keywords: new Map(
+        [...keywords].filter(([key]) => !/^(?:notify|listen|collections)$/.test(key)),
+      ),
+    };
+  },
+);
+
+function withoutLastNewline(segments: readonly Segment[]): readonly Segment[] {
+  const last = segments.at(-1);
+  return last?.kind === 'text'
+    ? [...segments.slice(0, -1), { ...last, text: last.text.replace(/\n$/, '') }]
+    : segments;
+}
+
+/** Without its collection, which Ansible finds for a short name. */
+export function moduleOf({ module, gap }: Call): string {
+  return gap
+    ? `${module} ${gap.name}`
+    : module.replace(/^.*\./, '').replace('systemd_service', 'systemd');
+}
+
+export function haveSameModule({ old, new: current }: Both<Call>): boolean {
+  return (
+    moduleOf(old) === moduleOf(current) &&
+    (old.module === current.module || !old.module.includes('.') || !current.module.includes('.'))
+  );
+}
+
+/** Equal for values that are spelled alike, whatever their types. */
+export function digestArgument(digests: Digests, argument: Argument): string {
+  if (argument.kind === 'leaf')
+    return JSON.stringify(spellingOf(digests.ofSegments(argument.segments)));
+  if (argument.kind === 'list')
+    return `[${argument.items.map((item) => digestArgument(digests, item)).join()}]`;
+  return `{${Array.from(
+    argument.entries,
+    ([key, value]) => JSON.stringify(key) + digestArgument(digests, value),
+  )
+    .sort()
+    .join()}}`;
+}
+
+/** A value that only one side has, or two that differ and have no parts in common. */
+export interface PartChange extends Both<Argument | undefined> {
+  readonly keys: readonly string[];
+  readonly isKeyword: boolean;
+}
+
+export function listChangedParts(digests: Digests, calls: Both<Call>): readonly PartChange[] {
+  const isShort = [calls.old, calls.new].some(
+    ({ step: { task } }) => task && findModule(task.node)?.value.kind !== 'map',
+  );
+  return (['args', 'keywords'] as const).flatMap((part) => {
+    const isKeyword = part === 'keywords';
+    const maps = mapBoth(calls, (call): Argument => ({
+      kind: 'map',
+      entries: partsOfCall(call)[part],
+    }));
+    return compare(digests, { ...maps, keys: [], isKeyword }, isShort || isKeyword);
+  });
+}
+
+/** With `isSpelled`, a text equals the boolean or number that it spells. */
+function compare(digests: Digests, change: PartChange, isSpelled: boolean): readonly PartChange[] {
+  const { old, new: current, keys } = change;
+  const below = (parts: Both<Argument | undefined>, ...more: string[]): readonly PartChange[] =>
+    compare(digests, { ...change, ...parts, keys: [...keys, ...more] }, isSpelled);
+  if (old?.kind === 'map' && current?.kind === 'map')
+    return [...new Set([...current.entries.keys(), ...old.entries.keys()])].flatMap((key) =>
+      below({ old: old.entries.get(key), new: current.entries.get(key) }, key),
+    );
+  if (old?.kind === 'list' && current?.kind === 'list') {
+    const pairs = pairBy({ old: old.items, new: current.items }, [
+      (item) => digestArgument(digests, item),
+      ({ kind }) => kind,
+    ]);
+    const changes = pairs.flatMap((pair) => below(pair));
+    return changes.length > 0 || pairs.every((pair, index) => pair.old === old.items[index])
+      ? changes
+      : [change];
+  }
+  return old?.kind === 'leaf' &&
+    current?.kind === 'leaf' &&
+    isSameLeaf(digests, { old: old.segments, new: current.segments }, isSpelled)
+    ? []
+    : [change];
+}
+
+function isSameLeaf(
+  digests: Digests,
+  leaves: Both<readonly Segment[]>,
+  isSpelled: boolean,
+): boolean {
+  const [texts, types] = [mapBoth(leaves, digests.ofSegments), mapBoth(leaves, typeOfLeaf)];
+  if (types.old === types.new) return texts.old === texts.new;
+  return (
+    isSpelled &&
+    [types.old, types.new].includes('text') &&
+    spellingOf(texts.old) === spellingOf(texts.new)
+  );
+}
+
+export function typeOfLeaf([only, second]: readonly Segment[]):
+  | 'text'
+  | 'number'
+  | 'boolean'
+  | 'null' {
+  const value = only?.kind === 'value' && second === undefined ? only.value : '';
+  if (value === null) return 'null';
+  if (typeof value === 'boolean') return 'boolean';
+  return typeof value === 'bigint' || typeof value === 'number' ? 'number' : 'text';
+}

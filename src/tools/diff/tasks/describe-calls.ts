@@ -1,0 +1,233 @@
+/** What changes between two calls, in words that may be published. */
+import { listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { listUnrendered } from '../../../ansible/analysis/catalog/unknown.js';
+import { certainlyDiffer, type Digests } from '../../../ansible/analysis/host-files/digests.js';
+import { knownText, type Argument } from '../../../ansible/analysis/host-files/model.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { showCondition, showCode } from '../../render/show-content.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import { listExposedSides } from '../files/publicity.js';
+import type { Publicity } from '../files/publish-lines.js';
+import { writtenName } from './align-stops.js';
+import { listChangedParts, haveSameModule, type PartChange } from './call-parts.js';
+import type { Difference } from './compare-catalogs.js';
+import { line, contrast } from '../change-line.js';
+import { listSome } from '../account/account-lines.js';
+import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
+import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
+import { inputsOf, listInputs, type Inputs } from '../../../inventory/expr/template-files.js';
+import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
+import { describeReason } from '../files/describe-change.js';
+import type { CallChange } from './model.js';
+import { publishCall, publishPart } from './publish-arguments.js';
+
+export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
+
+type Finding = Pick<CallChange, 'status' | 'lines' | 'reason' | 'mayRead'> &
+  Partial<Pick<CallChange, 'isOfRole'>>;
+
+/** `isInFiles` says that the changes of its files are shown. Undefined if there is no more to say. */
+export function describeDifference(
+  difference: Difference,
+  isInFiles: boolean,
+  publicity: Publicity,
+): CallDescription | undefined {
+  const { old, new: current } = difference.calls;
+  const call = current ?? old;
+  const finding =
+    old && current
+      ? comparePair(difference, { old, new: current }, isInFiles, publicity)
+      : call && describeLone(difference, call, isInFiles, publicity);
+  if (call === undefined || finding === undefined) return undefined;
+  const { step, span, module, role, tags, conditions } = call;
+  return {
+    module,
+    name: nameOfCall(call),
+    role,
+    span,
+    conditions: conditions.flatMap(({ kind, written }) =>
+      kind === 'never' ? [] : showCondition(written),
+    ),
+    onlyWith: conditions.some(({ kind }) => kind === 'never')
+      ? tags.filter((tag) => tag !== 'never' || tags.length === 1)
+      : undefined,
+    notifies: step.task ? listNotified(step) : call.notifies,
+    isOfRole: false,
+    ...finding,
+  };
+}
+
+export function nameOfCall({ step, gap, name, module }: Call): string | undefined {
+  const text =
+    gap?.name ?? (step.task || module === 'play' ? writtenName(step) : textOfArgument(name));
+  return text ? showCode(text, false) : undefined;
+}
+
+/** Whether Ansible fails on the new call, and not on the old one. */
+function findNewFailure({ old, new: current }: Difference['calls']): string | undefined {
+  return old?.failure === undefined &&
+    current?.isCaught === false &&
+    current.conditions.length === 0
+    ? current.failure
+    : undefined;
+}
+
+function describeLone(
+  { calls, comparer, isOfRole = false }: Difference,
+  call: Call,
+  isInFiles: boolean,
+  publicity: Publicity,
+): Finding | undefined {
+  const key = calls.new ? 'new' : 'old';
+  if (isInFiles) return undefined;
+  if (call.gap && call.gap.kind !== 'missing-role')
+    return {
+      status: 'may change',
+      lines: [],
+      reason: (calls.new ? '' : 'before the change, ') + call.gap.message,
+    };
+  const isEdited = call.step.task ? comparer.isEdited(call.step, key) : call.module === 'meta';
+  const lines = isPrivate(call.keywords) ? [] : publishCall(call, key, isEdited, publicity);
+  const failure = findNewFailure(calls);
+  if (failure !== undefined) return { status: 'fails', lines, reason: failure };
+  return {
+    status: calls.new ? 'added' : 'no longer run',
+    lines,
+    isOfRole: isOfRole && !call.gap,
+    reason: call.gap?.message,
+  };
+}
+
+export function describeSuspects(call: Call, suspects: readonly string[]): string {
+  const cause =
+    call.gap?.message ??
+    listUnrendered(call)[0]?.gap.message.replace(/^the content of `.*?` is unknown: /, '') ??
+    'only Ansible can evaluate a part';
+  return `${cause}, and ${call.gap?.isRole ? '' : 'that '}may read ${suspects
+    .slice(0, 3)
+    .map((name) => `\`${name}\``)
+    .join(', ')}${suspects.length > 3 ? ' and more' : ''}`;
+}
+
+function comparePair(
+  difference: Difference,
+  calls: Both<Call>,
+  isInFiles: boolean,
+  outer: Publicity,
+): Finding | undefined {
+  const { comparer, suspects, hasMoved } = difference;
+  if (suspects !== undefined)
+    return {
+      status: 'may change',
+      lines: [],
+      reason: describeSuspects(calls.new, suspects),
+      mayRead: suspects,
+    };
+  if (comparer.isSame(calls)) return { status: 'moved', lines: [] };
+  const { digests } = comparer;
+  const publicity = {
+    ...outer,
+    hiddenSides: new Set([
+      ...outer.hiddenSides,
+      ...listExposedSides(mapBoth(calls, inputsOfArguments)),
+    ]),
+  };
+  const parts = listChangedParts(digests, calls).filter(
+    ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
+  );
+  const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
+  const ofParts = parts.flatMap((part) =>
+    isHidden && !/^(?:no_log|diff)$/.test(part.keys[0] ?? '')
+      ? line(' ', [part.keys[0] ?? '', 'changed (not shown)'])
+      : publishPart(calls, part, publicity),
+  );
+  const certain = [
+    ...listOtherChanges(difference, calls, isInFiles),
+    ...(hasMoved ? ['it also runs at another place'] : []),
+  ];
+  const remarks = [...certain, ...(isInFiles ? [] : compareConditions(digests, calls))];
+  const lines = [...ofParts, ...remarks.map((text) => line(' ', [text]))];
+  if (isInFiles && parts.length + lines.length === 0) return undefined;
+  const failure = findNewFailure(calls);
+  if (failure !== undefined) return { status: 'fails', lines, reason: failure };
+  if (lines.length === 0)
+    return { status: 'may change', lines, reason: describeReason(mapBoth(calls, listOpenInputs)) };
+  const isCertain = certain.length > 0 || parts.some((part) => isCertainChange(digests, part));
+  return {
+    status: isCertain ? 'changed' : 'may change',
+    lines,
+    isOfRole:
+      parts.every(({ isKeyword }) => isKeyword) && !comparer.isEdited(calls.new.step, 'new'),
+  };
+}
+
+export function inputsOfArguments({ args, keywords }: Call): Inputs {
+  return [...args.values(), ...keywords.values()].flatMap(listLeaves).map(inputsOf);
+}
+
+function isCertainChange(digests: Digests, { old, new: current, keys }: PartChange): boolean {
+  if (/(?:_when|^until|^that)$/.test(keys[0] ?? '')) return true;
+  // A hole as a whole may be any value, or `omit`.
+  const isHole = (one: Argument | undefined): boolean =>
+    one?.kind === 'leaf' && one.segments.length === 1 && knownText(one.segments) === undefined;
+  if (old?.kind !== 'leaf' || current?.kind !== 'leaf') return !isHole(old) && !isHole(current);
+  const [before, after] = [digests.ofSegments(old.segments), digests.ofSegments(current.segments)];
+  return before === after || certainlyDiffer(before, after);
+}
+
+function listOtherChanges(
+  { comparer: { handlersOf, digests } }: Difference,
+  calls: Both<Call>,
+  isInFiles: boolean,
+): readonly string[] {
+  const { old, new: current } = calls;
+  const notified = mapBoth(
+    calls,
+    (call) => (call.step.task ? listNotified(call.step) : call.notifies).join(', ') || 'nothing',
+  );
+  const never = mapBoth(calls, ({ conditions }) => conditions.some(({ kind }) => kind === 'never'));
+  const files = mapBoth(
+    calls,
+    ({ inputs }) =>
+      new Map(
+        listInputs(inputs).flatMap(({ kind, name, text }) =>
+          kind === 'file' && !isVaultText(text) ? [[name, text] as const] : [],
+        ),
+      ),
+  );
+  const edited = [...files.new].flatMap(([name, text]) =>
+    files.old.has(name) && files.old.get(name) !== text ? name : [],
+  );
+  const contents = mapBoth(calls, (call) =>
+    isInFiles ? '' : call.files.map(({ content }) => digests.ofContent(content)).join(),
+  );
+  return [
+    ...(haveSameModule(calls) ? [] : [`module  ${old.module} → ${current.module}`]),
+    ...(handlersOf(old) === handlersOf(current)
+      ? []
+      : [
+          `notify  ${notified.old === notified.new ? 'reaches other handlers' : `${notified.old} → ${notified.new}`}`,
+        ]),
+    ...(never.old === never.new ? [] : [`it ${never.new ? 'gains' : 'loses'} the tag never`]),
+    ...(edited.length === 0 ? [] : [`${listSome(edited)} changed`]),
+    ...(certainlyDiffer(contents.old, contents.new) ? ['what it writes changes (not shown)'] : []),
+  ];
+}
+
+function compareConditions(digests: Digests, calls: Both<Call>): readonly string[] {
+  if (digests.ofConditions(calls.old.conditions) === digests.ofConditions(calls.new.conditions))
+    return [];
+  const texts = mapBoth(calls, ({ conditions }) =>
+    conditions.flatMap(({ kind, written }) => (kind === 'never' ? [] : showCondition(written))),
+  );
+  const { old, new: current } = mapBoth(texts, (own, key) =>
+    own.filter((text) => !texts[otherOf(key)].includes(text)).join(' and '),
+  );
+  if (old === '' || current === '')
+    return old === current
+      ? []
+      : [`${old === '' ? 'now' : 'no longer'} only if ${shorten(old + current, 160)}`];
+  return [`when  ${contrast(old, current).join(' → ')}`];
+}

@@ -1,0 +1,66 @@
+/** Why a call that looks the same on both sides may differ: a part of it was not read, and a change can reach that. */
+import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { listUnrendered } from '../../../ansible/analysis/catalog/unknown.js';
+import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
+import { mapBoth, type Both } from '../both.js';
+import type { Causes, Origins, Spread } from './causes.js';
+import { findChangedNames } from '../plays/changed-names.js';
+import { listLayersAt, traceName } from '../../../ansible/analysis/catalog/stops.js';
+
+export interface Surroundings {
+  readonly catalogs: Both<Catalog>;
+  readonly origins: Origins;
+  readonly spread: Spread;
+  readonly digests: Digests;
+}
+
+/** Of more candidates, the rest count as changed without being evaluated. */
+const maxEvaluated = 300;
+const maxNamed = 4;
+
+/** The changed variables and files that the call may read. `causes` are those that reach it on this host. */
+export function listSuspects(
+  around: Surroundings,
+  calls: Both<Call>,
+  host: string,
+  causes: Causes,
+): readonly string[] {
+  const { catalogs, origins, spread, digests } = around;
+  const isCodeUnread = calls.new.gap !== undefined || listUnrendered(calls.new).length > 0;
+  const all = origins.list(causes);
+  const layers =
+    isCodeUnread && all.some(({ kind }) => kind === 'task')
+      ? mapBoth(calls, ({ step }) => listLayersAt(step, host))
+      : undefined;
+  const candidates = new Set([
+    ...[...spread.variables].filter((name) => (spread.causesOf([name]) & causes) !== 0n),
+    ...(layers ? findChangedNames(layers.old, layers.new) : []),
+  ]);
+  const names: string[] = [];
+  for (const [index, name] of [...candidates]
+    .filter((one) => /^[A-Za-z_]\w*$/.test(one))
+    .entries()) {
+    const values = mapBoth(calls, ({ step }, key) =>
+      index < maxEvaluated ? digests.ofInputs(traceName(catalogs[key], step, host, name)) : key,
+    );
+    if (values.old !== values.new && names.push(name) === maxNamed) break;
+  }
+  const files = all.filter(({ kind, role }) =>
+    calls.new.gap
+      ? kind === 'file' && role === undefined
+      : kind === 'file' || (kind === 'near file' && isCodeUnread),
+  );
+  const ofOthers = calls.new.gap
+    ? []
+    : origins
+        .list(causes & origins.fromOthers())
+        .filter(({ kind }) => kind === 'variable' || kind === 'group');
+  return [
+    ...new Set([
+      ...names,
+      ...files.map(({ name }) => name.replace(/^\.\//, '')),
+      ...ofOthers.map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name)),
+    ]),
+  ];
+}

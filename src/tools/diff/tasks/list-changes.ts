@@ -1,0 +1,294 @@
+/** Turns the differences of single hosts into one entry for each task and result, and into notices. */
+import { listUnreadPlaybooks } from '../../../ansible/analysis/catalog/catalog.js';
+import { listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
+import { wordsOfHosts, ofOtherHost } from '../../../ansible/analysis/catalog/words.js';
+import { isPlay } from '../../../ansible/analysis/file-users.js';
+import { listProducers } from '../../../ansible/analysis/host-files/trace-writers.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { formatLocation } from '../../../base/source/position.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { otherHost, isWork, type Step } from '../../../ansible/analysis/plays/steps.js';
+import { showCode } from '../../render/show-content.js';
+import { mapBoth, type Both } from '../both.js';
+import { listExposedSides } from '../files/publicity.js';
+import type { Publicity } from '../files/publish-lines.js';
+import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { writtenName } from './align-stops.js';
+import type { CatalogDiff, Difference } from './compare-catalogs.js';
+import type { Edits } from './edits.js';
+import { startOf, type Span } from '../../../base/source/source.js';
+import { listReachedHosts } from '../account/side-users.js';
+import {
+  describeDifference,
+  inputsOfArguments,
+  nameOfCall,
+  type CallDescription,
+} from './describe-calls.js';
+import type { CallChange, TaskNotice } from './model.js';
+import { patternOf, createTextTest } from './pair-playbooks.js';
+
+export interface Presentation {
+  readonly publicity: Publicity;
+  /** Whether the files of hosts show a difference. */
+  readonly isInFiles: (difference: Difference) => boolean;
+}
+
+interface Described {
+  readonly difference: Difference;
+  readonly call: Call;
+  readonly description: CallDescription;
+}
+
+export function listCallChanges(
+  sides: Both<PlaySide>,
+  { differences }: CatalogDiff,
+  presentation: Presentation,
+): readonly CallChange[] {
+  const describe = createDescriber(differences, presentation);
+  const changes = new Map<
+    string,
+    CallChange & { readonly hosts: string[]; readonly playbooks: string[] }
+  >();
+  const { cwd } = sides.new.inventory.files.system;
+  const placeOf = ({ calls }: Difference): Node | undefined => (calls.new ?? calls.old)?.step.node;
+  const onRealHosts = new Set(differences.filter(({ host }) => host !== otherHost).map(placeOf));
+  const shown = differences.filter(
+    (one) =>
+      one.hiddenBy === undefined && (one.host !== otherHost || !onRealHosts.has(placeOf(one))),
+  );
+  for (const [host, own] of groupedBy(shown, (one) => one.host)) {
+    const { kept, readers } = foldReaders(own.flatMap(describe));
+    for (const ofStep of groupedBy(kept, ({ call }) =>
+      call.step.task ? call.step : call,
+    ).values())
+      for (const items of groupedBy(ofStep, ({ description }) => description.status).values()) {
+        const [
+          {
+            description: { span, ...first },
+            call: { step },
+          },
+        ] = items;
+        const lines = [
+          ...new Map(
+            items
+              .flatMap(({ description }) => description.lines)
+              .map((one) => [one.sign + one.text, one]),
+          ).values(),
+        ];
+        const change = {
+          ...first,
+          lines,
+          readers: [...(readers.get(step) ?? [])],
+          standIn: host === otherHost ? patternOf(step.play) : undefined,
+        };
+        const { hosts, playbooks } = memo(
+          changes,
+          formatLocation(span) + JSON.stringify(change),
+          () => ({ ...change, span, hosts: [], playbooks: [] }),
+        );
+        const path = step.run.playbook || (step.play.service ? '' : step.play.node.source.path);
+        if (host !== otherHost) hosts.push(host);
+        if (path !== '' && !playbooks.includes(displayName(cwd, path)))
+          playbooks.push(displayName(cwd, path));
+      }
+  }
+  return Array.from(changes.values(), (change) => ({
+    ...change,
+    hosts: inHostOrder(sides.new, change.hosts),
+  }));
+}
+
+function createDescriber(
+  all: readonly Difference[],
+  { publicity, isInFiles }: Presentation,
+): (difference: Difference) => Described | [] {
+  // A task that is removed may have the plain text of a secret that an added one reads.
+  const inputs = mapBoth({ old: all, new: all }, (own, key) =>
+    [...new Set(own.flatMap(({ calls }) => calls[key] ?? []))].map(inputsOfArguments),
+  );
+  const ofLone = {
+    ...publicity,
+    hiddenSides: new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]),
+  };
+  const descriptions = oncePerObject((_call: Call) =>
+    oncePerObject((_other: Call) => new Map<string, CallDescription | undefined>()),
+  );
+  return (difference) => {
+    const { calls, hasMoved, suspects, isOfRole } = difference;
+    const call = calls.new ?? calls.old;
+    if (call === undefined) return [];
+    const description = memo(
+      descriptions(call)(calls.old ?? call),
+      [hasMoved, suspects, isOfRole, isInFiles(difference)].join(),
+      () =>
+        describeDifference(
+          difference,
+          isInFiles(difference),
+          calls.old && calls.new ? publicity : ofLone,
+        ),
+    );
+    return description ? { difference, call, description } : [];
+  };
+}
+
+/** A task that looks the same, and reads the result of a changed one, is named below that one. */
+function foldReaders(all: readonly Described[]): {
+  readonly kept: readonly Described[];
+  readonly readers: ReadonlyMap<Step, ReadonlySet<string>>;
+} {
+  const [changed, readers] = [new Set<Step>(), new Map<Step, Set<string>>()];
+  const kept = all.filter(({ call, description: { status, lines, name, module, mayRead } }) => {
+    const producer =
+      status === 'may change' && lines.length === 0 && !mayRead
+        ? producersOf(call).find((step) => changed.has(step))
+        : undefined;
+    if (producer === undefined) changed.add(call.step);
+    else memo(readers, producer, () => new Set()).add(name ?? module);
+    return producer === undefined;
+  });
+  return { kept, readers };
+}
+
+const producersOf = oncePerObject((call: Call) => listProducers(listOpenInputs(call)));
+
+/** One entry for each changed file of variables that cannot be read, for each such playbook, and for the limit on the work. */
+export function listUnreadChanges(
+  sides: Both<PlaySide>,
+  edits: Edits,
+  { differences, leftOut, catalogs }: CatalogDiff,
+): readonly CallChange[] {
+  const toChange = (
+    span: Span,
+    name: string | undefined,
+    reason: string,
+    hosts: readonly string[],
+  ): CallChange => ({
+    status: 'may change',
+    module: 'unknown',
+    name,
+    role: undefined,
+    span,
+    reason,
+    playbooks: [],
+    lines: [],
+    conditions: [],
+    notifies: [],
+    readers: [],
+    isOfRole: false,
+    hosts: inHostOrder(
+      sides.new,
+      hosts.filter((host) => host !== otherHost),
+    ),
+  });
+  const ofFiles = edits.files
+    .filter(({ hidden }) => hidden)
+    .map(({ name, paths, listHosts, users }) =>
+      toChange(
+        startOf({ path: paths.new, name, text: '' }),
+        name,
+        `\`${name}\` has changed, and cannot be read`,
+        [
+          ...listHosts(),
+          ...(users.every(isPlay) ? [] : listHostvarsReaders(sides.new)),
+          ...differences.flatMap(({ hiddenBy, host }) => (hiddenBy === name ? host : [])),
+        ],
+      ),
+    );
+  const hosts = sides.new.inventory.listHosts().filter((host) => edits.hosts.has(host));
+  const ofPlaybooks = (hosts.length === 0 ? [] : listUnreadPlaybooks(catalogs.new)).map(({ gap }) =>
+    toChange(gap.span, gap.name, `${gap.message}, and may read what changed`, hosts),
+  );
+  const [step] = leftOut.values();
+  return [
+    ...ofFiles,
+    ...ofPlaybooks,
+    ...(step
+      ? [
+          toChange(
+            step.node,
+            undefined,
+            'the change reaches too many tasks to compare; --playbook compares fewer',
+            [...leftOut.keys()],
+          ),
+        ]
+      : []),
+  ];
+}
+
+/** The hosts of the plays that read a variable of another host, and not just its facts. */
+const listHostvarsReaders = oncePerObject((side: PlaySide): readonly string[] => {
+  const plays = side.plays();
+  const reads = (text: string): boolean =>
+    wordsOfHosts(text).some(
+      (word) =>
+        word.startsWith(ofOtherHost('')) && !/ (?:ansible_|inventory_|group_names)/.test(word),
+    );
+  const isInInventory = [...side.inventory.varsFiles.values()].some(({ vars }) =>
+    reads(vars.source.text),
+  );
+  return isInInventory
+    ? side.inventory.listHosts()
+    : plays.project.plays
+        .filter(createTextTest(plays.project, reads))
+        .flatMap((play) => listReachedHosts(side, plays, play));
+});
+
+/** New names, other tags, and the edited tasks that no host runs. */
+export function listTaskNotices({
+  rewritten,
+  reached,
+  isEdited,
+}: CatalogDiff): readonly TaskNotice[] {
+  const ofEqual = [...rewritten.values()].flatMap((calls) => {
+    const [names, tags] = [
+      mapBoth(calls, nameOfCall),
+      mapBoth(calls, (call) => call.tags.toSorted().join(', ') || 'none'),
+    ];
+    const reasons = [
+      ...(names.old === names.new ? [] : ['only the name changes']),
+      ...(tags.old === tags.new ? [] : [`only the tags change: ${tags.old} → ${tags.new}`]),
+    ];
+    return reasons.map((reason) => ({
+      name: names.new ?? calls.new.module,
+      span: calls.new.span,
+      reason,
+    }));
+  });
+  const skipped = (['old', 'new'] as const).flatMap((key) =>
+    [
+      ...groupedBy(reached[key], ([step]) =>
+        isWork(step) && isEdited(step, key) ? step.node : undefined,
+      ).values(),
+    ].flatMap((own) =>
+      own.every(([, byHost]) => [...byHost.values()].every(({ length }) => length === 0))
+        ? own[0][0]
+        : [],
+    ),
+  );
+  const called = new Set(
+    [...reached.old, ...reached.new].flatMap(([step, byHost]) =>
+      [...byHost.values()].some(({ length }) => length > 0) ? identify(step) : [],
+    ),
+  );
+  const distinct = new Map(
+    skipped.filter((step) => !called.has(identify(step))).map((step) => [identify(step), step]),
+  );
+  return [
+    ...ofEqual,
+    ...Array.from(distinct.values(), (step) => ({
+      name: showCode(writtenName(step), false) || 'a task',
+      span: step.node,
+      reason: 'edited, but every host skips it',
+    })),
+  ];
+}
+
+/** Equal for a task before and after most edits. */
+function identify(step: Step): string {
+  return writtenName(step) === ''
+    ? formatLocation(step.node)
+    : `${step.node.source.path} ${writtenName(step)}`;
+}

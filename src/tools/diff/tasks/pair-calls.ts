@@ -1,0 +1,157 @@
+/** Pairs the calls that one host makes in a playbook, and finds those that have moved. */
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
+import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
+import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
+import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { formatLocation } from '../../../base/source/position.js';
+import type { Both } from '../both.js';
+import type { SideKey } from '../model.js';
+import { pairBy } from '../plays/pair-plays.js';
+import { writtenName, type Alignment } from './align-stops.js';
+import {
+  moduleOf,
+  partsOfCall,
+  digestArgument,
+  haveSameModule,
+  listChangedParts,
+} from './call-parts.js';
+import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
+
+export interface CallComparer {
+  readonly digests: Digests;
+  /** Equal for equal calls. */
+  readonly digestOf: (call: Call) => string;
+  readonly isSame: (calls: Both<Call>) => boolean;
+  readonly handlersOf: (call: Call) => string;
+  /** Whether the change adds or removes the text of the task. */
+  readonly isEdited: (step: Step, key: SideKey) => boolean;
+}
+
+export function createComparer(
+  digests: Digests,
+  { resolve }: Alignment,
+  isEdited: CallComparer['isEdited'],
+): CallComparer {
+  const handlersOf = ({ step, notifies }: Call): string => resolve(step, notifies);
+  const digestOf = oncePerObject((call: Call) => {
+    const parts = Object.values(partsOfCall(call)).map((entries) =>
+      digestArgument(digests, { kind: 'map', entries }),
+    );
+    const files = call.files.map(
+      (write) =>
+        digests.ofWrite(withUndefinedAsHoles(write)) + (write.path.includes('⟦') ? '' : write.path),
+    );
+    return digests.ofText(
+      JSON.stringify([
+        moduleOf(call),
+        parts,
+        digests.ofConditions(call.conditions),
+        handlersOf(call),
+        digests.ofInputs(call.inputs),
+        files,
+      ]),
+    );
+  });
+  const answers = oncePerObject((old: Call) =>
+    oncePerObject((current: Call) => {
+      const calls = { old, new: current };
+      return (
+        digestOf(old) === digestOf(current) &&
+        haveSameModule(calls) &&
+        listChangedParts(digests, calls).length === 0
+      );
+    }),
+  );
+  return {
+    digests,
+    digestOf,
+    handlersOf,
+    isEdited,
+    isSame: (calls) => answers(calls.old)(calls.new),
+  };
+}
+
+/** Whether a name that nothing visible sets is an error depends on what else could not be read. */
+function withUndefinedAsHoles(write: FileWrite): FileWrite {
+  const content = 'withHoles' in write.content ? write.content.withHoles?.content : undefined;
+  return content ? { ...write, content } : write;
+}
+
+/** A call, and the index of its row. */
+export interface PlacedCall {
+  readonly call: Call;
+  readonly row: number;
+}
+
+export type CallPair = Both<PlacedCall | undefined>;
+
+/** Two tasks that the change has not edited are a pair only if they are equal, or the same task. */
+export function pairCalls(
+  { digests, digestOf, isEdited }: CallComparer,
+  calls: Both<readonly PlacedCall[]>,
+): readonly CallPair[] {
+  const subjectOf = (call: Call): string | undefined => {
+    const subject = ['dest', 'path', 'name', 'cmd']
+      .map((key) => partsOfCall(call).args.get(key))
+      .find(Boolean);
+    return subject && digestArgument(digests, subject);
+  };
+  const nameOf = ({ step, name }: Call): string =>
+    step.task ? writtenName(step) : (textOfArgument(name) ?? '');
+  const by =
+    (list: (call: Call) => readonly (string | undefined)[]) =>
+    ({ call }: PlacedCall, key: SideKey): string => {
+      const { step } = call;
+      const parts = [
+        ...list(call),
+        step.isHandler,
+        step.task === undefined || isEdited(step, key) ? '' : keyOfValue(step.node),
+      ];
+      return parts.includes(undefined) ? key : parts.join('\n');
+    };
+  return pairBy(calls, [
+    ({ call, row }) => `${row} ${digestOf(call)}`,
+    ({ call }) => digestOf(call),
+    ({ call, row }) => `${row} ${moduleOf(call)} ${nameOf(call)} ${subjectOf(call) ?? ''}`,
+    by((call) => [moduleOf(call), nameOf(call), subjectOf(call)]),
+    by((call) => [moduleOf(call), subjectOf(call)]),
+    by((call) => [
+      call.role ?? '',
+      nameOf(call),
+      call.step.task && !call.gap && nameOf(call) ? '' : moduleOf(call),
+    ]),
+    by((call) => [
+      moduleOf(call),
+      call.step.task || call.module === 'play' ? formatLocation(call.span) : undefined,
+    ]),
+  ]);
+}
+
+/** `listUnchanged` gives the calls of a row that is the same on both sides. */
+export function findMoved(
+  { digestOf }: CallComparer,
+  old: readonly PlacedCall[],
+  pairs: readonly CallPair[],
+  listUnchanged: (row: number) => readonly Call[],
+): ReadonlySet<CallPair> {
+  const indexes = new Map(old.map((one, index) => [one, index]));
+  const passesOther = (from: PlacedCall, to: PlacedCall): boolean => {
+    const isOther = (call: Call): boolean =>
+      call.step.isHandler === to.call.step.isHandler && digestOf(call) !== digestOf(to.call);
+    for (let row = Math.min(from.row, to.row) + 1; row < Math.max(from.row, to.row); row++)
+      if (listUnchanged(row).some(isOther)) return true;
+    return false;
+  };
+  const moved = new Set(
+    pairs.filter((pair) => pair.old && pair.new && passesOther(pair.old, pair.new)),
+  );
+  const rest = pairs.flatMap((pair) =>
+    pair.old && pair.new && !moved.has(pair) ? { pair, index: indexes.get(pair.old) ?? 0 } : [],
+  );
+  const inOrder = longestIncreasingSubsequence(rest.map(({ index }) => index));
+  for (const [at, { pair }] of rest.entries()) if (!inOrder.has(at)) moved.add(pair);
+  return moved;
+}

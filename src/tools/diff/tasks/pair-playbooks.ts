@@ -1,0 +1,185 @@
+/** Pairs the playbooks of both sides, and leaves out those that no edit can reach. */
+import { openCatalog, isDeploy, type Catalog } from '../../../ansible/analysis/catalog/catalog.js';
+import { listAssignedServices, writerOf } from '../../../ansible/analysis/catalog/services.js';
+import { stringsIn, itemsOf } from '../../../ansible/playbooks/fields.js';
+import type { Project, Play } from '../../../ansible/playbooks/model.js';
+import { listStops, runWithStandIn, type Stop } from '../../../ansible/analysis/catalog/stops.js';
+import { otherHost, type PlannedPlay } from '../../../ansible/analysis/plays/steps.js';
+import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
+import { listFilesOfScope } from '../../../ansible/playbooks/reads.js';
+import { listCreated } from '../../../ansible/playbooks/run-time.js';
+import { listDistinctScopes, keyOfFiles } from '../../../ansible/playbooks/scope-files.js';
+import { hasWord } from '../../../ansible/playbooks/word-search.js';
+import { addIfImplicit } from '../../../ansible/unconverted/implicit-localhost.js';
+import { itemAt } from '../../../base/data/arrays.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo } from '../../../base/data/memo.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { mapBoth, type Both } from '../both.js';
+import type { SideKey } from '../model.js';
+import { pairPlays, pairBy } from '../plays/pair-plays.js';
+import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
+import type { Edits } from './edits.js';
+import {
+  playHosts,
+  wordsOfHosts,
+  anyGroup,
+  type Words,
+} from '../../../ansible/analysis/catalog/words.js';
+import { appliesTo, openPlays } from '../../../ansible/analysis/plays/open-plays.js';
+
+/** One playbook, all named playbooks, or a service. A side that lacks it has no stops. */
+export interface PlaybookPair {
+  readonly catalogs: Both<Catalog>;
+  readonly stops: Both<readonly Stop[]>;
+  readonly hosts: readonly string[];
+  /** Set for a play without hosts: its pattern. */
+  readonly standIn?: string;
+}
+
+const question = { isCompared: true };
+
+/** The implicit `localhost` gets its variables if a play needs them. */
+export function openCatalogs(sides: Both<PlaySide>): Both<Catalog> {
+  const isLocal = [sides.old, sides.new].some((side) =>
+    side.plays().project.plays.some(targetsLocalhost),
+  );
+  return mapBoth(sides, ({ plays, inventory, side }) =>
+    openCatalog(
+      isLocal
+        ? openPlays(plays().project, addIfImplicit(inventory, 'localhost'), side.resolved)
+        : plays(),
+      question,
+    ),
+  );
+}
+
+/** Without `skips`, all are given. Each is traced only when it is taken. */
+export function* pairPlaybooks(
+  sides: Both<PlaySide>,
+  catalogs: Both<Catalog>,
+  edits: Edits,
+  skips: boolean,
+): Generator<PlaybookPair> {
+  const isReached = mapBoth(catalogs, ({ plays }) => createPlayTest(plays.project, edits));
+  const played = new Set<Play>();
+  for (const pair of pairPlanned(sides, catalogs)) {
+    const isLone = edits.extent !== 'readers' && pair.old.length !== pair.new.length;
+    if (
+      skips &&
+      !isLone &&
+      !pair.new.some(isReached.new) &&
+      !pair.old.some(({ play }) => edits.plays.has(play)) &&
+      !pair.old.some((one) => hasEditedHost(one, edits))
+    )
+      continue;
+    const runs = mapBoth(pair, (planned) =>
+      planned.map((one) => one.run()).filter(({ steps }) => steps.length > 0),
+    );
+    for (const { play } of [...runs.old, ...runs.new]) played.add(play);
+    const hosts = [...new Set([...runs.new, ...runs.old].flatMap((run) => [...run.listHosts()]))];
+    yield { catalogs, hosts, stops: mapBoth(runs, (own) => own.flatMap(listStops)) };
+  }
+  yield pairComponents(sides);
+  for (const pair of edits.extent === 'tasks' ? pairPlays(sides, (play) => !isDeploy(play)) : []) {
+    const plays = [pair.new ?? [], pair.old ?? []].flat();
+    if (plays.some((play) => played.has(play)) || !plays.some((play) => edits.plays.has(play)))
+      continue;
+    const stops = mapBoth(pair, (play, key) =>
+      play ? listStops(runWithStandIn(catalogs[key], play)) : [],
+    );
+    yield { catalogs, stops, hosts: [otherHost], standIn: patternOf(itemAt(plays, 0)) };
+  }
+}
+
+export function patternOf({ node }: Play): string {
+  return stringsIn(itemsOf(nodeAt(node, 'hosts'))).join();
+}
+
+function pairPlanned(
+  sides: Both<PlaySide>,
+  catalogs: Both<Catalog>,
+): readonly Both<readonly PlannedPlay[]>[] {
+  const nameOf = ({ play, playbook }: PlannedPlay, key: SideKey): string => {
+    if (play.service) return `service ${play.name ?? ''}`;
+    return sides[key].plays().project.isNamed ? '' : sides[key].identify(playbook);
+  };
+  const lists = mapBoth(catalogs, ({ planned }, key) => [
+    ...groupedBy(
+      planned.filter(({ play }) => !isDeploy(play)),
+      (one) => nameOf(one, key),
+    ).values(),
+  ]);
+  const pairs = pairBy(lists, [
+    ([first], key) => nameOf(first, key),
+    (list) => list.map(({ play }) => keyOfValue(play.node)).join(),
+    (list) => list.map(({ play }) => `${play.name ?? ''} ${patternOf(play)}`).join(),
+  ]);
+  return pairs.map((pair) => mapBoth(pair, (list) => list ?? []));
+}
+
+/** The binaries, configs and processes of all services are one stop. */
+function pairComponents(sides: Both<PlaySide>): PlaybookPair {
+  const catalogs = mapBoth(sides, (side) => openCatalog(side.plays(), question));
+  const hosts = [
+    ...new Set(
+      [catalogs.new, catalogs.old].flatMap((one) => [...listAssignedServices(one).keys()]),
+    ),
+  ];
+  const stops = mapBoth(catalogs, (one): readonly Stop[] =>
+    hosts.length === 0 ? [] : [{ kind: 'components', step: writerOf(one).step }],
+  );
+  return { catalogs, hosts, stops };
+}
+
+function hasEditedHost(planned: PlannedPlay, { extent, hosts }: Edits): boolean {
+  if (extent !== 'readers')
+    for (const host of hosts) if (appliesTo(planned, host) !== 'no') return true;
+  return false;
+}
+
+function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) => boolean {
+  const { extent, spread, origins, ofGroups } = edits;
+  const isFromOthers = (words: Words): boolean =>
+    (spread.causesOf(words) & origins.fromOthers()) !== 0n;
+  const names = [...spread.variables].filter((name) => isFromOthers([name]));
+  const movesHosts = extent !== 'readers' && spread.byWord.has(playHosts);
+  const readsOthers = createTextTest(
+    project,
+    (text) =>
+      isFromOthers([
+        ...wordsOfHosts(text),
+        ...(text.includes('inventory_hostnames') ? [anyGroup] : []),
+      ]) || names.some((name) => hasWord(text, name)),
+  );
+  const hasOthers = ofGroups.length > 0 || names.length > 0 || spread.byWord.has('hostvars');
+  const mayJoin = (play: Play): boolean =>
+    extent !== 'readers' && ofGroups.length > 0 && listCreated(project, [play]).length > 0;
+  return (planned) => {
+    const { play } = planned;
+    if (edits.plays.has(play) || (play.service && edits.changesServices && extent !== 'readers'))
+      return true;
+    // The order of a group decides who is in `web[0]`, and who runs a task once.
+    return (
+      movesHosts ||
+      hasEditedHost(planned, edits) ||
+      mayJoin(play) ||
+      (hasOthers && readsOthers(play))
+    );
+  };
+}
+
+/** Returns a function that says whether any file of a play or its roles passes the test. */
+export function createTextTest(
+  project: Project,
+  test: (text: string) => boolean,
+): (play: Play) => boolean {
+  const [answers, ofScopes] = [new Map<string, boolean>(), new Map<unknown, boolean>()];
+  const passes = (path: string): boolean =>
+    memo(answers, path, () => project.files.readIf(path, test) !== undefined);
+  return (play) =>
+    passes(play.node.source.path) ||
+    listDistinctScopes(project, [play]).some((scope) =>
+      memo(ofScopes, keyOfFiles(scope), () => listFilesOfScope(project, scope).some(passes)),
+    );
+}
