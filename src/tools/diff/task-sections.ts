@@ -114,7 +114,7 @@ function headingOf(group: Group): string {
   const { standIn } = group[0];
   const none = standIn ? `no host yet; a host of \`${standIn}\`` : 'no host';
   const where = playbooks.length === 0 ? '' : `, in ${listSome(playbooks)}`;
-  return `${hosts.length === 0 ? none : `${counted(hosts.length, 'host')}: ${namesText(hosts)}`}${where}\n${hosts.join()}`;
+  return `${hosts.length === 0 ? none : `${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`}${where}\n${hosts.join()}`;
 }
 
 const signs: Readonly<Record<CallChange['status'], ChangeLine['sign']>> = {

@@ -3,7 +3,7 @@ import { isMap, type Data } from '../law/draft.js';
 import { buildCondition, buildTask, modes, roleNames, values, type Project } from './project.js';
 import { buildPiece, buildSecret, secretPattern } from './templates.js';
 
-type Edit = (project: Project) => unknown;
+export type Edit = (project: Project) => unknown;
 
 function pickText({ draft, texts }: Project, pattern: RegExp): string[] | undefined {
   const all = [...texts].filter(([path]) => pattern.test(path));
@@ -11,8 +11,9 @@ function pickText({ draft, texts }: Project, pattern: RegExp): string[] | undefi
 }
 
 function pickTask({ draft }: Project): { tasks: Data[]; task: Data; args: Data } {
-  const { tasks } = draft.pick(draft.taskLists);
-  const task = draft.pick(tasks);
+  const writes = (one: Data): boolean => 'template' in one || 'copy' in one;
+  const { tasks } = draft.pick(draft.taskLists.filter((list) => list.tasks.some(writes)));
+  const task = draft.pick(tasks.filter(writes));
   return { tasks, task, args: (task.template ?? task.copy) as Data };
 }
 
@@ -58,7 +59,7 @@ function moveTask({ draft, texts }: Project): void {
     }
 }
 
-const edits: Readonly<Record<string, Edit>> = {
+export const edits: Readonly<Record<string, Edit>> = {
   'a variable': editVariable,
   'a variable of all hosts': (project) => {
     const name = project.draft.pick(['port', 'label', 'limits', 'peers']);
@@ -122,8 +123,8 @@ const edits: Readonly<Record<string, Edit>> = {
 };
 
 /** Makes one edit, and returns its name. Consecutive seeds get different ones. */
-export function editProject(project: Project): string {
-  const all = Object.entries(edits);
+export function editProject(project: Project, kinds = edits): string {
+  const all = Object.entries(kinds);
   // 7 has no divisor in common with their number, and the offset varies the edits of decided projects.
   const first = project.seed * 7 + Math.floor(project.seed / all.length);
   for (let index = first; ; index++) {

@@ -184,6 +184,11 @@ export function buildProject(seed: number): Project {
 
 const ciphertexts = new Map<string, string>();
 
+/** Equal texts get the same ciphertext. */
+export function encrypt(text: string): string {
+  return memo(ciphertexts, text, () => vaultText(text, password));
+}
+
 /** The files before anything is encrypted. They are the same in each run of the test. */
 export function listPlainFiles({ seed, draft, groups, texts }: Project): Record<string, string> {
   const yaml = (data: unknown): string =>
@@ -209,7 +214,7 @@ export function listPlainFiles({ seed, draft, groups, texts }: Project): Record<
 export function renderProject(project: Project, world: number): Record<string, string> {
   const seal = (text: string): string => {
     const own = world === 0 ? text : text.replaceAll(/hush\d+x/g, `$&${world}`);
-    return memo(ciphertexts, own, () => vaultText(own, password));
+    return encrypt(own);
   };
   const sealValues = (text: string): string =>
     text.replaceAll(

@@ -149,7 +149,12 @@ export function formulaOf(context: Context, node: Node): Input {
 function reduce(context: Context, node: Node): Input {
   if (isName(node, 'hostvars') || isName(node, 'vars')) return readsAnything(context, node);
   const [result, read] = withReads(context, () => tryValue(context, node));
-  if (result !== undefined) return noteValue(context, codeOf(context, node), result.value);
+  if (result !== undefined)
+    return noteValue(
+      context,
+      /^(?:name|attribute|item)$/.test(node.type) ? codeOf(context, node) : '',
+      result.value,
+    );
   if (node.type === 'name') return formula('', read, node.name);
   const special = reduceSpecial(context, node);
   if (special !== undefined) return special;

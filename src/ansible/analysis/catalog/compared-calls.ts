@@ -8,7 +8,6 @@ import {
   anything,
   decisive,
   inputsOf,
-  listInputs,
   type Inputs,
   type Segment,
 } from '../../../inventory/expr/template-files.js';
@@ -19,7 +18,7 @@ import { fromWhen } from '../../plays/open-conditions.js';
 import { unknownFor, deferred } from '../../templates/convert-value.js';
 import { listLeaves, textArgument, textOfArgument } from '../host-files/arguments.js';
 import type { Renderer } from '../host-files/contents.js';
-import { toHole, type Argument } from '../host-files/model.js';
+import { toHole, createInputTest, type Argument } from '../host-files/model.js';
 import { resultKeywords } from './keywords.js';
 import type { Call } from './model.js';
 
@@ -91,7 +90,7 @@ export function listOpenInputs({ args, keywords, conditions, files, inputs }: Ca
 
 const inputsOfHole = oncePerObject((segment: Segment) => inputsOf([segment]));
 
+const readsAnything = createInputTest('anything');
+
 /** Whether a call may depend on more than we have evaluated. Two such calls may differ although they look the same. */
-export const isOpaque = oncePerObject((call: Call): boolean =>
-  listInputs(listOpenInputs(call)).includes(anything),
-);
+export const isOpaque = oncePerObject((call: Call): boolean => readsAnything(listOpenInputs(call)));

@@ -1,6 +1,5 @@
 /** What each stop of a run may read and write, as words. A change flows along these, and reaches nothing else. */
 import { oncePerObject } from '../../../base/data/memo.js';
-import { fileWord } from '../../../base/text/shell-word.js';
 import { nodeAt, entriesOf } from '../../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { stringsIn, mapsOf, textOf } from '../../playbooks/fields.js';
@@ -35,8 +34,11 @@ import {
   unreadCode,
   unknownTemplate,
   nearFile,
+  folderWord,
+  wordOfPath,
   type Words,
 } from './words.js';
+import { basename } from 'node:path';
 
 /** Every stop reads it. Tasks that change the groups or end a play write it. */
 export const courseOfRun = 'the run';
@@ -95,7 +97,7 @@ export const listReads = oncePerObject((step: Step): readonly Words[] => {
         ]
       : []),
     ...(kind === 'file' && checkTasks(step).length > 0
-      ? [[...unreadCode, fileWord(step.path ?? '')]]
+      ? [[...unreadCode, wordOfPath(step.path ?? '')]]
       : []),
     ...(task && !steers(step) ? [listSourceWords(step, task)] : []),
   ];
@@ -108,7 +110,7 @@ export function listOwnReads(catalog: Catalog, { kind, step, missed }: Stop): Wo
     const entry = entryOf(missed.gap, step);
     return [
       ...unreadCode,
-      fileWord(step.path ?? ''),
+      wordOfPath(step.path ?? ''),
       ...(entry ? keywordReader(project)(entry) : []),
     ];
   }
@@ -147,10 +149,10 @@ function listSourceWords(step: Step, task: Task): Words {
   const isCode = all.some(({ key }) => key.endsWith('_start_string'));
   const ofPath = (path: string): Words => {
     if (project.files.system.kindOf(path) !== 'file')
-      return mayRender(module) ? unknownTemplate : [nearFile];
+      return [folderWord(basename(path)), ...(mayRender(module) ? unknownTemplate : [nearFile])];
     return mayRender(module)
       ? wordsIn(project).ofTemplate(path, isCode)
-      : [fileWord(project.files.system.realPath(path))];
+      : [wordOfPath(project.files.system.realPath(path))];
   };
   if (names.some(isTemplated)) {
     const paths =

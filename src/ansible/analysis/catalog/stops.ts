@@ -17,6 +17,7 @@ import type { Gap } from '../../playbooks/project-files.js';
 import { listParameters } from '../../playbooks/roles.js';
 import { findLoop, needsTags } from '../../playbooks/tasks.js';
 import { findEntryDoubts, withKeywords, findDoubts, findKeyword } from '../../plays/conditions.js';
+import { noMembership } from '../../plays/joins.js';
 import { listSteps, maxSteps, isWork } from '../../plays/list-steps.js';
 import { findTaskDoubts } from '../../plays/loops.js';
 import { describeDoubts, fromWhen } from '../../plays/open-conditions.js';
@@ -34,6 +35,7 @@ import type { Call, Unknown } from './model.js';
 import { findHandler, isNamed } from './notified.js';
 import { listComponents, listAssignedServices } from './services.js';
 import { indexGaps, listBroken, mayRun, toUnknown, unknownAtStep } from './unknown.js';
+import { otherHost, type Hosts } from '../../plays/hosts.js';
 
 export interface Stop {
   /** `flush`: the handlers run before the play ends. `components`: the services apply theirs. */
@@ -217,13 +219,22 @@ export function mayBeNotified(
   });
 }
 
-/** A run of a play for the other host, which stands in for the hosts that the play lacks. */
-export function runWithStandIn({ interpreter }: Catalog, play: Play): PlayRun {
-  const alone = interpreter.keep(interpreter, runWithStandIn, () => ({
-    ...interpreter,
-    hosts: { ...interpreter.hosts, listAll: () => [] },
-  }));
-  return planForAnyHost(alone, play).run();
+/** A run of a play for the other host, with the variables of `localhost` in these groups. The catalog must have that host. */
+export function runWithStandIn(
+  { interpreter }: Catalog,
+  play: Play,
+  groups: readonly string[],
+): PlayRun {
+  const { hosts } = interpreter;
+  const inGroups = { ...noMembership, joined: { groups, links: [] } };
+  const see: Hosts['see'] = (folder, host, membership) =>
+    host === otherHost
+      ? hosts.see(folder, 'localhost', inGroups)
+      : hosts.see(folder, host, membership);
+  return planForAnyHost(
+    { ...interpreter, hosts: { ...hosts, see, listAll: () => [] } },
+    play,
+  ).run();
 }
 
 /** Whether a host may make a call like one of another host. Its arguments are not evaluated. */

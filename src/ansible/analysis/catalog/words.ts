@@ -18,7 +18,7 @@ export const anyVariable = '*';
 export const anyGroup = 'group *';
 /** The hosts of the play, or the first of them. */
 export const playHosts = 'play hosts';
-/** A file with a computed name: of the task's own roles or outside all roles, or else anywhere. */
+/** A file with a computed name: on the search path of the task, or else in any role. */
 export const nearFile = 'file *';
 export const anyFile = 'file **';
 
@@ -30,8 +30,21 @@ export function groupWord(name: string): string {
   return `group ${name}`;
 }
 
+/** A file with a computed name, below a folder in which Ansible does not search by itself. */
+export function folderWord(name: string): string {
+  return `folder ${name}`;
+}
+
+/** Anything beside a slash may be a folder, and so may a single word. */
+function wordsOfFolders(text: string): Words {
+  if (/^[\w.-]+$/.test(text)) return [folderWord(text)];
+  return (text.includes('/') ? (text.match(/[\w./-]+/g) ?? []) : []).flatMap((path) =>
+    path.includes('/') ? path.split('/').map(folderWord) : [],
+  );
+}
+
 /** `path` is a real path. */
-export function fileWord(path: string): string {
+export function wordOfPath(path: string): string {
   return `file ${path}`;
 }
 
@@ -62,7 +75,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
     const [paths, words] = [new Set([start]), new Set<string>()];
     // Iterating over a set includes the items that are added meanwhile.
     for (const path of paths) {
-      words.add(fileWord(files.system.realPath(path)));
+      words.add(wordOfPath(files.system.realPath(path)));
       const text = files.readIf(path, (own) => !isVaultText(own))?.text;
       const code =
         text !== undefined && !isCode && !text.startsWith('#jinja2:') ? codeIn(text) : text;
@@ -82,10 +95,11 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
   const ofNamed = (path: string): Words =>
     /[/\\](?:tasks|handlers|meta|defaults|(?:group_|host_)?vars)[/\\]/.test(path) ||
     !files.readIf(path, isTemplated)
-      ? [fileWord(files.system.realPath(path))]
+      ? [wordOfPath(files.system.realPath(path))]
       : ofTemplate(path);
   const ofText = (text: string, isCode: boolean): Words => {
     const code = isCode ? text : codeIn(text);
+
     return [
       ...(code === '' ? [] : wordsOfCode(code, (name) => listNamed(basename(name)).length > 0)),
       ...(text.includes('.')
@@ -96,6 +110,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
       )
         ? [nearFile]
         : []),
+      ...wordsOfFolders(text),
       ...(/\.\.\/|\broles\//.test(text) ? [anyFile] : []),
     ];
   };
@@ -138,6 +153,9 @@ function wordsOfCode(code: string, isFound: (name: string) => boolean): Words {
   return [
     ...new Set(code.match(/(?<![\w.])[A-Za-z_]\w*/g)),
     ...wordsOfHosts(code),
+    ...(readsFiles.test(code)
+      ? [...wordsOfFolders(code), ...(code.includes('../') ? [anyFile] : [])]
+      : []),
     ...(/(?<![\w.'"/])vars\b(?![/'"])/.test(code) ? [anyVariable] : []),
     ...[...code.matchAll(lookup)].flatMap(([, plugin = '', term]) =>
       plugin.endsWith('vars') && term ? [] : wordsOfLookup(plugin, isFixed(term)),

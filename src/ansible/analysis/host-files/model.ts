@@ -3,7 +3,6 @@ import type { Doubt } from '../../plays/open-conditions.js';
 import type { Span } from '../../../base/source/source.js';
 import type { Unknown } from '../../../inventory/expr/expressions.js';
 import {
-  listInputs,
   anything,
   type Input,
   type Inputs,
@@ -108,8 +107,20 @@ export type Argument =
   | { readonly kind: 'list'; readonly items: readonly Argument[] }
   | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, Argument> };
 
-export function holdsSecret(inputs: Inputs): boolean {
-  return listInputs(inputs).some(({ kind }) => kind === 'secret');
+export const holdsSecret = /* @__PURE__ */ createInputTest('secret');
+
+/** Returns a function that says whether complete inputs have one of a kind. All items of a loop share long lists, which are searched once. */
+export function createInputTest(kind: Input['kind']): (inputs: Inputs) => boolean {
+  const without = new WeakSet<Inputs>();
+  return (inputs) => {
+    const lists = new Set([inputs]);
+    for (const list of lists)
+      for (const part of without.has(list) ? [] : list)
+        if (!('kind' in part)) lists.add(part);
+        else if (part.kind === kind) return true;
+    for (const list of lists) if (list.length > 8) without.add(list);
+    return false;
+  };
 }
 
 /** Whether a write only lasts if its destination is a folder. */

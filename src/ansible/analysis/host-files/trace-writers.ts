@@ -160,7 +160,11 @@ function traceLayer(tools: Tools, viewpoint: Viewpoint, name: string, layer: Pla
     own === undefined || own.kind === 'unknown' ? decisive('', name) : [],
     ...nodes.map((node) => [
       isChosen ? decisive('', basename(node.source.path).replace(/\.ya?ml$/, '')) : [],
-      tools.traceValue(tools.open(viewpoint), name, node),
+      tools.traceValue(
+        tools.open(viewpoint),
+        isChosen ? `${name} in ${basename(node.source.path)}` : name,
+        node,
+      ),
     ]),
   ];
 }

@@ -1,9 +1,10 @@
 /** A changed file leaves "Not compared" only if the catalogs of both sides cover all that it does. */
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { isOurs } from '../../../ansible/analysis/catalog/unknown.js';
+import { wordOfPath } from '../../../ansible/analysis/catalog/words.js';
 import { writesFiles } from '../../../ansible/analysis/host-files/task-files.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import { once } from '../../../base/data/memo.js';
-import { fileWord } from '../../../base/text/shell-word.js';
 import type { UncomparedFile } from '../model.js';
 import type { CatalogDiff } from '../tasks/compare-catalogs.js';
 import { inputsOfArguments } from '../tasks/describe-calls.js';
@@ -119,27 +120,32 @@ function listUses({ reached, playbooks, catalogs }: CatalogDiff): Uses {
           listReads(step)
             .flat()
             .flatMap((word) =>
-              word.startsWith(fileWord('/')) ? word.slice(fileWord('').length) : [],
+              word.startsWith(wordOfPath('/')) ? word.slice(wordOfPath('').length) : [],
             ),
         );
-      for (const call of calls) addCall(uses, call, add);
+      addCalls(uses, [...calls], add);
     }
   }
   return uses;
 }
 
-function addCall(
+function addCalls(
   uses: Uses,
-  call: Call,
+  calls: readonly Call[],
   add: (into: Set<string>, paths: Iterable<string>) => void,
 ): void {
-  for (const { content, source, used } of call.files) {
-    add(content.kind === 'text' || content.kind === 'copy' ? uses.written : uses.inPart, used);
-    if (content.kind === 'not rendered' && source === undefined)
-      uses.openRoles.add(call.step.use?.role.path).add(undefined);
-  }
-  const read = listInputs(inputsOfArguments(call)).flatMap(({ kind, name }) =>
+  const writes = calls.flatMap(({ files }) => files);
+  for (const [isWhole, own] of groupedBy(
+    writes,
+    ({ content }) => content.kind === 'text' || content.kind === 'copy',
+  ))
+    for (const used of new Set(own.map((write) => write.used)))
+      add(isWhole ? uses.written : uses.inPart, used);
+  if (writes.some(({ content, source }) => content.kind === 'not rendered' && source === undefined))
+    uses.openRoles.add(calls[0]?.step.use?.role.path).add(undefined);
+  const read = listInputs(calls.map(inputsOfArguments)).flatMap(({ kind, name }) =>
     kind === 'file' ? name : [],
   );
-  add(call.files.length === 0 ? uses.inPart : uses.traced, [...call.used, ...read]);
+  for (const paths of new Set([read, ...calls.map(({ used }) => used)]))
+    add(writes.length === 0 ? uses.inPart : uses.traced, paths);
 }

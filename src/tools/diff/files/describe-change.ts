@@ -196,7 +196,7 @@ export function describeReason(inputs: Both<Inputs>): string {
   );
   const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
   const names = new Set(
-    (written.length > 0 ? written : changed).map(({ name }) => shorten(showCode(name, true), 60)),
+    (written.length > 0 ? written : changed).map(({ name }) => shorten(name, 60)),
   );
   return `${names.size === 0 ? 'what gives its value' : listSome([...names])} changed`;
 }

@@ -26,7 +26,7 @@ export function openPublicity(
   const count = mapBoth(texts, (list) => {
     const answers = new Map<string, number>();
     return (text: string): number =>
-      memo(answers, text, () => list().reduce((sum, own) => sum + own.split(text).length - 1, 0));
+      memo(answers, text, () => list().reduce((sum, own) => sum + countWords(own, text), 0));
   });
   const names = once(
     () =>
@@ -43,6 +43,18 @@ export function openPublicity(
     isEdited: (text, key) => count[key](text) > count[otherOf(key)](text),
     isName: (text) => names().has(text),
   };
+}
+
+/** How often a text has another one, other than inside a word. */
+function countWords(whole: string, text: string): number {
+  let count = 0;
+  for (
+    let index = text === '' ? -1 : whole.indexOf(text);
+    index >= 0;
+    index = whole.indexOf(text, index + text.length)
+  )
+    if (!/\w/.test(whole.charAt(index - 1) + whole.charAt(index + text.length))) count++;
+  return count;
 }
 
 /** A longer file is not searched for the strings that a change has touched. */

@@ -169,7 +169,12 @@ function createValueTest(
     const inputs = listInputs(segment.inputs);
     if (readsSecret(segment) || inputs.some(({ kind }) => kind === 'file')) return false;
     if (inputs.some(publicity.isSecret)) return false;
-    if (typeof value === 'boolean' || publicity.isName(text)) return true;
+    if (
+      typeof value === 'boolean' ||
+      publicity.isName(text) ||
+      (!isHidden && publicity.isEdited(text, key))
+    )
+      return true;
     return (
       inputs.some((one) => isWritten(one) && one.text === text && mayBeShown(one)) ||
       inputs.every(mayBeShown)

@@ -7,6 +7,7 @@ import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { itemAt, pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject, once, memo } from '../../../base/data/memo.js';
+import { formatLocation } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { getsTo, type Step } from '../../../ansible/analysis/plays/steps.js';
@@ -119,6 +120,16 @@ export function compareCatalogs(
       else if (own.length > 0) pushAll(result.differences, compare(host, own));
     }
   }
+  if (process.env.DBG)
+    console.error(
+      [...groupedBy(result.reached.new, ([s]) => formatLocation(s.node))]
+        .map(([k, l]) => [new Set(l.flatMap(([, h]) => [...h.values()].flat())).size, k] as const)
+        .sort((a, b) => b[0] - a[0])
+        .slice(0, 14)
+        .join('\n'),
+      work,
+      result.playbooks.length,
+    ); // DBG
   return result;
 }
 
@@ -162,7 +173,10 @@ function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['
         (counts[otherOf(key)]().get(keyOfValue(node))?.length ?? 0),
     ),
   );
-  return ({ node }, key) => tests[key](node);
+  const paths = mapBoth(sides, (_side, key) => new Set(files.map((file) => file.paths[key])));
+  return ({ node }, key) =>
+    paths[key].has(sides[key].inventory.files.system.realPath(node.source.path)) &&
+    tests[key](node);
 }
 
 /** A large file that has changed on this many hosts is taken to change on all that get it. */
@@ -242,7 +256,7 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
           };
     if (pair.old?.row !== pair.new?.row) job.result.rewritten.set(both.new.step.node, both);
     const suspects =
-      causes !== 0n && isOpaque(both.new)
+      causes !== 0n && standIn === undefined && isOpaque(both.new)
         ? listSuspects(
             { ...job, origins: job.edits.origins, digests: comparer.digests },
             both,

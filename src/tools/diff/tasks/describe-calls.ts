@@ -23,6 +23,8 @@ import { describeReason } from '../files/describe-change.js';
 import type { CallChange } from './model.js';
 import { publishCall, publishPart } from './publish-arguments.js';
 
+import { otherHost } from '../../../ansible/analysis/plays/steps.js';
+
 export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
 
 type Finding = Pick<CallChange, 'status' | 'lines' | 'reason' | 'mayRead'> &
@@ -66,8 +68,9 @@ export function nameOfCall({ step, gap, name, module }: Call): string | undefine
 }
 
 /** Whether Ansible fails on the new call, and not on the old one. */
-function findNewFailure({ old, new: current }: Difference['calls']): string | undefined {
-  return old?.failure === undefined &&
+function findNewFailure({ host, calls: { old, new: current } }: Difference): string | undefined {
+  return host !== otherHost &&
+    old?.failure === undefined &&
     current?.isCaught === false &&
     current.conditions.length === 0
     ? current.failure
@@ -75,11 +78,12 @@ function findNewFailure({ old, new: current }: Difference['calls']): string | un
 }
 
 function describeLone(
-  { calls, comparer, isOfRole = false }: Difference,
+  difference: Difference,
   call: Call,
   isInFiles: boolean,
   publicity: Publicity,
 ): Finding | undefined {
+  const { calls, comparer, isOfRole = false } = difference;
   const key = calls.new ? 'new' : 'old';
   if (isInFiles) return undefined;
   if (call.gap && call.gap.kind !== 'missing-role')
@@ -90,7 +94,7 @@ function describeLone(
     };
   const isEdited = call.step.task ? comparer.isEdited(call.step, key) : call.module === 'meta';
   const lines = isPrivate(call.keywords) ? [] : publishCall(call, key, isEdited, publicity);
-  const failure = findNewFailure(calls);
+  const failure = findNewFailure(difference);
   if (failure !== undefined) return { status: 'fails', lines, reason: failure };
   return {
     status: calls.new ? 'added' : 'no longer run',
@@ -150,7 +154,7 @@ function comparePair(
   const remarks = [...certain, ...(isInFiles ? [] : compareConditions(digests, calls))];
   const lines = [...ofParts, ...remarks.map((text) => line(' ', [text]))];
   if (isInFiles && parts.length + lines.length === 0) return undefined;
-  const failure = findNewFailure(calls);
+  const failure = findNewFailure(difference);
   if (failure !== undefined) return { status: 'fails', lines, reason: failure };
   if (lines.length === 0)
     return { status: 'may change', lines, reason: describeReason(mapBoth(calls, listOpenInputs)) };

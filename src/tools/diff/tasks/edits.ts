@@ -6,6 +6,8 @@ import {
   playHosts,
   nearFile,
   anyFile,
+  folderWord,
+  wordOfPath,
 } from '../../../ansible/analysis/catalog/words.js';
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
@@ -14,11 +16,10 @@ import { listExtraVars } from '../../../ansible/vars-files/extra-vars.js';
 import { memo } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { displayName } from '../../../base/source/display-name.js';
-import { fileWord } from '../../../base/text/shell-word.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { ChangedFile } from '../account/changed-files.js';
 import { findReaches } from '../account/not-compared.js';
 import { listReachedHosts } from '../account/side-users.js';
@@ -97,7 +98,7 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
     const isWhole =
       reachesAllTasks(sides, file) || (extent === 'files' && file.hidden !== undefined);
     if (file.kind === 'settings' && !isWhole) continue;
-    addFile(origins, spread, file);
+    addFile(sides.new, origins, spread, file);
     for (const play of file.users.filter(isPlay))
       plays.set(play, isWhole || plays.get(play) === true);
     if (isWhole)
@@ -106,6 +107,7 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
       for (const host of file.listHosts()) (isWhole ? moved : hosts).add(host);
   }
   if (moved.size > 0) spread.addWord(courseOfRun, forHosts('host', '', moved));
+
   const changesServices = changes.some(({ subject }) => subject !== 'variable');
   return {
     extent,
@@ -120,12 +122,25 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
   };
 }
 
-function addFile(origins: Origins, spread: Spread, { paths, name, role, kind }: EditedFile): void {
+function addFile(
+  { plays, identify }: PlaySide,
+  origins: Origins,
+  spread: Spread,
+  { paths, name, role, kind }: EditedFile,
+): void {
   for (const path of [paths.old, paths.new])
-    spread.addWord(fileWord(path), origins.add({ kind: 'file', name, role }));
+    spread.addWord(wordOfPath(path), origins.add({ kind: 'file', name, role }));
   if (kind !== 'content') return;
-  spread.addWord(nearFile, origins.add({ kind: 'near file', name, role }));
-  spread.addWord(anyFile, origins.add({ kind: 'near file', name: `./${name}` }));
+  const path = paths.new || paths.old;
+  const folders = dirname(identify(path)).split('/');
+  const isSearched =
+    role !== undefined ||
+    folders.some((one) => /^(?:files|templates|\.)$/.test(one)) ||
+    plays().project.plays.some(({ folder }) => folder.path === dirname(path));
+  for (const word of isSearched ? [nearFile] : folders.map(folderWord))
+    spread.addWord(word, origins.add({ kind: 'near file', name, role }));
+  if (role !== undefined)
+    spread.addWord(anyFile, origins.add({ kind: 'near file', name: `./${name}` }));
 }
 
 /** A submodule, a link to a folder, or a setting that we follow. */

@@ -116,6 +116,10 @@ export function pairCalls(
     ({ call, row }) => `${row} ${digestOf(call)}`,
     ({ call }) => digestOf(call),
     ({ call, row }) => `${row} ${moduleOf(call)} ${nameOf(call)} ${subjectOf(call) ?? ''}`,
+    ({ call }, key) =>
+      call.step.task
+        ? `${keyOfValue(call.step.node)} ${moduleOf(call)} ${subjectOf(call) ?? ''}`
+        : key,
     by((call) => [moduleOf(call), nameOf(call), subjectOf(call)]),
     by((call) => [moduleOf(call), subjectOf(call)]),
     by((call) => [

@@ -13,7 +13,7 @@ import { hasWord } from '../../../ansible/playbooks/word-search.js';
 import { addIfImplicit } from '../../../ansible/unconverted/implicit-localhost.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { mapBoth, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
@@ -44,15 +44,17 @@ export function openCatalogs(sides: Both<PlaySide>): Both<Catalog> {
   const isLocal = [sides.old, sides.new].some((side) =>
     side.plays().project.plays.some(targetsLocalhost),
   );
-  return mapBoth(sides, ({ plays, inventory, side }) =>
-    openCatalog(
-      isLocal
-        ? openPlays(plays().project, addIfImplicit(inventory, 'localhost'), side.resolved)
-        : plays(),
-      question,
-    ),
+  return mapBoth(sides, (side) =>
+    isLocal ? openWithLocalhost(side) : openCatalog(side.plays(), question),
   );
 }
+
+const openWithLocalhost = oncePerObject(({ plays, inventory, side }: PlaySide) =>
+  openCatalog(
+    openPlays(plays().project, addIfImplicit(inventory, 'localhost'), side.resolved),
+    question,
+  ),
+);
 
 /** Without `skips`, all are given. Each is traced only when it is taken. */
 export function* pairPlaybooks(
@@ -85,10 +87,12 @@ export function* pairPlaybooks(
     const plays = [pair.new ?? [], pair.old ?? []].flat();
     if (plays.some((play) => played.has(play)) || !plays.some((play) => edits.plays.has(play)))
       continue;
+    const [own, standIn] = [mapBoth(sides, openWithLocalhost), patternOf(itemAt(plays, 0))];
+    const groups = standIn.match(/^[\w.-]+(?=$|[:,])/) ?? [];
     const stops = mapBoth(pair, (play, key) =>
-      play ? listStops(runWithStandIn(catalogs[key], play)) : [],
+      play ? listStops(runWithStandIn(own[key], play, groups)) : [],
     );
-    yield { catalogs, stops, hosts: [otherHost], standIn: patternOf(itemAt(plays, 0)) };
+    yield { catalogs: own, stops, hosts: [otherHost], standIn };
   }
 }
 

@@ -1,0 +1,167 @@
+/**
+ * `diff --tasks`, with real plays as the judge, on random projects before and after one edit.
+ * `REVIEW_EDITS` sets their number, and `SEED` the seed of the first. A project that fails is written to `build/failures/review-law/SEED/`.
+ */
+import { delimiter, join } from 'node:path';
+import { expect } from 'chai';
+import { exampleVersions, projectRoot, type Ansible } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { callEdits, veil } from '../../support/file-law/call-edits.js';
+import { buildProjectWithCalls } from '../../support/file-law/calls.js';
+import { editProject } from '../../support/file-law/edits.js';
+import { hostNames, renderProject } from '../../support/file-law/project.js';
+import { jobOf, recordCalls, type RealCalls } from '../../support/file-law/real-calls.js';
+import { secretPattern } from '../../support/file-law/templates.js';
+import { show, startVerdicts, type Verdict } from '../../support/law/verdict.js';
+import { testRepository } from '../../support/repository.js';
+
+const editCount = Number(process.env.REVIEW_EDITS ?? 3);
+const firstSeed = Number(process.env.SEED ?? 1);
+
+type Sides = readonly Record<string, string>[];
+type Diff = (flags: readonly string[], env?: object) => Promise<string>;
+
+interface Review extends Record<
+  'tasks' | 'host_files' | 'not_compared' | 'changes',
+  { host_set: number; certain?: boolean; module?: string; subject?: string }[]
+> {
+  host_sets: string[][];
+  assumptions: string[];
+  equal: boolean;
+}
+
+function openDiff(ansible: Ansible, [old = {}, current]: Sides): Diff {
+  const { write, system } = testRepository(old);
+  const PATH = [ansible.programs, ansible.environment.PATH].join(delimiter);
+  write({ ...Object.fromEntries(Object.keys(old).map((path) => [path, undefined])), ...current });
+  return async (flags, more) => {
+    const env = { ...ansible.environment, ANSIBLE_CONFIG: undefined, PATH, ...more };
+    const { stdout, stderr } = await runCommandLine({ ...system(), env }, [
+      'diff',
+      '--playbook',
+      'site.yml',
+      ...flags,
+    ]);
+    if (stdout === '') throw new Error(stderr);
+    return stdout;
+  };
+}
+
+function hostsOf({ host_sets: sets }: Review, entries: Review['tasks']): readonly string[] {
+  return entries.flatMap((entry) => sets[entry.host_set] ?? []);
+}
+
+async function judgeReview(
+  diff: Diff,
+  edit: string,
+  changed: readonly string[],
+  verdict: Verdict,
+): Promise<void> {
+  const json = await diff(['--tasks', '--json']);
+  const review = JSON.parse(json) as Review;
+  const entries = [...review.tasks, ...review.host_files];
+  // Ansible records neither the start of a play nor `meta`.
+  const certain = hostsOf(
+    review,
+    entries.filter((one) => one.certain && one.module !== 'play' && one.module !== 'meta'),
+  );
+  for (const host of hostNames) {
+    const [isNamed, differs] = [hostsOf(review, entries).includes(host), changed.includes(host)];
+    verdict.count(
+      `hosts that ${differs ? 'differ' : 'are the same'}, ${certain.includes(host) ? 'certain' : `named: ${isNamed}`}`,
+    );
+    if (differs && !isNamed) verdict.fail('a change is missed', `${edit}: ${host}`);
+    if (!differs && certain.includes(host))
+      verdict.fail('a certain change is not real', `${edit}: ${host}`);
+  }
+  if (json !== (await diff(['--tasks', '--json'], { INVENTORY_SCRIPT_COMPARE_ALL: '1' })))
+    verdict.fail('skipping changes the output', edit);
+  for (const flag of ['--verbose', '--markdown']) {
+    const line = (await diff(['--tasks', flag])).split('\n').find((one) => secretPattern.test(one));
+    if (line !== undefined) verdict.fail('a secret is shown', `${edit}: ${line}`);
+  }
+}
+
+async function judgeVeiled(
+  diff: Diff,
+  what: string,
+  runs: readonly RealCalls[],
+  verdict: Verdict,
+): Promise<void> {
+  const review = JSON.parse(await diff(['--tasks', '--json'])) as Review;
+  const named = hostsOf(review, [...review.tasks, ...review.host_files, ...review.not_compared]);
+  const touched = hostsOf(
+    review,
+    review.changes.filter(({ subject }) => subject === 'variable'),
+  );
+  const isAssumed = (host: string): boolean =>
+    !touched.includes(host) && review.assumptions.some((text) => text.includes('of other hosts'));
+  for (const host of listChanged(runs))
+    if (review.equal || (!named.includes(host) && !isAssumed(host)))
+      verdict.fail('knowing less gives an all-clear', `${what}: ${host}`);
+  const [before, after] = runs.map(({ calls }) =>
+    show(Object.values(calls).map((own) => own.flatMap(({ text }) => text ?? []))),
+  );
+  if (
+    before !== after &&
+    /no file on a host changes|^no differences/m.test(await diff(['--files']))
+  )
+    verdict.fail('--files gives an all-clear', what);
+}
+
+function listChanged([before, after]: readonly RealCalls[]): readonly string[] {
+  return hostNames.filter((host) => show(before?.calls[host]) !== show(after?.calls[host]));
+}
+
+async function judgeBatch(
+  seeds: readonly number[],
+  ansible: Ansible,
+  verdicts: ReturnType<typeof startVerdicts>,
+): Promise<void> {
+  const cases = seeds.map((seed) => {
+    const edited = buildProjectWithCalls(seed);
+    return {
+      seed,
+      edit: editProject(edited, callEdits),
+      projects: [buildProjectWithCalls(seed), edited],
+    };
+  });
+  const all = await recordCalls(
+    ansible,
+    cases.flatMap(({ seed, projects }) => projects.map((one) => jobOf(one, seed % 2))),
+  );
+  for (const [index, { seed, edit, projects }] of cases.entries()) {
+    const [runs, verdict] = [all.slice(index * 2, index * 2 + 2), verdicts.about(seed)];
+    const sides = projects.map((project) => renderProject(project, 0));
+    try {
+      const error = runs.find((run) => run.error)?.error;
+      if (error !== undefined) throw new Error(`${edit}: Ansible says ${error}`);
+      await judgeReview(openDiff(ansible, sides), edit, listChanged(runs), verdict);
+      const veiled = listChanged(runs).length === 0 ? undefined : veil(sides, seed);
+      if (veiled) verdict.count(`edits in which ${veiled.name}`);
+      if (veiled)
+        await judgeVeiled(
+          openDiff(ansible, veiled.sides),
+          `${edit}, and ${veiled.name}`,
+          runs,
+          verdict,
+        );
+    } catch (error) {
+      verdict.fail('a command fails', String(error instanceof Error ? error.stack : error));
+    }
+    verdicts.keep(seed, sides[0] ?? {}, sides[1] ?? {});
+  }
+}
+
+it(`diff --tasks names each host whose real calls differ, in ${editCount} edits from SEED=${firstSeed}`, async function () {
+  this.timeout(120_000 + editCount * 60_000);
+  const verdicts = startVerdicts(join(projectRoot, 'build/failures/review-law'));
+  for (const ansible of await exampleVersions()) {
+    const seeds = Array.from({ length: editCount }, (_, index) => firstSeed + index);
+    while (seeds.length > 0) await judgeBatch(seeds.splice(0, 10), ansible, verdicts);
+  }
+  for (const what of [...verdicts.counts.keys()].sort())
+    console.log(`${String(verdicts.counts.get(what)).padStart(12)}  ${what}`);
+  expect(verdicts.describeFailures().join('\n')).to.equal('');
+  expect([...verdicts.counts.keys()].join()).to.contain('hosts that differ');
+});
