@@ -1,6 +1,6 @@
 /**
  * `diff --tasks`, with real plays as the judge, on random projects before and after one edit.
- * `REVIEW_EDITS` sets their number, and `SEED` the seed of the first. A project that fails is written to `build/failures/review-law/SEED/`.
+ * `DIFF_PROJECTS` sets their number, and `SEED` the seed of the first. A project that fails is written to `build/failures/review-law/SEED/`.
  */
 import { delimiter, join } from 'node:path';
 import { expect } from 'chai';
@@ -15,7 +15,7 @@ import { secretPattern } from '../../support/file-law/templates.js';
 import { show, startVerdicts, type Verdict } from '../../support/law/verdict.js';
 import { testRepository } from '../../support/repository.js';
 
-const editCount = Number(process.env.REVIEW_EDITS ?? 3);
+const editCount = Number(process.env.DIFF_PROJECTS ?? 3);
 const firstSeed = Number(process.env.SEED ?? 1);
 
 type Sides = readonly Record<string, string>[];

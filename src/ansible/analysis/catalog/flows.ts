@@ -7,7 +7,7 @@ import type { Project } from '../../playbooks/model.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
 import { templateAt } from '../../playbooks/nodes.js';
 import type { TextTest } from '../../playbooks/project-files.js';
-import { listAssigned, type Task } from '../../playbooks/tasks.js';
+import { listAssigned, isOptional, type Task } from '../../playbooks/tasks.js';
 import { takesCommand } from '../../playbooks/written-call.js';
 import { noHost } from '../../plays/hosts.js';
 import { listVarsFiles, listPlayVars } from '../../plays/play-vars.js';
@@ -273,4 +273,13 @@ function listStacks(step: Step): readonly Stack[] {
   const writes = step.run.state.loaded.find(undefined);
   const write = writes[countWrites(writes, step.time)];
   return write?.step === step ? write.guesses(noHost) : [];
+}
+
+/** The task that has registered a name last, if every host that gets to the step has passed it. Many tasks register `result`. */
+export function findRegistering(step: Step, name: string): Step | undefined {
+  const writes = step.task ? step.run.state.facts.find([name]) : [];
+  const { step: last, isShared } = writes[countWrites(writes, step.time) - 1] ?? {};
+  const isBeside =
+    last !== undefined && last.scope === step.scope && !last.isHandler && !isOptional(last.node);
+  return isBeside && !isShared && textOf(nodeAt(last.node, 'register')) === name ? last : undefined;
 }

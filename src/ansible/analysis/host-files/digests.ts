@@ -30,9 +30,12 @@ export interface DigestOptions {
 }
 
 export function createDigests({ roots, countsUnread }: DigestOptions): Digests {
-  const longestFirst = roots.toSorted((left, right) => right.length - left.length);
+  const patterns = roots
+    .map((root) => root.replaceAll(/[^\w/]/g, '\\$&'))
+    .sort((left, right) => right.length - left.length);
+  const anyRoot = new RegExp(`(?<![\\w/.-])(?:${patterns.join('|')})(?![\\w.-])`, 'g');
   const withoutRoots = (text: string): string =>
-    longestFirst.reduce((rest, root) => rest.replaceAll(root, '.'), text);
+    roots.length === 0 ? text : text.replaceAll(anyRoot, '.');
   const ofText = (text: string): string =>
     createHash('sha256').update(withoutRoots(text)).digest('base64').slice(0, 22);
   const ofInputs = createInputDigest(ofText, countsUnread);

@@ -19,6 +19,7 @@ import {
   listOwnReads,
   listReads,
   listWrites,
+  findRegistering,
 } from '../../../ansible/analysis/catalog/flows.js';
 import { connectionVariables } from '../../../ansible/analysis/catalog/keywords.js';
 import { basename } from 'node:path';
@@ -157,9 +158,16 @@ function createCauseFinder(
       )
     );
   };
+  const ofWordsAt = (step: Step, words: Words): Causes =>
+    words
+      .filter((word) => spread.byWord.has(word))
+      .reduce((sum, word) => {
+        const registering = spread.variables.has(word) ? undefined : findRegistering(step, word);
+        return sum | (registering ? ofStep(registering) : spread.causesOf([word]));
+      }, 0n);
   const ofStep: (step: Step) => Causes = oncePerObject((step: Step) =>
     listReads(step).reduce(
-      (sum, words) => sum | ofWords(words),
+      (sum, words) => sum | (ofWords(words) === 0n ? 0n : ofWordsAt(step, words)),
       ofText(step) | (step.parent ? ofStep(step.parent) : 0n),
     ),
   );
