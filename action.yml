@@ -15,6 +15,9 @@ inputs:
   files:
     description: set to true to show in the comment how the files that the plays write change on each host
     default: "false"
+  tasks:
+    description: set to true to show in the comment all tasks and files that change on each host
+    default: "false"
   extra-vars:
     description: the values of -e for lint and the comment, one on each line, as KEY=VALUE, JSON, YAML or @FILE
     default: ""
@@ -70,6 +73,7 @@ runs:
         INPUT_PLAYBOOK: ${{ inputs.playbook }}
         INPUT_ALL_PLAYBOOKS: ${{ inputs.all-playbooks }}
         INPUT_FILES: ${{ inputs.files }}
+        INPUT_TASKS: ${{ inputs.tasks }}
         INPUT_EXTRA_VARS: ${{ inputs.extra-vars }}
         INPUT_CHECKS: ${{ inputs.checks }}
         INPUT_STRICT: ${{ inputs.strict }}

@@ -24,6 +24,9 @@ spec:
     files:
       description: set to "true" to show in the comment how the files that the plays write change on each host
       default: "false"
+    tasks:
+      description: set to "true" to show in the comment all tasks and files that change on each host
+      default: "false"
     extra-vars:
       description: the values of -e for lint and the comment, one on each line, as KEY=VALUE, JSON, YAML or @FILE
       default: ""
@@ -48,6 +51,7 @@ inventory-script:
     INPUT_PLAYBOOK: $[[ inputs.playbook ]]
     INPUT_ALL_PLAYBOOKS: $[[ inputs.all-playbooks ]]
     INPUT_FILES: $[[ inputs.files ]]
+    INPUT_TASKS: $[[ inputs.tasks ]]
     INPUT_EXTRA_VARS: $[[ inputs.extra-vars ]]
     INPUT_CHECKS: $[[ inputs.checks ]]
     INPUT_STRICT: $[[ inputs.strict ]]

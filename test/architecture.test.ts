@@ -142,6 +142,24 @@ describe('in the sources,', () => {
     expect(wrong).to.deep.equal([]);
   });
 
+  it('a file of diff imports only from its own room and from earlier ones', () => {
+    const home = 'tools/diff/';
+    const [table = ''] = readFileSync(join(root, home, 'README.md'), 'utf8').split(/^## /m);
+    const rooms = Array.from(table.matchAll(/^\| `(.+?)` \|/gm), ([, names = '']) =>
+      names.split('`, `'),
+    );
+    const roomOf = (file: string): number =>
+      rooms.findIndex((names) => names.some((name) => file.startsWith(home + name)));
+    expect(files.filter((file) => file.startsWith(home) && roomOf(file) < 0)).to.deep.equal([]);
+    const wrong = imports.filter(
+      ({ from, to }) =>
+        from.startsWith(home) &&
+        to.startsWith('.') &&
+        roomOf(join(dirname(from), to).replace(/\.js$/, '.ts')) > roomOf(from),
+    );
+    expect(wrong).to.deep.equal([]);
+  });
+
   it('only the files of the analysis walk and scan a project', () => {
     const walkers = imports
       .filter(({ to }) => /\/(?:walk-folders|scan-files)\.js$/.test(to))

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { emitList } from '../src/ansible/output/list.js';
 import { locateInventory } from '../src/cli/inventory/locate.js';
 import { compareInventories } from '../src/tools/diff/compare.js';
-import { renderDiffText } from '../src/tools/diff/render-text.js';
+import { renderDiffText } from '../src/tools/diff/output/render-text.js';
 import type { Diagnostic } from '../src/base/diagnostics/diagnostic.js';
 import { explainLeaves } from '../src/ansible/layers/fold.js';
 import { explainText } from '../src/tools/query/explain/explain-text.js';

@@ -23,7 +23,7 @@ const flagsOf = (name, flag) =>
     .map((value) => `${flag}=${value}`);
 const playbooks = flagsOf('PLAYBOOK', '--playbook');
 const extraVars = flagsOf('EXTRA_VARS', '--extra-vars');
-const hostFiles = input('FILES') === 'true' ? ['--files'] : [];
+const onHosts = ['files', 'tasks'].flatMap((name) => input(name.toUpperCase()) === 'true' ? `--${name}` : []);
 const playFlags = new Map([
   ['lint', [...playbooks, ...extraVars]],
   [
@@ -31,7 +31,7 @@ const playFlags = new Map([
     [
       ...(input('ALL_PLAYBOOKS') === 'true' ? ['--all-playbooks'] : playbooks),
       ...extraVars,
-      ...hostFiles,
+      ...onHosts,
     ],
   ],
 ]);

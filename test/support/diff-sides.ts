@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import { compareInventories } from '../../src/tools/diff/compare.js';
 import type { Diff, Side } from '../../src/tools/diff/model.js';
-import { sectionsOf } from '../../src/tools/diff/lines.js';
+import { sectionsOf } from '../../src/tools/diff/output/lines.js';
 import { resolvePath, type Resolution } from '../../src/pipeline.js';
 import { formatDiagnostics } from './golden.js';
 import { memorySystem } from './memory-system.js';

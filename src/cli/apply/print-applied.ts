@@ -1,9 +1,9 @@
 /** Prints what `apply` changed in each inventory, or would change, for people and for programs. */
 import type { Applied, ApplyResult } from '../../tools/apply/applied.js';
-import { sectionsOf } from '../../tools/diff/lines.js';
+import { sectionsOf } from '../../tools/diff/output/lines.js';
 import type { Change } from '../../tools/diff/model.js';
-import { changeJson } from '../../tools/diff/render-json.js';
-import { lineText, type DiffPaint } from '../../tools/diff/render-text.js';
+import { changeJson } from '../../tools/diff/output/render-json.js';
+import { lineText, type DiffPaint } from '../../tools/diff/output/render-text.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';

@@ -4,6 +4,11 @@
 export const environment = [
   { name: 'INVENTORY_SCRIPT_FILE', description: 'the inventory to use if none is given' },
   {
+    name: 'INVENTORY_SCRIPT_COMPARE_ALL',
+    description:
+      '1: diff also evaluates the tasks that a change cannot reach, with the same result',
+  },
+  {
     name: 'INVENTORY_SCRIPT_CACHE',
     description: '1: use the output cache; 0: do not use it, even if the inventory enables it',
   },

@@ -5,7 +5,7 @@ import { accountForRest, type Rest } from '../../tools/diff/account/other-files.
 import { locateProject } from '../../tools/diff/account/reaches-environment.js';
 import type { Claims } from '../../tools/diff/account/unclaimed-files.js';
 import { mapBoth, type Both } from '../../tools/diff/both.js';
-import type { SideOrigin } from '../../tools/diff/side.js';
+import type { SideOrigin } from '../../tools/diff/sides/side.js';
 
 export interface Claimant {
   readonly origins: Both<SideOrigin>;

@@ -6,24 +6,24 @@ import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
 import { isNowhere, startOf } from '../../base/source/source.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { onBothSides } from '../../tools/diff/account/changed-files.js';
+import { onBothSides } from '../../tools/diff/plays/changed-files.js';
 import type { Claims } from '../../tools/diff/account/unclaimed-files.js';
 import { awaitBoth, mapBoth, type Both } from '../../tools/diff/both.js';
 import { compareInventories } from '../../tools/diff/compare.js';
-import { findUses } from '../../tools/diff/consumers.js';
+import { findUses } from '../../tools/diff/inventory/consumers.js';
 import { addPlays, type DiffPlayOptions } from '../../tools/diff/add-plays.js';
 import type { OpenSide } from '../../tools/diff/plays/play-side.js';
-import type { Compared } from '../../tools/diff/render-several.js';
+import type { Compared } from '../../tools/diff/output/render-several.js';
 import {
   loadSide,
   type LoadedSide,
   type LoadOptions,
   type SideOrigin,
-} from '../../tools/diff/side.js';
-import type { Machine } from '../../tools/diff/snapshots.js';
+} from '../../tools/diff/sides/side.js';
+import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { listMissingValues, notAppliedText } from '../terminal/beside-values.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import { checkExtraFiles } from '../../tools/diff/extra-files.js';
+import { checkExtraFiles } from '../../tools/diff/sides/extra-files.js';
 
 export interface CompareSettings extends LoadOptions {
   /** Folders of inventories that may use the exports; undefined if not requested. */

@@ -10,14 +10,18 @@ import { fail, ok, type Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { InventoryPair } from '../../tools/diff/pair-inventories.js';
-import { onBothSides } from '../../tools/diff/account/changed-files.js';
+import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
+import { onBothSides } from '../../tools/diff/plays/changed-files.js';
 import type { Rest } from '../../tools/diff/account/other-files.js';
 import type { Claims } from '../../tools/diff/account/unclaimed-files.js';
 import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
-import type { InventoryDiff, LeftOut, NotCompared } from '../../tools/diff/render-several.js';
-import { listRefusals, loadSide } from '../../tools/diff/side.js';
-import type { Machine } from '../../tools/diff/snapshots.js';
+import type {
+  InventoryDiff,
+  LeftOut,
+  NotCompared,
+} from '../../tools/diff/output/render-several.js';
+import { listRefusals, loadSide } from '../../tools/diff/sides/side.js';
+import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { canReadNamed, findSkipReason } from '../../tools/discover/skip-unread.js';
 import { accountForFiles, type Claimant } from './account-for-files.js';
 import {

@@ -13,8 +13,8 @@ import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import { mapBoth, otherOf, type Both } from '../../tools/diff/both.js';
-import type { Comparison, DiffOperand } from '../../tools/diff/operands.js';
-import { commitsOf } from '../../tools/diff/revision-range.js';
+import type { Comparison, DiffOperand } from '../../tools/diff/sides/operands.js';
+import { commitsOf } from '../../tools/diff/sides/revision-range.js';
 import {
   borrowEnvironment,
   dropMissingSources,
@@ -22,13 +22,13 @@ import {
   followFolders,
   type Origins,
   type SideRequest,
-} from '../../tools/diff/side-environments.js';
+} from '../../tools/diff/sides/side-environments.js';
 import {
   openSnapshots,
   snapshotOfDisk,
   type Machine,
   type Snapshot,
-} from '../../tools/diff/snapshots.js';
+} from '../../tools/diff/sides/snapshots.js';
 import { listNamed } from '../../tools/discover/find-environment.js';
 
 export interface SingleRequest extends SideRequest {

@@ -3,7 +3,7 @@ import { describeEnvironment, type Environment } from '../../ansible/environment
 import { isWithin } from '../../base/source/relative-path.js';
 import { someNames } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import type { Machine } from '../../tools/diff/snapshots.js';
+import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { affectedEnvironments } from '../../tools/discover/affected-environments.js';
 
 /** Returns a line for standard error, or nothing. `changed` has absolute paths. */

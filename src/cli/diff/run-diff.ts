@@ -15,26 +15,26 @@ import { commandFor } from '../../base/text/own-command.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { hasDifferences } from '../../tools/diff/model.js';
-import { comparisonOf, type Comparison } from '../../tools/diff/operands.js';
+import { comparisonOf, type Comparison } from '../../tools/diff/sides/operands.js';
 import {
   pairInventories,
   sortOperands,
   type PairOptions,
   type SortedOperands,
-} from '../../tools/diff/pair-inventories.js';
-import { askGitForChanges } from '../../tools/diff/account/changed-files.js';
-import { renderDiffJson } from '../../tools/diff/render-json.js';
-import { renderDiffMarkdown } from '../../tools/diff/render-markdown.js';
+} from '../../tools/diff/sides/pair-inventories.js';
+import { askGitForChanges } from '../../tools/diff/plays/changed-files.js';
+import { renderDiffJson } from '../../tools/diff/output/render-json.js';
+import { renderDiffMarkdown } from '../../tools/diff/output/render-markdown.js';
 import {
   exitCodeOf,
   renderSeveralJson,
   renderSeveralMarkdown,
   renderSeveralText,
-} from '../../tools/diff/render-several.js';
-import { renderDiffText } from '../../tools/diff/render-text.js';
-import { failureText } from '../../tools/diff/revision-range.js';
-import { followFolders, type Origins } from '../../tools/diff/side-environments.js';
-import type { Machine } from '../../tools/diff/snapshots.js';
+} from '../../tools/diff/output/render-several.js';
+import { renderDiffText } from '../../tools/diff/output/render-text.js';
+import { failureText } from '../../tools/diff/sides/revision-range.js';
+import { followFolders, type Origins } from '../../tools/diff/sides/side-environments.js';
+import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import {
   findEnvironment,
   findUnconvertedSources,

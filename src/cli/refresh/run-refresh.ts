@@ -4,8 +4,8 @@
  */
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
-import { renderDiffJson } from '../../tools/diff/render-json.js';
-import { renderDiffText, type SideNames } from '../../tools/diff/render-text.js';
+import { renderDiffJson } from '../../tools/diff/output/render-json.js';
+import { renderDiffText, type SideNames } from '../../tools/diff/output/render-text.js';
 import { resolvePath } from '../../pipeline.js';
 import { isolateFetch } from '../../tools/refresh/isolate-fetch.js';
 import {

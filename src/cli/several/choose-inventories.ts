@@ -4,7 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { openAnalysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
-import { failureText, resolveRange } from '../../tools/diff/revision-range.js';
+import { failureText, resolveRange } from '../../tools/diff/sides/revision-range.js';
 import {
   chooseInventories as choose,
   type Choice,

@@ -3,6 +3,7 @@
  * Loads late: only `--tasks`, `--files`, and a change that other hosts may read, need it.
  */
 import { anyGroup } from '../../ansible/analysis/catalog/words.js';
+import { isPlay } from '../../ansible/analysis/file-users.js';
 import { listVaultsAt } from '../../ansible/analysis/host-files/unread.js';
 import { otherHost } from '../../ansible/analysis/plays/steps.js';
 import { listMissing } from '../../ansible/analysis/project-gaps.js';
@@ -12,7 +13,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
-import type { ChangedFile } from './account/changed-files.js';
+import type { ChangedFile } from './plays/changed-files.js';
 import { withoutCovered } from './account/covered-files.js';
 import type { Both } from './both.js';
 import {
@@ -21,8 +22,8 @@ import {
   listSecretsOfFiles,
   listExposedByFiles,
   describeWrites,
-} from './files/changed-writes.js';
-import type { TaskChange } from './files/model.js';
+} from './tasks/changed-writes.js';
+import type { TaskChange } from './file-changes.js';
 import type { WritePair } from './files/pair-files.js';
 import { openPublicity } from './files/publicity.js';
 import type { Diff } from './model.js';
@@ -42,7 +43,7 @@ export interface CallRequest extends EditRequest {
 
 export function addCalls(sides: Both<PlaySide>, diff: Diff, request: CallRequest): Diff {
   const edits = findEdits(sides, request);
-  const compared = compareCatalogs(sides, edits, request);
+  const compared = compareCatalogs(sides, edits, request.skips);
   const { differences, digests } = compared;
   if (request.extent === 'readers') {
     const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
@@ -59,12 +60,18 @@ export function addCalls(sides: Both<PlaySide>, diff: Diff, request: CallRequest
     ...pairChangedWrites(sides, compared),
     ...(isWhole ? [] : differences.flatMap(listDoubtfulWrites)),
   ];
+  const isInFiles = createFileTest(pairs);
   const calls = new Set(
     isWhole ? differences.flatMap((one) => [one.calls.old ?? [], one.calls.new ?? []].flat()) : [],
   );
   const secrets = diff.secrets && [
     ...diff.secrets,
-    ...listSecretsOfFiles(pairs),
+    ...listSecretsOfFiles([
+      ...pairs.flatMap(({ writes }) => [writes.old, writes.new]),
+      ...(isWhole
+        ? differences.filter((one) => !one.suspects && !isInFiles(one)).flatMap(listWrites)
+        : []),
+    ]),
     ...[...calls].flatMap(listSecretsOfCall),
   ];
   const publicity = openPublicity(
@@ -93,21 +100,28 @@ export function addCalls(sides: Both<PlaySide>, diff: Diff, request: CallRequest
     hasUnread: diff.hasUnread === true || compared.leftOut.size > 0,
   };
   if (!isWhole) return withFiles;
-  const shown = new Set(
-    pairs.flatMap(({ host, writes }) => `${host}\n${(writes.new ?? writes.old)?.path ?? ''}`),
-  );
-  const isInFiles = (one: Difference): boolean =>
-    listWrites(one).some(({ path, target = one.host }) => shown.has(`${target}\n${path}`));
   const tasks = [
     ...listCallChanges(sides, compared, { publicity, isInFiles }),
     ...listUnreadChanges(sides, edits, compared),
   ];
+  const named = new Set(tasks.flatMap(({ hosts }) => hosts));
+  const namesAll = sides.new.inventory.listHosts().every((host) => named.has(host));
   return {
     ...withFiles,
+    ...(namesAll && { unreadReaders: [] }),
     tasks,
     taskNotices: listTaskNotices(compared),
     unreadVaults: listAssumedVaults(sides.new, compared),
   };
+}
+
+/** Returns a function that says whether the files of hosts show a difference. */
+function createFileTest(pairs: readonly WritePair[]): (difference: Difference) => boolean {
+  const shown = new Set(
+    pairs.flatMap(({ host, writes }) => `${host}\n${(writes.new ?? writes.old)?.path ?? ''}`),
+  );
+  return (one) =>
+    listWrites(one).some(({ path, target = one.host }) => shown.has(`${target}\n${path}`));
 }
 
 function changesHost({ calls, standIn }: Difference): boolean {
@@ -162,9 +176,9 @@ function listBriefly(
 }
 
 /** The roles and the encrypted code that may read a changed value or group from any host. */
-function listUnreadReaders(side: PlaySide, { ofGroups, spread, files }: Edits): readonly string[] {
-  if (ofGroups.length === 0 && !spread.byWord.has(anyGroup) && !files.some(({ hidden }) => hidden))
-    return [];
+function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): readonly string[] {
+  const hasHiddenValues = files.some(({ hidden, users }) => hidden && !users.every(isPlay));
+  if (hosts.size === 0 && !spread.byWord.has(anyGroup) && !hasHiddenValues) return [];
   const { project } = side.plays();
   const unread = listFilesOfPlays(project).filter(
     (path) =>

@@ -12,7 +12,7 @@ import {
   listChanged,
   listReachable,
   type ChangedFile,
-} from './account/changed-files.js';
+} from './plays/changed-files.js';
 import { listLonePlaybooks } from './account/lone-playbooks.js';
 import { findLostDefinitions, listRemovedNames } from './account/lost-definitions.js';
 import { findLostReaders } from './account/lost-readers.js';

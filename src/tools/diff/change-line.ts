@@ -34,3 +34,8 @@ export function contrast(old: string, current: string): readonly [string, string
     shorten(from === 0 ? text : `…${text.slice(from)}`, maxValueLength);
   return [cut(old), cut(current)];
 }
+
+export function listSome(names: readonly string[], max = 2): string {
+  const rest = names.length > max ? ` and ${names.length - max} more` : '';
+  return names.slice(0, max).join(', ') + rest;
+}

@@ -4,24 +4,24 @@
  * layer defines a value. It does no I/O: both sides are already resolved.
  */
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
-import { compareExports, type ExportUse } from './exports.js';
-import { exposedSides } from './exposed-sides.js';
-import { compareChildOrder, compareGroupVariables } from './group-settings.js';
-import { compareGroups, compareOptions } from './groups.js';
-import { hidePlainText } from './hide-plain-text.js';
-import { splitReorders } from './key-order.js';
-import { matchHosts, movedHosts, type HostMatches } from './match-hosts.js';
-import { findTagRenames, type TagRenames } from './match-tags.js';
-import { compareMemberOrder } from './member-order.js';
-import { compareMemberships, compareMergedGroups } from './memberships.js';
+import { compareExports, type ExportUse } from './inventory/exports.js';
+import { exposedSides } from './inventory/exposed-sides.js';
+import { compareChildOrder, compareGroupVariables } from './inventory/group-settings.js';
+import { compareGroups, compareOptions } from './inventory/groups.js';
+import { hidePlainText } from './inventory/hide-plain-text.js';
+import { splitReorders } from './inventory/key-order.js';
+import { matchHosts, movedHosts, type HostMatches } from './inventory/match-hosts.js';
+import { findTagRenames, type TagRenames } from './inventory/match-tags.js';
+import { compareMemberOrder } from './inventory/member-order.js';
+import { compareMemberships, compareMergedGroups } from './inventory/memberships.js';
 import type { Change, Diff, Side, SideKey } from './model.js';
-import { compareSecretSources, compareServices } from './services.js';
-import { displayText } from './display.js';
-import { compareTags } from './tags.js';
-import { compareUnreadFiles } from './unread-files.js';
-import { compareUpstreams } from './upstreams.js';
-import { compareVariables } from './variables.js';
-import { withRecordPlaces } from './record-places.js';
+import { compareSecretSources, compareServices } from './inventory/services.js';
+import { displayText } from './inventory/display.js';
+import { compareTags } from './inventory/tags.js';
+import { compareUnreadFiles } from './inventory/unread-files.js';
+import { compareUpstreams } from './inventory/upstreams.js';
+import { compareVariables } from './inventory/variables.js';
+import { withRecordPlaces } from './inventory/record-places.js';
 import { addDerivedValues } from './derived/add-derived.js';
 
 /** `uses` are the references from other inventories to the exports, if they were looked up. */

@@ -12,10 +12,10 @@ import type { Source, Span } from '../../base/source/source.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
-import type { FileChanges } from './files/model.js';
+import type { FileChanges } from './file-changes.js';
 import type { ResultNote } from '../../ansible/templates/notes.js';
-import type { SecretPath, SecretTest } from './secrets/secret-paths.js';
-import type { TaskChanges } from './tasks/model.js';
+import type { SecretPath, SecretTest } from './secret-paths.js';
+import type { TaskChanges } from './task-changes.js';
 
 /** One of the two inventories. */
 export interface Side {
@@ -309,4 +309,18 @@ export function hasDifferences({
   notCompared = [],
 }: Diff): boolean {
   return changes.length + hostFiles.length + (tasks ? tasks.length + notCompared.length : 0) > 0;
+}
+
+/** The name of a side. */
+export interface SideName {
+  readonly kind: 'revision' | 'working tree' | 'path';
+  /** The revision as the user wrote it, or the path. */
+  readonly name: string;
+  readonly commit: string | undefined;
+  /** The path of the inventory in messages. */
+  readonly path: string;
+  /** How many other sources are merged with it. */
+  readonly otherSources?: number;
+  /** False if there is no inventory on this side; everything is then reported as added or removed. */
+  readonly exists: boolean;
 }

@@ -43,7 +43,7 @@ export const callEdits: Readonly<Record<string, Edit>> = {
     (project.draft.pick(playOf(project).handlers as Data[]).command = 'other {{ port }}'),
   'a keyword of a play': (project) => (playOf(project).environment = { PORT: '{{ port }}' }),
   'a parameter of a role': (project) =>
-    (project.draft.pick(playOf(project).roles as Data[]).port = 7),
+    (project.draft.pick(playOf(project).roles as Data[]).size = 7),
   'the hosts of a play': ({ draft }) =>
     (draft.pick(draft.documents.get('more.yml') as Data[]).hosts = 'h1:h3'),
 };

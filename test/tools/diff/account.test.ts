@@ -92,7 +92,7 @@ describe('the account of plays and files', () => {
       const files = { ...inventory, 'site.yml': '- {hosts: web1, roles: [missing]}\n' };
       const edit = Object.fromEntries(times(count, (index) => [`files/z${index}`, '']));
       const { stdout } = await diffFolders(files, edit, []);
-      expect(stdout.trimEnd().split('\n').at(-1)).to.equal(last);
+      expect(stdout.trimEnd().split('\n').at(-2)).to.equal(last);
     });
 
   it('has a file of variables that is not UTF-8 text, if it has changed', async () => {

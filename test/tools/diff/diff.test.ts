@@ -1,7 +1,10 @@
 /** `diff` of two files or folders: formats, redaction, consumers of exports, and subtle changes. */
 import { expect } from 'chai';
-import { maxMarkdownLength, renderDiffMarkdown } from '../../../src/tools/diff/render-markdown.js';
-import type { SideNames } from '../../../src/tools/diff/render-text.js';
+import {
+  maxMarkdownLength,
+  renderDiffMarkdown,
+} from '../../../src/tools/diff/output/render-markdown.js';
+import type { SideNames } from '../../../src/tools/diff/output/render-text.js';
 import { runCommandLine, type CommandOutput } from '../../support/command-line.js';
 import { diffOf, linesOf } from '../../support/diff-sides.js';
 import { memorySystem, type MemoryEntry } from '../../support/memory-system.js';

@@ -127,8 +127,8 @@ describeBothWays('the files that diff does not compare', (diff) => {
     const files = { ...project, 'site.yml': playbook, ...roles('') };
     const edit = roles('new');
     const lines = (await diff(files, edit, [])).stdout.trimEnd().split('\n');
-    expect(lines).to.have.length(18);
-    expect(lines.at(-1)).to.equal('  … and 36 more files; --json lists all');
+    expect(lines).to.have.length(19);
+    expect(lines.at(-2)).to.equal('  … and 36 more files; --json lists all');
   });
 });
 
@@ -178,6 +178,7 @@ describe('the files that diff does not compare, with Git', () => {
       '',
       'Not compared',
       '  roles/app/: templates/app.yml (removed), templates/b.yml (added)  reaches 1 host: web1',
+      '  --tasks compares the tasks and files of each host',
       '',
     ]);
   });

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { openAnalysis } from '../../../src/ansible/analysis/analysis.js';
 import { reachesEnvironment } from '../../../src/tools/diff/account/reaches-environment.js';
 import { mapBoth } from '../../../src/tools/diff/both.js';
-import { snapshotOfDisk } from '../../../src/tools/diff/snapshots.js';
+import { snapshotOfDisk } from '../../../src/tools/diff/sides/snapshots.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const project: Readonly<Record<string, string>> = {

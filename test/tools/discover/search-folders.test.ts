@@ -1,7 +1,7 @@
 /** Every search for inventories sees the same ones. */
 import { expect } from 'chai';
 import { openAnalysis } from '../../../src/ansible/analysis/analysis.js';
-import { findUses } from '../../../src/tools/diff/consumers.js';
+import { findUses } from '../../../src/tools/diff/inventory/consumers.js';
 import { chooseInventories } from '../../../src/tools/discover/choose-inventories.js';
 import { listEnvironmentsBelow } from '../../../src/tools/discover/environments-below.js';
 import { fail } from '../../../src/base/data/result.js';

@@ -22,7 +22,7 @@ import {
   type Value,
 } from '../values.js';
 import { isMutation, type Mutations } from './mutations.js';
-import { isName, mayReadMore, operationOf } from './operations.js';
+import { isName, mayReadMore, operationOf, readSelection } from './operations.js';
 import {
   anything,
   decisive,
@@ -198,7 +198,7 @@ function tryValue(context: Context, node: Node): { value: Value } | undefined {
 function reduceSpecial(context: Context, node: Node): Input | undefined {
   if (node.type === 'attribute' || node.type === 'item') return reduceAccess(context, node);
   if (node.type === 'filter' && /(?:^|\.)(?:map|extract)$/.test(node.name))
-    return reduceExtract(context, node);
+    return reduceSelection(context, node) ?? reduceExtract(context, node);
   if (node.type !== 'conditional') return undefined;
   const test = tryQuietly(context, () => truthy(evaluateNode(context, node.test)));
   const taken = test && (test.value ? node.then : node.otherwise);
@@ -253,6 +253,29 @@ function reduceExtract(
     ...others.map((part) => reduce(context, part)),
     noteValue(context, codeOf(context, node), tuple(values)),
   ]);
+}
+
+/** `hosts | map('extract', hostvars) | selectattr('a') | map(attribute='b')` depends only on these variables. */
+function reduceSelection(
+  context: Context,
+  node: Extract<Node, { type: 'filter' | 'test' }>,
+): Input | undefined {
+  const selection = readSelection(node);
+  const hosts = selection && tryValue(context, selection.hosts)?.value;
+  if (selection === undefined || hosts === undefined || !isSequence(hosts)) return undefined;
+  const { run } = context;
+  const values = hosts.items.flatMap((host) =>
+    selection.names.map((name) => lazily(() => getItem(run, force(run, host), name))),
+  );
+  const filters = selection.filters.map((one) =>
+    formula(
+      operationOf(one),
+      partsOf(one)
+        .slice(1)
+        .map((part) => reduce(context, part)),
+    ),
+  );
+  return formula('select', [...filters, noteValue(context, 'hostvars', tuple(values))]);
 }
 
 function lazily(resolve: () => Value): Raw {

@@ -39,3 +39,28 @@ export function mayReadMore(
   );
   return !hasReadFile && (plugin?.type !== 'constant' || !closedLookup.test(String(plugin.value)));
 }
+
+export interface Selection {
+  /** It gives the variables of some hosts. */
+  readonly hosts: Node;
+  readonly filters: readonly Node[];
+  /** The variables that the filters read. */
+  readonly names: readonly string[];
+}
+
+/** Undefined unless the node only picks among the variables of hosts by fixed names. */
+export function readSelection(node: Node): Selection | undefined {
+  if (node.type !== 'filter') return undefined;
+  const { name, args, value } = node;
+  const [first, second, third] = args.positional;
+  if (name === 'map' && second && isName(second, 'hostvars'))
+    return third ? undefined : { hosts: node, filters: [], names: [] };
+  const path = name === 'map' ? args.named.find((one) => one.name === 'attribute')?.value : first;
+  const inner = /^(?:map|selectattr|rejectattr)$/.test(name) ? readSelection(value) : undefined;
+  if (inner === undefined || path?.type !== 'constant') return undefined;
+  return {
+    ...inner,
+    filters: [...inner.filters, node],
+    names: [...inner.names, String(path.value).replace(/\..*/, '')],
+  };
+}

@@ -16,6 +16,7 @@ import { templateAt } from '../../playbooks/nodes.js';
 import { findLoop, listLoopVariables } from '../../playbooks/tasks.js';
 import { fromWhen } from '../../plays/open-conditions.js';
 import { unknownFor, deferred } from '../../templates/convert-value.js';
+import type { TemplateScope } from '../../templates/scopes.js';
 import { listLeaves, textArgument, textOfArgument } from '../host-files/arguments.js';
 import type { Renderer } from '../host-files/contents.js';
 import { toHole, createInputTest, type Argument } from '../host-files/model.js';
@@ -68,7 +69,42 @@ export function forComparison(
   const inputs = names.map((name) =>
     scopes.traceValue(scope(), name, templateAt(nowhere, `{{ ${name} }}`)),
   );
-  return { ...call, args, keywords, inputs: [call.inputs, inputs] };
+  return {
+    ...call,
+    item: readItem(renderer, scope, step),
+    args,
+    keywords,
+    inputs: [call.inputs, inputs],
+  };
+}
+
+function readItem(
+  { engine }: Renderer,
+  scope: () => TemplateScope,
+  { task }: Call['step'],
+): Argument | undefined {
+  const [written] = task ? listLoopVariables(task) : [];
+  const expression = written === undefined ? undefined : engine.parseOutput(`{{ ${written} }}`);
+  const result = expression && engine.capture(scope(), expression);
+  if (
+    written === undefined ||
+    result === undefined ||
+    !('value' in result) ||
+    (typeof result.value !== 'string' && typeof result.value !== 'bigint')
+  )
+    return undefined;
+  return {
+    kind: 'leaf',
+    segments: [
+      {
+        kind: 'value',
+        text: String(result.value),
+        value: result.value,
+        written,
+        inputs: result.inputs,
+      },
+    ],
+  };
 }
 
 /** All that the parts of a call depend on which only a run knows. */

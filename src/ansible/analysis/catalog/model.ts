@@ -34,6 +34,8 @@ export interface Call extends Named {
   readonly files: readonly FileWrite[];
   /** What it depends on beside all of these, such as the script that it runs. */
   readonly inputs: Inputs;
+  /** In a comparison: the item of its loop, if that is a text or an integer. */
+  readonly item?: Argument | undefined;
   /** The real paths of the files that it has read. */
   readonly used: ReadonlySet<string>;
   /** Set if it stands for something that could not be read. Its arguments are then the parameters of that. */

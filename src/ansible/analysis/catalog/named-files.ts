@@ -1,7 +1,9 @@
 /** The files of the project that the arguments of any module name, such as the script of `script`. They are inputs of its call. */
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
+import { entriesOf } from '../../../formats/yaml/look-up.js';
 import { inputsOf, decisive, anything } from '../../../inventory/expr/template-files.js';
 import { isAbsolute } from 'node:path';
+import { textOf } from '../../playbooks/fields.js';
 import { locate } from '../../playbooks/locate-files.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
 import { listOwnPlugins } from '../../playbooks/own-plugins.js';
@@ -70,7 +72,9 @@ function listPaths(
   const words = [...new Set(text.split(/[\s"'=]+/))].filter((word) => {
     if (isAbsolute(word))
       return isWithin(access.root, word) && word.length > access.root.length + 1;
-    return isSource ? /\w/.test(word) : /^[\w./-]*\w\.[a-z]\w*$/i.test(word);
+    // A source that starts with a hole is mostly a path on the host, such as the result of a task.
+    if (isSource) return !/^~|^\{\{x\}\}(?:\/|$)/.test(word) && /\w/.test(word);
+    return /^[\w./-]*\w\.[a-z]\w*$/i.test(word) && (word.endsWith('.j2') || mayRunLocally(step));
   });
   return words
     .flatMap((word) =>
@@ -81,4 +85,16 @@ function listPaths(
       if (access.files.system.kindOf(path) === 'file') return path;
       return isSource ? sources.listBelow(path) : [];
     });
+}
+
+/** Elsewhere, `name: app.service` does not mean the file of that name in the role. */
+function mayRunLocally({ scope, node }: Step): boolean {
+  return [...scope.keywords, node].some((owner) =>
+    entriesOf(owner).some(
+      ({ key, value }) =>
+        key === 'local_action' ||
+        (/^(?:delegate_to|connection|hosts)$/.test(key) &&
+          /local|127\.0/.test(textOf(value) ?? '')),
+    ),
+  );
 }

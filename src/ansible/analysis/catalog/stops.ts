@@ -178,12 +178,20 @@ export function traceName(
   host: string,
   name: string,
 ): Inputs {
-  const { engine, scopes } = openRenderer(access, engineOf(step.run), step);
-  return (
-    engine.evaluate(() =>
-      scopes.traceValue(scopes.open({ step, host }), name, templateAt(nowhere, `{{ ${name} }}`)),
-    ) ?? [anything]
-  );
+  const { keep, sharing } = step.run.interpreter;
+  const trace = (one: string): Inputs => {
+    const { engine, scopes } = openRenderer(access, engineOf(step.run), step);
+    return (
+      engine.evaluate(() =>
+        scopes.traceValue(
+          scopes.open({ step, host: one }),
+          name,
+          templateAt(nowhere, `{{ ${name} }}`),
+        ),
+      ) ?? [anything]
+    );
+  };
+  return keep(step, `trace ${name}`, () => sharing.share(trace))(host);
 }
 
 /** The layers that plays, roles and tasks give a step. */
@@ -250,5 +258,11 @@ export function mayCallToo(
         .get(host)
         ?.some(({ service }) => service.name === role) === true
     );
-  return step.task !== undefined && findTaskDoubts(step as TaskStep, host) !== undefined;
+  return mayRunTask(catalog, step, host);
+}
+
+export function mayRunTask({ hasHost }: Catalog, step: Step, host: string): boolean {
+  return (
+    step.task !== undefined && hasHost(host) && findTaskDoubts(step as TaskStep, host) !== undefined
+  );
 }

@@ -111,7 +111,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
         ? [nearFile]
         : []),
       ...wordsOfFolders(text),
-      ...(/\.\.\/|\broles\//.test(text) ? [anyFile] : []),
+      ...(leavesRole.test(text) ? [anyFile] : []),
     ];
   };
   const reader = (isCode: boolean): ((node: Node) => Words) =>
@@ -132,11 +132,17 @@ function codeIn(text: string): string {
     .join('\n');
 }
 
+const leavesRole = /\.\.\/(?!templates\b|files\b)|\broles\//;
+
 const readsFiles = /\b(?:lookup|query|q|include|import|from|extends)\b/;
 
 /** `hostvars[host].name`, `hostvars[host]['name']`, `hostvars[host].get('name')` or `map('extract', hostvars, 'name')`. */
 const fixedRead =
   /\bhostvars(?:\[(?:[^[\]]|\[[^[\]]{0,99}\]){1,99}\](?:\.(\w+)\b(?!\()|(?:\[|\.get\()["'](\w+)["'](?=[\],)]))|, *\[?["'](\w+)["'](?= *[\],)]))/g;
+
+/** `map('extract', hostvars) | selectattr('a', …) | map(attribute='b')`. */
+const extractedRead =
+  /\bhostvars\)(?:\s*\|\s*(?:select|reject)attr\(["'][\w.]+["'](?:,[^|()]{0,99})?\))*\s*\|\s*map\(attribute=["'][\w.]+["']/g;
 
 const groupRead =
   /(?<![\w'"])groups\b(?! *[:=][^=])(?:(?:\.get\( *|\[ *)["']([^"'\n]{1,200})["'] *[\]),]|\.(\w+)\b(?!\())?/g;
@@ -154,7 +160,7 @@ function wordsOfCode(code: string, isFound: (name: string) => boolean): Words {
     ...new Set(code.match(/(?<![\w.])[A-Za-z_]\w*/g)),
     ...wordsOfHosts(code),
     ...(readsFiles.test(code)
-      ? [...wordsOfFolders(code), ...(code.includes('../') ? [anyFile] : [])]
+      ? [...wordsOfFolders(code), ...(leavesRole.test(code) ? [anyFile] : [])]
       : []),
     ...(/(?<![\w.'"/])vars\b(?![/'"])/.test(code) ? [anyVariable] : []),
     ...[...code.matchAll(lookup)].flatMap(([, plugin = '', term]) =>
@@ -167,9 +173,13 @@ function wordsOfCode(code: string, isFound: (name: string) => boolean): Words {
 /** What some code reads of other hosts. */
 export function wordsOfHosts(code: string): Words {
   if (!/hostvars|groups|play_(?:hosts|batch)/.test(code)) return [];
-  const rest = code.replaceAll(fixedRead, (read) => read.slice('hostvars'.length));
+  const chains = code.match(extractedRead) ?? [];
+  const rest = code
+    .replaceAll(extractedRead, '')
+    .replaceAll(fixedRead, (read) => read.slice('hostvars'.length));
   return [
     ...Array.from(code.matchAll(fixedRead), (match) => ofOtherHost(match.slice(1).join(''))),
+    ...chains.flatMap((chain) => chain.match(/(?<=["'])\w+/g) ?? []).map(ofOtherHost),
     ...(code.includes('hostvars') ? ['hostvars'] : []),
     ...(/\bhostvars\b/.test(rest) ? [ofOtherHost(anyVariable)] : []),
     ...Array.from(code.matchAll(groupRead), ([, quoted, name = quoted]) =>

@@ -8,7 +8,7 @@ import { openPlays, openProjectOf } from '../../../ansible/analysis/plays/open-p
 import type { Both } from '../both.js';
 import type { UncomparedFile } from '../model.js';
 import { findCopies, type PlaySide } from '../plays/play-side.js';
-import { listReachedHosts, sortHosts } from './side-users.js';
+import { listReachedHosts, sortHosts } from '../plays/side-users.js';
 
 export function listLonePlaybooks(
   system: System,

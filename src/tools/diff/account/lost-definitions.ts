@@ -7,8 +7,8 @@ import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import { mapBoth, type Both } from '../both.js';
 import type { Change, Diff } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { ChangedFile } from './changed-files.js';
-import { findUse, isReached, listReachedHosts, sortHosts } from './side-users.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import { findUse, isReached, listReachedHosts, sortHosts } from '../plays/side-users.js';
 
 /** The names that no host has any longer, and those that a changed file has lost. It may find too many. */
 export function listRemovedNames(

@@ -8,8 +8,8 @@ import { spanOf } from '../../../base/source/source.js';
 import { mapBoth, type Both } from '../both.js';
 import type { Change } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { ChangedFile } from './changed-files.js';
-import { sortHosts } from './side-users.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import { sortHosts } from '../plays/side-users.js';
 
 const maxReads = 20;
 

@@ -1,37 +1,19 @@
 /** Finds the changed files that a play or the inventory reaches, and that `diff` has not compared. */
 import { basename, dirname } from 'node:path';
-import { isPlay, type FileUse, type FileUser } from '../../../ansible/analysis/file-users.js';
-import type { Play } from '../../../ansible/playbooks/model.js';
+import { isPlay, type FileUser } from '../../../ansible/analysis/file-users.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import type { Plays } from '../../../ansible/analysis/plays/open-plays.js';
 import { narrowToRenderers } from '../../../ansible/analysis/plays/named-files.js';
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { mapBoth, type Both } from '../both.js';
-import { actionOf, type SideKey, type UncomparedFile } from '../model.js';
+import { actionOf, type UncomparedFile } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { ChangedFile } from './changed-files.js';
+import type { ChangedFile, Coverage } from '../plays/changed-files.js';
 import { showsAllOfPatterns } from './play-hosts.js';
 import { haveSameMeaning, omitPlayVars, omitRoleParameters } from './same-meaning.js';
-import { findUse, listReachedHosts, sortHosts } from './side-users.js';
+import { findReaches, listReachedHosts, sortHosts, type Reach } from '../plays/side-users.js';
 import { listStillNamed } from './still-named.js';
-
-/** What the comparison of plays has covered, on both sides. All paths are real paths. */
-export interface Coverage {
-  /** The plays whose variables were compared for some host, each with the files that gave them. */
-  readonly plays: ReadonlyMap<Play, ReadonlySet<string>>;
-  /** The variables files that were compared as a whole. */
-  readonly files: ReadonlySet<string>;
-  /** The files with a changed variable that only may apply, and is therefore no listed change. */
-  readonly doubtful: ReadonlySet<string>;
-}
-
-/** The users of a file on one side. */
-interface Reach extends FileUse {
-  readonly key: SideKey;
-  readonly plays: Plays;
-}
 
 export function listNotCompared(
   sides: Both<PlaySide>,
@@ -91,27 +73,6 @@ function listUsingHosts(
 ): readonly string[] {
   const hosts = listReachedHosts(side, plays, user);
   return kind === 'content' && isPlay(user) ? narrowToRenderers(plays, user, hosts, path) : hosts;
-}
-
-/** What the named playbooks do not reach may be a file of another one. A playbook can lose hosts. */
-export function findReaches(
-  sides: Both<PlaySide>,
-  file: ChangedFile,
-  own: SideKey,
-): readonly Reach[] {
-  const findOn = (key: SideKey): readonly Reach[] => {
-    for (const open of [sides[key].plays, sides[key].allPlays]) {
-      const use = findUse(open(), file[key]);
-      if (use !== undefined) return [{ ...use, key, plays: open() }];
-    }
-    return [];
-  };
-  const reaches = findOn(own);
-  const mayBePlaybook = reaches[0] ? reaches[0].kind === 'playbook' : /\.ya?ml$/.test(file.old);
-  const isInOld = sides.old.inventory.files.system.kindOf(file.old) !== undefined;
-  if (own === 'old' || !mayBePlaybook || !isInOld) return reaches;
-  const wasPlaybook = sides.old.allPlays().project.playbooks.some(({ path }) => path === file.old);
-  return wasPlaybook ? [...reaches, ...findOn('old')] : reaches;
 }
 
 function coverageTest(

@@ -16,9 +16,9 @@ import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';
-import { isSameInOrder } from '../key-order.js';
+import { isSameInOrder } from '../inventory/key-order.js';
 import { actionOf, type OtherFile, type UncomparedFile } from '../model.js';
-import { differs, type ChangedFile } from './changed-files.js';
+import { differs, type ChangedFile } from '../plays/changed-files.js';
 
 export interface Rest {
   readonly notCompared: readonly UncomparedFile[];

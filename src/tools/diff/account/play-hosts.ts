@@ -9,11 +9,11 @@ import type { Verdict } from '../../../ansible/playbooks/value.js';
 import { nowhere, spanOf } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { mapBoth, type Both } from '../both.js';
-import { matchHosts } from '../match-hosts.js';
+import { matchHosts } from '../inventory/match-hosts.js';
 import type { Change } from '../model.js';
 import { pairPlays } from '../plays/pair-plays.js';
 import { readInventory, targetsLocalhost, type PlaySide } from '../plays/play-side.js';
-import type { ChangedFile } from './changed-files.js';
+import type { ChangedFile } from '../plays/changed-files.js';
 
 const ranks: Readonly<Record<Verdict, number>> = { no: 0, may: 1, yes: 2 };
 

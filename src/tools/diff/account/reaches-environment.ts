@@ -12,7 +12,7 @@ import { findSourceFolders } from '../../../ansible/vars-files/play-settings.js'
 import type { System } from '../../../base/platform/system.js';
 import { listTypedDependencies } from '../../discover/typed-dependencies.js';
 import type { Both } from '../both.js';
-import type { SideOrigin } from '../side.js';
+import type { SideOrigin } from '../sides/side.js';
 
 /** `system` is this machine, and the paths are absolute. */
 export function reachesEnvironment(

@@ -6,10 +6,10 @@ import { byCodePoint } from '../../../base/data/order.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { listAllFiles } from '../../../inventory/resolve/host-files.js';
 import { findReaders, followReaders } from '../derived/reach.js';
-import { showsOrder } from '../key-order.js';
+import { showsOrder } from '../inventory/key-order.js';
 import type { Change, UncomparedFile } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { findUse, listReachedHosts, sortHosts } from './side-users.js';
+import { findUse, listReachedHosts, sortHosts } from '../plays/side-users.js';
 
 /** `side` is the new one, and `listed` has the files that are not compared for other reasons. */
 export function addReorderedFiles(

@@ -7,7 +7,7 @@ import { collectFromNodes, mapParts } from '../../../formats/yaml/walk.js';
 import { identical } from '../../../inventory/resolve/unify.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { ChangedFile } from './changed-files.js';
+import type { ChangedFile } from '../plays/changed-files.js';
 
 /** True if only comments and layout differ, and what `omit` removes. The order of keys counts. */
 export function haveSameMeaning(

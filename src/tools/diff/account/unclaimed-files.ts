@@ -4,8 +4,8 @@ import { isPlay } from '../../../ansible/analysis/file-users.js';
 import type { Both } from '../both.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
-import type { ChangedFile } from './changed-files.js';
-import { findReaches, type Coverage } from './not-compared.js';
+import type { ChangedFile, Coverage } from '../plays/changed-files.js';
+import { findReaches } from '../plays/side-users.js';
 
 /** What one comparison has made of the files that may have changed. */
 export interface Claims {

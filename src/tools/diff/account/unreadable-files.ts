@@ -7,7 +7,7 @@ import { isWithin } from '../../../base/source/relative-path.js';
 import type { Both } from '../both.js';
 import type { Change, Diff, SideKey, UncomparedFile } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { ChangedFile } from './changed-files.js';
+import type { ChangedFile } from '../plays/changed-files.js';
 
 export interface UnreadableFile extends ChangedFile {
   readonly reason: string;

@@ -1,7 +1,7 @@
 /** The changes of a diff, by the variable and the host that they concern. */
 import type { Path } from '../../../ansible/templates/convert-value.js';
 import { memo } from '../../../base/data/memo.js';
-import { showsOrder } from '../key-order.js';
+import { showsOrder } from '../inventory/key-order.js';
 import type { Change } from '../model.js';
 
 export interface ChangeIndex {

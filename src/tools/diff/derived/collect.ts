@@ -14,7 +14,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { redacted } from '../../../base/secrecy/secrecy.js';
 import type { Allowance } from './allowance.js';
 import type { Publisher, WrittenValue } from './publish.js';
-import { noSecrets, type SecretTest } from '../secrets/secret-paths.js';
+import { noSecrets, type SecretTest } from '../secret-paths.js';
 
 /** A value of a host on one side, with its result. */
 export interface EvaluatedValue extends WrittenValue {

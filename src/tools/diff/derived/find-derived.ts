@@ -22,9 +22,9 @@ import {
 } from '../../../inventory/expr/template-files.js';
 import { variableName } from '../../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
-import type { HostPair } from '../match-hosts.js';
+import type { HostPair } from '../inventory/match-hosts.js';
 import type { Change, Side, SideKey } from '../model.js';
-import { sameValue } from '../node-differences.js';
+import { sameValue } from '../inventory/node-differences.js';
 import { createCauseFinder } from './causes.js';
 import { findChangeAt, indexChanges, type ChangeIndex } from './change-index.js';
 import type { Start } from './open-reads.js';

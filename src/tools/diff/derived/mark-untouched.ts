@@ -15,10 +15,10 @@ import { hidePlainSecrets } from '../../../base/secrecy/hide-plain-secrets.js';
 import { asSensitive, isRedacted } from '../../../base/secrecy/secrecy.js';
 import { findEntry, type Node, type StringNode } from '../../../formats/yaml/node.js';
 import { collectFromNodes, listParts, mapParts } from '../../../formats/yaml/walk.js';
-import { displayNode } from '../display.js';
-import { sameValue } from '../node-differences.js';
-import { maxShortChange, partDifference } from '../part-differences.js';
-import type { SecretTest } from '../secrets/secret-paths.js';
+import { displayNode } from '../inventory/display.js';
+import { sameValue } from '../inventory/node-differences.js';
+import { maxShortChange, partDifference } from '../inventory/part-differences.js';
+import type { SecretTest } from '../secret-paths.js';
 
 /** A host on one side. */
 export interface HostSide {

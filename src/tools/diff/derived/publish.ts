@@ -17,11 +17,11 @@ import { listParts } from '../../../formats/yaml/walk.js';
 import { openTemplates, parseTemplate } from '../../../inventory/expr/expressions.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import { otherOf } from '../both.js';
-import type { HostPair } from '../match-hosts.js';
+import type { HostPair } from '../inventory/match-hosts.js';
 import type { SideKey } from '../model.js';
 import { findChangeAt, type ChangeIndex } from './change-index.js';
 import { isLimited, markUntouched, type HostSide } from './mark-untouched.js';
-import type { SecretTest } from '../secrets/secret-paths.js';
+import type { SecretTest } from '../secret-paths.js';
 
 export interface EvaluatedSide {
   readonly evaluator: Evaluator;

@@ -1,4 +1,5 @@
 /** What changes between two writes of one destination. */
+import { listSome } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
 import { certainlyDiffer, type Digests } from '../../../ansible/analysis/host-files/digests.js';
 import { givenName } from '../../../ansible/analysis/host-files/engine.js';
@@ -17,10 +18,9 @@ import { shorten } from '../../../base/text/shorten.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
 import { describeConditions } from '../../render/describe-conditions.js';
 import { showCode, showCondition } from '../../render/show-content.js';
-import { listSome } from '../account/account-lines.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { splitLines } from './file-lines.js';
-import type { FileChange } from './model.js';
+import type { FileChange } from '../file-changes.js';
 import { publishLines, type Publicity } from './publish-lines.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
@@ -94,7 +94,7 @@ function describeSize(content: Content): readonly string[] {
     : [counted(splitLines(segments).length, 'line')];
 }
 
-function compareContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
+export function compareContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
   const { digests } = tools;
   const { old, new: current } = mapBoth(writes, ({ content }) => content);
   const texts = mapBoth(writes, ({ content }) => digests.ofContent(content));

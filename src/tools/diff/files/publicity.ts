@@ -1,12 +1,12 @@
 /** What the files and tasks of a diff may show, given what the change has edited. */
 import { once, memo, oncePerObject } from '../../../base/data/memo.js';
 import { listInputs, type Inputs } from '../../../inventory/expr/template-files.js';
-import type { ChangedFile } from '../account/changed-files.js';
+import type { ChangedFile } from '../plays/changed-files.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 import type { Diff, SideKey } from '../model.js';
-import { isSecretInput } from '../secrets/rendered-secrets.js';
-import { createSecretTest } from '../secrets/secret-paths.js';
+import { isSecretInput } from './rendered-secrets.js';
+import { createSecretTest } from '../secret-paths.js';
 import type { Publicity } from './publish-lines.js';
 
 export function openPublicity(

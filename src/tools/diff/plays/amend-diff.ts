@@ -4,11 +4,11 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { joinDerived } from '../derived/collect.js';
 import { findReaders, followReaders } from '../derived/reach.js';
-import { exposedSides } from '../exposed-sides.js';
-import { hidePlainText } from '../hide-plain-text.js';
-import { splitReorders } from '../key-order.js';
+import { exposedSides } from '../inventory/exposed-sides.js';
+import { hidePlainText } from '../inventory/hide-plain-text.js';
+import { splitReorders } from '../inventory/key-order.js';
 import type { Change, DerivedValue, Diff, Side } from '../model.js';
-import type { Difference } from '../node-differences.js';
+import type { Difference } from '../inventory/node-differences.js';
 import type { Both } from '../both.js';
 
 interface Additions {

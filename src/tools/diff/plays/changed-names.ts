@@ -4,7 +4,7 @@ import { memo } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../both.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
-import { isSameInOrder } from '../key-order.js';
+import { isSameInOrder } from '../inventory/key-order.js';
 
 /** The layers that only one list has; all of them if the others are in another order. */
 export function listUnshared(left: readonly Layer[], right: readonly Layer[]): readonly Layer[] {

@@ -2,12 +2,12 @@
  * Compares what plays see: whom a changed variables folder reaches, the roles of services, and with
  * `--playbook` or `--all-playbooks` all layers of the plays.
  */
-import type { TaskScope } from '../../../ansible/playbooks/model.js';
+import type { TaskScope, Play } from '../../../ansible/playbooks/model.js';
 import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
 import { memo, once } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import { matchHosts } from '../match-hosts.js';
-import { findTagRenames } from '../match-tags.js';
+import { matchHosts } from '../inventory/match-hosts.js';
+import { findTagRenames } from '../inventory/match-tags.js';
 import type { Change, Diff, SideKey } from '../model.js';
 import type { OwnerFiles } from './changed-folders.js';
 import { compareFiles, readMaps, type ReachedFiles } from './compare-files.js';
@@ -23,7 +23,6 @@ import {
 import { pairRuns, type RunPair } from './pair-runs.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
-import type { Play } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { mayReadThroughHostvars } from '../../../ansible/playbooks/reads.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
@@ -34,8 +33,7 @@ import { relativePath } from '../../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { findReach, findLoaded, listUncompared, listInVarsFolders } from './find-reach.js';
 import type { PlayLayers } from '../../../ansible/layers/play-view.js';
-import type { Coverage } from '../account/not-compared.js';
-import type { ChangedFile } from '../account/changed-files.js';
+import type { ChangedFile, Coverage } from './changed-files.js';
 import { createEntry, type Entry } from './play-cases.js';
 import { listPossiblyChanged } from './possible-changes.js';
 import { listStepEntries } from './step-entries.js';

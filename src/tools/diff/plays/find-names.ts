@@ -12,7 +12,7 @@ import { listAssigned, readTasks, tasksOfPlay } from '../../../ansible/playbooks
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
-import type { ChangedFile } from '../account/changed-files.js';
+import type { ChangedFile } from './changed-files.js';
 import { mapBoth, type Both } from '../both.js';
 import { findChangedInMaps, findChangedNames } from './changed-names.js';
 import { pairBy } from './pair-plays.js';

@@ -9,7 +9,7 @@ import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { addDerivedValues } from '../derived/add-derived.js';
 import type { Allowance } from '../derived/allowance.js';
-import type { HostPair } from '../match-hosts.js';
+import type { HostPair } from '../inventory/match-hosts.js';
 import type { Change, SideKey } from '../model.js';
 import { listNames, listUnshared } from './changed-names.js';
 import type { Case, CaseViews } from './play-cases.js';

@@ -5,7 +5,7 @@ import type { PlannedPlay } from '../../../ansible/analysis/plays/steps.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
-import type { HostPair } from '../match-hosts.js';
+import type { HostPair } from '../inventory/match-hosts.js';
 import { pairBy, pairPlays } from './pair-plays.js';
 import type { PlaySide } from './play-side.js';
 

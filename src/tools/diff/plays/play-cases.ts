@@ -8,7 +8,7 @@ import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
 import { listParentFolders } from '../../../ansible/vars-files/play-settings.js';
 import { openVarsFolders } from '../../../ansible/vars-files/vars-folder.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import type { HostPair } from '../match-hosts.js';
+import type { HostPair } from '../inventory/match-hosts.js';
 import type { Side, SideKey } from '../model.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';

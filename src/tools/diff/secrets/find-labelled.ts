@@ -12,7 +12,7 @@ import type { Source } from '../../../base/source/source.js';
 import type { Change } from '../model.js';
 import { readFlows, splitFile, traceBack, type Flow } from './file-flows.js';
 import { variablePathOf } from './hide-variables.js';
-import type { SecretPath } from './secret-paths.js';
+import type { SecretPath } from '../secret-paths.js';
 import { listTags } from './template-outputs.js';
 
 /** `listTemplates` is called only if the changes show a string or number. */

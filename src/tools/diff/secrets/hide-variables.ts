@@ -3,9 +3,9 @@ import type { Path } from '../../../ansible/templates/convert-value.js';
 import { asSensitive, isRedacted } from '../../../base/secrecy/secrecy.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { listParts, mapParts } from '../../../formats/yaml/walk.js';
-import { displayNode } from '../display.js';
+import { displayNode } from '../inventory/display.js';
 import type { Aspect, Change, DerivedValue, Diff, DisplayValue, TemplateResult } from '../model.js';
-import { createSecretTest, type SecretPath, type SecretTest } from './secret-paths.js';
+import { createSecretTest, type SecretPath, type SecretTest } from '../secret-paths.js';
 
 export function hideVariables(
   diff: Diff,

@@ -5,7 +5,7 @@ import { listRolesPaths } from '../../../ansible/playbooks/locations.js';
 import { maxEntries, maxLength } from '../../../ansible/playbooks/project-files.js';
 import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 import type { Source } from '../../../base/source/source.js';
-import type { ChangedFile } from '../account/changed-files.js';
+import type { ChangedFile } from '../plays/changed-files.js';
 import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
 

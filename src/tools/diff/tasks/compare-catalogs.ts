@@ -7,7 +7,6 @@ import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { itemAt, pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject, once, memo } from '../../../base/data/memo.js';
-import { formatLocation } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { getsTo, type Step } from '../../../ansible/analysis/plays/steps.js';
@@ -21,13 +20,14 @@ import { openCatalogs, pairPlaybooks, type PlaybookPair } from './pair-playbooks
 import { findReach, type Reach } from './reach.js';
 import {
   createComparer,
-  findMoved,
+  findMoves,
   pairCalls,
   type CallComparer,
   type CallPair,
   type PlacedCall,
 } from './pair-calls.js';
 import { mayCallToo, listCallsAt, mayBeNotified } from '../../../ansible/analysis/catalog/stops.js';
+import type { Verdict } from '../../../ansible/playbooks/value.js';
 
 /** Two calls of a host that differ or may differ, or one without a counterpart. */
 export interface Difference {
@@ -35,7 +35,7 @@ export interface Difference {
   readonly calls: Both<Call | undefined>;
   readonly comparer: CallComparer;
   readonly standIn: string | undefined;
-  readonly hasMoved: boolean;
+  readonly hasMoved: Verdict;
   /** Set if the calls look the same: what they may read beside that. */
   readonly suspects?: readonly string[];
   /** Set if it may only look different, because a side cannot read this file or role. */
@@ -71,11 +71,7 @@ interface Job extends PlaybookPair, Reach {
 const maxWork = 200_000;
 
 /** Without `skips`, every call is evaluated, with the same result. */
-export function compareCatalogs(
-  sides: Both<PlaySide>,
-  edits: Edits,
-  { skips = true, limit = maxWork } = {},
-): CatalogDiff {
+export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: boolean): CatalogDiff {
   const catalogs = openCatalogs(sides);
   const digests = createDigests({
     roots: sides.old.root === sides.new.root ? [] : [sides.old.root, sides.new.root],
@@ -115,21 +111,12 @@ export function compareCatalogs(
     result.playbooks.push(pair);
     for (const host of pair.hosts) {
       const own = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
-      if (own.length > 0 && work > limit)
+      if (own.length > 0 && work > maxWork)
         result.leftOut.set(host, itemAt([...pair.stops.new, ...pair.stops.old], 0).step);
       else if (own.length > 0) pushAll(result.differences, compare(host, own));
     }
   }
-  if (process.env.DBG)
-    console.error(
-      [...groupedBy(result.reached.new, ([s]) => formatLocation(s.node))]
-        .map(([k, l]) => [new Set(l.flatMap(([, h]) => [...h.values()].flat())).size, k] as const)
-        .sort((a, b) => b[0] - a[0])
-        .slice(0, 14)
-        .join('\n'),
-      work,
-      result.playbooks.length,
-    ); // DBG
+
   return result;
 }
 
@@ -234,7 +221,7 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
     if (!isSame) changedRows.add(row);
   }
   const pairs = pairCalls(comparer, unequal);
-  const moved = findMoved(comparer, unequal.old, pairs, (row) =>
+  const moved = findMoves(comparer, unequal.old, pairs, (row) =>
     changedRows.has(row) || !job.rows[row]?.old || !job.rows[row].new
       ? []
       : listCallsInRow(job, row, host).new,
@@ -244,9 +231,9 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
     const calls = mapBoth(pair, (one) => one?.call);
     const causes =
       causesAt(job, pair.old?.row ?? -1, host) | causesAt(job, pair.new?.row ?? -1, host);
-    const difference = { host, calls, comparer, standIn, hasMoved: moved.has(pair) };
+    const difference = { host, calls, comparer, standIn, hasMoved: moved(pair) };
     const both = calls.old && calls.new && { old: calls.old, new: calls.new };
-    if (both === undefined || difference.hasMoved || !comparer.isSame(both))
+    if (both === undefined || difference.hasMoved !== 'no' || !comparer.isSame(both))
       return isIdleHandler(job, host, pair)
         ? []
         : {
@@ -258,7 +245,12 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
     const suspects =
       causes !== 0n && standIn === undefined && isOpaque(both.new)
         ? listSuspects(
-            { ...job, origins: job.edits.origins, digests: comparer.digests },
+            {
+              ...job,
+              origins: job.edits.origins,
+              files: job.edits.files,
+              digests: comparer.digests,
+            },
             both,
             host,
             causes,
@@ -333,12 +325,12 @@ function openLoneCalls(
         (gap.span.source.text === '' && inner.path === gap.span.source.path) ||
         isInside(gap, inner.parent));
     const hiddenBy = lone[otherOf(key)].find(({ gap }) => gap && isInside(gap, step))?.gap?.name;
+    const role = calls[key]?.gap?.name ?? step?.use?.role.name;
     const isOfPlay = lone[key].some(
       (call) => call.module === 'play' && call.step.run === step?.run,
     );
     return {
-      isOfRole:
-        isOfPlay || (step?.use !== undefined && !roles[otherOf(key)]().has(step.use.role.name)),
+      isOfRole: isOfPlay || (role !== undefined && !roles[otherOf(key)]().has(role)),
       ...(hiddenBy && { hiddenBy }),
     };
   };

@@ -10,19 +10,19 @@ import { showCondition, showCode } from '../../render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { listExposedSides } from '../files/publicity.js';
 import type { Publicity } from '../files/publish-lines.js';
+import { pairBy } from '../plays/pair-plays.js';
+import { publishPath } from '../files/rendered-secrets.js';
 import { writtenName } from './align-stops.js';
 import { listChangedParts, haveSameModule, type PartChange } from './call-parts.js';
 import type { Difference } from './compare-catalogs.js';
-import { line, contrast } from '../change-line.js';
-import { listSome } from '../account/account-lines.js';
+import { listSome, line, contrast } from '../change-line.js';
 import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { inputsOf, listInputs, type Inputs } from '../../../inventory/expr/template-files.js';
 import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
-import { describeReason } from '../files/describe-change.js';
-import type { CallChange } from './model.js';
+import { compareContents, describeReason, type Description } from '../files/describe-change.js';
+import type { CallChange } from '../task-changes.js';
 import { publishCall, publishPart } from './publish-arguments.js';
-
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 
 export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
@@ -50,7 +50,9 @@ export function describeDifference(
     role,
     span,
     conditions: conditions.flatMap(({ kind, written }) =>
-      kind === 'never' ? [] : showCondition(written),
+      kind === 'never' || (kind === 'play' && difference.host === otherHost)
+        ? []
+        : showCondition(written),
     ),
     onlyWith: conditions.some(({ kind }) => kind === 'never')
       ? tags.filter((tag) => tag !== 'never' || tags.length === 1)
@@ -58,6 +60,9 @@ export function describeDifference(
     notifies: step.task ? listNotified(step) : call.notifies,
     isOfRole: false,
     ...finding,
+    ...(finding.status === 'moved' &&
+      difference.hasMoved === 'may' &&
+      conditions.length === 0 && { conditions: ['a task that it passes runs'] }),
   };
 }
 
@@ -86,7 +91,7 @@ function describeLone(
   const { calls, comparer, isOfRole = false } = difference;
   const key = calls.new ? 'new' : 'old';
   if (isInFiles) return undefined;
-  if (call.gap && call.gap.kind !== 'missing-role')
+  if (call.gap && (call.gap.kind !== 'missing-role' || !isOfRole))
     return {
       status: 'may change',
       lines: [],
@@ -129,13 +134,23 @@ function comparePair(
       reason: describeSuspects(calls.new, suspects),
       mayRead: suspects,
     };
-  if (comparer.isSame(calls)) return { status: 'moved', lines: [] };
+  if (comparer.isSame(calls))
+    return { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
   const { digests } = comparer;
   const publicity = {
     ...outer,
     hiddenSides: new Set([
       ...outer.hiddenSides,
-      ...listExposedSides(mapBoth(calls, inputsOfArguments)),
+      ...listExposedSides(
+        mapBoth(calls, (call) => [
+          inputsOfArguments(call),
+          isInFiles
+            ? []
+            : call.files.map(({ content }) =>
+                'segments' in content ? inputsOf(content.segments) : [],
+              ),
+        ]),
+      ),
     ]),
   };
   const parts = listChangedParts(digests, calls).filter(
@@ -148,23 +163,58 @@ function comparePair(
       : publishPart(calls, part, publicity),
   );
   const certain = [
-    ...listOtherChanges(difference, calls, isInFiles),
-    ...(hasMoved ? ['it also runs at another place'] : []),
+    ...listOtherChanges(difference, calls),
+    ...(hasMoved === 'yes' ? ['it also runs in another order'] : []),
   ];
-  const remarks = [...certain, ...(isInFiles ? [] : compareConditions(digests, calls))];
-  const lines = [...ofParts, ...remarks.map((text) => line(' ', [text]))];
+  const remarks = [
+    ...certain,
+    ...(hasMoved === 'may' ? ['it may also run in another order'] : []),
+    ...(isInFiles ? [] : compareConditions(digests, calls)),
+  ];
+  const ofFiles = isInFiles ? [] : describeContents(calls, { ...publicity, digests });
+  const lines = [
+    ...ofParts,
+    ...ofFiles.flatMap((one) => one.lines),
+    ...remarks.map((text) => line(' ', [text])),
+  ];
   if (isInFiles && parts.length + lines.length === 0) return undefined;
   const failure = findNewFailure(difference);
   if (failure !== undefined) return { status: 'fails', lines, reason: failure };
   if (lines.length === 0)
     return { status: 'may change', lines, reason: describeReason(mapBoth(calls, listOpenInputs)) };
-  const isCertain = certain.length > 0 || parts.some((part) => isCertainChange(digests, part));
+  const isCertain =
+    certain.length > 0 ||
+    ofFiles.some(({ status }) => status === 'changed') ||
+    parts.some((part) => isCertainChange(digests, part));
   return {
     status: isCertain ? 'changed' : 'may change',
     lines,
     isOfRole:
-      parts.every(({ isKeyword }) => isKeyword) && !comparer.isEdited(calls.new.step, 'new'),
+      ofFiles.length === 0 &&
+      parts.every(({ isKeyword }) => isKeyword) &&
+      !comparer.isEdited(calls.new.step, 'new'),
   };
+}
+
+/** For files that no host keeps: a later task replaces them, or the play has no host. */
+function describeContents(
+  calls: Both<Call>,
+  tools: Parameters<typeof compareContents>[1],
+): readonly Pick<Description, 'status' | 'lines'>[] {
+  return pairBy(
+    mapBoth(calls, ({ files }) => files),
+    [({ path }) => path, () => ''],
+  ).flatMap(({ old, new: current }) => {
+    const change = old && current && compareContents({ old, new: current }, tools);
+    if (current === undefined || change === undefined) return [];
+    return {
+      ...change,
+      lines: [
+        line(' ', [publishPath(current, tools.isSecret), ...change.remarks]),
+        ...change.lines,
+      ],
+    };
+  });
 }
 
 export function inputsOfArguments({ args, keywords }: Call): Inputs {
@@ -182,9 +232,8 @@ function isCertainChange(digests: Digests, { old, new: current, keys }: PartChan
 }
 
 function listOtherChanges(
-  { comparer: { handlersOf, digests } }: Difference,
+  { comparer: { handlersOf } }: Difference,
   calls: Both<Call>,
-  isInFiles: boolean,
 ): readonly string[] {
   const { old, new: current } = calls;
   const notified = mapBoth(
@@ -204,9 +253,6 @@ function listOtherChanges(
   const edited = [...files.new].flatMap(([name, text]) =>
     files.old.has(name) && files.old.get(name) !== text ? name : [],
   );
-  const contents = mapBoth(calls, (call) =>
-    isInFiles ? '' : call.files.map(({ content }) => digests.ofContent(content)).join(),
-  );
   return [
     ...(haveSameModule(calls) ? [] : [`module  ${old.module} → ${current.module}`]),
     ...(handlersOf(old) === handlersOf(current)
@@ -215,8 +261,17 @@ function listOtherChanges(
           `notify  ${notified.old === notified.new ? 'reaches other handlers' : `${notified.old} → ${notified.new}`}`,
         ]),
     ...(never.old === never.new ? [] : [`it ${never.new ? 'gains' : 'loses'} the tag never`]),
-    ...(edited.length === 0 ? [] : [`${listSome(edited)} changed`]),
-    ...(certainlyDiffer(contents.old, contents.new) ? ['what it writes changes (not shown)'] : []),
+    ...(edited.length === 0 ||
+    !(current.module === 'script' || textOfArgument(current.args.get('src')))
+      ? []
+      : [`${listSome(edited)} changed`]),
+    ...(old.failure !== undefined &&
+    current.failure === undefined &&
+    !old.isCaught &&
+    old.conditions.length === 0 &&
+    current.files.length === 0
+      ? ['it no longer fails']
+      : []),
   ];
 }
 

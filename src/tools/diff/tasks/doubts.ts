@@ -7,12 +7,14 @@ import { mapBoth, type Both } from '../both.js';
 import type { Causes, Origins, Spread } from './causes.js';
 import { findChangedNames } from '../plays/changed-names.js';
 import { listLayersAt, traceName } from '../../../ansible/analysis/catalog/stops.js';
+import type { EditedFile } from './edits.js';
 
 export interface Surroundings {
   readonly catalogs: Both<Catalog>;
   readonly origins: Origins;
   readonly spread: Spread;
   readonly digests: Digests;
+  readonly files: readonly EditedFile[];
 }
 
 /** Of more candidates, the rest count as changed without being evaluated. */
@@ -33,8 +35,9 @@ export function listSuspects(
     isCodeUnread && all.some(({ kind }) => kind === 'task')
       ? mapBoth(calls, ({ step }) => listLayersAt(step, host))
       : undefined;
+  const named = causes & ~origins.select(({ kind }) => kind === 'near file');
   const candidates = new Set([
-    ...[...spread.variables].filter((name) => (spread.causesOf([name]) & causes) !== 0n),
+    ...[...spread.variables].filter((name) => (spread.causesOf([name]) & named) !== 0n),
     ...(layers ? findChangedNames(layers.old, layers.new) : []),
   ]);
   const names: string[] = [];
@@ -46,9 +49,11 @@ export function listSuspects(
     );
     if (values.old !== values.new && names.push(name) === maxNamed) break;
   }
-  const files = all.filter(({ kind, role }) =>
+  const files = all.filter(({ kind, role, name }) =>
     calls.new.gap
-      ? kind === 'file' && role === undefined
+      ? kind === 'file' &&
+        role === undefined &&
+        around.files.some((file) => file.name === name && file.listHosts().includes(host))
       : kind === 'file' || (kind === 'near file' && isCodeUnread),
   );
   const ofOthers = calls.new.gap

@@ -13,16 +13,15 @@ import { mapsOf } from '../../../ansible/playbooks/fields.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { listExtraVars } from '../../../ansible/vars-files/extra-vars.js';
-import { memo } from '../../../base/data/memo.js';
+import { memo, once } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { displayName } from '../../../base/source/display-name.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { dirname, join } from 'node:path';
-import type { ChangedFile } from '../account/changed-files.js';
-import { findReaches } from '../account/not-compared.js';
-import { listReachedHosts } from '../account/side-users.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import { listReachedHosts, findReaches } from '../plays/side-users.js';
 import { mapBoth, type Both } from '../both.js';
 import { haveSameText, type OwnerFiles } from '../plays/changed-folders.js';
 import { findChangedInMaps } from '../plays/changed-names.js';
@@ -192,10 +191,11 @@ function listEditedFiles(
       users: reaches.flatMap(({ users }) => users),
       paths: mapBoth(file, (path, key) => path && sides[key].inventory.files.system.realPath(path)),
       name: displayName(sides.new.inventory.files.system.cwd, file[own]),
-      listHosts: () =>
+      listHosts: once(() =>
         reaches.flatMap(({ users, key, plays }) =>
           users.flatMap((user) => listReachedHosts(sides[key], plays, user)),
         ),
+      ),
       hidden: maps.includes(undefined)
         ? maps.flatMap((one) => one ?? []).flatMap(({ entries }) => entries.map(({ key }) => key))
         : undefined,

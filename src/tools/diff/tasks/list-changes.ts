@@ -1,6 +1,7 @@
 /** Turns the differences of single hosts into one entry for each task and result, and into notices. */
 import { listUnreadPlaybooks } from '../../../ansible/analysis/catalog/catalog.js';
 import { listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
+import { mayRunTask } from '../../../ansible/analysis/catalog/stops.js';
 import { wordsOfHosts, ofOtherHost } from '../../../ansible/analysis/catalog/words.js';
 import { isPlay } from '../../../ansible/analysis/file-users.js';
 import { listProducers } from '../../../ansible/analysis/host-files/trace-writers.js';
@@ -10,7 +11,12 @@ import { displayName } from '../../../base/source/display-name.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
-import { otherHost, isWork, type Step } from '../../../ansible/analysis/plays/steps.js';
+import {
+  otherHost,
+  isWork,
+  type PlayRun,
+  type Step,
+} from '../../../ansible/analysis/plays/steps.js';
 import { showCode } from '../../render/show-content.js';
 import { mapBoth, type Both } from '../both.js';
 import { listExposedSides } from '../files/publicity.js';
@@ -20,15 +26,17 @@ import { writtenName } from './align-stops.js';
 import type { CatalogDiff, Difference } from './compare-catalogs.js';
 import type { Edits } from './edits.js';
 import { startOf, type Span } from '../../../base/source/source.js';
-import { listReachedHosts } from '../account/side-users.js';
+import { listReachedHosts } from '../plays/side-users.js';
 import {
   describeDifference,
   inputsOfArguments,
   nameOfCall,
   type CallDescription,
 } from './describe-calls.js';
-import type { CallChange, TaskNotice } from './model.js';
+import type { CallChange, TaskNotice } from '../task-changes.js';
 import { patternOf, createTextTest } from './pair-playbooks.js';
+
+import { resolve } from 'node:path';
 
 export interface Presentation {
   readonly publicity: Publicity;
@@ -52,7 +60,7 @@ export function listCallChanges(
     string,
     CallChange & { readonly hosts: string[]; readonly playbooks: string[] }
   >();
-  const { cwd } = sides.new.inventory.files.system;
+  const playbookOf = oncePerObject((run: PlayRun) => namePlaybook(sides, run));
   const placeOf = ({ calls }: Difference): Node | undefined => (calls.new ?? calls.old)?.step.node;
   const onRealHosts = new Set(differences.filter(({ host }) => host !== otherHost).map(placeOf));
   const shown = differences.filter(
@@ -89,16 +97,31 @@ export function listCallChanges(
           formatLocation(span) + JSON.stringify(change),
           () => ({ ...change, span, hosts: [], playbooks: [] }),
         );
-        const path = step.run.playbook || (step.play.service ? '' : step.play.node.source.path);
+        const playbook = playbookOf(step.run);
         if (host !== otherHost) hosts.push(host);
-        if (path !== '' && !playbooks.includes(displayName(cwd, path)))
-          playbooks.push(displayName(cwd, path));
+        if (playbook !== '' && !playbooks.includes(playbook)) playbooks.push(playbook);
       }
   }
   return Array.from(changes.values(), (change) => ({
     ...change,
     hosts: inHostOrder(sides.new, change.hosts),
   }));
+}
+
+/** Of two copies of a project, the newer one gives the name. Empty for a service. */
+function namePlaybook(
+  { old, new: current }: Both<PlaySide>,
+  { playbook, play, interpreter }: PlayRun,
+): string {
+  const path = playbook || (play.service ? '' : play.node.source.path);
+  const isOld = interpreter.project === old.plays().project;
+  return (
+    path &&
+    displayName(
+      current.inventory.files.system.cwd,
+      isOld ? resolve(current.root, old.identify(path)) : path,
+    )
+  );
 }
 
 function createDescriber(
@@ -240,6 +263,7 @@ const listHostvarsReaders = oncePerObject((side: PlaySide): readonly string[] =>
 export function listTaskNotices({
   rewritten,
   reached,
+  catalogs,
   isEdited,
 }: CatalogDiff): readonly TaskNotice[] {
   const ofEqual = [...rewritten.values()].flatMap((calls) => {
@@ -257,24 +281,22 @@ export function listTaskNotices({
       reason,
     }));
   });
-  const skipped = (['old', 'new'] as const).flatMap((key) =>
-    [
-      ...groupedBy(reached[key], ([step]) =>
-        isWork(step) && isEdited(step, key) ? step.node : undefined,
-      ).values(),
-    ].flatMap((own) =>
-      own.every(([, byHost]) => [...byHost.values()].every(({ length }) => length === 0))
-        ? own[0][0]
-        : [],
-    ),
+  const edited = (['old', 'new'] as const).flatMap((key) =>
+    [...reached[key]]
+      .filter(([step]) => step.task && isEdited(step, key))
+      .map(([step, byHost]) => ({
+        step,
+        runs: [...byHost].some(
+          ([host, calls]) =>
+            calls.length > 0 || (!isWork(step) && mayRunTask(catalogs[key], step, host)),
+        ),
+      })),
   );
-  const called = new Set(
-    [...reached.old, ...reached.new].flatMap(([step, byHost]) =>
-      [...byHost.values()].some(({ length }) => length > 0) ? identify(step) : [],
-    ),
-  );
+  const called = new Set(edited.flatMap(({ step, runs }) => (runs ? identify(step) : [])));
   const distinct = new Map(
-    skipped.filter((step) => !called.has(identify(step))).map((step) => [identify(step), step]),
+    edited.flatMap(({ step }) =>
+      called.has(identify(step)) ? [] : [[identify(step), step] as const],
+    ),
   );
   return [
     ...ofEqual,
@@ -290,5 +312,5 @@ export function listTaskNotices({
 function identify(step: Step): string {
   return writtenName(step) === ''
     ? formatLocation(step.node)
-    : `${step.node.source.path} ${writtenName(step)}`;
+    : `${step.node.source.name} ${writtenName(step)}`;
 }

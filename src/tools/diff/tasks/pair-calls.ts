@@ -20,6 +20,8 @@ import {
 } from './call-parts.js';
 import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
 
+import { verdictOf, type Verdict } from '../../../ansible/playbooks/value.js';
+
 export interface CallComparer {
   readonly digests: Digests;
   /** Equal for equal calls. */
@@ -94,9 +96,9 @@ export function pairCalls(
   calls: Both<readonly PlacedCall[]>,
 ): readonly CallPair[] {
   const subjectOf = (call: Call): string | undefined => {
-    const subject = ['dest', 'path', 'name', 'cmd']
-      .map((key) => partsOfCall(call).args.get(key))
-      .find(Boolean);
+    const subject =
+      ['dest', 'path', 'name', 'cmd'].map((key) => partsOfCall(call).args.get(key)).find(Boolean) ??
+      call.item;
     return subject && digestArgument(digests, subject);
   };
   const nameOf = ({ step, name }: Call): string =>
@@ -134,8 +136,30 @@ export function pairCalls(
   ]);
 }
 
-/** `listUnchanged` gives the calls of a row that is the same on both sides. */
-export function findMoved(
+/** A call has certainly moved if it passes one without conditions. `listUnchanged` gives the calls of a row that is the same on both sides. */
+export function findMoves(
+  comparer: CallComparer,
+  old: readonly PlacedCall[],
+  pairs: readonly CallPair[],
+  listUnchanged: (row: number) => readonly Call[],
+): (pair: CallPair) => Verdict {
+  const runs = (call: Call | undefined): boolean => call?.conditions.length === 0;
+  const certain = findMoved(
+    comparer,
+    old,
+    pairs.filter((pair) => runs(pair.old?.call) && runs(pair.new?.call)),
+    (row) => listUnchanged(row).filter(runs),
+  );
+  const possible = findMoved(
+    comparer,
+    old,
+    pairs.filter((pair) => !certain.has(pair)),
+    listUnchanged,
+  );
+  return (pair) => (possible.has(pair) ? 'may' : verdictOf(certain.has(pair)));
+}
+
+function findMoved(
   { digestOf }: CallComparer,
   old: readonly PlacedCall[],
   pairs: readonly CallPair[],

@@ -13,13 +13,12 @@ import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import { showCode } from '../../render/show-content.js';
 import { findSecretLeaves, typedValue } from '../../tasks/show-arguments.js';
 import { mapBoth, type Both } from '../both.js';
-import { line, type ChangeLine } from '../change-line.js';
-import { listSome } from '../account/account-lines.js';
+import { listSome, line, type ChangeLine } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
 import { publishLines, type Publicity } from '../files/publish-lines.js';
 import { actionOf, type SideKey } from '../model.js';
-import { listRenderedSecrets } from '../secrets/rendered-secrets.js';
-import type { SecretPath } from '../secrets/secret-paths.js';
+import { listRenderedSecrets } from '../files/rendered-secrets.js';
+import type { SecretPath } from '../secret-paths.js';
 import { partsOfCall, typeOfLeaf, type PartChange } from './call-parts.js';
 
 /** The leaves that are secrets because of their keys. */
@@ -144,10 +143,7 @@ export function publishCall(
     ]),
   );
   const isTouched = (segment: Segment): boolean =>
-    segment.kind === 'value' &&
-    typeof segment.value === 'string' &&
-    /\w/.test(segment.text) &&
-    publicity.isEdited(segment.text, key);
+    segment.kind === 'value' && /\w/.test(segment.text) && publicity.isEdited(segment.text, key);
   const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
     const isFreeForm = name === 'cmd' || name === '_raw_params';
     const isShown = isEdited
@@ -161,5 +157,12 @@ export function publishCall(
         : text;
     return shorten(isFreeForm ? shown : `${name}=${shown}`, 160);
   });
+  if (
+    texts.length === 0 &&
+    call.item &&
+    secretsOf(call).size === 0 &&
+    listLeaves(call.item).flat().some(isTouched)
+  )
+    texts.push(`(item=${shorten(publishWhole(call, call.item, key, publicity), 160)})`);
   return texts.length === 0 ? [] : [line(' ', [shorten(texts.join(' '), 400)])];
 }

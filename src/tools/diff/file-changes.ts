@@ -1,0 +1,37 @@
+/** What a change does to the files on hosts. All text in it may be published. */
+import type { Span } from '../../base/source/source.js';
+import type { ChangeLine } from './change-line.js';
+
+/** One destination that changes alike on some hosts. */
+export interface FileChange {
+  readonly status: 'changed' | 'may change' | 'added' | 'no longer written' | 'fails';
+  readonly path: string;
+  readonly hosts: readonly string[];
+  /** The task or config, and the display name of its source, on the newer side if that has it. */
+  readonly span: Span;
+  readonly source: string | undefined;
+  /** True if its content is that of its source, which Git shows. */
+  readonly isCopy: boolean;
+  /** What only a run decides about whether it is written. */
+  readonly conditions: readonly string[];
+  readonly notifies: readonly string[];
+  /** Such as "mode 0644 → 0600". */
+  readonly remarks: readonly string[];
+  /** A heading has a space as its sign, and a line that changes in a hidden part has `~`. */
+  readonly lines: readonly ChangeLine[];
+}
+
+/** A task that writes no file of its own, and was edited or reads a changed value. */
+export interface TaskChange {
+  readonly name: string | undefined;
+  readonly span: Span;
+  readonly hosts: readonly string[];
+}
+
+export interface FileChanges {
+  /** Set with `--files`. */
+  readonly hostFiles?: readonly FileChange[];
+  readonly otherTasks?: readonly TaskChange[];
+  /** Without `--files`: what changes on the hosts that only read other hosts. The name is that of a task, or a destination. */
+  readonly readers?: readonly TaskChange[];
+}

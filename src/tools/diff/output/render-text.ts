@@ -1,0 +1,54 @@
+/**
+ * Formats a diff for a terminal: what is compared, a summary, and the sections. Control characters in the user's text
+ * are escaped.
+ */
+import { escapeControls } from '../../../base/text/terminal.js';
+import { listClosingLines } from './account-lines.js';
+import { sectionsOf, type ChangeLine, type DiffSection } from './lines.js';
+import { hasNews, summaryOf } from './summary.js';
+import type { Diff, SideName } from '../model.js';
+
+export interface SideNames {
+  readonly old: SideName;
+  readonly new: SideName;
+}
+
+/** Colors a line by its sign, or a heading. */
+export type DiffPaint = (style: ChangeLine['sign'] | 'title', text: string) => string;
+
+export function renderDiffText(
+  diff: Diff,
+  { old, new: current }: SideNames,
+  paint: DiffPaint,
+): string {
+  const head = [paint('-', `--- ${sideText(old)}`), paint('+', `+++ ${sideText(current)}`)];
+  const closing = listClosingLines(diff);
+  if (!hasNews(diff)) return [...head, 'no differences', ...closing, ''].join('\n');
+  const sections = sectionsOf(diff);
+  const texts = sections.map((section) => sectionText(section, paint));
+  const body = [...texts, ...(closing.length === 0 ? [] : [closing.join('\n')])].join('\n\n');
+  return `${[...head, summaryOf(diff, sections), '', body].join('\n')}\n`;
+}
+
+export function sectionText({ title, blocks }: DiffSection, paint: DiffPaint): string {
+  const lines = blocks.flat().map(({ sign, text }) => paint(sign, lineText(sign, text)));
+  return [paint('title', title), ...lines].join('\n');
+}
+
+/** The line with its sign. */
+export function lineText(sign: ChangeLine['sign'], text: string): string {
+  return sign === '@' ? `@@ ${text}` : `${sign} ${text}`;
+}
+
+/** "HEAD~1 (3f2a9c1)  fleet/inventory.yaml". */
+export function sideText(side: SideName): string {
+  const { kind, name, commit, otherSources = 0, exists } = side;
+  const path = otherSources > 0 ? `${side.path}, merged with ${otherSources} more` : side.path;
+  const labels = {
+    revision: `${name} (${commit?.slice(0, 10) ?? ''})  ${path}`,
+    'working tree': `working tree  ${path}`,
+    path,
+  };
+  const label = labels[kind];
+  return escapeControls(exists ? label : `${label} (does not exist)`);
+}

@@ -1,0 +1,231 @@
+/** The lines on tasks. Unless they are unfolded, a whole role and each cause of "may change" take one line. */
+import { lineOf } from '../../../ansible/playbooks/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { formatLocation } from '../../../base/source/position.js';
+import { counted } from '../../../base/text/counted.js';
+import { namesText } from '../../../base/text/fold-ranges.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { describeConditions } from '../../render/describe-conditions.js';
+import { listSome, line, type Block, type ChangeLine, type DiffSection } from '../change-line.js';
+import { withinBound } from './account-lines.js';
+import type { Diff } from '../model.js';
+import type { CallChange, TaskNotice } from '../task-changes.js';
+
+type Group = readonly [CallChange, ...CallChange[]];
+
+/** Whether its hosts get the change in any run without flags. */
+export function isCertain({
+  status,
+  conditions,
+  onlyWith,
+}: Pick<CallChange, 'conditions' | 'onlyWith'> & { readonly status: string }): boolean {
+  return status !== 'may change' && conditions.length === 0 && onlyWith === undefined;
+}
+
+/** The text has this many tasks, this many results of one task, and this many lines for each. */
+const [maxBlocks, maxVariants, maxLines] = [80, 3, 14];
+
+export function listTaskSections({
+  tasks = [],
+  taskNotices = [],
+  isUnfolded = false,
+  changes,
+}: Diff): readonly DiffSection[] {
+  const isNamedAbove = ({ module, name, hosts }: CallChange): boolean =>
+    module === 'unknown' &&
+    changes.some(
+      (one) =>
+        one.subject === 'file' && one.name === name && (one.hosts?.length ?? 0) >= hosts.length,
+    );
+  const shown = tasks.filter((task) => !isNamedAbove(task));
+  const groups = isUnfolded ? shown.map((task): Group => [task]) : fold(shown);
+  const kept = isUnfolded ? groups : groups.slice(0, maxBlocks);
+  const blocks = Array.from(groupedBy(kept, headingOf), ([heading, own]) => [
+    line('@', [heading.replace(/\n.*/s, '')]),
+    ...own.flatMap((group) => groupLines(group, isUnfolded)),
+  ]);
+  const rest = groups.slice(kept.length).flat().length;
+  const notices = [
+    ...groupedBy(taskNotices, (notice) => (isUnfolded ? notice : notice.reason)).values(),
+  ];
+  const noticeLines = (own: readonly [TaskNotice, ...TaskNotice[]]): Block => [
+    line(' ', [
+      listSome(own.map(({ name }) => shorten(name, 60))),
+      own[0].reason,
+      lineOf(own[0].span),
+    ]),
+  ];
+  return [
+    {
+      title: 'Tasks',
+      count: 0,
+      label: counted(countTasks(shown), 'task'),
+      blocks:
+        rest === 0
+          ? blocks
+          : [...blocks, [line(' ', [`… and ${counted(rest, 'more task')}; -v lists all`])]],
+    },
+    {
+      title: 'Edits that change no task',
+      count: 0,
+      label: counted(taskNotices.length, 'notice'),
+      blocks: isUnfolded ? notices.map(noticeLines) : withinBound(notices, 'notice', noticeLines),
+    },
+  ].filter((section) => section.blocks.length > 0);
+}
+
+function countTasks(tasks: readonly CallChange[]): number {
+  return new Set(tasks.map(({ span }) => formatLocation(span))).size;
+}
+
+function isMissingRole({ module, mayRead, reason }: CallChange): boolean {
+  return (
+    module === 'role' && mayRead !== undefined && reason?.includes('is not installed') === true
+  );
+}
+
+function isDoubt({ status, reason }: CallChange): boolean {
+  return status === 'may change' && reason !== undefined;
+}
+
+/** What only may change comes last. */
+function fold(tasks: readonly CallChange[]): readonly Group[] {
+  const variants = groupedBy(tasks, ({ span, status }) => status + formatLocation(span));
+  const groups = groupedBy(tasks, (task) => {
+    const { status, span, role, lines, isOfRole, module } = task;
+    if (isDoubt(task)) return isMissingRole(task) ? 'missing roles' : task.reason;
+    if (module === 'play' && lines.length > 0) return JSON.stringify([module, lines]);
+    if (isOfRole) return JSON.stringify([status, role, /added|longer/.test(status) ? [] : lines]);
+    const same = variants.get(status + formatLocation(span));
+    return same && same.length > maxVariants + 1 && !same.slice(0, maxVariants).includes(task)
+      ? same
+      : task;
+  });
+  return [...groups.values()].sort(
+    ([left], [right]) => Number(isDoubt(left)) - Number(isDoubt(right)),
+  );
+}
+
+/** All hosts follow on a second line, which tells apart two headings that read alike. */
+function headingOf(group: Group): string {
+  const [hosts = [], playbooks = []] = (['hosts', 'playbooks'] as const).map((key) => [
+    ...new Set(group.flatMap((task) => task[key])),
+  ]);
+  const { standIn } = group[0];
+  const none = standIn ? `no host yet; a host of \`${standIn}\`` : 'no host';
+  const where = playbooks.length === 0 ? '' : `, in ${listSome(playbooks)}`;
+  return `${hosts.length === 0 ? none : `${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`}${where}\n${hosts.join()}`;
+}
+
+const signs: Readonly<Record<CallChange['status'], ChangeLine['sign']>> = {
+  changed: '~',
+  moved: '~',
+  'may change': '?',
+  added: '+',
+  'no longer run': '-',
+  fails: '-',
+};
+
+const remarks: Readonly<Partial<Record<CallChange['status'], string>>> = {
+  moved: '(moved; it runs in another order)',
+  'no longer run': '(no longer run; Ansible does not undo it)',
+};
+
+function titleOf({ role, name }: CallChange): string {
+  return [role ?? [], name === undefined ? [] : shorten(name, 80)].flat().join(' : ');
+}
+
+function groupLines(group: Group, isUnfolded: boolean): Block {
+  const [first] = group;
+  const { status, module, role, span } = first;
+  if (isDoubt(first)) return [line('?', describeDoubts(group))];
+  if (group.length === 1) return taskLines(first, isUnfolded);
+  const count = countTasks(group);
+  if (count === 1 && !first.isOfRole && module !== 'play')
+    return [
+      line(signs[status], [
+        titleOf(first),
+        module,
+        lineOf(span),
+        '(with other values; -v lists them)',
+      ]),
+    ];
+  const what = group.every((task) => task.module === 'play')
+    ? counted(count, 'play')
+    : `${role === undefined ? '' : `${role} : `}${counted(count, 'task')}`;
+  const names = listSome([...new Set(group.map((task) => shorten(task.name ?? task.module, 50)))]);
+  return [
+    line(signs[status], [what, `${names} (-v lists all)`, remarks[status] ?? '']),
+    ...(/added|longer/.test(status) ? [] : first.lines.map(indented)),
+  ];
+}
+
+function describeDoubts(group: Group): readonly string[] {
+  const [first] = group;
+  const { module, reason = '', span } = first;
+  if (isMissingRole(first)) {
+    const [roles = [], names = []] = [
+      group.map(({ name = '' }) => name),
+      group.flatMap(({ mayRead = [] }) => mayRead.map((name) => `\`${name}\``)),
+    ].map((own) => [...new Set(own)]);
+    return [
+      `${listSome(roles, 4)} ${roles.length === 1 ? 'is' : 'are'} not installed, and may read ${listSome(names, 3)}`,
+      '(ansible-galaxy install -r requirements.yml)',
+    ];
+  }
+  if (module === 'role' || module === 'unknown') return [reason];
+  const titles = [...new Set(group.map((task) => titleOf(task) || task.module))];
+  return [
+    listSome(titles),
+    countTasks(group) === 1 ? lineOf(span) : '',
+    `may change, because ${reason}`,
+  ];
+}
+
+function taskLines(task: CallChange, isUnfolded: boolean): Block {
+  const { status, module, span, lines, conditions, onlyWith, notifies, reason, readers } = task;
+  const [only, second] = lines;
+  const inline =
+    /added|longer/.test(status) && second === undefined && (only?.text.length ?? 0) <= 60
+      ? only?.text
+      : undefined;
+  const details = [
+    lineOf(span),
+    ...describeConditions(conditions),
+    ...(onlyWith ? [`only with --tags ${onlyWith.join(',')}`] : []),
+    ...(notifies.length === 0 || signs[status] === '-'
+      ? []
+      : [`notifies ${listSome(notifies.map((name) => `"${name}"`))}`]),
+  ];
+  const shown = isUnfolded ? lines : lines.slice(0, maxLines);
+  const more = [
+    ...(shown.length < lines.length
+      ? [`… and ${lines.length - shown.length} more; -v lists all`]
+      : []),
+    ...(reason === undefined ? [] : [status === 'fails' ? `fails: ${reason}` : reason]),
+    ...(readers.length === 0
+      ? []
+      : [
+          `its result is read by ${listSome(
+            readers.map((name) => `"${shorten(name, 60)}"`),
+            isUnfolded ? Infinity : 3,
+          )}`,
+        ]),
+  ];
+  return [
+    line(signs[status], [
+      titleOf(task),
+      module,
+      inline ?? '',
+      details.join('; '),
+      remarks[status] ?? '',
+    ]),
+    ...[...(inline === undefined ? shown : []), ...more.map((text) => line(' ', [text]))].map(
+      indented,
+    ),
+  ];
+}
+
+function indented({ sign, text }: ChangeLine): ChangeLine {
+  return { sign, text: `  ${text}` };
+}

@@ -1,0 +1,93 @@
+/** Who uses a file on one side of `diff`, and which hosts that means. */
+import {
+  isPlay,
+  openFileUses,
+  type FileUse,
+  type FileUser,
+} from '../../../ansible/analysis/file-users.js';
+import { findDirectUse } from '../../../ansible/analysis/loaded-places.js';
+import type { Plays } from '../../../ansible/analysis/plays/open-plays.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { Both } from '../both.js';
+import type { SideKey } from '../model.js';
+import type { ChangedFile } from './changed-files.js';
+import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
+import type { Play } from '../../../ansible/playbooks/model.js';
+
+const usesOf = oncePerObject(({ project, inventory }: Plays) =>
+  openFileUses(
+    project,
+    inventory.sourceFiles.map(({ path }) => path),
+  ),
+);
+
+export function findUse(plays: Plays, path: string): FileUse | undefined {
+  return usesOf(plays)(plays.project.files.system.realPath(path));
+}
+
+/** Quicker than `findUse` for a file that Ansible loads. */
+export function isReached(plays: Plays, path: string): boolean {
+  const { project } = plays;
+  return (
+    (findDirectUse(project, project.files.system.realPath(path)) ?? findUse(plays, path)) !==
+    undefined
+  );
+}
+
+const hostsOfPlays = oncePerObject((plays: Plays) =>
+  oncePerObject((play: Play) =>
+    plays.inventory.listHosts().filter((host) => plays.appliesTo(play, host) !== 'no'),
+  ),
+);
+
+/** With `localhost` if a play names it, although the inventory need not have it. */
+export function listReachedHosts(side: PlaySide, plays: Plays, user: FileUser): readonly string[] {
+  if (user === 'all') return plays.inventory.listHosts();
+  if (isPlay(user))
+    return [...hostsOfPlays(plays)(user), ...(targetsLocalhost(user) ? ['localhost'] : [])];
+  const { kind, owner } = user;
+  const read = readInventory(side);
+  if (kind === 'host_vars') return read.hosts.has(owner) || owner === 'localhost' ? [owner] : [];
+  const members = new Set(read.membersOf(owner));
+  return [...read.hosts].filter(
+    (host) =>
+      members.has(host) ||
+      plays.project.plays.some((play) => plays.mayJoin(play, host, owner) !== undefined),
+  );
+}
+
+const allHosts = oncePerObject(({ inventory }: PlaySide) => [
+  ...new Set([...inventory.listHosts(), 'localhost']),
+]);
+
+/** In the order of the inventory. `localhost` comes last unless the inventory has it. */
+export function sortHosts(side: PlaySide, hosts: ReadonlySet<string>): readonly string[] {
+  return allHosts(side).filter((host) => hosts.has(host));
+}
+
+/** The users of a file on one side. */
+export interface Reach extends FileUse {
+  readonly key: SideKey;
+  readonly plays: Plays;
+}
+
+/** What the named playbooks do not reach may be a file of another one. A playbook can lose hosts. */
+export function findReaches(
+  sides: Both<PlaySide>,
+  file: ChangedFile,
+  own: SideKey,
+): readonly Reach[] {
+  const findOn = (key: SideKey): readonly Reach[] => {
+    for (const open of [sides[key].plays, sides[key].allPlays]) {
+      const use = findUse(open(), file[key]);
+      if (use !== undefined) return [{ ...use, key, plays: open() }];
+    }
+    return [];
+  };
+  const reaches = findOn(own);
+  const mayBePlaybook = reaches[0] ? reaches[0].kind === 'playbook' : /\.ya?ml$/.test(file.old);
+  const isInOld = sides.old.inventory.files.system.kindOf(file.old) !== undefined;
+  if (own === 'old' || !mayBePlaybook || !isInOld) return reaches;
+  const wasPlaybook = sides.old.allPlays().project.playbooks.some(({ path }) => path === file.old);
+  return wasPlaybook ? [...reaches, ...findOn('old')] : reaches;
+}

@@ -1,0 +1,268 @@
+/**
+ * Pairs up the environments of two revisions or two folders, for a `diff` of several. Each side is
+ * searched on its own, and an environment may exist on one side only.
+ */
+import { isAbsolute, join, resolve } from 'node:path';
+import {
+  describeEnvironment,
+  type Environment,
+} from '../../../ansible/environments/environment.js';
+import { resolveSources } from '../../../ansible/environments/source-format.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { byCodePoint } from '../../../base/data/order.js';
+import { fail, ok, type Result } from '../../../base/data/result.js';
+import { findRepository, resolveRevision, type GitFailure } from '../../../base/git/repository.js';
+import type { System } from '../../../base/platform/system.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { isWithin, relativePath } from '../../../base/source/relative-path.js';
+import { affectedEnvironments, type AffectingFile } from '../../discover/affected-environments.js';
+import { expandOperands, type Operands } from '../../discover/expand-operands.js';
+import { locateQuietly } from '../../discover/locate-quietly.js';
+import { narrowEnvironment, type Member } from '../../discover/member.js';
+import { awaitBoth, mapBoth, type Both } from '../both.js';
+import { pairMembers } from './pair-members.js';
+import { resolveRange } from './revision-range.js';
+import {
+  borrowEnvironment,
+  describeAmbiguity,
+  dropMissingSources,
+  followFolders,
+  type Origins,
+} from './side-environments.js';
+import { openSnapshots, snapshotOfDisk, type Machine, type Snapshot } from './snapshots.js';
+
+export interface InventoryPair extends Origins {
+  /** The display name of the inventory. */
+  readonly file: string;
+  /** That of the new side, if it has one. */
+  readonly member: Member;
+  /**
+   * The changed files that affect the inventory; undefined if there are none. Always empty when
+   * comparing folders, whose changed files are unknown.
+   */
+  readonly causes: readonly AffectingFile[] | undefined;
+  /** The absolute paths that Git shows as changed, without the own files of other inventories. */
+  readonly changed: readonly string[];
+}
+
+export interface PairOptions {
+  /** Revisions and paths, in any order. */
+  readonly operands: readonly string[];
+  /** The values of `-i`. */
+  readonly files: readonly string[];
+  readonly recursive: boolean;
+  /** True if an operand that is both a revision and a path means the revision. */
+  readonly git: boolean;
+  /** Without a password, an encrypted `inventory.yaml` counts as ours. */
+  readonly hasPassword: boolean;
+}
+
+export interface SortedOperands {
+  readonly paths: readonly string[];
+  readonly revisions: readonly string[];
+  /** True if the two `paths` are the sides. */
+  readonly areSides: boolean;
+  /** True if the command line names more than a single inventory and its sides. */
+  readonly areSeveral: boolean;
+}
+
+export async function sortOperands(
+  system: System,
+  { operands, files, recursive, git }: PairOptions,
+): Promise<SortedOperands> {
+  const paths: string[] = [];
+  const revisions: string[] = [];
+  for (const word of operands) ((await isPath(system, word, git)) ? paths : revisions).push(word);
+  const areSides = paths.length === 2 && operands.length + files.length === 2 && !git;
+  // A range counts as two operands, so a path next to it selects an inventory.
+  const ranges = revisions.filter((revision) => /^[^:]*\.\./.test(revision));
+  const namesSeveral =
+    new Set([...paths, ...files]).size > 1 || operands.length + ranges.length > 2;
+  return { paths, revisions, areSides, areSeveral: recursive || (namesSeveral && !areSides) };
+}
+
+async function isPath(system: System, word: string, prefersRevisions: boolean): Promise<boolean> {
+  const path = resolve(system.cwd, word);
+  if (word === '' || system.kindOf(path) === undefined) return /^\.{0,2}\//.test(word);
+  if (!prefersRevisions) return true;
+  const lookup = await findRepository(system, path);
+  return !lookup.ok || !(await resolveRevision(lookup.value.repository, word)).ok;
+}
+
+/** The pairs are sorted by path. `playbooks` are the values of `--playbook`. */
+export async function pairInventories(
+  machine: Machine,
+  { paths, revisions, areSides }: SortedOperands,
+  options: PairOptions,
+  playbooks: readonly string[],
+): Promise<Result<readonly InventoryPair[], GitFailure>> {
+  const { system } = machine;
+  const { files, recursive: isRecursive, hasPassword } = options;
+  const [oldFolder = '', newFolder = ''] = paths;
+  if (areSides) return await pairFolders(machine, { old: oldFolder, new: newFolder }, hasPassword);
+  const words = files.length + paths.length === 0 ? ['.'] : [...files, ...paths];
+  const range = await resolveRange(system, words, revisions);
+  if (!range.ok) return range;
+  const { repository, changed } = range.value;
+  const snapshots = await openSnapshots(machine, repository, range.value);
+  if (!snapshots.ok) return snapshots;
+  const operands = resolveSources(system, words).map((path) => followFolders(system, path));
+  const search = { operands, flagCount: files.length, isRecursive, hasPassword };
+  const listed = await awaitBoth(snapshots.value, (snapshot) => listMembers(snapshot, search));
+  const failure =
+    listed.old.failure ??
+    listed.new.failure ??
+    (listed.old.isComplete || listed.new.isComplete
+      ? undefined
+      : await findEmptyOperand(snapshots.value, search, words));
+  if (failure !== undefined) return fail(failure);
+  const members = mapBoth(listed, (side) => side.members);
+  const pairs = openPairs(snapshots.value, members, { old: system.cwd, new: system.cwd });
+  const all = pairs.flatMap(listEnvironments);
+  const affected = affectedEnvironments(snapshots.value.new.analysis.files, all, changed, {
+    playbooks,
+    machine: system,
+  });
+  const isOwn = ({ role }: AffectingFile): boolean =>
+    /^(?:inventory|include|hosts|state|variables)$/.test(role);
+  const owned = new Set(
+    [...affected.values()]
+      .flat()
+      .filter(isOwn)
+      .map(({ file }) => file),
+  );
+  return ok(
+    pairs.map((pair) => {
+      const causes = joinCauses(pair, affected);
+      const own = new Set(causes?.map(({ file }) => file));
+      const mayMatter = (file: string): boolean => own.has(file) || !owned.has(file);
+      return {
+        ...pair,
+        causes,
+        changed: changed.filter((path) => mayMatter(displayName(system.cwd, path))),
+      };
+    }),
+  );
+}
+
+async function pairFolders(
+  machine: Machine,
+  folders: Both<string>,
+  hasPassword: boolean,
+): Promise<Result<readonly InventoryPair[], GitFailure>> {
+  const { system } = machine;
+  const roots = mapBoth(folders, (folder) => resolve(system.cwd, folder));
+  for (const key of ['old', 'new'] as const)
+    if (system.kindOf(roots[key]) !== 'folder')
+      return fail({ problem: `\`${folders[key]}\` is not a folder` });
+  const snapshots = mapBoth(folders, (folder) => snapshotOfDisk(machine, 'path', folder));
+  const members = await awaitBoth(snapshots, async (snapshot, key) => {
+    const search = { operands: [roots[key]], isRecursive: true, hasPassword };
+    return (await listMembers(snapshot, search)).members;
+  });
+  if (members.old.length + members.new.length === 0)
+    return fail({ problem: `no inventory found below \`${folders.old}\` or \`${folders.new}\`` });
+  const pairs = openPairs(snapshots, members, roots).map((pair) => ({
+    ...pair,
+    ...mapBoth(pair, (origin, key) => ({
+      ...origin,
+      name: join(origin.name, relativePath(roots[key], origin.target)),
+    })),
+  }));
+  return ok(pairs);
+}
+
+type Search = Omit<Operands, 'locate'>;
+
+interface Listing {
+  readonly members: readonly Member[];
+  /** False if an operand leads to no inventory. */
+  readonly isComplete: boolean;
+  readonly failure: GitFailure | undefined;
+}
+
+async function listMembers({ analysis }: Snapshot, search: Search): Promise<Listing> {
+  const { system } = analysis.files;
+  let failure: GitFailure | undefined;
+  const locate = locateQuietly(system, (notFound) => {
+    if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
+  });
+  const expanded = await expandOperands(analysis, { ...search, locate, takesUnconverted: true });
+  const members = [...groupedBy(expanded.value, ({ name }) => name).values()].map(
+    ([first]) => first,
+  );
+  return { members, isComplete: expanded.diagnostics.length === 0, failure };
+}
+
+/** `words` are the operands as the user wrote them. */
+async function findEmptyOperand(
+  snapshots: Both<Snapshot>,
+  search: Search,
+  words: readonly string[],
+): Promise<GitFailure | undefined> {
+  for (const [index, operand] of search.operands.entries()) {
+    const own = await awaitBoth(snapshots, (snapshot) =>
+      listMembers(snapshot, { ...search, operands: [operand] }),
+    );
+    if (own.old.isComplete || own.new.isComplete) continue;
+    return {
+      problem: `no inventory found at \`${words[index] ?? ''}\` on either side`,
+      help: search.isRecursive ? undefined : 'use --recursive to search subfolders',
+    };
+  }
+  return undefined;
+}
+
+/** What the search finds on one side only may still be there on the other, such as a file without hosts. */
+function openPairs(
+  snapshots: Both<Snapshot>,
+  members: Both<readonly Member[]>,
+  roots: Both<string>,
+): readonly InventoryPair[] {
+  const pairs: InventoryPair[] = [];
+  for (const pair of pairMembers(members, roots)) {
+    const member = pair.new ?? pair.old;
+    if (member === undefined) continue;
+    const root = roots[pair.new ? 'new' : 'old'];
+    const origins = mapBoth(snapshots, (snapshot, key) => {
+      const own = pair[key];
+      const expected = own
+        ? narrowEnvironment(own)
+        : move(narrowEnvironment(member), root, roots[key]);
+      const environment = own ? expected : borrowEnvironment(snapshot.analysis.files, expected);
+      return { ...snapshot, target: expected.typed[0] ?? expected.sources[0] ?? '', environment };
+    });
+    const { path, environment } = member;
+    const file = describeEnvironment(root, path ? { sources: [path] } : environment);
+    pairs.push({ ...dropMissingSources(origins), file, member, causes: [], changed: [] });
+  }
+  return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));
+}
+
+function move(environment: Environment, from: string, to: string): Environment {
+  const { sources, typed, config } = environment;
+  const moved = (path: string): string =>
+    isAbsolute(path) && isWithin(from, path) ? join(to, relativePath(from, path)) : path;
+  return {
+    ...environment,
+    sources: sources.map(moved),
+    typed: typed.map(moved),
+    config: config && moved(config),
+  };
+}
+
+function listEnvironments(pair: Origins): readonly Environment[] {
+  const [old, current] = [pair.old.environment, pair.new.environment];
+  const areEqual = JSON.stringify(old) === JSON.stringify(current);
+  return [current, areEqual ? undefined : old].filter((environment) => environment !== undefined);
+}
+
+function joinCauses(
+  pair: Origins,
+  affected: ReadonlyMap<Environment, readonly AffectingFile[]>,
+): readonly AffectingFile[] | undefined {
+  const environments = listEnvironments(pair);
+  const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
+  const distinct = [...groupedBy(causes, ({ file }) => file).values()].map(([first]) => first);
+  return distinct.length === 0 ? undefined : distinct.sort((a, b) => byCodePoint(a.file, b.file));
+}

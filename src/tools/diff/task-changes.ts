@@ -1,0 +1,54 @@
+/** What a change does to the tasks of hosts. All text in it may be published. */
+import type { Span } from '../../base/source/source.js';
+import type { ChangeLine } from './change-line.js';
+
+/** One task that changes alike on some hosts. */
+export interface CallChange {
+  readonly status: 'changed' | 'may change' | 'added' | 'no longer run' | 'moved' | 'fails';
+  /** `play` for the keywords of a play, `role` for a role that is missing, and `unknown` for anything else that was not read. */
+  readonly module: string;
+  /** As it is written. */
+  readonly name: string | undefined;
+  readonly role: string | undefined;
+  /** On the newer side, if that has it. */
+  readonly span: Span;
+  /** Display names. Empty for a service. */
+  readonly playbooks: readonly string[];
+  readonly hosts: readonly string[];
+  /** The pattern of a play without hosts, for which a host stood in. */
+  readonly standIn?: string | undefined;
+  /** Its changed arguments and keywords; or those that it has, if it is added or removed. */
+  readonly lines: readonly ChangeLine[];
+  /** What only a run decides about whether it happens. */
+  readonly conditions: readonly string[];
+  /** Set if it has the tag `never`. */
+  readonly onlyWith?: readonly string[] | undefined;
+  readonly notifies: readonly string[];
+  /** Why it fails, or why it may change although it looks the same. */
+  readonly reason?: string | undefined;
+  /** For a role that is missing: the changed variables and files that it may read. */
+  readonly mayRead?: readonly string[] | undefined;
+  /** The tasks that read its result, and so may change too. */
+  readonly readers: readonly string[];
+  /** True if its whole role starts or stops running, or if it only inherits another keyword. */
+  readonly isOfRole: boolean;
+}
+
+/** An edit that changes no call. */
+export interface TaskNotice {
+  readonly name: string;
+  readonly span: Span;
+  readonly reason: string;
+}
+
+export interface TaskChanges {
+  /** Set with `--tasks`. */
+  readonly tasks?: readonly CallChange[] | undefined;
+  readonly taskNotices?: readonly TaskNotice[] | undefined;
+  /** What was not read, and may read the changed values of other hosts: roles and files. */
+  readonly unreadReaders?: readonly string[];
+  /** The encrypted files of variables, which are taken to override no visible value. */
+  readonly unreadVaults?: readonly string[];
+  /** True if text and Markdown are to list each task. */
+  readonly isUnfolded?: boolean | undefined;
+}

@@ -1,0 +1,156 @@
+/** What the calls that differ do to the files on hosts. A task that is the same may write the same file before or after them. */
+import { listHostFiles } from '../../../ansible/analysis/catalog/files-of-hosts.js';
+import { chooseByPath } from '../../../ansible/analysis/host-files/choose-by-path.js';
+import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
+import type { FileWrite, Segment } from '../../../ansible/analysis/host-files/model.js';
+import { otherHost } from '../../../ansible/analysis/plays/steps.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo } from '../../../base/data/memo.js';
+import { byCodePoint } from '../../../base/data/order.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { inputsOf } from '../../../inventory/expr/template-files.js';
+import { showCondition } from '../../render/show-content.js';
+import { mapBoth, type Both } from '../both.js';
+import type { SideKey } from '../model.js';
+import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { describeChange, type Description } from '../files/describe-change.js';
+import type { FileChange } from '../file-changes.js';
+import { pairFiles, type WritePair } from '../files/pair-files.js';
+import { listExposedSides } from '../files/publicity.js';
+import type { Publicity } from '../files/publish-lines.js';
+import { listRenderedSecrets, publishPath } from '../files/rendered-secrets.js';
+import type { CatalogDiff, Difference } from './compare-catalogs.js';
+import type { SecretPath } from '../secret-paths.js';
+import { shareContents } from '../files/shared-contents.js';
+
+export function listWrites({ calls }: Difference): readonly FileWrite[] {
+  return [...(calls.new?.files ?? []), ...(calls.old?.files ?? [])];
+}
+
+export function pairChangedWrites(
+  sides: Both<PlaySide>,
+  { differences, catalogs, reached, digests }: CatalogDiff,
+): readonly WritePair[] {
+  const writing = differences.filter(
+    (one) => one.host !== otherHost && !one.suspects && !one.hiddenBy && listWrites(one).length > 0,
+  );
+  if (writing.length === 0) return [];
+  const paths = new Set(writing.flatMap(listWrites).map(({ path }) => path));
+  const hosts = new Set(
+    writing.flatMap((one) => [one.host, ...listWrites(one).flatMap(({ target }) => target ?? [])]),
+  );
+  const playbooks = new Set(
+    (['old', 'new'] as const).flatMap((key) =>
+      [...new Set(writing.flatMap(({ calls }) => calls[key]?.step.run.playbook ?? []))].map(
+        sides[key].identify,
+      ),
+    ),
+  );
+  const all = mapBoth(
+    catalogs,
+    ({ planned }, key) =>
+      new Set(['', ...planned.map(({ playbook }) => playbook)].map(sides[key].identify)),
+  );
+  // A playbook that is new or gone is compared with the others.
+  const takesAll =
+    sides.new.plays().project.isNamed ||
+    [...playbooks].some((name) => !all.old.has(name) || !all.new.has(name));
+  const files = mapBoth(catalogs, ({ plays }, key) => {
+    const within = {
+      hosts,
+      calls: reached[key],
+      hasPlaybook: (path: string) => takesAll || playbooks.has(sides[key].identify(path)),
+    };
+    const question = {
+      isCompared: true,
+      isWanted: (path: string) => paths.has(path),
+      tasks: chooseByPath([...paths]),
+      within,
+    };
+    return listHostFiles(plays, question, sides[key].plays()).filter(({ path }) => paths.has(path));
+  });
+  return shareContents(pairFiles(sides, files, digests), digests);
+}
+
+/** The distinct pairs of contents. */
+function listContents(
+  pairs: readonly WritePair[],
+): readonly Both<readonly Segment[] | undefined>[] {
+  const distinct = [
+    ...groupedBy(pairs, ({ writes }) => writes.old?.content ?? null).values(),
+  ].flatMap((own) => [...groupedBy(own, ({ writes }) => writes.new?.content ?? null).values()]);
+  return distinct.map(([{ writes }]) =>
+    mapBoth(
+      writes,
+      (write) => write && ('segments' in write.content ? write.content.segments : []),
+    ),
+  );
+}
+
+/** The variables that the files use as secrets. */
+export function listSecretsOfFiles(
+  writes: readonly (FileWrite | undefined)[],
+): readonly SecretPath[] {
+  const contents = new Set(writes.map((write) => write?.content));
+  return [...contents].flatMap((content) =>
+    content && 'segments' in content && content.kind !== 'copy'
+      ? listRenderedSecrets(content.segments)
+      : [],
+  );
+}
+
+export function listExposedByFiles(pairs: readonly WritePair[]): readonly SideKey[] {
+  return listContents(pairs).flatMap(({ old, new: current }) =>
+    old && current ? listExposedSides({ old: inputsOf(old), new: inputsOf(current) }) : [],
+  );
+}
+
+export function describeWrites(
+  sides: Both<PlaySide>,
+  pairs: readonly WritePair[],
+  tools: Publicity & { readonly digests: Digests },
+): readonly FileChange[] {
+  const { cwd } = sides.new.inventory.files.system;
+  const described = new Map<
+    FileWrite | undefined,
+    Map<FileWrite | undefined, Description | undefined>
+  >();
+  const changes = new Map<string, FileChange & { readonly hosts: string[] }>();
+  for (const { host, writes, hasRivals, doubt } of pairs) {
+    const byNew = memo(
+      described,
+      writes.old,
+      () => new Map<FileWrite | undefined, Description | undefined>(),
+    );
+    const own = doubt
+      ? { status: 'may change' as const, remarks: [doubt], lines: [] }
+      : memo(byNew, writes.new, () => describeChange(writes, tools));
+    const write = writes.new ?? writes.old;
+    if (own === undefined || write === undefined) continue;
+    const { span, source, notifies } = write;
+    const status = hasRivals && own.status !== 'fails' ? 'may change' : own.status;
+    const isLone = status !== own.status && own.status !== 'changed';
+    const remarks = isLone
+      ? [`this task ${writes.new ? 'now' : 'no longer'} writes it, beside another`]
+      : own.remarks;
+    const change = {
+      ...own,
+      status,
+      remarks,
+      path: publishPath(write, tools.isSecret),
+      notifies,
+      conditions: write.conditions.map(({ written }) => showCondition(written)),
+      isCopy: write.content.kind === 'copy',
+    };
+    memo(changes, JSON.stringify(change), () => ({
+      ...change,
+      span,
+      source: source && displayName(cwd, source),
+      hosts: [],
+    })).hosts.push(host);
+  }
+  return Array.from(changes.values(), (change) => ({
+    ...change,
+    hosts: inHostOrder(sides.new, change.hosts),
+  })).sort((left, right) => byCodePoint(left.path, right.path));
+}
