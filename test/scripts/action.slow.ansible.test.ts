@@ -283,23 +283,10 @@ describe('in the CI of examples/company,', function () {
       expect(text)
         .to.include('/etc/app.conf')
         .and.match(/^\+ +workers 3$/m);
-  });
 
-  it('GitHub shows the changed arguments of tasks with `tasks`', async () => {
-    const play = (name: string) => ({
-      'site.yml': `- {hosts: all, tasks: [apt: {name: ${name}}]}\n`,
-    });
-    repository.git('rm', '-rq', '.');
-    repository.commit({ 'inventory.yaml': 'hosts: [{name: web1}]\n', ...play('curl') });
-    repository.commit(play('wget'));
-    const { exitCode, log } = await runAction({
-      base: 'HEAD~1',
-      checks: '',
-      comment: 'true',
-      tasks: 'true',
-    });
-    expect(exitCode, log).to.equal(0);
-    expect(server.comments[0]?.body).to.include('name  curl → wget');
+    server.comments.length = 0;
+    await runAction({ ...inputs, tasks: 'true' });
+    expect(server.comments[0]?.body).to.include('1 of 1 host: 1 file changed');
   });
 
   it('GitHub warns if `files` is mistaken for `file`', async () => {

@@ -67,6 +67,9 @@ export function openFolderViews(
   );
   const asked = once(() => new Set(resolved.hosts.map(({ host }) => host.name)));
   const whole = once(() => inventory.select(everything).value);
+  const implicit = once(() => inventory.select({ ...everything, hosts: ['localhost'] }).value);
+  const selectOther = (host: string): ResolvedInventory =>
+    host === inventory.implicitHost ? implicit() : whole();
   const views = new Map<string, (host: string) => SeenHost>();
   const inGroups = new Map<PlaybookFolder, (name: string) => boolean>();
   const folders: FolderViews = {
@@ -84,12 +87,18 @@ export function openFolderViews(
     see(folder, host, joined) {
       const [effective, { links }] = [keepEffective(joined, () => listEffective(folder)), joined];
       const isAsked = asked().has(host);
-      const key = JSON.stringify([folder.path, effective, links, isAsked]);
+      const key = JSON.stringify([
+        folder.path,
+        effective,
+        links,
+        isAsked,
+        host === inventory.implicitHost,
+      ]);
       const view = (selected: ResolvedInventory): ((name: string) => SeenHost) =>
         indexHosts(
           viewAll(folder, selected, { addedGroups: () => effective, addedLinks: links }).value,
         );
-      const all = isAsked ? resolved : whole();
+      const all = isAsked ? resolved : selectOther(host);
       return memo(views, key, () => openViews(all, view, effective.length > 0))(host);
     },
     async decrypt(openKeyring) {

@@ -44,17 +44,20 @@ export interface CallRequest extends EditRequest {
 export function addCalls(sides: Both<PlaySide>, diff: Diff, request: CallRequest): Diff {
   const edits = findEdits(sides, request);
   const compared = compareCatalogs(sides, edits, request.skips);
+  if (request.extent !== 'readers')
+    return addFilesAndTasks(sides, diff, request, { edits, compared });
+  const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
+  const ofOthers = compared.differences.filter((one) => !touched.has(one.host) && changesHost(one));
+  return { ...diff, readers: listBriefly(sides, ofOthers) };
+}
+
+function addFilesAndTasks(
+  sides: Both<PlaySide>,
+  diff: Diff,
+  request: CallRequest,
+  { edits, compared }: { readonly edits: Edits; readonly compared: CatalogDiff },
+): Diff {
   const { differences, digests } = compared;
-  if (request.extent === 'readers') {
-    const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
-    return {
-      ...diff,
-      readers: listBriefly(
-        sides,
-        differences.filter((one) => !touched.has(one.host) && changesHost(one)),
-      ),
-    };
-  }
   const isWhole = request.extent === 'tasks';
   const pairs = [
     ...pairChangedWrites(sides, compared),
@@ -80,21 +83,11 @@ export function addCalls(sides: Both<PlaySide>, diff: Diff, request: CallRequest
     request.all,
     listExposedByFiles(pairs),
   );
-  const isOnBoth = (host: string): boolean =>
-    readInventory(sides.old).hosts.has(host) === readInventory(sides.new).hosts.has(host);
   const withFiles: Diff = {
     ...diff,
     secrets,
     hostFiles: describeWrites(sides, pairs, { ...publicity, digests }),
-    otherTasks: listBriefly(
-      sides,
-      differences.filter(
-        (one) =>
-          isOnBoth(one.host) &&
-          changesHost(one) &&
-          (listWrites(one).length === 0 || one.host === otherHost),
-      ),
-    ),
+    otherTasks: listOtherTasks(sides, differences),
     notCompared: withoutCovered(diff.notCompared ?? [], edits, compared),
     unreadReaders: listUnreadReaders(sides.new, edits),
     hasUnread: diff.hasUnread === true || compared.leftOut.size > 0,
@@ -122,6 +115,18 @@ function createFileTest(pairs: readonly WritePair[]): (difference: Difference) =
   );
   return (one) =>
     listWrites(one).some(({ path, target = one.host }) => shown.has(`${target}\n${path}`));
+}
+
+/** The tasks that write no file of their own. An added or removed host has none. */
+function listOtherTasks(
+  sides: Both<PlaySide>,
+  differences: readonly Difference[],
+): readonly TaskChange[] {
+  const isOnBoth = ({ host }: Difference): boolean =>
+    readInventory(sides.old).hosts.has(host) === readInventory(sides.new).hosts.has(host);
+  const isOther = (one: Difference): boolean =>
+    listWrites(one).length === 0 || one.host === otherHost;
+  return listBriefly(sides, differences.filter(isOnBoth).filter(changesHost).filter(isOther));
 }
 
 function changesHost({ calls, standIn }: Difference): boolean {

@@ -84,7 +84,7 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
       if (name !== '' && !playbooks.includes(name)) playbooks.push(name);
     }
   const catalog = openCatalog(plays, {});
-  const unknown = listUnknownOf(catalog, host);
+  const unknown = listUnknownOf(catalog, host, tasks);
   const broken = unknown.flatMap(({ kind, span: { source } }) =>
     kind === 'invalid' && /[/\\](?:group|host)_vars[/\\]/.test(source.path) ? source.path : [],
   );

@@ -16,7 +16,7 @@ export function withLastNewlines(segments: readonly Segment[], text: string): re
     } as const;
     rest.push({ kind: 'hole', written: 'newline', unknown, inputs: [] });
   }
-  return [...segments, ...rest];
+  return segments.concat(rest);
 }
 
 /** The numbers of newlines with which the segments may end, up to `wanted`. */
@@ -26,7 +26,8 @@ function listEndings(
   wanted: number,
 ): ReadonlySet<number> {
   let counts = before;
-  for (const segment of segments) {
+  const last = segments.findLastIndex((one) => 'text' in one && /\S/.test(one.text));
+  for (const segment of segments.slice(Math.max(last, 0))) {
     const earlier = counts;
     if (segment.kind === 'open') {
       const ends = segment.branches.flatMap((one) => [

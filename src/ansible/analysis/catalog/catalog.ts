@@ -8,7 +8,7 @@ import type { Gap } from '../../playbooks/project-files.js';
 import type { ByHost } from '../../plays/by-host.js';
 import { findEntryDoubts } from '../../plays/conditions.js';
 import { otherHost } from '../../plays/hosts.js';
-import { listSteps, maxSteps } from '../../plays/list-steps.js';
+import { listSteps, maxSteps, type FileTest } from '../../plays/list-steps.js';
 import type { PlannedPlay } from '../../plays/run-playbooks.js';
 import { accessOf, type Access } from '../../plays/sources.js';
 import type { Interpreter, PlayRun, RunFlags, Step, TaskStep } from '../../plays/trace.js';
@@ -83,10 +83,15 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
 }
 
 /** The steps of a run, without those in the files that the host does not get to. */
-export function listStepsOf(run: PlayRun, host: string): readonly Step[] {
-  return listSteps(run.steps, (_source, step) => findEntryDoubts(step, host) !== undefined).filter(
-    isListed,
-  );
+export function listStepsOf(
+  run: PlayRun,
+  host: string,
+  isWanted: FileTest = () => true,
+): readonly Step[] {
+  return listSteps(
+    run.steps,
+    (source, step) => isWanted(source, step) && findEntryDoubts(step, host) !== undefined,
+  ).filter(isListed);
 }
 
 /** An include whose name may be any is one unknown entry, and not all the files beside it. */

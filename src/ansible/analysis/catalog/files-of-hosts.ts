@@ -1,5 +1,6 @@
 /** The catalog as a list of the files that the plays and services write on each host. */
 import { distinctGaps, type Gap } from '../../playbooks/project-files.js';
+import type { FileTest } from '../../plays/list-steps.js';
 import {
   openCatalog,
   listRuns,
@@ -161,10 +162,18 @@ function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boo
   );
 }
 
-/** What could not be read in the plays of a host. Any of it may write or change a file. */
-export function listUnknownOf(catalog: Catalog, host: string): readonly Gap[] {
+/** What could not be read in the plays of a host. With `tasks`, a file of tasks that cannot have one of these is not parsed. */
+export function listUnknownOf(catalog: Catalog, host: string, tasks?: TaskChoice): readonly Gap[] {
   const ofPlays = listRuns(catalog, host).flatMap((run) => {
-    const steps = listStepsOf(run, host);
+    const mayWrite: FileTest = (source, step) =>
+      !tasks || (/template|copy/.test(source.text) && tasks.hasFile(source, step));
+    const isNeeded = (step: Step): boolean =>
+      step.postponed === undefined ||
+      step.postponed.paths.some((path) => {
+        const source = catalog.access.files.readIf(path, () => true);
+        return !source || mayWrite(source, step);
+      });
+    const steps = listStepsOf(run, host, mayWrite).filter(isNeeded);
     return steps.flatMap(openUnknown(steps, host));
   });
   return distinctGaps([...listUnreadPlaybooks(catalog), ...ofPlays].map(({ gap }) => gap));

@@ -3,7 +3,7 @@ import { itemAt } from '../../../base/data/arrays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { nowhere } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import type { Node } from '../../../formats/yaml/node.js';
+import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import {
   decisive,
   listInputs,
@@ -108,6 +108,16 @@ export function entryOf({ isRole, span }: Gap, { task }: Step): Node | undefined
   return task === undefined && isRole === true && 'kind' in span ? (span as Node) : undefined;
 }
 
+/** The parameters, `vars` and loop of a role's entry, or else of the task. */
+function listGiven({ task }: Step, entry: Node | undefined): MapNode['entries'] {
+  const args = (task?.args.entries ?? []).filter(({ key }) => key !== 'name' && key !== 'role');
+  return [
+    ...(entry ? listParameters(entry) : args),
+    ...mapsOf(nodeAt(entry ?? task?.node, 'vars')).flatMap(({ entries }) => entries),
+    ...[(task && findLoop(task)) ?? []].flat(),
+  ];
+}
+
 function standFor(
   { access, engineOf }: Catalog,
   { gap, span, role }: Unknown,
@@ -117,15 +127,8 @@ function standFor(
   const renderer = openRenderer(access, engineOf(step.run), step);
   const { engine, scopes, sources } = renderer;
   const entry = entryOf(gap, step);
-  const own = entry ?? step.task?.node;
+
   const inner = entry ? { ...step, scope: withKeywords(step.scope, entry) } : step;
-  const given = [
-    ...(entry
-      ? listParameters(entry)
-      : (step.task?.args.entries ?? []).filter(({ key }) => key !== 'name' && key !== 'role')),
-    ...mapsOf(nodeAt(own, 'vars')).flatMap(({ entries }) => entries),
-    ...[(step.task && findLoop(step.task)) ?? []].flat(),
-  ];
   const evaluate = (): Partial<Call> => {
     const scope = scopes.open({ step, host });
     const { read } = openArguments(renderer, scope);
@@ -137,7 +140,7 @@ function standFor(
       const verdict = doubt.when ? scopes.decide(scope, doubt.when.node) : [];
       return verdict === true ? [] : { ...doubt, inputs: verdict || [decisive('', doubt.written)] };
     });
-    const args = given.map(({ key, value }): [string, Argument] => [
+    const args = listGiven(step, entry).map(({ key, value }): [string, Argument] => [
       key,
       read(value, [key]) ?? textArgument(''),
     ]);

@@ -62,14 +62,8 @@ export interface WordReader {
 }
 
 export const wordsIn = oncePerObject((project: Project): WordReader => {
-  const { files, root } = project;
-  const byName = once(() =>
-    groupedBy(walkProject(files.all, root).files, (path) => basename(path)),
-  );
-  const listNamed = (text: string): readonly string[] =>
-    [...new Set(text.match(/[\w.@+-]+/g))].flatMap((word) =>
-      word.includes('.') ? (byName().get(word) ?? []) : [],
-    );
+  const { files } = project;
+  const listNamed = createFileSearch(project);
   const templates = new Map<string, Words>();
   const readTemplate = (start: string, isCode: boolean): Words => {
     const [paths, words] = [new Set([start]), new Set<string>()];
@@ -83,10 +77,11 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
         ? unreadCode
         : wordsOfCode(
             code,
-            (name) => !files.isInstalled(path) && listNamed(basename(name)).length > 0,
+            (name) => !files.isInstalled(path) && listNamed(basename(name), path).length > 0,
           ))
         words.add(word);
-      for (const other of code && readsFiles.test(code) ? listNamed(code) : []) paths.add(other);
+      for (const other of code && readsFiles.test(code) ? listNamed(code, path) : [])
+        paths.add(other);
     }
     return [...words];
   };
@@ -97,13 +92,17 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
     !files.readIf(path, isTemplated)
       ? [wordOfPath(files.system.realPath(path))]
       : ofTemplate(path);
-  const ofText = (text: string, isCode: boolean): Words => {
+  const ofText = (text: string, isCode: boolean, from: string): Words => {
     const code = isCode ? text : codeIn(text);
 
     return [
-      ...(code === '' ? [] : wordsOfCode(code, (name) => listNamed(basename(name)).length > 0)),
+      ...(code === ''
+        ? []
+        : wordsOfCode(code, (name) => listNamed(basename(name), from).length > 0)),
       ...(text.includes('.')
-        ? listNamed(text).flatMap(code.includes('template') ? (path) => ofTemplate(path) : ofNamed)
+        ? listNamed(text, from).flatMap(
+            code.includes('template') ? (path) => ofTemplate(path) : ofNamed,
+          )
         : []),
       ...(/(?:^|\s)[\w.-]*\{\{[^{}]*\}\}[\w./-]*\.[a-z]|role_path|playbook_dir|inventory_dir/.test(
         text,
@@ -116,11 +115,35 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
   };
   const reader = (isCode: boolean): ((node: Node) => Words) =>
     oncePerObject((node: Node) => [
-      ...new Set(stringsIn([node], true).flatMap((text) => ofText(text, isCode))),
+      ...new Set(stringsIn([node], true).flatMap((text) => ofText(text, isCode, node.source.path))),
     ]);
   const [ofValue, ofCode] = [reader(false), reader(true)];
   return { ofTemplate, ofValue: (node, isCode) => (isCode ? ofCode : ofValue)(node) };
 });
+
+/**
+ * Returns a function that gives the files whose names are in a text of the file `from`. If the role of that file
+ * has one, the files of other roles are not meant, unless the text has a way there.
+ */
+function createFileSearch({
+  files,
+  root,
+}: Project): (text: string, from: string) => readonly string[] {
+  const roleOf = (path: string): string => /^.*\/roles\/[^/]+/.exec(path)?.[0] ?? '';
+  const byName = once(() =>
+    groupedBy(walkProject(files.all, root).files, (path) => basename(path)),
+  );
+  const byRole = oncePerObject((paths: readonly string[]) => groupedBy(paths, roleOf));
+  return (text, from) =>
+    [...new Set(text.match(/[\w.@+-]+/g))].flatMap((word) => {
+      const all = (word.includes('.') ? byName().get(word) : undefined) ?? [];
+      const own =
+        all.length < 2 || roleOf(from) === '' || leavesRole.test(text)
+          ? undefined
+          : byRole(all).get(roleOf(from));
+      return own ? [...own, ...(byRole(all).get('') ?? [])] : all;
+    });
+}
 
 function codeIn(text: string): string {
   const start = text.search(/\{[{%]/);

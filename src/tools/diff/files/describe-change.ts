@@ -1,4 +1,5 @@
 /** What changes between two writes of one destination. */
+import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { listSome } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
 import { certainlyDiffer, type Digests } from '../../../ansible/analysis/host-files/digests.js';
@@ -94,7 +95,18 @@ function describeSize(content: Content): readonly string[] {
     : [counted(splitLines(segments).length, 'line')];
 }
 
+const findings = oncePerObject((_tools: Tools) =>
+  oncePerObject((_old: Content) => new Map<Content, Finding | undefined>()),
+);
+
+/** Many hosts may have the same pair of contents. */
 export function compareContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
+  const { old, new: current } = writes;
+  if (old.isPrivate || current.isPrivate) return describeContents(writes, tools);
+  return memo(findings(tools)(old.content), current.content, () => describeContents(writes, tools));
+}
+
+function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
   const { digests } = tools;
   const { old, new: current } = mapBoth(writes, ({ content }) => content);
   const texts = mapBoth(writes, ({ content }) => digests.ofContent(content));

@@ -199,8 +199,15 @@ function listCallsInRow(job: Job, row: number, host: string): Both<readonly Call
   });
 }
 
-function compareHost(job: Job, host: string, rows: readonly number[]): readonly Difference[] {
-  const { comparer, standIn } = job;
+interface SortedCalls {
+  /** The calls of the rows that are the same on both sides, and those of the others. */
+  readonly equal: readonly CallPair[];
+  readonly unequal: Both<readonly PlacedCall[]>;
+  readonly changedRows: ReadonlySet<number>;
+}
+
+function sortCalls(job: Job, host: string, rows: readonly number[]): SortedCalls {
+  const { comparer } = job;
   const unequal: Both<PlacedCall[]> = { old: [], new: [] };
   const [equal, changedRows]: [CallPair[], Set<number>] = [[], new Set()];
   for (const row of rows) {
@@ -220,6 +227,12 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
     else for (const key of ['old', 'new'] as const) pushAll(unequal[key], calls[key]);
     if (!isSame) changedRows.add(row);
   }
+  return { equal, unequal, changedRows };
+}
+
+function compareHost(job: Job, host: string, rows: readonly number[]): readonly Difference[] {
+  const { comparer, standIn } = job;
+  const { equal, unequal, changedRows } = sortCalls(job, host, rows);
   const pairs = pairCalls(comparer, unequal);
   const moved = findMoves(comparer, unequal.old, pairs, (row) =>
     changedRows.has(row) || !job.rows[row]?.old || !job.rows[row].new

@@ -124,9 +124,9 @@ function comparePair(
   difference: Difference,
   calls: Both<Call>,
   isInFiles: boolean,
-  outer: Publicity,
+  publicity: Publicity,
 ): Finding | undefined {
-  const { comparer, suspects, hasMoved } = difference;
+  const { comparer, suspects } = difference;
   if (suspects !== undefined)
     return {
       status: 'may change',
@@ -136,23 +136,24 @@ function comparePair(
     };
   if (comparer.isSame(calls))
     return { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
+  const inputs = mapBoth(calls, (call) => [
+    inputsOfArguments(call),
+    (isInFiles ? [] : call.files).map(({ content }) =>
+      inputsOf('segments' in content ? content.segments : []),
+    ),
+  ]);
+  const hiddenSides = new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]);
+  return describeUnequal(difference, calls, isInFiles, { ...publicity, hiddenSides });
+}
+
+function describeUnequal(
+  difference: Difference,
+  calls: Both<Call>,
+  isInFiles: boolean,
+  publicity: Publicity,
+): Finding | undefined {
+  const { comparer, hasMoved } = difference;
   const { digests } = comparer;
-  const publicity = {
-    ...outer,
-    hiddenSides: new Set([
-      ...outer.hiddenSides,
-      ...listExposedSides(
-        mapBoth(calls, (call) => [
-          inputsOfArguments(call),
-          isInFiles
-            ? []
-            : call.files.map(({ content }) =>
-                'segments' in content ? inputsOf(content.segments) : [],
-              ),
-        ]),
-      ),
-    ]),
-  };
   const parts = listChangedParts(digests, calls).filter(
     ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
   );

@@ -177,6 +177,18 @@ function foldReaders(all: readonly Described[]): {
 
 const producersOf = oncePerObject((call: Call) => listProducers(listOpenInputs(call)));
 
+const unread = {
+  status: 'may change',
+  module: 'unknown',
+  role: undefined,
+  playbooks: [],
+  lines: [],
+  conditions: [],
+  notifies: [],
+  readers: [],
+  isOfRole: false,
+} as const;
+
 /** One entry for each changed file of variables that cannot be read, for each such playbook, and for the limit on the work. */
 export function listUnreadChanges(
   sides: Both<PlaySide>,
@@ -189,18 +201,10 @@ export function listUnreadChanges(
     reason: string,
     hosts: readonly string[],
   ): CallChange => ({
-    status: 'may change',
-    module: 'unknown',
+    ...unread,
     name,
-    role: undefined,
     span,
     reason,
-    playbooks: [],
-    lines: [],
-    conditions: [],
-    notifies: [],
-    readers: [],
-    isOfRole: false,
     hosts: inHostOrder(
       sides.new,
       hosts.filter((host) => host !== otherHost),

@@ -88,7 +88,7 @@ export function* pairPlaybooks(
     if (plays.some((play) => played.has(play)) || !plays.some((play) => edits.plays.has(play)))
       continue;
     const [own, standIn] = [mapBoth(sides, openWithLocalhost), patternOf(itemAt(plays, 0))];
-    const groups = standIn.match(/^[\w.-]+(?=$|[:,])/) ?? [];
+    const groups = /^[\w.-]+(?=$|[:,])/.exec(standIn) ?? [];
     const stops = mapBoth(pair, (play, key) =>
       play ? listStops(runWithStandIn(own[key], play, groups)) : [],
     );
