@@ -2,7 +2,7 @@
  * What a value depends on that only a run decides: the values that it may have, and the tasks that may
  * set it, with all that these read. As long as these stay the same, so does the value.
  */
-import { memo } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
@@ -15,6 +15,7 @@ import {
 } from '../../../inventory/expr/expressions.js';
 import { inputsOf, anything, formula, decisive } from '../../../inventory/expr/template-files.js';
 import { keyOfValue } from '../../playbooks/nodes.js';
+import { isInclude, findLoop } from '../../playbooks/tasks.js';
 import { optionsOf, type Value } from '../../playbooks/value.js';
 import { recipeOf, type Recipe } from '../../plays/recipes.js';
 import type { Step, Viewpoint } from '../../plays/trace.js';
@@ -35,24 +36,41 @@ import { traceTask, traceVariable, type Tracer } from './trace-writers.js';
 /** Each task behind a value takes two levels. Deeper ones may read anything. */
 const maxDepth = 12;
 
+/** Every task in an included file may read the item, so the loop of an include is traced once for each host. */
+const tracedLoops = oncePerObject((_engine: Engine) => new Map<Step, Map<string, Inputs>>());
+
+function traceOnce(traces: Map<string, Inputs>, key: string, trace: () => Inputs): Inputs {
+  const earlier = traces.get(key);
+  if (earlier !== undefined) return earlier;
+  // A task in a loop may read what it has set itself.
+  traces.set(key, [decisive('', 'its earlier result')]);
+  try {
+    const inputs = trace();
+    traces.set(key, inputs);
+    return inputs;
+  } catch (error) {
+    // The interpreter of plays may break off a computation, and start it again.
+    traces.delete(key);
+    throw error;
+  }
+}
+
 export function createTracer(
   engine: Engine,
   open: (viewpoint: Viewpoint) => TemplateScope,
 ): Tracer {
   const traced = new Map<Step, Map<string, Inputs>>();
   let depth = 0;
-  // The interpreter of plays may break off a computation, and start it again.
-  const descend = <T>(action: () => T): T => {
-    depth++;
+  const atDepth = <T>(own: number, action: () => T): T => {
+    const outer = depth;
+    depth = own;
     try {
       return action();
-    } catch (error) {
-      traced.clear();
-      throw error;
     } finally {
-      depth--;
+      depth = outer;
     }
   };
+  const descend = <T>(action: () => T): T => atDepth(depth + 1, action);
   const tracer: Tracer = {
     traceValue: (scope, name, node) =>
       depth >= maxDepth
@@ -61,16 +79,22 @@ export function createTracer(
     decide: (scope, condition) =>
       decide(engine, scope, condition) ?? [[tracer.traceValue(scope, '', condition), anything]],
     traceTask(viewpoint, fact) {
-      const byKey = memo(traced, viewpoint.step, () => new Map<string, Inputs>());
-      const key = `${viewpoint.host}\n${fact ?? ''}`;
-      const earlier = byKey.get(key);
-      if (earlier !== undefined) return earlier;
-      // A task in a loop may read what it has set itself.
-      byKey.set(key, [decisive('', 'its earlier result')]);
-      const inputs =
-        depth >= maxDepth ? [anything] : traceTask({ ...tracer, open }, viewpoint, fact);
-      byKey.set(key, inputs);
-      return inputs;
+      const { step } = viewpoint;
+      const isLoop =
+        step.task !== undefined && isInclude(step.task) && findLoop(step.task) !== undefined;
+      const host = isLoop
+        ? step.run.interpreter.sharing.ask(String, viewpoint.host)
+        : viewpoint.host;
+      const byKey = memo(
+        isLoop ? tracedLoops(engine) : traced,
+        step,
+        () => new Map<string, Inputs>(),
+      );
+      return traceOnce(byKey, `${host}\n${fact ?? ''}`, () =>
+        atDepth(isLoop ? 0 : depth, () =>
+          depth >= maxDepth ? [anything] : traceTask({ ...tracer, open }, viewpoint, fact),
+        ),
+      );
     },
     readUndecided(viewpoint, name, value) {
       const recipe = value.kind === 'unknown' || !engine.isOldCore ? recipeOf(value) : undefined;

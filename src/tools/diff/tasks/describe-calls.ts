@@ -158,11 +158,12 @@ function describeUnequal(
     ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
   );
   const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
-  const ofParts = parts.flatMap((part) =>
-    isHidden && !/^(?:no_log|diff)$/.test(part.keys[0] ?? '')
-      ? line(' ', [part.keys[0] ?? '', 'changed (not shown)'])
-      : publishPart(calls, part, publicity),
-  );
+  const ofParts = parts.flatMap((part) => {
+    const [own, [key = '']] = [publishPart(calls, part, publicity), part.keys];
+    return isHidden && own.length > 0 && !/^(?:no_log|diff)$/.test(key)
+      ? line(' ', [key, 'changed (not shown)'])
+      : own;
+  });
   const certain = [
     ...listOtherChanges(difference, calls),
     ...(hasMoved === 'yes' ? ['it also runs in another order'] : []),

@@ -55,6 +55,7 @@ export function publishPart(
   const isSecret =
     (old !== undefined && secretsOf(calls.old).has(old)) ||
     (current !== undefined && secretsOf(calls.new).has(current));
+  if (isSecret && isSameCode(old, current)) return [];
   if (isSecret) return [line(' ', [label, `${actionOf(old, current)} (not shown)`])];
   if (old?.kind === 'list' && current?.kind === 'list')
     return [line(' ', [label, 'its items change their order'])];
@@ -69,6 +70,16 @@ export function publishPart(
         ])
       : [];
   });
+}
+
+/** Whether two leaves are holes that differ only in what they depend on. */
+function isSameCode(...leaves: readonly (Argument | undefined)[]): boolean {
+  const [old, current] = leaves.map((one) =>
+    one?.kind === 'leaf' && one.segments.every(({ kind }) => kind === 'hole')
+      ? nameOf(one.segments)
+      : undefined,
+  );
+  return old !== undefined && old === current;
 }
 
 function publishLeaves(
