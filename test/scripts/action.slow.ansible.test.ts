@@ -284,9 +284,8 @@ describe('in the CI of examples/company,', function () {
         .to.include('/etc/app.conf')
         .and.match(/^\+ +workers 3$/m);
 
-    server.comments.length = 0;
     await runAction({ ...inputs, tasks: 'true' });
-    expect(server.comments[0]?.body).to.include('1 of 1 host: 1 file changed');
+    expect(textOf(runner, 'summary')).to.include('1 of 1 host: 1 file changed');
   });
 
   it('GitHub warns if `files` is mistaken for `file`', async () => {

@@ -66,10 +66,7 @@ export function openFolderViews(
     listEffectiveGroups(inventory, folder),
   );
   const asked = once(() => new Set(resolved.hosts.map(({ host }) => host.name)));
-  const whole = once(() => inventory.select(everything).value);
-  const implicit = once(() => inventory.select({ ...everything, hosts: ['localhost'] }).value);
-  const selectOther = (host: string): ResolvedInventory =>
-    host === inventory.implicitHost ? implicit() : whole();
+  const selectOther = openOthers(inventory);
   const views = new Map<string, (host: string) => SeenHost>();
   const inGroups = new Map<PlaybookFolder, (name: string) => boolean>();
   const folders: FolderViews = {
@@ -87,13 +84,8 @@ export function openFolderViews(
     see(folder, host, joined) {
       const [effective, { links }] = [keepEffective(joined, () => listEffective(folder)), joined];
       const isAsked = asked().has(host);
-      const key = JSON.stringify([
-        folder.path,
-        effective,
-        links,
-        isAsked,
-        host === inventory.implicitHost,
-      ]);
+      const isImplicit = host === inventory.implicitHost;
+      const key = JSON.stringify([folder.path, effective, links, isAsked, isImplicit]);
       const view = (selected: ResolvedInventory): ((name: string) => SeenHost) =>
         indexHosts(
           viewAll(folder, selected, { addedGroups: () => effective, addedLinks: links }).value,
@@ -111,6 +103,13 @@ export function openFolderViews(
     },
   };
   return folders;
+}
+
+/** Returns a function that gives a selection with the host. No selection of the listed hosts has the implicit one. */
+function openOthers(inventory: OpenInventory): (host: string) => ResolvedInventory {
+  const whole = once(() => inventory.select(everything).value);
+  const implicit = once(() => inventory.select({ ...everything, hosts: ['localhost'] }).value);
+  return (host) => (host === inventory.implicitHost ? implicit() : whole());
 }
 
 /** Any group ends `ungrouped`, so one stays. */

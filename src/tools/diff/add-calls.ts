@@ -103,7 +103,7 @@ function addFilesAndTasks(
     ...withFiles,
     ...(namesAll && { unreadReaders: [] }),
     tasks,
-    taskNotices: listTaskNotices(compared),
+    taskNotices: listTaskNotices(sides, compared),
     unreadVaults: listAssumedVaults(sides.new, compared),
   };
 }

@@ -79,12 +79,10 @@ export function createTracer(
     decide: (scope, condition) =>
       decide(engine, scope, condition) ?? [[tracer.traceValue(scope, '', condition), anything]],
     traceTask(viewpoint, fact) {
-      const { step } = viewpoint;
-      const isLoop =
-        step.task !== undefined && isInclude(step.task) && findLoop(step.task) !== undefined;
-      const host = isLoop
-        ? step.run.interpreter.sharing.ask(String, viewpoint.host)
-        : viewpoint.host;
+      const { step, host } = viewpoint;
+      const isLoop = step.task && isInclude(step.task) && findLoop(step.task);
+      // A kept trace asks nothing, so its reader must not be shared with another host.
+      if (isLoop) step.run.interpreter.sharing.ask(String, host);
       const byKey = memo(
         isLoop ? tracedLoops(engine) : traced,
         step,

@@ -334,7 +334,9 @@ function openLoneCalls(
     const step = calls[key]?.step;
     const isInside = (gap: Gap, inner: Step | undefined): boolean =>
       inner !== undefined &&
-      (inner.use?.role.name === gap.name ||
+      (gap.kind === 'limit' ||
+        inner.use?.role.name === gap.name ||
+        inner.path?.endsWith(`/${gap.name}`) === true ||
         (gap.span.source.text === '' && inner.path === gap.span.source.path) ||
         isInside(gap, inner.parent));
     const hiddenBy = lone[otherOf(key)].find(({ gap }) => gap && isInside(gap, step))?.gap?.name;

@@ -8,7 +8,7 @@ import { listProducers } from '../../../ansible/analysis/host-files/trace-writer
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { displayName } from '../../../base/source/display-name.js';
-import { formatLocation } from '../../../base/source/position.js';
+import { formatLocation, positionAt } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import {
@@ -35,7 +35,6 @@ import {
 } from './describe-calls.js';
 import type { CallChange, TaskNotice } from '../task-changes.js';
 import { patternOf, createTextTest } from './pair-playbooks.js';
-
 import { resolve } from 'node:path';
 
 export interface Presentation {
@@ -264,12 +263,10 @@ const listHostvarsReaders = oncePerObject((side: PlaySide): readonly string[] =>
 });
 
 /** New names, other tags, and the edited tasks that no host runs. */
-export function listTaskNotices({
-  rewritten,
-  reached,
-  catalogs,
-  isEdited,
-}: CatalogDiff): readonly TaskNotice[] {
+export function listTaskNotices(
+  sides: Both<PlaySide>,
+  { rewritten, reached, catalogs, isEdited }: CatalogDiff,
+): readonly TaskNotice[] {
   const ofEqual = [...rewritten.values()].flatMap((calls) => {
     const [names, tags] = [
       mapBoth(calls, nameOfCall),
@@ -290,17 +287,16 @@ export function listTaskNotices({
       .filter(([step]) => step.task && isEdited(step, key))
       .map(([step, byHost]) => ({
         step,
+        id: identify(sides[key], step),
         runs: [...byHost].some(
           ([host, calls]) =>
             calls.length > 0 || (!isWork(step) && mayRunTask(catalogs[key], step, host)),
         ),
       })),
   );
-  const called = new Set(edited.flatMap(({ step, runs }) => (runs ? identify(step) : [])));
+  const called = new Set(edited.flatMap(({ id, runs }) => (runs ? id : [])));
   const distinct = new Map(
-    edited.flatMap(({ step }) =>
-      called.has(identify(step)) ? [] : [[identify(step), step] as const],
-    ),
+    edited.flatMap(({ id, step }) => (called.has(id) ? [] : [[id, step] as const])),
   );
   return [
     ...ofEqual,
@@ -313,8 +309,7 @@ export function listTaskNotices({
 }
 
 /** Equal for a task before and after most edits. */
-function identify(step: Step): string {
-  return writtenName(step) === ''
-    ? formatLocation(step.node)
-    : `${step.node.source.name} ${writtenName(step)}`;
+function identify(side: PlaySide, step: Step): string {
+  const { source, start } = step.node;
+  return `${side.identify(source.path)} ${writtenName(step) || positionAt(source, start).line}`;
 }
