@@ -86,7 +86,7 @@ function addFilesAndTasks(
   const withFiles: Diff = {
     ...diff,
     secrets,
-    hostFiles: describeWrites(sides, pairs, { ...publicity, digests }),
+    hostFiles: describeWrites(sides, pairs, { ...publicity, digests, hidesPrivatePaths: isWhole }),
     otherTasks: listOtherTasks(sides, differences),
     notCompared: withoutCovered(diff.notCompared ?? [], edits, compared),
     unreadReaders: listUnreadReaders(sides.new, edits),

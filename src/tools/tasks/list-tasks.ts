@@ -243,7 +243,11 @@ function describeCall(call: Call, { cwd, root, reveals }: Display): Partial<List
   ];
   return {
     args: show(args, () => isHidden),
-    keywords: show(keywords, (key) => isHidden && /^(?:environment|group\/)/.test(key)),
+    keywords: show(
+      keywords,
+      (key) =>
+        (isHidden && /^(?:environment|group\/)/.test(key)) || (!reveals && key.includes('_pass')),
+    ),
     conditions: conditions.map(({ written }) => (reveals ? written : showCondition(written))),
     notifies,
     reason: failure ?? null,

@@ -1,4 +1,5 @@
 /** The arguments of a call as plain data: with their holes in brackets, and without their secrets. */
+import { textOfArgument } from '../../ansible/analysis/host-files/arguments.js';
 import {
   inBrackets,
   type Argument,
@@ -55,6 +56,10 @@ export function findSecretLeaves(
     else if (hidden === undefined || isRedacted(hidden)) leaves.add(own);
   };
   visit(argument, hidePlainSecrets(inspect(argument), keys));
+  // `debconf` says in another argument that its answer is a password.
+  const entries = argument.kind === 'map' ? argument.entries : undefined;
+  const answer = entries?.get('value') ?? entries?.get('answer');
+  if (answer && textOfArgument(entries?.get('vtype')) === 'password') visit(answer, undefined);
   return leaves;
 }
 

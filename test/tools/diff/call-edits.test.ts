@@ -26,6 +26,33 @@ const changes: Record<string, Row> = {
   'the order of a list': ['- command: {argv: [«a, b→b, a»]}'],
   'the order of a loop': ['- {command: "{{ item }}", loop: [«a, b→b, a»]}'],
   'the collection of a module': ['- «acme→other».net.port: {name: a}'],
+  'the later of two equal results': [
+    '- {stat: path=/a, register: r}\n- {stat: path=/a, register: s}\n- {command: b, when: «r→s».stat.exists}',
+  ],
+  'the options of a connection': ['- {command: a, vars: {ansible_ssh_common_args: «a→b»}}'],
+  'the default of a prompt': [
+    '- command: a {{ p }}',
+    '',
+    play('vars_prompt: [{name: p, default: «a→b»}]\n  roles: [app]'),
+  ],
+  'the computed name of a handler': [
+    '- {command: a, notify: stop x}',
+    'p: «x→y»',
+    inRole({ 'handlers/main.yml': '- {name: "stop {{ p }}", command: b}' }),
+  ],
+  'handlers that swap their names': [
+    '- {command: a, notify: h}',
+    '',
+    inRole({ 'handlers/main.yml': '[{name: «h→i», command: b}, {name: «i→h», command: c}]' }),
+  ],
+  'a fact that notifies': ['- {set_fact: {z: 1}, changed_when: true«→, notify: h»}'],
+  'a cached fact': ['- set_fact: {z: «1→2», cacheable: true}'],
+  'a condition in a variable': ['- {command: a, when: "{{ c }}"}', 'c: p > 1\np: «2→0»'],
+  'an assertion in an item': ['- {assert: {that: "{{ item }} is defined"}, loop: [p]}', '«p→o»: 1'],
+  'the defaults of a backend': [
+    '- {package: name=a, module_defaults: {apt: {force: «true→false»}}}',
+  ],
+  'a line that becomes a boolean': ['- lineinfile: «path=/a line=yes→{path: /a, line: yes}»'],
   'a repeated task': ['- command: a«→\n- command: a»'],
   'a keyword of a block': ['- {block: [command: a], become_user: "{{ u }}"}', 'u: «a→b»'],
   'a task that leaves its rescue': [
@@ -142,6 +169,14 @@ const changes: Record<string, Row> = {
 const refactorings: Record<string, Row> = {
   'full names': ['«- ufw: port=80 log=yes→- community.general.ufw: {log: true, port: 80}»'],
   'a quoted mode': ['- file: {path: /a, mode: «0644→"0644"»}'],
+  'a quoted mode with a reader': [
+    '- {file: {path: /a, mode: «0644→"0644"»}, register: r}\n- {command: a, when: r.changed}',
+  ],
+  'spaces in a computed include': [
+    '- include_tasks: "{{«ansible_system→ ansible_facts.system »}}.yml"',
+  ],
+  'the full name of a lookup': ['- command: a {{ lookup("«→ansible.builtin.»env", "A") }}'],
+  'a switch that is off': ['- {command: a«→, ignore_errors: false»}'],
   'a command below cmd': ['- command: «a chdir=/b→{cmd: a, chdir: /b}»'],
   'a loop': ['«- user: name=a\n- user: name=b→- {user: "name={{ item }}", loop: [a, b]}»'],
   'loop for with_items': [

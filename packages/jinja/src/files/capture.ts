@@ -22,7 +22,7 @@ import {
   type Value,
 } from '../values.js';
 import { isMutation, type Mutations } from './mutations.js';
-import { isName, mayReadMore, operationOf, readSelection } from './operations.js';
+import { isName, mayReadMore, operationOf, readSelection, withShortName } from './operations.js';
 import {
   anything,
   decisive,
@@ -158,7 +158,9 @@ function reduce(context: Context, node: Node): Input {
   if (node.type === 'name') return formula('', read, node.name);
   const special = reduceSpecial(context, node);
   if (special !== undefined) return special;
-  const parts = partsOf(node).map((part) => reduce(context, part));
+  const parts = partsOf(node)
+    .map((part) => (node.type === 'call' ? withShortName(part) : part))
+    .map((part) => reduce(context, part));
   if (node.type !== 'call') return formula(operationOf(node), parts);
   const { callee } = node;
   if (isMutation(callee))

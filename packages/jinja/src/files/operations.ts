@@ -64,3 +64,10 @@ export function readSelection(node: Node): Selection | undefined {
     names: [...inner.names, String(path.value).replace(/\..*/, '')],
   };
 }
+
+/** For the name of a lookup. */
+export function withShortName(node: Node): Node {
+  return node.type === 'constant' && typeof node.value === 'string'
+    ? { ...node, value: node.value.replace(/^ansible\.builtin\./, '') }
+    : node;
+}

@@ -58,6 +58,16 @@ export function steers({ task }: Step): boolean {
   );
 }
 
+/** A `set_fact` that notifies, may fail or fills the cache of facts does more than that, which matters in a comparison. */
+function onlySteers({ step, renderer }: Job): boolean {
+  const { action, node, args } = step.task;
+  const doesMore =
+    action === 'set_fact' &&
+    (nodeAt(node, 'notify') ?? nodeAt(node, 'failed_when') ?? nodeAt(args, 'cacheable')) !==
+      undefined;
+  return steers(step) && !(doesMore && renderer.engine.isCompared);
+}
+
 export function listCalls(
   renderer: Renderer,
   step: TaskStep,
@@ -175,14 +185,14 @@ function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly
     early !== undefined ||
     (loopFailure !== undefined && open.length === 0 && items.failure?.kind !== 'limit');
   if (
-    steers(step) &&
+    onlySteers(job) &&
     !isCertain &&
     (step.task.action !== 'set_fact' || conditions.length > 0 || pass.index > 0)
   )
     return [];
   const call = makeCall(job, { scope, locals, conditions, loopFailure });
   const failure = isCertain ? (early ?? loopFailure) : call.failure;
-  if (steers(step) && failure === undefined) return [];
+  if (onlySteers(job) && failure === undefined) return [];
   return [
     { ...call, failure, conditions: isCertain ? [] : conditions, notes: [...notes, ...call.notes] },
     ...listUnrendered(call),

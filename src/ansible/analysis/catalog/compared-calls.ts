@@ -12,6 +12,7 @@ import {
   type Segment,
 } from '../../../inventory/expr/template-files.js';
 import { textOf, itemsOf } from '../../playbooks/fields.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
 import { templateAt } from '../../playbooks/nodes.js';
 import { findLoop, listLoopVariables } from '../../playbooks/tasks.js';
 import { fromWhen } from '../../plays/open-conditions.js';
@@ -74,8 +75,14 @@ export function forComparison(
     item: readItem(renderer, scope, step),
     args,
     keywords,
-    inputs: [call.inputs, inputs],
+    inputs: [call.inputs, inputs, traceHandlerName(call)],
   };
+}
+
+/** A computed name decides which tasks notify a handler. */
+function traceHandlerName({ step, name }: Call): Inputs {
+  const isComputed = step.isHandler && isTemplated(textOf(nodeAt(step.node, 'name')) ?? '');
+  return isComputed && name ? listLeaves(name).map(inputsOf) : [];
 }
 
 function readItem(

@@ -36,6 +36,7 @@ import {
   nearFile,
   folderWord,
   wordOfPath,
+  anyVariable,
   type Words,
 } from './words.js';
 import { basename } from 'node:path';
@@ -75,6 +76,9 @@ const keywordReader = oncePerObject((project: Project) =>
         value,
         /(?:when|until|assert|debug)$/.test(key) || nodeAt(value, 'apply') !== undefined,
       );
+      // The result of a template in a condition is evaluated once more.
+      const condition = /(?:when|until)$/.test(key) ? value : nodeAt(value, 'that');
+      if (condition && containsTemplate(condition)) return [...words, anyVariable];
       if (/(?:^|\.)(?:run_once|pause|add_host)$/.test(key)) return [...words, playHosts];
       return key.startsWith('with_')
         ? [...words, ...wordsOfLookup(key.slice('with_'.length), false)]

@@ -93,15 +93,24 @@ const ownKeywords = ['async', 'poll', 'retries', 'delay', 'listen'];
 /** These hold conditions, which are evaluated after the call. */
 export const resultKeywords: readonly string[] = ['changed_when', 'failed_when', 'until'];
 
+/** These modules pass the call on to one of the others, which then gets its `module_defaults`. */
+const backends = new Map([
+  ['package', ['apt', 'dnf', 'yum']],
+  ['service', ['systemd', 'systemd_service']],
+]);
+
 /** The keywords as they are written. The innermost one wins. */
 const listKeywords = oncePerObject((step: TaskStep): ReadonlyMap<string, Node> => {
   const { node } = step;
+  const module = step.kind === 'task' ? callOf(step.task).module : '';
   // Only a collection knows which modules are in its groups.
-  const ofGroups = listDefaults(step).filter(({ key }) => key.startsWith('group/'));
+  const ofGroups = listDefaults(step).filter(
+    ({ key }) => key.startsWith('group/') || backends.get(module)?.includes(lastWord(key) ?? ''),
+  );
   const written = [
     ...plainKeywords.map((key) => [key, findKeyword(step, key)] as const),
     ...ownKeywords.map((key) => [key, nodeAt(node, key)] as const),
-    ['pause', nodeAt(node, 'loop_control', 'pause')] as const,
+    ...['pause', 'break_when'].map((key) => [key, nodeAt(node, 'loop_control', key)] as const),
     ['delegate_to', nodeAt(node, 'local_action') && textAt(node, 'localhost')] as const,
     ...ofGroups.map(({ key, value }) => [key, value] as const),
   ];
@@ -137,13 +146,16 @@ export function readKeywords(step: TaskStep, read: Read): Map<string, Argument> 
 }
 
 /** For each block around a task, outermost first: `rescued` stands for the `block` beside a `rescue`. */
-export function listSections(step: Step): readonly ('block' | 'rescued' | 'rescue' | 'always')[] {
+export function listSections(
+  step: Step,
+): readonly ('block' | 'before always' | 'rescued' | 'rescue' | 'always')[] {
   return listChain(step).flatMap(({ task }) =>
     (task?.blocks ?? []).map((block, depth) => {
       const section = (['rescue', 'always'] as const).find(
         (key) => nodeAt(block, key) === task?.parts[depth],
       );
-      return section ?? (itemsOf(nodeAt(block, 'rescue')).length > 0 ? 'rescued' : 'block');
+      const plain = nodeAt(block, 'always') ? 'before always' : 'block';
+      return section ?? (itemsOf(nodeAt(block, 'rescue')).length > 0 ? 'rescued' : plain);
     }),
   );
 }
@@ -154,6 +166,13 @@ export const connectionVariables: readonly string[] = [
   'ansible_host',
   'ansible_become_flags',
   'ansible_python_interpreter',
+  'ansible_ssh_common_args',
+  'ansible_ssh_extra_args',
+  'ansible_ssh_private_key_file',
+  'ansible_password',
+  'ansible_ssh_pass',
+  'ansible_become_password',
+  'ansible_become_pass',
 ];
 
 /** The keywords that count for a play as a whole. */

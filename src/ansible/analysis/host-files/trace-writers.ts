@@ -1,8 +1,12 @@
 /** The formula of a variable that only a run decides: the values and tasks that may set it, in order, each with its conditions. */
 import { basename } from 'node:path';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
-import { textAt } from '../../playbooks/nodes.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { mapsOf } from '../../playbooks/fields.js';
+import { textAt, keyOfValue } from '../../playbooks/nodes.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
 import {
@@ -23,7 +27,7 @@ import { listLayers } from '../../plays/read.js';
 import { findKeyword } from '../../plays/conditions.js';
 import { readCall, findModule } from '../../playbooks/written-call.js';
 import { visitChanges } from '../../plays/state.js';
-import type { Step, Viewpoint, Write, TaskStep } from '../../plays/trace.js';
+import type { Step, Viewpoint, Write, TaskStep, PlayRun } from '../../plays/trace.js';
 import { findFirstHosts } from '../../plays/writes.js';
 import type { PlayLayer, Stack } from '../../plays/written-layers.js';
 import type { TemplateScope } from '../../templates/scopes.js';
@@ -69,7 +73,7 @@ export function traceTask(tools: Tools, viewpoint: Viewpoint, fact: string | und
     { key: loop?.key.replace('with_items', 'loop') ?? '', value: loop?.value },
     ...(isWork(step) ? keywords : []).map((key) => ({ key, value: findKeyword(step, key) })),
   ];
-  const start = decisive('', module.replace(/^.*\./, ''));
+  const start = decisive('', `${module.replace(/^.*\./, '')} ${countEarlierTwins(step)}`);
   if (isWork(step)) producers.set(start, step);
   return [
     start,
@@ -77,7 +81,11 @@ export function traceTask(tools: Tools, viewpoint: Viewpoint, fact: string | und
       value
         ? [
             decisive('', key),
-            tools.traceValue(tools.open(viewpoint), own?.key ?? '', spelled(value, isWork(step))),
+            tools.traceValue(
+              tools.open(viewpoint),
+              own?.key ?? '',
+              isWork(step) ? spelled(value, key) : value,
+            ),
           ]
         : [],
     ),
@@ -85,14 +93,26 @@ export function traceTask(tools: Tools, viewpoint: Viewpoint, fact: string | und
   ];
 }
 
+/** How many tasks before it in its file register the same call, as `stat` does before and after a change. */
+export function countEarlierTwins(step: Step): number {
+  return indexTwins(step.run).get(step) ?? 0;
+}
+
+const indexTwins = oncePerObject(({ steps }: PlayRun): ReadonlyMap<Step, number> => {
+  const files = groupedBy(steps, ({ task, parent }) => nodeAt(task?.node, 'register') && parent);
+  const textOfCall = ({ task }: Step): string => {
+    const own = task && findModule(task.node);
+    return own ? own.key.replace(/^.*\./, '') + keyOfValue(own.value) : '';
+  };
+  const twins = [...files.values()].flatMap((own) => [...groupedBy(own, textOfCall).values()]);
+  return new Map(twins.flatMap((own) => own.map((step, index) => [step, index] as const)));
+});
+
 /** To a module, `yes` and `true` are the same argument, and so are `80` and `"80"`. */
-function spelled(node: Node, isArgument: boolean): Node {
-  if (
-    !isArgument ||
-    isSensitive(node) ||
-    !/^(?:bool|int|string)$/.test(node.kind) ||
-    !('value' in node)
-  )
+function spelled(node: Node, key: string): Node {
+  if (key === 'mode' && node.kind === 'int')
+    return textAt(node, node.value.toString(8).padStart(4, '0'));
+  if (isSensitive(node) || !/^(?:bool|int|string)$/.test(node.kind) || !('value' in node))
     return node;
   const text = spellingOf(String(node.value));
   return text === node.value ? node : textAt(node, text);
@@ -153,7 +173,18 @@ function traceLayer(tools: Tools, viewpoint: Viewpoint, name: string, layer: Pla
   if (kind === 'set_fact' || kind === 'register' || isUnread === true) return [];
   const { files } = viewpoint.step.run.interpreter.project;
   const own = findEntry(vars, name)?.value;
-  const nodes = [own ?? [], holds.flatMap((path) => files.parseIf(path).root ?? [])].flat();
+  const prompts =
+    kind === 'vars_prompt'
+      ? mapsOf(nodeAt(viewpoint.step.play.node, kind)).filter(({ start }) => start === vars.start)
+      : [];
+  const settings = prompts.flatMap(({ entries }) =>
+    entries.flatMap(({ key, value }) => (key === 'prompt' ? [] : value)),
+  );
+  const nodes = [
+    own ?? [],
+    settings,
+    holds.flatMap((path) => files.parseIf(path).root ?? []),
+  ].flat();
   // A fact chooses among files such as `Debian.yml` by their names.
   const isChosen = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
   return [

@@ -1,4 +1,5 @@
 /** Lines up the stops of a playbook that have the same text in the same surroundings on both sides. */
+import { countEarlierTwins } from '../../../ansible/analysis/host-files/trace-writers.js';
 import { textOf } from '../../../ansible/playbooks/fields.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
@@ -49,6 +50,7 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
           parent && keyOf(parent),
           memo(places, place, identify),
           sections,
+          countEarlierTwins(step),
           listWritten(step).map(ofNode),
         ].join(' '),
       );
@@ -117,13 +119,15 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
       kind === 'step' && step.isHandler && findHandler(step) === step ? step : [],
     ),
   );
+  const textOfCall = ({ node }: Step): string =>
+    entriesOf(node)
+      .map(({ key, value }) => (key === 'name' ? '' : key + keyOfValue(value)))
+      .join();
   const pairs = pairBy(handlers, [
+    (step) => writtenName(step) + textOfCall(step),
+    textOfCall,
     writtenName,
     (step) => writtenName(step).toLowerCase(),
-    ({ node }) =>
-      entriesOf(node)
-        .map(({ key, value }) => (key === 'name' ? '' : key + keyOfValue(value)))
-        .join(),
   ]);
   const renamed = new Map(pairs.map(({ old, new: current }) => [old, current]));
   const byRun = groupedBy([...handlers.old, ...handlers.new], ({ run }) => run);

@@ -41,12 +41,16 @@ export const partsOfCall = oncePerObject(
     }
     return {
       args: own,
-      keywords: new Map(
-        [...keywords].filter(([key]) => !/^(?:notify|listen|collections)$/.test(key)),
-      ),
+      keywords: new Map([...keywords].filter(countsAsKeyword)),
     };
   },
 );
+
+/** Handlers are compared by what is notified. A switch that is off is the same as none. */
+function countsAsKeyword([key, value]: readonly [string, Argument]): boolean {
+  if (/^(?:ignore_errors|no_log|run_once)$/.test(key)) return isOn(value) !== 'no';
+  return !/^(?:notify|listen|collections)$/.test(key);
+}
 
 function withoutLastNewline(segments: readonly Segment[]): readonly Segment[] {
   const last = segments.at(-1);
@@ -58,7 +62,7 @@ function withoutLastNewline(segments: readonly Segment[]): readonly Segment[] {
 /** Without its collection, which Ansible finds for a short name. */
 export function moduleOf({ module, gap }: Call): string {
   return gap
-    ? `${module} ${gap.name}`
+    ? `${module} ${gap.name.replaceAll(/\s|facts\W+|["']\]/g, '')}`
     : module.replace(/^.*\./, '').replace('systemd_service', 'systemd');
 }
 
@@ -124,9 +128,21 @@ function compare(digests: Digests, change: PartChange, isSpelled: boolean): read
   }
   return old?.kind === 'leaf' &&
     current?.kind === 'leaf' &&
-    isSameLeaf(digests, { old: old.segments, new: current.segments }, isSpelled)
+    isSameLeaf(
+      digests,
+      { old: old.segments, new: current.segments },
+      isSpelled && !isBooleanAsText(change),
+    )
     ? []
     : [change];
+}
+
+/** Where a module takes any text, it writes `True` for the boolean, and not `yes`. */
+function isBooleanAsText({ keys, old, new: current }: PartChange): boolean {
+  return (
+    /^(?:line|block|replace)$/.test(keys.join()) &&
+    [old, current].some((one) => typeOfLeaf(segmentsOf(one) ?? []) === 'boolean')
+  );
 }
 
 function isSameLeaf(

@@ -108,7 +108,7 @@ export function listExposedByFiles(pairs: readonly WritePair[]): readonly SideKe
 export function describeWrites(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
-  tools: Publicity & { readonly digests: Digests },
+  tools: Publicity & { readonly digests: Digests; readonly hidesPrivatePaths: boolean },
 ): readonly FileChange[] {
   const { cwd } = sides.new.inventory.files.system;
   const described = new Map<
@@ -137,7 +137,12 @@ export function describeWrites(
       ...own,
       status,
       remarks,
-      path: publishPath(write, tools.isSecret),
+      path: publishPath(
+        write,
+        write.isPrivate && tools.hidesPrivatePaths
+          ? ({ kind }) => kind === 'string'
+          : tools.isSecret,
+      ),
       notifies,
       conditions: write.conditions.map(({ written }) => showCondition(written)),
       isCopy: write.content.kind === 'copy',

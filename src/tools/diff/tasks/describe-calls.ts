@@ -212,7 +212,10 @@ function describeContents(
     return {
       ...change,
       lines: [
-        line(' ', [publishPath(current, tools.isSecret), ...change.remarks]),
+        line(' ', [
+          current.isPrivate ? 'content' : publishPath(current, tools.isSecret),
+          ...change.remarks,
+        ]),
         ...change.lines,
       ],
     };
