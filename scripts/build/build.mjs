@@ -91,7 +91,10 @@ async function buildTypes() {
   const bundle = await rollup({
     input: fromRoot('src/index.ts'),
     plugins: [
-      dts({ tsconfig: fromRoot('tsconfig.build.json'), includeExternal: [/^@inventory-script\//] }),
+      dts({
+        tsconfig: fromRoot('tsconfig.build.json'),
+        includeExternal: ['@inventory-script/jinja'],
+      }),
     ],
     external: (name) => !/^[./]|^@inventory-script\//.test(name),
     onwarn: ({ message }) => {
