@@ -56,3 +56,16 @@ describe('the summary of diff, with Git', () => {
       expect(await diff({}, { 'README.md': 'a\n' }, flags)).to.include('0 changed, 1 unchanged');
     });
 });
+
+describe('diff -r --tasks', () => {
+  for (const [title, edit, verdict, isEqual] of [
+    ['an edited task', play('b'), 'inventory.yaml: 1 of 1 host: 1 task changed', false],
+    ['a refactoring', play("{{ 'a' }}"), '1 inventory: 0 changed, 1 unchanged', true],
+    ['a new module', { 'library/own.py': 'pass\n' }, '1 changed file not compared', false],
+    ['variables for -e', { 'vars/job.yml': 'port: 3\n' }, '0 changed, 1 may change', false],
+  ] as const)
+    it(`gives its verdict on ${title}`, async () => {
+      expect(await diff({}, edit, '-r --tasks')).to.include(verdict);
+      expect(JSON.parse(await diff({}, edit, '-r --tasks --json'))).to.include({ equal: isEqual });
+    });
+});

@@ -143,7 +143,9 @@ export function findMoves(
   pairs: readonly CallPair[],
   listUnchanged: (row: number) => readonly Call[],
 ): (pair: CallPair) => Verdict {
-  const runs = (call: Call | undefined): boolean => call?.conditions.length === 0;
+  // Passing `flush_handlers` matters only if a handler is notified.
+  const runs = (call: Call | undefined): boolean =>
+    call?.conditions.length === 0 && call.module !== 'meta';
   const certain = findMoved(
     comparer,
     old,
