@@ -6,6 +6,7 @@ import { listServices } from '../../ansible/playbooks/service-plays.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 import {
   differs,
   listCandidates,
@@ -26,6 +27,7 @@ import { addCalls } from './add-calls.js';
 import { mapBoth, type Both } from './both.js';
 import type { Change, Diff } from './model.js';
 import { findChangedOwners } from './plays/changed-folders.js';
+import { findDirectUse, listLoadedPaths } from '../../ansible/analysis/loaded-places.js';
 import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
 import { openPlaySides, type OpenSide, type PlaySide } from './plays/play-side.js';
 import { findLabelledVariables } from './secrets/find-labelled.js';
@@ -88,6 +90,7 @@ export async function addPlays(
       listMissing(sides.new.plays().project).length > 0,
   };
   const claims = findClaims(sides, changed, () => inPlays?.coverage());
+  if (options.comparesTasks) await decryptVariables(sides, options.openKeyring);
   const extent = findExtent(sides, complete, options);
   const request = {
     all,
@@ -101,6 +104,24 @@ export async function addPlays(
     value: { diff: { ...onHosts, isUnfolded: options.isUnfolded }, claims },
     diagnostics: inPlays?.warnings ?? [],
   };
+}
+
+/** Opens the encrypted files of variables that the plays may load, if there is a password. */
+async function decryptVariables(
+  sides: Both<PlaySide>,
+  openKeyring: PlaybookOptions['openKeyring'],
+): Promise<void> {
+  for (const side of openKeyring().isConfigured ? [sides.old, sides.new] : []) {
+    const { project } = side.plays();
+    const paths = listLoadedPaths(project).filter(
+      (path) => findDirectUse(project, path)?.kind === 'variables',
+    );
+    await side
+      .plays()
+      .withDecrypted(openKeyring, () =>
+        paths.map((path) => project.files.parseIf(path, isVaultText)),
+      );
+  }
 }
 
 /** Without a flag, calls are compared only if some hosts have changed, and others may read them. */

@@ -3,6 +3,8 @@ import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
 import { testRepository, type Files } from '../../support/repository.js';
 
+import { vaultText } from '../../support/vault.js';
+
 const play = (line: string): Files => ({
   'site.yml': `- {hosts: all, tasks: [lineinfile: {path: /etc/a, line: "${line}"}]}\n`,
 });
@@ -68,4 +70,28 @@ describe('diff -r --tasks', () => {
       expect(await diff({}, edit, '-r --tasks')).to.include(verdict);
       expect(JSON.parse(await diff({}, edit, '-r --tasks --json'))).to.include({ equal: isEqual });
     });
+});
+
+describe('diff --tasks with a vault password', () => {
+  const vault = (text: string): Files => ({ 'secrets.yml': vaultText(text, 'sesame') });
+  const files = {
+    'password.txt': 'sesame',
+    'site.yml':
+      '- {hosts: all, vars_files: [secrets.yml], tasks: [command: "a {{ one }}", command: "b {{ two }}"]}\n',
+    ...vault('one: hush1\ntwo: hush2\n'),
+  };
+  const flags = '--tasks --vault-password-file password.txt';
+
+  it('names only the reader of the value that has changed', async () => {
+    expect(await diff(files, vault('one: hush3\ntwo: hush2\n'), flags))
+      .to.include('1 task may change\n')
+      .and.include('because one changed')
+      .and.not.include('hush');
+  });
+
+  it('finds no change in a file that is only encrypted again', async () => {
+    expect(await diff(files, vault('two: hush2\none: hush1\n'), flags)).to.include(
+      'no differences',
+    );
+  });
 });
