@@ -159,12 +159,11 @@ function decideDoubts(
   for (const doubt of doubts) {
     const { when, include } = doubt;
     const ofInclude = include && engine.isCompared ? scopes.traceTask({ step: include, host }) : [];
-    const inputs = when
-      ? scopes.decide(
-          when.step === step ? scope : scopes.open({ step: when.step, host }),
-          when.node,
-        )
-      : ofInclude;
+    const decide = (own: NonNullable<Doubt['when']>): boolean | Inputs =>
+      own.step === step
+        ? scopes.decide(scope, own.node)
+        : scopes.decideAt({ step: own.step, host }, own.node);
+    const inputs = when ? decide(when) : ofInclude;
     if (inputs === false) return doubt;
     if (inputs !== true) open.set(doubt.written, { ...doubt, inputs });
   }

@@ -41,6 +41,8 @@ export interface Tracer {
   readonly traceTask: (viewpoint: Viewpoint, fact?: string) => Inputs;
   /** True or false, or else what each open operand of `and` depends on. */
   readonly decide: (scope: TemplateScope, condition: Node) => boolean | Inputs;
+  /** The same with the variables of a step, such as an include around the task. */
+  readonly decideAt: (viewpoint: Viewpoint, condition: Node) => boolean | Inputs;
 }
 
 interface Tools extends Tracer {
@@ -132,7 +134,7 @@ function traceConditions(tools: Tools, viewpoint: Viewpoint): Inputs {
   return describeDoubts(viewpoint, doubts).flatMap(({ written, when, include }): Inputs => {
     if (when === undefined)
       return [decisive('', written), include ? tools.traceTask({ step: include, host }) : []];
-    const verdict = tools.decide(tools.open({ step: when.step, host }), when.node);
+    const verdict = tools.decideAt({ step: when.step, host }, when.node);
     return verdict === true ? [] : verdict || [decisive('', 'skipped')];
   });
 }

@@ -36,10 +36,39 @@ import { traceTask, traceVariable, type Tracer } from './trace-writers.js';
 /** Each task behind a value takes two levels. Deeper ones may read anything. */
 const maxDepth = 12;
 
-/** Every task in an included file may read the item, so the loop of an include is traced once for each host. */
+/** Every task in an included file may read the item, so the loop of an include and its conditions are traced once for each host. */
 const tracedLoops = oncePerObject((_engine: Engine) => new Map<Step, Map<string, Inputs>>());
 
-function traceOnce(traces: Map<string, Inputs>, key: string, trace: () => Inputs): Inputs {
+const decidedLoops = oncePerObject((_engine: Engine) =>
+  oncePerObject((_step: Step) => new Map<string, boolean | Inputs>()),
+);
+
+interface Depth {
+  /** Without a number, the depth stays as it is. */
+  readonly atDepth: <T>(depth: number | undefined, action: () => T) => T;
+  readonly descend: <T>(action: () => T) => T;
+  readonly isTooDeep: () => boolean;
+}
+
+function createDepth(): Depth {
+  let depth = 0;
+  const atDepth: Depth['atDepth'] = (own, action) => {
+    const outer = depth;
+    depth = own ?? outer;
+    try {
+      return action();
+    } finally {
+      depth = outer;
+    }
+  };
+  return {
+    atDepth,
+    descend: (action) => atDepth(depth + 1, action),
+    isTooDeep: () => depth >= maxDepth,
+  };
+}
+
+function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () => T): T | Inputs {
   const earlier = traces.get(key);
   if (earlier !== undefined) return earlier;
   // A task in a loop may read what it has set itself.
@@ -60,24 +89,24 @@ export function createTracer(
   open: (viewpoint: Viewpoint) => TemplateScope,
 ): Tracer {
   const traced = new Map<Step, Map<string, Inputs>>();
-  let depth = 0;
-  const atDepth = <T>(own: number, action: () => T): T => {
-    const outer = depth;
-    depth = own;
-    try {
-      return action();
-    } finally {
-      depth = outer;
-    }
-  };
-  const descend = <T>(action: () => T): T => atDepth(depth + 1, action);
+
+  const { atDepth, descend, isTooDeep } = createDepth();
   const tracer: Tracer = {
     traceValue: (scope, name, node) =>
-      depth >= maxDepth
+      isTooDeep()
         ? [decisive(name, keyOfValue(node)), anything]
         : descend(() => traceValue(engine, scope, name, node)),
     decide: (scope, condition) =>
       decide(engine, scope, condition) ?? [[tracer.traceValue(scope, '', condition), anything]],
+    decideAt(viewpoint, condition) {
+      const own = (): boolean | Inputs => tracer.decide(open(viewpoint), condition);
+      // Only the condition of an include with a loop is judged at the start of a file or role.
+      if (viewpoint.step.task || !engine.isCompared) return own();
+      const host = viewpoint.step.run.interpreter.sharing.ask(String, viewpoint.host);
+      return traceOnce(decidedLoops(engine)(viewpoint.step), `${host} ${condition.start}`, () =>
+        atDepth(0, own),
+      );
+    },
     traceTask(viewpoint, fact) {
       const { step, host } = viewpoint;
       const isLoop = step.task && isInclude(step.task) && findLoop(step.task);
@@ -89,8 +118,8 @@ export function createTracer(
         () => new Map<string, Inputs>(),
       );
       return traceOnce(byKey, `${host}\n${fact ?? ''}`, () =>
-        atDepth(isLoop ? 0 : depth, () =>
-          depth >= maxDepth ? [anything] : traceTask({ ...tracer, open }, viewpoint, fact),
+        atDepth(isLoop ? 0 : undefined, () =>
+          isTooDeep() ? [anything] : traceTask({ ...tracer, open }, viewpoint, fact),
         ),
       );
     },
@@ -162,8 +191,12 @@ function decide(
     ];
   };
   let whole: Inputs | undefined;
+  // `decideCondition` asks for the negation of each part, which is always a boolean.
+  const negations = new Map<Expression['node'], ReturnType<typeof test>>();
   const holds = decideCondition(condition, (expression) => {
+    const { node } = expression;
     const result = test(expression);
+    if (node.type === 'unary') negations.set(node.operand, result);
     if (typeof result !== 'object') return result;
     whole ??= result;
     return undefined;
@@ -180,7 +213,7 @@ function decide(
       operator: 'not',
       operand,
     } as const;
-    const result = test({ ...parsed, node });
+    const result = memo(negations, operand, () => test({ ...parsed, node }));
     return result === false
       ? []
       : [typeof result === 'object' ? result : [inputs, decisive('', parsed.text)]];
