@@ -3,6 +3,7 @@ import { itemAt } from '../../base/data/arrays.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf } from '../../base/source/source.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
+import { decodeEscapes } from '../vars-files/extra-vars.js';
 
 export interface SplitLine {
   readonly entries: readonly Entry[];
@@ -44,24 +45,6 @@ export function withText(node: Node, value: string): Node {
 
 export function unquote(text: string): string {
   return text.replace(/^(["'])(.*)\1$/s, '$2');
-}
-
-const escapes: Readonly<Record<string, string>> = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-};
-
-function decodeEscapes(text: string): string {
-  return text.replaceAll(/\\([abfnrtv"'\\]|x[\da-fA-F]{2}|u[\da-fA-F]{4})/g, (_all, code: string) =>
-    code.length > 1
-      ? String.fromCodePoint(Number.parseInt(code.slice(1), 16))
-      : (escapes[code] ?? code),
-  );
 }
 
 interface Word {

@@ -125,7 +125,7 @@ const controls: Readonly<Record<string, string>> = {
 };
 
 /** Ansible reads Python's escapes in these values. */
-function decodeEscapes(text: string): string {
+export function decodeEscapes(text: string): string {
   return text.replaceAll(
     /\\(?:([\\'"abfnrtv])|x([\da-fA-F]{2})|u([\da-fA-F]{4})|U(000[\da-fA-F]{5}))/g,
     (_all, letter: string | undefined, ...codes: readonly unknown[]) =>
