@@ -52,10 +52,19 @@ ${measureHostsFile({ work, tool, env }, rounds)}`;
 
 /** Ten times the hosts may take ten times as long, and 400 MB. */
 function measureHostsFile({ work, tool, env }, rounds) {
-  const folders = [100, 1000].map((count) => generateHostsFile(join(work, `hosts-file-${count}`), count));
+  const folders = [100, 1000].map((count) =>
+    generateHostsFile(join(work, `hosts-file-${count}`), count),
+  );
   const rows = ['diff', 'diff --tasks'].map((line) => {
     const script = `cd "$0" && "$1" ${line}; test $? = 1`;
-    const [few, many] = measureInTurn(folders.map((folder) => ({ command: ['sh', '-c', script, folder, tool], env, expected: '/etc/hosts' })), rounds);
+    const [few, many] = measureInTurn(
+      folders.map((folder) => ({
+        command: ['sh', '-c', script, folder, tool],
+        env,
+        expected: '/etc/hosts',
+      })),
+      rounds,
+    );
     const ratio = many.processorSeconds / few.processorSeconds;
     if (ratio > 10 || many.megabytes > 400) process.exitCode = 1;
     return [`\`${line}\``, cost(few), cost(many), `${ratio.toFixed(1)}×`, '10×, 400 MB'];
@@ -66,19 +75,25 @@ ${table(['command', '100 hosts', '1,000 hosts', 'processor time', 'limit'], rows
 }
 
 function generateHostsFile(folder, count) {
-  const hosts = Array.from({ length: count }, (_, n) => `  - {name: n${n}, vars: {ip: 10.0.${n >> 8}.${n % 256}}}\n`);
+  const hosts = Array.from(
+    { length: count },
+    (_, n) => `  - {name: n${n}, vars: {ip: 10.0.${n >> 8}.${n % 256}}}\n`,
+  );
   const files = {
     'inventory.yaml': `hosts:\n${hosts.join('')}`,
     'site.yml': '- {hosts: all, tasks: [template: {src: hosts.j2, dest: /etc/hosts}]}\n',
-    'hosts.j2': '127.0.1.1 {{ inventory_hostname }}\n{% for name in groups.all %}\n{{ hostvars[name].ip }} {{ name }}\n{% endfor %}\n',
+    'hosts.j2':
+      '127.0.1.1 {{ inventory_hostname }}\n{% for name in groups.all %}\n{{ hostvars[name].ip }} {{ name }}\n{% endfor %}\n',
   };
   mkdirSync(folder, { recursive: true });
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   commitAll(folder);
-  writeFileSync(join(folder, 'inventory.yaml'), files['inventory.yaml'].replace('10.0.0.5}', '10.9.9.9}'));
+  writeFileSync(
+    join(folder, 'inventory.yaml'),
+    files['inventory.yaml'].replace('10.0.0.5}', '10.9.9.9}'),
+  );
   return folder;
 }
-
 
 function commitAll(folder) {
   const identity = ['-c', 'user.name=bench', '-c', 'user.email=bench@example.org'];

@@ -23,7 +23,9 @@ const flagsOf = (name, flag) =>
     .map((value) => `${flag}=${value}`);
 const playbooks = flagsOf('PLAYBOOK', '--playbook');
 const extraVars = flagsOf('EXTRA_VARS', '--extra-vars');
-const onHosts = ['files', 'tasks'].flatMap((name) => input(name.toUpperCase()) === 'true' ? `--${name}` : []);
+const onHosts = ['files', 'tasks'].flatMap((name) =>
+  input(name.toUpperCase()) === 'true' ? `--${name}` : [],
+);
 const playFlags = new Map([
   ['lint', [...playbooks, ...extraVars]],
   [
