@@ -78,6 +78,7 @@ function listPossibleNamers(
     const source = all.read(file, maxLength);
     if (file === path || !source.ok || !hasWord.test(source.value.text)) return false;
     return listNames(root, source.value).some((written) => {
+      if (!mayEndAlike(written.path, places)) return false;
       const tail = written.path.replace(leadingFolders, '').replace(/\/$/, '');
       const isOpen = !isSpecific(tail);
       if (isOpen && (written.folders === undefined || !hasFixedText(tail.split(wildcard))))
@@ -89,6 +90,12 @@ function listPossibleNamers(
       );
     });
   });
+}
+
+/** A quick test that rules out most names: the fixed text at the end of one must end a place. */
+function mayEndAlike(name: string, places: readonly string[]): boolean {
+  const end = name.slice(Math.max(name.lastIndexOf('/'), name.lastIndexOf(wildcard)) + 1);
+  return places.some((place) => place.endsWith(end));
 }
 
 const mayBeLoaded = /\.json$|[/\\](?:tasks|handlers|meta|defaults|vars)[/\\][^/\\]+$(?<!\.ya?ml)/;

@@ -11,7 +11,11 @@ import { containsTemplate, type Path } from '../templates/convert-value.js';
 import { dependsOnTypes, decideCondition } from '../templates/decide-condition.js';
 import { createEvaluator, type Evaluator } from '../templates/evaluator.js';
 import { isOldCoreNote, type ResultNote } from '../templates/notes.js';
-import type { ParsedTemplates } from '../templates/parse-template.js';
+import {
+  type ParsedTemplates,
+  createTemplateReader,
+  findLackingFilter,
+} from '../templates/parse-template.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { setOrderNote } from '../templates/set-order.js';
 import type { Evaluation, TemplateInventory } from '../templates/template-inventory.js';
@@ -88,6 +92,7 @@ export function createTemplateRunner(
   takesVisible = false,
 ): TemplateRunner {
   const levels = createLevels(readController, parsed);
+  const { parse } = createTemplateReader(parsed);
   const forValues = takesVisible ? forVisibleValues : forNames;
   const open = (lookups: Lookups): Variables => {
     const evaluate = (node: Node, tolerance: Tolerance, attempt: Attempt): Value => {
@@ -111,6 +116,9 @@ export function createTemplateRunner(
         ),
       compute: (node) => evaluate(node, forValues, computeParts),
       computeItems(plugin, span) {
+        // In `services | own_filter`, the operand may be large, and its value would not help.
+        const lacking = span.kind === 'string' ? findLackingFilter(parse(span.value)) : undefined;
+        if (lacking !== undefined) return unknownValue('unsupported', span, lacking);
         const question = {
           span,
           tolerance: forValues,

@@ -14,15 +14,19 @@ export function listSteps(trace: readonly Step[], isWanted: FileTest): readonly 
   const add = (step: Step): void => {
     steps.push(step);
     if (step.postponed === undefined || steps.length > trace.length + maxSteps) return;
-    const { files } = step.run.interpreter.project;
-    const isNeeded = step.postponed.paths.some((path) => {
-      const source = files.readIf(path, () => true);
-      return source !== undefined && isWanted(source, step);
-    });
-    if (isNeeded) step.postponed.listSteps().forEach(add);
+    if (hasWantedFile(step, isWanted)) step.postponed.listSteps().forEach(add);
   };
   trace.forEach(add);
   return steps;
+}
+
+/** Whether one of the files that a step postpones passes the test. `ifUnread` is the answer for a file that cannot be read. */
+export function hasWantedFile(step: Step, isWanted: FileTest, ifUnread = false): boolean {
+  const { files } = step.run.interpreter.project;
+  return (step.postponed?.paths ?? []).some((path) => {
+    const source = files.readIf(path, () => true);
+    return source === undefined ? ifUnread : isWanted(source, step);
+  });
 }
 
 /** Tasks that only load or set variables, or lead to others, do not count as what a play does. */

@@ -3,7 +3,7 @@ import { memo } from '../../base/data/memo.js';
 import { expressionsIn, type TemplateText } from '../../inventory/expr/expressions.js';
 import { readsOfTemplate } from '../../inventory/expr/read-variables.js';
 import { scanJinja } from '../../inventory/expr/scan-jinja.js';
-import { parseVariable } from '../../inventory/expr/template-files.js';
+import { parseVariable, hasFilter } from '../../inventory/expr/template-files.js';
 import { listLookupReads } from './lookup-reads.js';
 import { dependsOnSetOrder } from './set-order.js';
 import type { Obstacle } from './template-inventory.js';
@@ -78,6 +78,15 @@ function parse(text: string): ParsedTemplate {
       ? { kind: 'error', message: `the template is invalid: ${message}` }
       : { kind: kind === 'limit' ? kind : 'unsupported', message, subject: unknownPlugin?.name },
   };
+}
+
+/** The filter that we lack, if the whole result of a template passes through one. */
+export function findLackingFilter(parsed: ParsedTemplate): string | undefined {
+  const [only, second] = parsed.obstacle ? [] : parsed.template.statements;
+  if (only?.type !== 'output' || second !== undefined) return undefined;
+  for (let node = only.value; node.type === 'filter'; node = node.value)
+    if (!hasFilter(node.name)) return node.name;
+  return undefined;
 }
 
 /** The scanner also reads templates that do not parse, and knows which names a template sets itself. */

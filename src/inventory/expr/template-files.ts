@@ -5,6 +5,7 @@ export {
   formula,
   checkSyntax,
   createFileInterpreter,
+  hasFilter,
   isTemplateOption,
   inputsOf,
   listInputs,

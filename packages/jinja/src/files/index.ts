@@ -7,7 +7,7 @@ import { fail, JinjaError, UnknownSignal, type ErrorKind } from '../error.js';
 import { createRun, interpret, type Interpreter } from '../interpreter.js';
 import { tryParse, type parseTemplate, type TemplateText, type Expression } from '../jinja.js';
 import type { Node, Statement } from '../nodes.js';
-import { shortName } from '../registry.js';
+import { pluginsOf, shortName } from '../registry.js';
 import { force, requireDefined, rawItems, type Run, type ReadVariable } from '../run.js';
 import type { Layout } from '../split-template.js';
 import { isSequence, isUndefined, isObject, isDict, type Raw, type Value } from '../values.js';
@@ -169,6 +169,11 @@ export function createFileInterpreter(
         inFrame('', { lookUp: () => terms, finder }, (frame) => listLoop(frame, plugin)),
       ),
   };
+}
+
+/** Whether files and variables can use a filter. */
+export function hasFilter(name: string): boolean {
+  return pluginsOf('filter').has(shortName(name)) || Object.hasOwn(yamlFilters, shortName(name));
 }
 
 function withYaml(run: Run): Run {

@@ -1,6 +1,6 @@
 /** The catalog as a list of the files that the plays and services write on each host. */
 import { distinctGaps, type Gap } from '../../playbooks/project-files.js';
-import type { FileTest } from '../../plays/list-steps.js';
+import { hasWantedFile, type FileTest } from '../../plays/list-steps.js';
 import {
   openCatalog,
   listRuns,
@@ -26,6 +26,7 @@ import { keepAttributes } from '../host-files/keep-attributes.js';
 import { liesBeside, type FileWrite, type HostFile } from '../host-files/model.js';
 import { writesFiles } from '../host-files/task-files.js';
 import { listAssignedServices, listComponents } from './services.js';
+import type { Source } from '../../../base/source/source.js';
 
 export interface FileQuestion extends CatalogQuestion {
   /** Without it, all hosts. */
@@ -43,6 +44,8 @@ export interface Within {
   readonly hosts: ReadonlySet<string>;
   /** The calls that a host makes at a step. */
   readonly calls: ReadonlyMap<Step, ReadonlyMap<string, readonly Entry[]>>;
+  /** The step in `calls` that has the components of the services. */
+  readonly componentStep: Step | undefined;
 }
 
 const allTasks: TaskChoice = { hasFile: () => true, hasStep: () => true };
@@ -63,7 +66,7 @@ export function listHostFiles(
     const steps = listSteps(
       one.run().steps,
       (source, step) =>
-        /template|copy/.test(source.text) && (within !== undefined || tasks.hasFile(source, step)),
+        mayWriteFiles(source) && (within !== undefined || tasks.hasFile(source, step)),
     );
     for (const step of steps
       .filter(writesFiles)
@@ -83,16 +86,30 @@ function listServiceCalls(
   catalog: Catalog,
   { host: only, within }: FileQuestion,
 ): readonly (readonly [string, readonly Entry[]])[] {
+  const evaluated = within?.componentStep && within.calls.get(within.componentStep);
   return [...listAssignedServices(catalog, only)]
     .filter(([host]) => within?.hosts.has(host) !== false)
     .map(([host, services]) => [
       host,
-      services.flatMap((one) => listComponents(catalog, one, host)),
+      evaluated?.get(host) ?? services.flatMap((one) => listComponents(catalog, one, host)),
     ]);
 }
 
 export function filesOf(entries: readonly Entry[]): readonly FileWrite[] {
   return entries.flatMap((entry) => (entry.kind === 'call' ? entry.files : []));
+}
+
+/** The host that gets a file. A name of the controller that is not among the `hosts` of the inventory is `localhost`. */
+export function findReceiver(
+  hosts: ReadonlySet<string>,
+  runner: string,
+  { target = runner }: FileWrite,
+): string {
+  return controllerNames.has(target) && !hosts.has(target) ? 'localhost' : target;
+}
+
+function mayWriteFiles({ text }: Source): boolean {
+  return /template|copy/.test(text);
 }
 
 function createCollector(
@@ -104,8 +121,8 @@ function createCollector(
 } {
   const files = new Map<string, HostFile & { writes: FileWrite[] }>();
   const add = (playbook: string, runner: string, write: FileWrite): void => {
-    const { path, target = runner } = write;
-    const host = controllerNames.has(target) && !hosts.has(target) ? 'localhost' : target;
+    const { path } = write;
+    const host = findReceiver(hosts, runner, write);
     if (only !== undefined && host !== only) return;
     const file = memo(files, `${playbook}\n${host}\n${path}`, () => ({
       host,
@@ -166,14 +183,10 @@ function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boo
 export function listUnknownOf(catalog: Catalog, host: string, tasks?: TaskChoice): readonly Gap[] {
   const ofPlays = listRuns(catalog, host).flatMap((run) => {
     const mayWrite: FileTest = (source, step) =>
-      !tasks || (/template|copy/.test(source.text) && tasks.hasFile(source, step));
-    const isNeeded = (step: Step): boolean =>
-      step.postponed === undefined ||
-      step.postponed.paths.some((path) => {
-        const source = catalog.access.files.readIf(path, () => true);
-        return !source || mayWrite(source, step);
-      });
-    const steps = listStepsOf(run, host, mayWrite).filter(isNeeded);
+      !tasks || (mayWriteFiles(source) && tasks.hasFile(source, step));
+    const steps = listStepsOf(run, host, mayWrite).filter(
+      (step) => step.postponed === undefined || hasWantedFile(step, mayWrite, true),
+    );
     return steps.flatMap(openUnknown(steps, host));
   });
   return distinctGaps([...listUnreadPlaybooks(catalog), ...ofPlays].map(({ gap }) => gap));

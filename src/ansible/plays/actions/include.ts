@@ -1,5 +1,4 @@
-/** `include_tasks`, `include_role` and their import { isSelected } from '../tags.js';
-imports. The hosts split only here, where their names or loops differ. */
+/** `include_tasks`, `include_role` and their imports. The hosts split only here, where their names or loops differ. */
 import { itemAt } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';

@@ -6,13 +6,13 @@ import { writesFiles } from '../../../ansible/analysis/host-files/task-files.js'
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { once } from '../../../base/data/memo.js';
 import type { UncomparedFile } from '../model.js';
-import type { CatalogDiff } from '../tasks/compare-catalogs.js';
 import { inputsOfArguments } from '../tasks/describe-calls.js';
 import type { EditedFile, Edits } from '../tasks/edits.js';
 import { listLoadedPaths, listReads } from '../../../ansible/analysis/catalog/flows.js';
 import { resolve } from 'node:path';
 import { isWork } from '../../../ansible/analysis/plays/steps.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
+import type { CatalogDiff } from '../tasks/differences.js';
 
 export function withoutCovered(
   listed: readonly UncomparedFile[],

@@ -44,6 +44,21 @@ export function isSecretInput(input: Input, isSecret: SecretTest): boolean {
   return isVariable(input) && isSecret(pathOf(input), { kind: 'unsafe', value: input.text });
 }
 
+/** Gives the destination of a file as it may be printed. */
+export type ShowPath = (write: FileWrite) => string;
+
+/** With `hidesPrivate`, the destination of a task with `no_log` or `diff: false` shows no string that it reads. */
+export function createPathPrinter(
+  { isSecret }: { readonly isSecret: (input: Input) => boolean },
+  hidesPrivate: boolean,
+): ShowPath {
+  return (write) =>
+    publishPath(
+      write,
+      write.isPrivate && hidesPrivate ? ({ kind }) => kind === 'string' : isSecret,
+    );
+}
+
 /** The destination of a file, with the code in place of each value that reads a secret. */
 export function publishPath(
   { path, dest = [] }: FileWrite,

@@ -1,5 +1,5 @@
 /** What the calls that differ do to the files on hosts. A task that is the same may write the same file before or after them. */
-import { listHostFiles } from '../../../ansible/analysis/catalog/files-of-hosts.js';
+import { findReceiver, listHostFiles } from '../../../ansible/analysis/catalog/files-of-hosts.js';
 import { chooseByPath } from '../../../ansible/analysis/host-files/choose-by-path.js';
 import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
 import type { FileWrite, Segment } from '../../../ansible/analysis/host-files/model.js';
@@ -12,24 +12,21 @@ import { inputsOf } from '../../../inventory/expr/template-files.js';
 import { showCondition } from '../../render/show-content.js';
 import { mapBoth, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
-import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { inHostOrder, readInventory, type PlaySide } from '../plays/play-side.js';
 import { describeChange, type Description } from '../files/describe-change.js';
 import type { FileChange } from '../file-changes.js';
 import { pairFiles, type WritePair } from '../files/pair-files.js';
 import { listExposedSides } from '../files/publicity.js';
 import type { Publicity } from '../files/publish-lines.js';
-import { listRenderedSecrets, publishPath } from '../files/rendered-secrets.js';
-import type { CatalogDiff, Difference } from './compare-catalogs.js';
+import { listRenderedSecrets, type ShowPath } from '../files/rendered-secrets.js';
 import type { SecretPath } from '../secret-paths.js';
 import { shareContents } from '../files/shared-contents.js';
-
-export function listWrites({ calls }: Difference): readonly FileWrite[] {
-  return [...(calls.new?.files ?? []), ...(calls.old?.files ?? [])];
-}
+import { describeSuspects } from './describe-calls.js';
+import { type CatalogDiff, listWrites, type Difference } from './differences.js';
 
 export function pairChangedWrites(
   sides: Both<PlaySide>,
-  { differences, catalogs, reached, digests }: CatalogDiff,
+  { differences, catalogs, reached, digests, playbooks: compared }: CatalogDiff,
 ): readonly WritePair[] {
   const writing = differences.filter(
     (one) => one.host !== otherHost && !one.suspects && !one.hiddenBy && listWrites(one).length > 0,
@@ -56,9 +53,11 @@ export function pairChangedWrites(
     sides.new.plays().project.isNamed ||
     [...playbooks].some((name) => !all.old.has(name) || !all.new.has(name));
   const files = mapBoth(catalogs, ({ plays }, key) => {
+    const components = compared.find(({ stops }) => stops[key][0]?.kind === 'components');
     const within = {
       hosts,
       calls: reached[key],
+      componentStep: components?.stops[key][0]?.step,
       hasPlaybook: (path: string) => takesAll || playbooks.has(sides[key].identify(path)),
     };
     const question = {
@@ -70,6 +69,38 @@ export function pairChangedWrites(
     return listHostFiles(plays, question, sides[key].plays()).filter(({ path }) => paths.has(path));
   });
   return shareContents(pairFiles(sides, files, digests), digests);
+}
+
+/** Returns a function that says whether the files of hosts show a difference. */
+export function createFileTest(
+  sides: Both<PlaySide>,
+  pairs: readonly WritePair[],
+): (difference: Difference) => boolean {
+  const shown = new Set(
+    pairs.map(({ host, writes }) => `${host}\n${(writes.new ?? writes.old)?.path ?? ''}`),
+  );
+  return (one) =>
+    listWrites(one).some((write) => shown.has(`${hostOf(sides, one, write)}\n${write.path}`));
+}
+
+/** The files of a call that looks the same, but has a part that was not read. */
+export function listDoubtfulWrites(
+  sides: Both<PlaySide>,
+  difference: Difference,
+): readonly WritePair[] {
+  const { host, calls, suspects } = difference;
+  if (suspects === undefined || calls.new === undefined || host === otherHost) return [];
+  const doubt = describeSuspects(calls.new, suspects);
+  return calls.new.files.map((write) => ({
+    host: hostOf(sides, difference, write),
+    writes: { old: write, new: write },
+    hasRivals: false,
+    doubt,
+  }));
+}
+
+function hostOf(sides: Both<PlaySide>, { host }: Difference, write: FileWrite): string {
+  return findReceiver(readInventory(sides.new).hosts, host, write);
 }
 
 /** The distinct pairs of contents. */
@@ -108,7 +139,7 @@ export function listExposedByFiles(pairs: readonly WritePair[]): readonly SideKe
 export function describeWrites(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
-  tools: Publicity & { readonly digests: Digests; readonly hidesPrivatePaths: boolean },
+  tools: Publicity & { readonly digests: Digests; readonly showPath: ShowPath },
 ): readonly FileChange[] {
   const { cwd } = sides.new.inventory.files.system;
   const described = new Map<
@@ -137,12 +168,7 @@ export function describeWrites(
       ...own,
       status,
       remarks,
-      path: publishPath(
-        write,
-        write.isPrivate && tools.hidesPrivatePaths
-          ? ({ kind }) => kind === 'string'
-          : tools.isSecret,
-      ),
+      path: tools.showPath(write),
       notifies,
       conditions: write.conditions.map(({ written }) => showCondition(written)),
       isCopy: write.content.kind === 'copy',

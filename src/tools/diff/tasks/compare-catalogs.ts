@@ -1,16 +1,11 @@
 /** Compares the calls of each playbook and host, and evaluates only those that an edit can reach. The result holds secrets. */
-import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
 import { isOpaque } from '../../../ansible/analysis/catalog/compared-calls.js';
-import { createDigests, type Digests } from '../../../ansible/analysis/host-files/digests.js';
-import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
-import type { Gap } from '../../../ansible/playbooks/project-files.js';
+import { createDigests } from '../../../ansible/analysis/host-files/digests.js';
 import { itemAt, pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { oncePerObject, once, memo } from '../../../base/data/memo.js';
-import type { Node } from '../../../formats/yaml/node.js';
+import { oncePerObject, memo } from '../../../base/data/memo.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
-import { getsTo, type Step } from '../../../ansible/analysis/plays/steps.js';
-import { collectFromNodes } from '../../../formats/yaml/walk.js';
+import { getsTo } from '../../../ansible/analysis/plays/steps.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listSuspects } from './doubts.js';
@@ -26,37 +21,15 @@ import {
   type CallPair,
   type PlacedCall,
 } from './pair-calls.js';
-import { mayCallToo, listCallsAt, mayBeNotified } from '../../../ansible/analysis/catalog/stops.js';
-import type { Verdict } from '../../../ansible/playbooks/value.js';
-
-/** Two calls of a host that differ or may differ, or one without a counterpart. */
-export interface Difference {
-  readonly host: string;
-  readonly calls: Both<Call | undefined>;
-  readonly comparer: CallComparer;
-  readonly standIn: string | undefined;
-  readonly hasMoved: Verdict;
-  /** Set if the calls look the same: what they may read beside that. */
-  readonly suspects?: readonly string[];
-  /** Set if it may only look different, because a side cannot read this file or role. */
-  readonly hiddenBy?: string | undefined;
-  /** True if the other side does not take the host to its role, or outside roles to its play. */
-  readonly isOfRole?: boolean;
-}
-
-export interface CatalogDiff {
-  readonly catalogs: Both<Catalog>;
-  readonly digests: Digests;
-  readonly differences: Difference[];
-  /** Equal calls whose tasks are written differently. */
-  readonly rewritten: Map<Node, Both<Call>>;
-  /** The calls at each step that an edit reaches. */
-  readonly reached: Both<Map<Step, Map<string, readonly Call[]>>>;
-  readonly playbooks: PlaybookPair[];
-  readonly isEdited: CallComparer['isEdited'];
-  /** The hosts that were left out when the work reached its limit, each with a step of their playbook. */
-  readonly leftOut: Map<string, Step>;
-}
+import {
+  mayCallToo,
+  listCallsAt,
+  mayBeNotified,
+  type Stop,
+} from '../../../ansible/analysis/catalog/stops.js';
+import type { CatalogDiff, Difference } from './differences.js';
+import { createEditTest } from './edited-tasks.js';
+import { openLoneCalls } from './lone-calls.js';
 
 interface Job extends PlaybookPair, Reach {
   readonly edits: Edits;
@@ -105,7 +78,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     };
     const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== 0n);
     const compare =
-      edits.extent === 'readers'
+      edits.extent === 'readers' && skips
         ? openReaderSearch(job)
         : (host: string, own: readonly number[]) => compareHost(job, host, own);
     result.playbooks.push(pair);
@@ -134,36 +107,6 @@ function causesAt(
 ): bigint {
   if (extent !== 'readers') return (byRow[row] ?? 0n) & origins.ofHost(host);
   return hosts.has(host) ? 0n : (byRow[row] ?? 0n) & origins.fromOthers();
-}
-
-/** A task is edited if the edited files have its text more often on one side. */
-function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['isEdited'] {
-  const counts = mapBoth(sides, (side, key) =>
-    once(() => {
-      const roots = files.flatMap(({ paths, kind }) =>
-        kind !== 'variables' && /\.ya?ml$/.test(paths[key])
-          ? (side.plays().project.files.parseIf(paths[key]).root ?? [])
-          : [],
-      );
-      return groupedBy(
-        collectFromNodes(roots, (node, entry) =>
-          node.kind === 'map' && entry === undefined ? node : undefined,
-        ),
-        keyOfValue,
-      );
-    }),
-  );
-  const tests = mapBoth(counts, (own, key) =>
-    oncePerObject(
-      (node: Node) =>
-        (own().get(keyOfValue(node))?.length ?? 0) >
-        (counts[otherOf(key)]().get(keyOfValue(node))?.length ?? 0),
-    ),
-  );
-  const paths = mapBoth(sides, (_side, key) => new Set(files.map((file) => file.paths[key])));
-  return ({ node }, key) =>
-    paths[key].has(sides[key].inventory.files.system.realPath(node.source.path)) &&
-    tests[key](node);
 }
 
 /** A large file that has changed on this many hosts is taken to change on all that get it. */
@@ -287,13 +230,13 @@ function isIdleHandler({ rows, stops, catalogs }: Job, host: string, pair: CallP
       (other && (!catalogs[otherOf(key)].hasHost(host) || getsTo(other, host) === 'no'))
     )
       return true;
-    return !mayBeNotified(
-      step,
-      stops[key].filter((stop) => stop.step.run === step.run),
-      host,
-    );
+    return !mayBeNotified(step, groupByRun(stops[key]).get(step.run) ?? [], host);
   });
 }
+
+const groupByRun = oncePerObject((stops: readonly Stop[]) =>
+  groupedBy(stops, ({ step }) => step.run),
+);
 
 /** A file that only one side can read, if one of its variables is among the causes. */
 function findHiddenFile(
@@ -304,49 +247,4 @@ function findHiddenFile(
     names.length > 0 &&
     origins.list(causes).some(({ kind, name }) => kind === 'variable' && names.includes(name));
   return extent === 'tasks' ? files.find(({ hidden = [] }) => isCause(hidden))?.name : undefined;
-}
-
-/** Returns a function that says what the other side has in place of a call without a counterpart. */
-function openLoneCalls(
-  { stops, catalogs }: Job,
-  host: string,
-  pairs: readonly CallPair[],
-): (calls: Difference['calls']) => Pick<Difference, 'isOfRole' | 'hiddenBy'> {
-  const lone = mapBoth(stops, (_own, key) =>
-    pairs
-      .flatMap((pair) => (pair[otherOf(key)] === undefined ? (pair[key]?.call ?? []) : []))
-      .filter(({ gap, module }) => gap !== undefined || module === 'play'),
-  );
-  const roles = mapBoth(stops, (own, key) =>
-    once(
-      () =>
-        new Set(
-          own.flatMap(({ step }) =>
-            step.kind === 'role' && catalogs[key].hasHost(host) && getsTo(step, host) !== 'no'
-              ? step.use?.role.name
-              : [],
-          ),
-        ),
-    ),
-  );
-  return (calls) => {
-    const key = calls.new ? 'new' : 'old';
-    const step = calls[key]?.step;
-    const isInside = (gap: Gap, inner: Step | undefined): boolean =>
-      inner !== undefined &&
-      (gap.kind === 'limit' ||
-        inner.use?.role.name === gap.name ||
-        inner.path?.endsWith(`/${gap.name}`) === true ||
-        (gap.span.source.text === '' && inner.path === gap.span.source.path) ||
-        isInside(gap, inner.parent));
-    const hiddenBy = lone[otherOf(key)].find(({ gap }) => gap && isInside(gap, step))?.gap?.name;
-    const role = calls[key]?.gap?.name ?? step?.use?.role.name;
-    const isOfPlay = lone[key].some(
-      (call) => call.module === 'play' && call.step.run === step?.run,
-    );
-    return {
-      isOfRole: isOfPlay || (role !== undefined && !roles[otherOf(key)]().has(role)),
-      ...(hiddenBy && { hiddenBy }),
-    };
-  };
 }

@@ -14,7 +14,6 @@ import { pairBy } from '../plays/pair-plays.js';
 import { publishPath } from '../files/rendered-secrets.js';
 import { writtenName } from './align-stops.js';
 import { listChangedParts, haveSameModule, type PartChange } from './call-parts.js';
-import type { Difference } from './compare-catalogs.js';
 import { listSome, line, contrast } from '../change-line.js';
 import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
@@ -24,6 +23,7 @@ import { compareContents, describeReason, type Description } from '../files/desc
 import type { CallChange } from '../task-changes.js';
 import { publishCall, publishPart } from './publish-arguments.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
+import type { Difference } from './differences.js';
 
 export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
 

@@ -23,7 +23,6 @@ import { listExposedSides } from '../files/publicity.js';
 import type { Publicity } from '../files/publish-lines.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { writtenName } from './align-stops.js';
-import type { CatalogDiff, Difference } from './compare-catalogs.js';
 import type { Edits } from './edits.js';
 import { startOf, type Span } from '../../../base/source/source.js';
 import { listReachedHosts } from '../plays/side-users.js';
@@ -36,6 +35,7 @@ import {
 import type { CallChange, TaskNotice } from '../task-changes.js';
 import { patternOf, createTextTest } from './pair-playbooks.js';
 import { resolve } from 'node:path';
+import { type Difference, type CatalogDiff, limitReason } from './differences.js';
 
 export interface Presentation {
   readonly publicity: Publicity;
@@ -231,16 +231,7 @@ export function listUnreadChanges(
   return [
     ...ofFiles,
     ...ofPlaybooks,
-    ...(step
-      ? [
-          toChange(
-            step.node,
-            undefined,
-            'the change reaches too many tasks to compare; --playbook compares fewer',
-            [...leftOut.keys()],
-          ),
-        ]
-      : []),
+    ...(step ? [toChange(step.node, undefined, limitReason, [...leftOut.keys()])] : []),
   ];
 }
 

@@ -1,0 +1,49 @@
+/** The result of comparing two catalogs. It holds secrets, so only what describes it may be printed. */
+
+import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
+import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
+import type { Verdict } from '../../../ansible/playbooks/value.js';
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { Both } from '../both.js';
+import type { CallComparer } from './pair-calls.js';
+import type { PlaybookPair } from './pair-playbooks.js';
+
+/** Two calls of a host that differ or may differ, or one without a counterpart. */
+export interface Difference {
+  readonly host: string;
+  readonly calls: Both<Call | undefined>;
+  readonly comparer: CallComparer;
+  readonly standIn: string | undefined;
+  readonly hasMoved: Verdict;
+  /** Set if the calls look the same: what they may read beside that. */
+  readonly suspects?: readonly string[];
+  /** Set if it may only look different, because a side cannot read this file or role. */
+  readonly hiddenBy?: string | undefined;
+  /** True if the other side does not take the host to its role, or outside roles to its play. */
+  readonly isOfRole?: boolean;
+}
+
+export interface CatalogDiff {
+  readonly catalogs: Both<Catalog>;
+  readonly digests: Digests;
+  readonly differences: Difference[];
+  /** Equal calls whose tasks are written differently. */
+  readonly rewritten: Map<Node, Both<Call>>;
+  /** The calls at each step that an edit reaches. */
+  readonly reached: Both<Map<Step, Map<string, readonly Call[]>>>;
+  readonly playbooks: PlaybookPair[];
+  readonly isEdited: CallComparer['isEdited'];
+  /** The hosts that were left out when the work reached its limit, each with a step of their playbook. */
+  readonly leftOut: Map<string, Step>;
+}
+
+/** Why hosts were left out of the comparison. */
+export const limitReason =
+  'the change reaches too many tasks to compare; --playbook compares fewer';
+
+export function listWrites({ calls }: Difference): readonly FileWrite[] {
+  return [...(calls.new?.files ?? []), ...(calls.old?.files ?? [])];
+}

@@ -1,0 +1,79 @@
+/** The short views of a comparison, which only name tasks and their hosts: for `--files`, and for `diff` without a flag. */
+import { otherHost } from '../../../ansible/analysis/plays/steps.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { formatLocation } from '../../../base/source/position.js';
+import type { Both } from '../both.js';
+import type { TaskChange } from '../file-changes.js';
+import type { ShowPath } from '../files/rendered-secrets.js';
+import { type PlaySide, readInventory, inHostOrder } from '../plays/play-side.js';
+import { nameOfCall } from './describe-calls.js';
+import { type Difference, listWrites, type CatalogDiff, limitReason } from './differences.js';
+
+/** What changes on the hosts that the change does not touch themselves. */
+export function listReaders(
+  sides: Both<PlaySide>,
+  differences: readonly Difference[],
+  showPath: ShowPath,
+): readonly TaskChange[] {
+  return listBriefly(sides, differences.filter(changesHost), showPath);
+}
+
+/** The tasks that write no file of their own. An added or removed host has none. */
+export function listOtherTasks(
+  sides: Both<PlaySide>,
+  differences: readonly Difference[],
+  showPath: ShowPath,
+): readonly TaskChange[] {
+  const isOnBoth = ({ host }: Difference): boolean =>
+    readInventory(sides.old).hosts.has(host) === readInventory(sides.new).hosts.has(host);
+  const isOther = (one: Difference): boolean =>
+    listWrites(one).length === 0 || one.host === otherHost;
+  const others = differences.filter(isOnBoth).filter(changesHost).filter(isOther);
+  return listBriefly(sides, others, showPath);
+}
+
+/** One entry for the hosts that were not compared, so that a short list does not pass for a whole one. */
+export function listLeftOut(
+  sides: Both<PlaySide>,
+  { leftOut }: CatalogDiff,
+): readonly TaskChange[] {
+  const [step] = leftOut.values();
+  const hosts = [...leftOut.keys()].filter((host) => host !== otherHost);
+  return step ? [{ name: limitReason, span: step.node, hosts: inHostOrder(sides.new, hosts) }] : [];
+}
+
+function changesHost({ calls, standIn }: Difference): boolean {
+  return (
+    standIn === undefined &&
+    !/^(?:debug|assert|fail|play|meta|group_by|add_host|validate_argument_spec|binary|process)$/.test(
+      (calls.new ?? calls.old)?.module ?? '',
+    )
+  );
+}
+
+/** Each task with its hosts. One that writes a file goes by its destination, and comes first. */
+function listBriefly(
+  sides: Both<PlaySide>,
+  differences: readonly Difference[],
+  showPath: ShowPath,
+): readonly TaskChange[] {
+  const all = differences.flatMap(({ host, calls: { old, new: call = old } }) =>
+    call ? { host: host === otherHost ? 'localhost' : host, call } : [],
+  );
+  const byTask = groupedBy(
+    all.toSorted((a, b) => Number(a.call.files.length === 0) - Number(b.call.files.length === 0)),
+    ({ call }) => `${formatLocation(call.span)} ${nameOfCall(call) ?? ''}`,
+  );
+  return Array.from(byTask.values(), (own) => {
+    const [{ call }] = own;
+    const [write] = call.files;
+    return {
+      name: call.gap?.message ?? (write ? showPath(write) : nameOfCall(call)),
+      span: call.span,
+      hosts: inHostOrder(
+        sides.new,
+        own.map(({ host }) => host),
+      ),
+    };
+  });
+}

@@ -1,0 +1,53 @@
+/** Explains the calls that only one side makes: a whole role or play has come or gone, or the other side cannot read them. */
+import { getsTo, type Step } from '../../../ansible/analysis/plays/steps.js';
+import type { Gap } from '../../../ansible/playbooks/project-files.js';
+import { once } from '../../../base/data/memo.js';
+import { mapBoth, otherOf } from '../both.js';
+import type { Difference } from './differences.js';
+import type { CallPair } from './pair-calls.js';
+import type { PlaybookPair } from './pair-playbooks.js';
+
+/** Returns a function that says what the other side has in place of a call without a counterpart. */
+export function openLoneCalls(
+  { stops, catalogs }: PlaybookPair,
+  host: string,
+  pairs: readonly CallPair[],
+): (calls: Difference['calls']) => Pick<Difference, 'isOfRole' | 'hiddenBy'> {
+  const lone = mapBoth(stops, (_own, key) =>
+    pairs
+      .flatMap((pair) => (pair[otherOf(key)] === undefined ? (pair[key]?.call ?? []) : []))
+      .filter(({ gap, module }) => gap !== undefined || module === 'play'),
+  );
+  const roles = mapBoth(stops, (own, key) =>
+    once(
+      () =>
+        new Set(
+          own.flatMap(({ step }) =>
+            step.kind === 'role' && catalogs[key].hasHost(host) && getsTo(step, host) !== 'no'
+              ? step.use?.role.name
+              : [],
+          ),
+        ),
+    ),
+  );
+  return (calls) => {
+    const key = calls.new ? 'new' : 'old';
+    const step = calls[key]?.step;
+    const isInside = (gap: Gap, inner: Step | undefined): boolean =>
+      inner !== undefined &&
+      (gap.kind === 'limit' ||
+        inner.use?.role.name === gap.name ||
+        inner.path?.endsWith(`/${gap.name}`) === true ||
+        (gap.span.source.text === '' && inner.path === gap.span.source.path) ||
+        isInside(gap, inner.parent));
+    const hiddenBy = lone[otherOf(key)].find(({ gap }) => gap && isInside(gap, step))?.gap?.name;
+    const role = calls[key]?.gap?.name ?? step?.use?.role.name;
+    const isOfPlay = lone[key].some(
+      (call) => call.module === 'play' && call.step.run === step?.run,
+    );
+    return {
+      isOfRole: isOfPlay || (role !== undefined && !roles[otherOf(key)]().has(role)),
+      ...(hiddenBy && { hiddenBy }),
+    };
+  };
+}
