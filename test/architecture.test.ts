@@ -183,6 +183,33 @@ describe('in the sources,', () => {
     );
   });
 
+  it('the commands, the editor and their printers get no step or run of the interpreter', () => {
+    const forbidden = listAliases(['Step', 'TaskStep', 'PlayRun', 'PlannedPlay']);
+    const wrong = files
+      .filter((file) => /^(?:cli|lsp|tools\/query)\//.test(file))
+      .flatMap((file) =>
+        namedImportsOf(file)
+          .filter(({ name, to }) => forbidden.has(`${to} ${name}`) || isInternalOfPlays(to, name))
+          .map(({ name }) => `${file}: ${name}`),
+      );
+    expect(wrong).to.deep.equal([]);
+    // These forms would hide a name from this test.
+    expect(
+      files.filter(
+        (file) =>
+          !file.startsWith('inventory/') &&
+          /^(?:import|export) (?:type )?\*.*'\./m.test(code(file)),
+      ),
+    ).to.deep.equal([]);
+    expect([...forbidden]).to.include('ansible/analysis/plays/steps.ts PlayRun');
+  });
+
+  it('the types of an answer import nothing from the interpreter or its questions', () => {
+    const sources = namedImportsOf('ansible/analysis/answers/model.ts').map(({ to }) => to);
+    expect(sources).to.include('ansible/layers/fold.ts');
+    expect(sources.filter((to) => /^ansible\/(?:plays|analysis)\//.test(to))).to.deep.equal([]);
+  });
+
   it('there are no import cycles, not even between types', () => {
     for (const folder of [root, join(packages, 'jinja/src'), join(packages, 'report-page/src')]) {
       expect(importCycles(folder)).to.deep.equal([]);
@@ -285,6 +312,47 @@ describe('in the sources,', () => {
     ).to.deep.equal([]);
   });
 });
+
+/** Each name that a file imports or re-exports, with the file that it comes from and its name here. */
+function namedImportsOf(file: string): readonly { name: string; local: string; to: string }[] {
+  const statements = code(file).matchAll(
+    /^(?:import|export) (?:type )?\{([^}]*)\} from '(\.[^']+)'/gm,
+  );
+  return [...statements].flatMap(([, names = '', path = '']) => {
+    const to = join(dirname(file), path).replace(/\.js$/, '.ts');
+    return Array.from(
+      names.matchAll(/(?:type )?(\w+)(?: as (\w+))?/g),
+      ([, name = '', local = name]) => ({ name, local, to }),
+    );
+  });
+}
+
+/** `FILE NAME` for each export that is one of these types of the interpreter: itself, a re-export, or a type made of it. */
+function listAliases(names: readonly string[]): ReadonlySet<string> {
+  const aliases = new Set(
+    ['trace', 'run-playbooks'].flatMap((file) =>
+      names.map((name) => `ansible/plays/${file}.ts ${name}`),
+    ),
+  );
+  const importers = files.flatMap((file) => namedImportsOf(file).map((one) => ({ ...one, file })));
+  for (const alias of aliases)
+    for (const { file, local } of importers.filter(({ to, name }) => `${to} ${name}` === alias)) {
+      const exported = new RegExp(
+        String.raw`^export (?:(?:type )?\{[^}]*\b${local}\b(?: as (\w+))?|(?:type|interface) (\w+) (?:=|extends) ${local}\b)`,
+        'gm',
+      );
+      for (const [, renamed, derived] of code(file).matchAll(exported))
+        aliases.add(`${file} ${renamed ?? derived ?? local}`);
+    }
+  return aliases;
+}
+
+/** Apart from the answers, they may only open a project, or pass its plays on unopened. */
+function isInternalOfPlays(path: string, name: string): boolean {
+  const openers =
+    /^(?:PlaybookOptions|Plays|viewAsNamed|open(?:Plays|NamedPlays|ProjectOf|ExplainedProject))$/;
+  return path.startsWith('ansible/analysis/plays/') && !openers.test(name);
+}
 
 function code(file: string): string {
   return readFileSync(join(root, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');

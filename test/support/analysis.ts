@@ -11,9 +11,9 @@ import type { Outcome } from '../../src/base/diagnostics/diagnostic.js';
 import { formatLocation } from '../../src/base/source/position.js';
 import { explainInPlays } from '../../src/cli/explain/explain-in-plays.js';
 import { explainInProject } from '../../src/cli/explain/explain-in-project.js';
-import { getEvaluated } from '../../src/cli/inventory/evaluate-templates.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
 import { everything } from '../../src/inventory/resolve/select.js';
+import { getValue } from '../../src/tools/query/show/get-value.js';
 import { plainText } from '../../src/tools/query/show/look-up-value.js';
 import { writeFiles, type Files } from './repository.js';
 import { hostNames, variableNames } from './role-projects.js';
@@ -41,12 +41,11 @@ export async function ask(
   const view = await viewAsNamed(inventory, selected, play);
   const warnings = [...diagnostics, ...view.diagnostics].map(({ message }) => message);
   if (command === 'get') {
-    const { value, notes } = await getEvaluated(
-      { inventory, shown: view.value, play },
-      name,
-      false,
+    const { value, notes } = await getValue(
+      { inventory, shown: playbook.length > 0 ? selected : view.value, play },
+      { path: name, evaluates: true, reveals: false },
     );
-    return { warnings, notes, value: value?.ok ? plainText(value.value, true) : value?.error };
+    return { warnings, notes, value: value.ok ? plainText(value.value, true) : value.error };
   }
   if (command === 'explain --all') {
     const whole = await viewAsNamed(inventory, inventory.select(everything).value, play);

@@ -101,7 +101,9 @@ export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {
   });
 }
 
+export type GapJson = Pick<Gap, 'kind' | 'name' | 'message'>;
+
 /** The field `unread` of JSON. */
-export function gapsData(gaps: readonly Gap[]): readonly object[] {
+export function gapsData(gaps: readonly Gap[]): readonly GapJson[] {
   return gaps.map(({ kind, name, message }) => ({ kind, name, message }));
 }

@@ -124,6 +124,8 @@ export interface CommandUsage<F extends Flags = Flags, O extends Operands = Oper
   readonly operands: O;
   /** Its own flags; can override common flags. */
   readonly flags: F;
+  /** Exit codes that need more than the general meaning, each with a description in lower case. */
+  readonly exitCodes?: Readonly<Record<number, string>>;
   readonly examples: readonly [string, ...string[]];
   /**
    * The kind of output, or a list of cases of which the first match applies. The default is text.

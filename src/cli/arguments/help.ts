@@ -54,7 +54,13 @@ export function helpText(
           ),
           section('Used by the inventory plugin', listFlags(true), width),
         ]
-      : []),
+      : [
+          section(
+            'Exit codes',
+            Object.entries(command.exitCodes ?? {}).map(([term, text]) => ({ term, text })),
+            width,
+          ),
+        ]),
     `${plural(command.examples.length, 'Example')}:\n${command.examples.map((example) => exampleText(example, width)).join('')}`,
   ];
   return parts.filter((part) => part !== '').join('\n');

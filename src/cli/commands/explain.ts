@@ -63,6 +63,9 @@ export const explainCommand = defineCommand({
     ...unconvertedFlags,
     json: flags.json,
   },
+  exitCodes: {
+    1: 'the inventory has an error, or gives the host no such value; this holds even if a play or role sets one and it is shown, so that a script can test the inventory alone; with --playbook, the value outside roles counts',
+  },
   examples: [
     'inventory-script explain web1 nginx.listen',
     'inventory-script explain web1 app_port --playbook site.yml',

@@ -1,11 +1,6 @@
 /** `get HOST PATH`: prints one value for scripts. The exit code is 1 if there is none to print. */
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import {
-  dropOutranked,
-  lookUpValue,
-  plainText,
-  type NoValue,
-} from '../../tools/query/show/look-up-value.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { dropOutranked, lookUpValue, plainText } from '../../tools/query/show/look-up-value.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../../base/source/source.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -26,16 +21,14 @@ import {
   narrowToHost,
   unconvertedFlags,
 } from '../inventory/unconverted-flags.js';
-import { openNamedPlays, type PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
-import type { Result } from '../../base/data/result.js';
+import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
-import { lookUpInPlays, agreeOn } from '../../tools/query/show/look-up-in-plays.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
 import { suggestPlaybook } from '../inventory/suggest-playbook.js';
-import { getEvaluated } from '../inventory/evaluate-templates.js';
+import { type FoundValue, type ValueRequest, getValue } from '../../tools/query/show/get-value.js';
 
 export const getCommand = defineCommand({
   name: 'get',
@@ -76,15 +69,8 @@ export const getCommand = defineCommand({
       const [withoutFiles] = resolved.hosts;
       if (!valid || withoutFiles === undefined)
         return failure(system, withHostHelp(diagnostics, inventory, name), colour);
-      const {
-        value,
-        warnings,
-        notes = '',
-      } = await (options.evaluate ? findResult : findAnswer)(resolution, withoutFiles, {
-        path,
-        play,
-        reveal,
-      });
+      const request = { path, evaluates: options.evaluate, reveals: reveal };
+      const { value, warnings, notes } = await findValue(resolution, withoutFiles, play, request);
       if (value.ok) {
         const hint = !options.evaluate && holdsVault(value.value) ? vaultHint(reveal, play) : '';
         const stderr = besideValuesText(system, warnings, colour) + notes + hint;
@@ -94,7 +80,7 @@ export const getCommand = defineCommand({
       const retry = (flags: string): string =>
         commandFor(given.file)(`get ${shellWord(name)} ${shellWord(path)} ${flags}`);
       const ofPlays = isMissing
-        ? suggestPlaybook(resolution, withoutFiles, { path, play }, retry)
+        ? await suggestPlaybook({ inventory, shown: resolved, play }, path, retry)
         : undefined;
       const help = ofPlays ?? own;
       const error = diagnostic('report/no-value', nowhere, message, { help });
@@ -117,56 +103,20 @@ function holdsVault(node: Node): boolean {
   return collectFromNodes([node], ({ kind }) => kind).includes('vault');
 }
 
-interface Question {
-  readonly path: string;
-  readonly play: PlaybookOptions;
-  readonly reveal: boolean;
-}
-
-interface Answer {
-  readonly value: Result<Node, NoValue>;
-  readonly warnings: readonly Diagnostic[];
-  readonly notes?: string;
-}
-
-/** The value is looked up without evaluating it too, for the warnings about what may override it. */
-async function findResult(
-  resolution: OpenResolution,
-  withoutFiles: ResolvedHost,
-  question: Question,
-): Promise<Answer> {
-  const { inventory, resolved } = resolution;
-  const { path, play, reveal } = question;
-  const written = await findAnswer(resolution, withoutFiles, question);
-  const { value: shown } = await viewAsPlayDecrypted(inventory, resolved, play);
-  return {
-    ...written,
-    ...(await getEvaluated({ inventory, shown, play, warnings: written.warnings }, path, reveal)),
-  };
-}
-
-/** With `--playbook`, the value is looked up in each play that applies to the host. */
-async function findAnswer(
+/** Without `--playbook` and `--evaluate`, no playbook is read. */
+async function findValue(
   { inventory, resolved }: OpenResolution,
   withoutFiles: ResolvedHost,
-  { path, play, reveal }: Question,
-): Promise<Answer> {
-  const lookUp = (view: ResolvedInventory): Result<Node, NoValue> =>
-    lookUpValue(view.hosts[0] ?? withoutFiles, view.inventory, path, reveal);
-  if (play.playbooks.length === 0) {
-    const { value: view, diagnostics } = await viewAsPlayDecrypted(inventory, resolved, play);
-    const warnings = dropOutranked(
-      diagnostics,
-      view.hosts[0] ?? withoutFiles,
-      view.inventory,
-      path,
-    );
-    return { value: lookUp(view), warnings };
-  }
-  const plays = openNamedPlays(inventory, resolved, play);
-  const { views, warnings } = await plays.withDecrypted(play.openKeyring, () =>
-    lookUpInPlays(plays, withoutFiles, path),
-  );
-  const values = views.map((view) => lookUp(view.value));
-  return { value: agreeOn(views, values, { host: withoutFiles.host.name, path }), warnings };
+  play: PlaybookOptions,
+  request: ValueRequest,
+): Promise<FoundValue> {
+  if (play.playbooks.length > 0)
+    return await getValue({ inventory, shown: resolved, play }, request);
+  const { path, evaluates, reveals } = request;
+  const { value: shown, diagnostics } = await viewAsPlayDecrypted(inventory, resolved, play);
+  const [host = withoutFiles] = shown.hosts;
+  const warnings = dropOutranked(diagnostics, host, shown.inventory, path);
+  return evaluates
+    ? await getValue({ inventory, shown, play }, { ...request, warnings })
+    : { value: lookUpValue(host, shown.inventory, path, reveals), warnings, notes: '' };
 }

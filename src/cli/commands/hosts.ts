@@ -31,7 +31,7 @@ import { terminalWidth, type CommandResult } from '../terminal/output.js';
 import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
 import { writeOutput } from '../files/write-output.js';
-import { evaluateShownHosts, type Subject } from '../inventory/evaluate-templates.js';
+import { evaluateShownHosts } from '../inventory/evaluate-templates.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { originOf } from '../files/derived-file.js';
@@ -43,6 +43,7 @@ import { viewAsNamed, type PlaybookOptions } from '../../ansible/analysis/plays/
 import { findUsed } from '../../tools/query/hosts/used-variables.js';
 import { once } from '../../base/data/memo.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import type { Subject } from '../../ansible/analysis/answers/ask-variable.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -263,10 +264,10 @@ async function chooseHosts(
   let shown: ResolvedInventory = { ...resolved, hosts };
   if (isValid && usesValues(request, options))
     shown = collect(await viewAsNamed(inventory, shown, options.play, findUsed(options)));
-  const subject = { inventory, shown, play: options.play, warnings };
+  const subject = { inventory, shown, play: options.play };
   const filtered =
     isValid && !hasErrors(diagnostics)
-      ? await applyValues(subject, request, options)
+      ? await applyValues(subject, request, options, warnings)
       : { value: shown.hosts, diagnostics: [] };
   return {
     resolved: shown,
@@ -285,11 +286,12 @@ async function applyValues(
   subject: Subject,
   request: HostsRequest,
   options: HostsOptions,
+  warnings: readonly Diagnostic[],
 ): Promise<Outcome<readonly ResolvedHost[]> & { readonly notes?: string }> {
   const where = options.where === undefined ? undefined : argumentSource('--where', options.where);
   const strict = subject.shown.inventory.ansible.strict || request.strict;
   if (options.evaluate && usesValues(request, options))
-    return await evaluateShownHosts(subject, { ...options, ...request, where, strict });
+    return await evaluateShownHosts(subject, { ...options, ...request, where, strict }, warnings);
   return where === undefined
     ? { value: subject.shown.hosts, diagnostics: [] }
     : hostsWhere(subject.shown, where, strict);

@@ -4,7 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { describeTemplates, type Subject } from '../inventory/evaluate-templates.js';
+import { describeLeafResults } from '../inventory/evaluate-templates.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { explainLeaves, spelledKeys, type Leaf } from '../../ansible/layers/fold.js';
@@ -49,6 +49,7 @@ import { withHostHelp } from '../inventory/suggest-host.js';
 import { addIfImplicit } from '../../ansible/unconverted/implicit-localhost.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { answerText, explainInPlays, type PlayAddition } from './explain-in-plays.js';
+import type { Subject } from '../../ansible/analysis/answers/ask-variable.js';
 
 /** The request of `explain HOST [PATH]`. */
 interface ExplainRequest extends CommandRequest {
@@ -74,8 +75,7 @@ export async function runExplain(
     findAskedKeys(withoutFiles, path),
     play,
   );
-  const { view } = inPlays;
-  const resolved = inPlays.leaves === undefined ? await view() : withoutFiles;
+  const { shown: resolved } = inPlays;
   if (!isKnown) rejectVariable(host, resolved.names);
   const [resolvedHost] = resolved.hosts;
   const faults = sortDiagnostics(inventory, [...early, ...diagnostics]).filter(
@@ -103,7 +103,7 @@ export async function runExplain(
     originsAt: findOrigins(inventory),
     recordsAt: recordOriginFinder(resolvedHost.host.definition),
     carrierOf: carrierFinder(inventory.findCarried(host)),
-    additions: await explainTemplates({ inventory, view, play }, leaves, path),
+    additions: await describeTemplates({ inventory, shown: resolved, play }, leaves, path),
   };
   const rendered = render(system, request, { leaves, layers, context, inPlays });
   if (path === undefined || leaves.length > 0 || inPlays.report?.isDisputed === true)
@@ -136,7 +136,7 @@ function withoutValue(
   { report, hasNews, text: notes }: PlayAddition,
   { text, warnings, error }: Rendered & { readonly error: Diagnostic },
 ): CommandResult {
-  if (!json && report?.results.some(({ leaves, possible }) => leaves.length + possible.size > 0))
+  if (!json && report?.results.some(({ leaves, possible }) => leaves.length + possible.length > 0))
     return { exitCode: 1, stdout: text, stderr: besideValuesText(system, warnings, colour) };
   const stderr = besideValuesText(system, [...warnings, error], colour);
   return json
@@ -181,10 +181,10 @@ function render(
 function findLeaves(
   layers: readonly Layer[],
   path: string | undefined,
-  { report, leaves }: PlayAddition,
+  { leaves }: PlayAddition,
 ): readonly Leaf[] {
   const keys = path === undefined ? [] : keysOf(layers, path);
-  return keys === undefined || report?.isDisputed ? [] : (leaves ?? explainLeaves(layers, keys));
+  return keys === undefined ? [] : (leaves ?? explainLeaves(layers, keys));
 }
 
 function exitCodeOf(faults: readonly Diagnostic[]): 0 | 1 {
@@ -192,13 +192,13 @@ function exitCodeOf(faults: readonly Diagnostic[]): 0 | 1 {
 }
 
 /** Loads the evaluator only if there is a template. */
-async function explainTemplates(
-  { inventory, view, play }: Pick<Subject, 'inventory' | 'play'> & Pick<PlayAddition, 'view'>,
+async function describeTemplates(
+  subject: Subject,
   leaves: readonly Leaf[],
   path: string | undefined,
 ): Promise<ExplainContext['additions']> {
   return leaves.some(({ value }) => value !== undefined && holdsTemplate(nodeText(value)))
-    ? await describeTemplates({ inventory, shown: await view(), play }, leaves, path !== undefined)
+    ? await describeLeafResults(subject, leaves, path !== undefined)
     : undefined;
 }
 

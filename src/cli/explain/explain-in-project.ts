@@ -15,6 +15,7 @@ import {
 } from '../../tools/query/explain/explain-project-text.js';
 import { explainProject } from '../../tools/query/explain/explain-project.js';
 import { describeNoPlaybooks } from '../../tools/query/explain/no-playbooks.js';
+import type { ProjectJson } from '../../tools/query/explain/explain-json.js';
 
 export interface ProjectAddition {
   /** Whether the project sets the path in a place that no host gets it from. */
@@ -24,7 +25,7 @@ export interface ProjectAddition {
   readonly text: (hasHosts: boolean, isVerbose: boolean, rivals: ReadonlySet<string>) => string;
   /** The names of the unread files that the text counts. */
   readonly unread: ReadonlySet<string>;
-  readonly data: object;
+  readonly data: ProjectJson;
 }
 
 export async function explainInProject(

@@ -1,5 +1,5 @@
 /** Completes variables, their keys, and groups in the files of a project. No item shows a value. */
-import { describeLayer, layersOf } from '../../ansible/layers/host-layers.js';
+import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { listOwnNames } from '../../ansible/layers/own-names.js';
 import { listRoles, readDefaults } from '../../ansible/playbooks/all-files.js';
 import { definitionsIn } from '../../ansible/playbooks/file-definitions.js';
@@ -7,11 +7,10 @@ import type { Project, Role } from '../../ansible/playbooks/model.js';
 import { isTemplateFile } from '../../ansible/playbooks/reads.js';
 import { listPart } from '../../ansible/playbooks/roles.js';
 import { contentsOf } from '../../ansible/playbooks/scopes.js';
-import { memo } from '../../base/data/memo.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { startOf, type Source } from '../../base/source/source.js';
+import type { Source } from '../../base/source/source.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { variableName } from '../../inventory/model/safe-name.js';
@@ -19,16 +18,14 @@ import type { Candidate } from '../complete/candidate.js';
 import { findSlot, type Slot } from './completion-slot.js';
 import { listDefinitions } from './definition.js';
 import type { OpenEnvironment, ProjectView } from './open-environment.js';
-import { findPlaces } from './places-of-file.js';
 import type { Projects } from './projects.js';
-import { descend, listSightings } from './sightings.js';
 import { parseDocument, readDocument, wordAt } from './variable-at.js';
 import type { Snapshot } from './workspace.js';
+import { askAt, subjectOf } from './ask-at-cursor.js';
+import { descend } from '../../ansible/analysis/answers/origins.js';
+import { listLayersInFile, listPlaysOfFile } from '../../ansible/analysis/answers/visible-names.js';
 
 type Offer = Pick<Candidate, 'label' | 'kind' | 'detail' | 'rank'>;
-
-/** The steps of one role mostly have the same names. */
-const maxSteps = 10;
 
 export async function completeInProject(
   projects: Projects,
@@ -94,10 +91,8 @@ async function listOffers(
   if (name === null || !below.every((key) => key !== null)) return [];
   const keys = [name, ...below] as const;
   const { opened } = view;
-  const sightings = opened
-    ? await listSightings(opened, findPlaces(opened, source, offset), keys, startOf(source))
-    : [];
-  const values = new Set(sightings.flatMap(({ result, origin }) => [result, origin.written]));
+  const { answers = [] } = opened ? await askAt(opened, keys, { source, offset }) : {};
+  const values = new Set(answers.flatMap(({ result, written }) => [result?.value, written]));
   const maps = [...values].some((node) => node?.kind === 'map')
     ? [...values]
     : listDefinitions([view], name).map(({ value }) => value && descend(value, below));
@@ -143,34 +138,16 @@ function listVariables(
 }
 
 function listInLayers(opened: OpenEnvironment, source: Source, offset: number): readonly Offer[] {
-  const { plays, shown, hostsByStep } = findPlaces(opened, source, offset);
-  const offers = new Map<Node, readonly Offer[]>();
-  const places = hostsByStep.size === 0 ? [[undefined, shown.hosts] as const] : [...hostsByStep];
-  for (const [step, hosts] of places.slice(0, maxSteps)) {
-    const view = step ? plays.view(step, hosts).value : { ...shown, hosts };
-    for (const host of view.hosts) {
-      const { below = [], above = [] } = step
-        ? plays.listLayers(step, host.host.name).possible
-        : {};
-      for (const layer of [...layersOf(host, view.inventory), ...below, ...above])
-        memo(offers, layer.vars, () =>
-          layer.vars.entries.map(({ key }) =>
-            offer(variableName(key, shown.inventory.ansible), describeLayer(layer), 2),
-          ),
-        );
-    }
-  }
-  return [...offers.values()].flat();
+  const { ansible } = opened.resolved.inventory;
+  return listLayersInFile(subjectOf(opened), { source, offset }).flatMap((layer) =>
+    layer.vars.entries.map(({ key }) => offer(variableName(key, ansible), describeLayer(layer), 2)),
+  );
 }
 
 /** The defaults of the roles that run on the hosts of a variables file come first. */
 function listRoleVariables(view: ProjectView, source: Source): readonly Offer[] {
   const { project, opened } = view;
-  const { plays, hostsByStep } = opened ? findPlaces(opened, source) : {};
-  const hosts = hostsByStep?.get(undefined) ?? [];
-  const applying = project.plays.filter((play) =>
-    hosts.some(({ host }) => plays?.appliesTo(play, host.name) !== 'no'),
-  );
+  const applying = opened ? listPlaysOfFile(subjectOf(opened), source) : [];
   const used = new Set(
     applying.flatMap((play) => contentsOf(project, play).scopes.map(({ use }) => use?.role.path)),
   );

@@ -6,14 +6,11 @@ import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import type { ProjectView } from './open-environment.js';
 import { findFileAt, findGroupAt } from './targets.js';
-import { seeVariable, type Origin } from './sightings.js';
-import {
-  isInDefinition,
-  listSources,
-  locateVariable,
-  type Cursor,
-  type VariableAt,
-} from './variable-at.js';
+import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
+import type { Answer } from '../../ansible/analysis/answers/model.js';
+import { askAtVariable } from './ask-at-cursor.js';
+import { isInDefinition } from '../../ansible/analysis/answers/in-file.js';
+import { pushAll } from '../../base/data/arrays.js';
 
 /** For a variable, the places that win on most hosts come first, then those that lose, then the others. */
 export async function findDefinitionsAt(
@@ -24,15 +21,14 @@ export async function findDefinitionsAt(
   if (groups.length > 0) return groups;
   const { variable } = locateVariable(views, cursor) ?? {};
   if (variable === undefined) return views.flatMap((view) => findFileAt(view, cursor));
-  const origins: (readonly [Origin, number])[] = [];
-  for (const opened of views.flatMap((view) => view.opened ?? [])) {
-    const { sightings } = await seeVariable(opened, variable);
-    for (const [origin, { length }] of groupedBy(sightings, (own) => own.origin))
-      origins.push([origin, length]);
-  }
-  origins.sort(([, left], [, right]) => right - left);
+  const answers: Answer[] = [];
+  for (const opened of views.flatMap((view) => view.opened ?? []))
+    pushAll(answers, (await askAtVariable(opened, variable)).answers);
+  const alike = [...groupedBy(answers, ({ winners }) => winners).values()];
+  const countHosts = (own: readonly Answer[]): number => own.flatMap(({ hosts }) => hosts).length;
+  const sorted = alike.sort((left, right) => countHosts(right) - countHosts(left)).flat();
   const ranked = (['winners', 'possible', 'losers'] as const).flatMap((part) =>
-    origins.flatMap(([origin]) => origin[part].map(({ span }) => span)),
+    [...new Set(sorted.map((answer) => answer[part]))].flat().map(({ span }) => span),
   );
   const definitions = listDefinitions(views, variable.keys[0]);
   // Ansible may load a file through a link.

@@ -7,7 +7,7 @@ import { describePlay, lineOf } from '../../ansible/playbooks/model.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -20,7 +20,7 @@ import {
   valueText,
   withBullets,
 } from './hover-parts.js';
-import type { Origin, Sighting } from './sightings.js';
+import type { Answer } from '../../ansible/analysis/answers/model.js';
 
 export interface Wording {
   readonly keys: readonly string[];
@@ -30,9 +30,29 @@ export interface Wording {
 
 const maxPlaces = 4;
 
-type Sightings = readonly Sighting[];
+/** A hover sorts hosts by what it prints, so it takes each host of an answer alone. */
+export interface HostRow {
+  readonly host: string;
+  readonly answer: Answer;
+}
 
-function show(node: Node, { winners, losers, possible }: Origin, keys: readonly string[]): string {
+type Rows = readonly HostRow[];
+
+/** In the order of the places, and in each in that of `hosts`. */
+export function toRows(answers: readonly Answer[], hosts: readonly string[]): Rows {
+  const ranks = new Map(hosts.map((host, rank) => [host, rank]));
+  return [...groupedBy(answers, ({ places }) => places[0] ?? null).values()].flatMap((own) =>
+    own
+      .flatMap((answer) => answer.hosts.map((host) => ({ host, answer })))
+      .sort((a, b) => (ranks.get(a.host) ?? 0) - (ranks.get(b.host) ?? 0)),
+  );
+}
+
+function isInPlay({ answer }: HostRow): boolean {
+  return answer.places.length > 0;
+}
+
+function show(node: Node, { winners, losers, possible }: Answer, keys: readonly string[]): string {
   const others = [
     ...[...winners, ...losers].map((own) => own.node),
     ...possible.map(({ value }) => value),
@@ -45,37 +65,37 @@ function placeText({ span, layer }: Contribution): string {
 }
 
 /** A loop and `register` replace a value whatever the conditions are. */
-function isLeftToRun({ written, possible: [first] }: Origin): boolean {
-  return (
-    first !== undefined && (written === undefined || /^(?:loop_var|register)$/.test(first.kind))
-  );
+function isLeftToRun({ whole, possible: [first] }: Answer): boolean {
+  return first !== undefined && (whole === undefined || /^(?:loop_var|register)$/.test(first.kind));
 }
 
-function resultText({ result, obstacle, origin, step }: Sighting, keys: readonly string[]): string {
-  const { written, gaps, rivals } = origin;
+function resultText(answer: Answer, keys: readonly string[]): string {
+  const { whole, written, result, gaps, rivals, places } = answer;
+  const value = result ? result.value : written;
+  const obstacle = result?.obstacles[0];
   const isWhole = gaps.length + rivals.length === 0;
-  const notSet = `not set${step ? '' : ' by the inventory'}${isWhole ? '' : ', as far as it could be read,'}`;
-  if (isLeftToRun(origin)) return 'decided by a run';
-  if (result !== undefined && (result.kind !== 'unknown' || obstacle === undefined))
-    return show(result, origin, keys);
+  const notSet = `not set${places.length > 0 ? '' : ' by the inventory'}${isWhole ? '' : ', as far as it could be read,'}`;
+  if (isLeftToRun(answer)) return 'decided by a run';
+  if (value !== undefined && (value.kind !== 'unknown' || obstacle === undefined))
+    return show(value, answer, keys);
   if (obstacle === undefined)
-    return written?.kind === 'string' && keys.length === 1 ? 'omitted' : notSet;
-  if (written === undefined && obstacle.kind === 'undefined') return notSet;
+    return whole?.kind === 'string' && keys.length === 1 ? 'omitted' : notSet;
+  if (whole === undefined && obstacle.kind === 'undefined') return notSet;
   // The editor takes no password.
   return `not known (${prose(obstacle.message.replace(`; ${passwordHelp}`, ''))})`;
 }
 
 /** The places that win on most hosts come first. The `host_vars` of many hosts share a line. */
-function listWinners(own: Sightings, keys: readonly string[]): readonly string[] {
-  const ofHosts = own.filter(({ origin }) => origin.winners[0]?.layer.kind === 'host_vars');
-  const hostFiles = new Set(ofHosts.map(({ origin }) => origin.winners[0]?.span.source));
-  const example = ofHosts[0]?.origin.winners[0];
-  const linesOf = oncePerObject((origin: Origin) => {
-    const { written, winners } = origin;
-    const isFallback = isLeftToRun(origin);
+function listWinners(own: Rows, keys: readonly string[]): readonly string[] {
+  const ofHosts = own.filter(({ answer }) => answer.winners[0]?.layer.kind === 'host_vars');
+  const hostFiles = new Set(ofHosts.map(({ answer }) => answer.winners[0]?.span.source));
+  const example = ofHosts[0]?.answer.winners[0];
+  const linesOf = oncePerObject((answer: Answer) => {
+    const { winners, whole, written = whole } = answer;
+    const isFallback = isLeftToRun(answer);
     const template =
       written && (isFallback || containsTemplate(written))
-        ? ` as ${show(written, origin, keys)}`
+        ? ` as ${show(written, answer, keys)}`
         : '';
     return winners.map((winner, index) =>
       example && hostFiles.size > 2 && winner.layer.kind === 'host_vars'
@@ -84,17 +104,17 @@ function listWinners(own: Sightings, keys: readonly string[]): readonly string[]
     );
   });
   const byLine = largestFirst(
-    own.flatMap((sighting) => linesOf(sighting.origin).map((line) => ({ ...sighting, line }))),
+    own.flatMap((row) => linesOf(row.answer).map((line) => ({ ...row, line }))),
     ({ line }) => line,
   );
-  return byLine.map(([line, sightings]) => {
-    const hosts = new Set(sightings.map(({ host }) => host));
-    const isOfPlays = own.filter(({ host }) => hosts.has(host)).length > sightings.length;
+  return byLine.map(([line, rows]) => {
+    const hosts = new Set(rows.map(({ host }) => host));
+    const isOfPlays = own.filter(({ host }) => hosts.has(host)).length > rows.length;
     const count =
       hosts.size === countHosts(own) || line.includes(' host_vars files')
         ? ''
         : `, on ${hosts.size} of them`;
-    return line + count + (isOfPlays ? scopeText(sightings, true) : '');
+    return line + count + (isOfPlays ? scopeText(rows, true) : '');
   });
 }
 
@@ -109,50 +129,58 @@ function largestFirst<T extends { readonly host: string }>(
 }
 
 /** What was replaced on any of these hosts, and what a run may change. */
-function listOthers(own: Sightings, keys: readonly string[], max: number): readonly string[] {
-  const origins = [...new Set(own.map(({ origin }) => origin))].slice(0, 100);
+function listOthers(own: Rows, keys: readonly string[], max: number): readonly string[] {
+  const answers = [...new Set(own.map(({ answer }) => answer))];
+  const origins = listDistinctOrigins(answers).slice(0, 100);
   const winning = new Set(origins.flatMap(({ winners }) => winners.map(placeText)));
-  const losers = origins.flatMap((origin) =>
-    origin.losers
+  const losers = origins.flatMap((answer) =>
+    answer.losers
       .filter((loser) => !winning.has(placeText(loser)))
-      .map((loser) => `replaces ${show(loser.node, origin, keys)} in ${placeText(loser)}`),
+      .map((loser) => `replaces ${show(loser.node, answer, keys)} in ${placeText(loser)}`),
   );
-  const possible = origins.flatMap((origin) =>
-    origin.possible.map(({ value, span, origin: how }) => {
+  const possible = origins.flatMap((answer) =>
+    answer.possible.map(({ value, span, origin: how }) => {
       const isShown = value !== undefined && value.kind !== 'unknown' && keys.length === 1;
-      return `may be ${isShown ? `${show(value, origin, keys)} from` : 'set in'} ${code(lineOf(span))} (${prose(how)})`;
+      return `may be ${isShown ? `${show(value, answer, keys)} from` : 'set in'} ${code(lineOf(span))} (${prose(how)})`;
     }),
   );
-  const notes = [...new Set(own.flatMap(listNotes))];
+  const notes = [...new Set(answers.flatMap(listNotes))];
   return [...limited(losers, max), ...limited(possible, max), ...limited(notes.map(prose), 1)];
 }
 
+/** Answers that differ only in their results count once. */
+function listDistinctOrigins(answers: readonly Answer[]): readonly Answer[] {
+  return [...groupedBy(answers, ({ winners }) => winners).values()].flatMap((alike) =>
+    Array.from(groupedBy(alike, ({ possible }) => possible).values(), ([first]) => first),
+  );
+}
+
 /** The last line of the hover counts the unread files, and an obstacle may have said that one can set a name. */
-function listNotes({ notes, obstacle }: Sighting): readonly string[] {
-  return notes.flatMap((note) => {
+function listNotes({ result }: Answer): readonly string[] {
+  const obstacle = result?.obstacles[0];
+  return (result?.notes ?? []).flatMap((note) => {
     const isSaid =
       note.kind === 'setter' && obstacle?.mayBeUnread === true && obstacle.subject === note.subject;
-    return isSaid || note.kind === 'unread-file' ? [] : note.text;
+    return isSaid || note.kind === 'unread-file' || note.kind === 'gap' ? [] : note.text;
   });
 }
 
 /** Names the plays if a host has several values here, or if the plays only may run. */
-function scopeText(own: Sightings, isAmbiguous: boolean): string {
-  const plays = [...new Set(own.flatMap(({ step }) => step?.play.node ?? []))];
-  const first = own.find(({ step }) => step !== undefined)?.step?.play;
-  const isCertain = own.some((sighting) => sighting.isCertain);
+function scopeText(own: Rows, isAmbiguous: boolean): string {
+  const places = own.flatMap(({ answer }) => answer.places);
+  const plays = [...new Set(places.map(({ play }) => play.node))];
+  const first = places[0]?.play;
+  const isCertain = !own.every(isInPlay) || places.some((place) => place.isCertain);
   if (first === undefined || (isCertain && !isAmbiguous)) return '';
   const more = plays.length > 1 ? ` and ${plays.length - 1} more` : '';
   return `, in ${prose(describePlay(first))}${more}${isCertain ? '' : ', if it runs there'}`;
 }
 
-type Results = readonly (readonly [string, Sightings])[];
+type Results = readonly (readonly [string, Rows])[];
 
-function groupResults(sightings: Sightings, keys: readonly string[]): Results {
-  const texts = oncePerObject((_origin: Origin) => new Map<Node | undefined, string>());
-  return largestFirst(sightings, (own) =>
-    memo(texts(own.origin), own.result, () => resultText(own, keys)),
-  );
+function groupResults(rows: Rows, keys: readonly string[]): Results {
+  const textOf = oncePerObject((answer: Answer) => resultText(answer, keys));
+  return largestFirst(rows, ({ answer }) => textOf(answer));
 }
 
 function describeRest(rest: Results): readonly string[] {
@@ -160,18 +188,17 @@ function describeRest(rest: Results): readonly string[] {
   return rest.length === 0 ? [] : [`and ${counted(rest.length, 'other result')} on ${hosts}`];
 }
 
-export function describeValues(sightings: Sightings, { keys, room }: Wording): string {
-  const all = groupResults(sightings, keys);
+export function describeValues(rows: Rows, { keys, room }: Wording): string {
+  const all = groupResults(rows, keys);
   // Hosts without a value often skip the task, so they come last, but are never left out.
   const unset = all.filter(([text]) => text.startsWith('not set'));
   const results = all.filter((result) => !unset.includes(result));
-  const isAmbiguous =
-    all.reduce((sum, [, own]) => sum + countHosts(own), 0) > countHosts(sightings);
+  const isAmbiguous = all.reduce((sum, [, own]) => sum + countHosts(own), 0) > countHosts(rows);
   const max = all.length > 2 ? 1 : 2;
   let previous = '';
   const describe = ([text, own]: Results[number]): string => {
     const parts = [limited(listWinners(own, keys), max + 1), listOthers(own, keys, max)];
-    const lines = (own.every(({ origin }) => isLeftToRun(origin)) ? parts.reverse() : parts).flat();
+    const lines = (own.every(({ answer }) => isLeftToRun(answer)) ? parts.reverse() : parts).flat();
     const isRepeated = lines.length > 0 && previous === lines.join();
     previous = lines.join();
     const head = `${text} on ${hostsText(own)}${scopeText(own, isAmbiguous)}`;
@@ -187,13 +214,13 @@ export function describeValues(sightings: Sightings, { keys, room }: Wording): s
 
 /** On which hosts a definition wins, and where it loses. `isHere` says whether a value is that of the definition. */
 export function describeWinsAndLosses(
-  sightings: Sightings,
+  rows: Rows,
   { keys, room }: Wording,
   isHere: (span: Span) => boolean,
 ): string {
-  const having = (part: 'winners' | 'losers' | 'possible'): Sightings => {
-    const has = oncePerObject((origin: Origin) => origin[part].some(({ span }) => isHere(span)));
-    return sightings.filter(({ origin }) => has(origin));
+  const having = (part: 'winners' | 'losers' | 'possible'): Rows => {
+    const has = oncePerObject((answer: Answer) => answer[part].some(({ span }) => isHere(span)));
+    return rows.filter(({ answer }) => has(answer));
   };
   const wins = having('winners');
   const winning = new Set(wins.map(({ host }) => host));
@@ -209,9 +236,9 @@ export function describeWinsAndLosses(
   ].join('\n\n');
 }
 
-function describeWins(wins: Sightings, { keys, room }: Wording): string {
-  const inPlays = new Set(wins.flatMap(({ host, step }) => (step ? host : [])));
-  const seen = wins.filter(({ host, step }) => step !== undefined || !inPlays.has(host));
+function describeWins(wins: Rows, { keys, room }: Wording): string {
+  const inPlays = new Set(wins.filter(isInPlay).map(({ host }) => host));
+  const seen = wins.filter((row) => isInPlay(row) || !inPlays.has(row.host));
   const results = groupResults(seen, keys);
   return withBullets(`**Wins** on ${hostsText(wins)}`, [
     ...results
@@ -224,19 +251,19 @@ function describeWins(wins: Sightings, { keys, room }: Wording): string {
 
 /** A value that loses in the inventory is not listed again for each play. */
 function describeLosses(
-  all: Sightings,
+  all: Rows,
   winning: ReadonlySet<string>,
   { keys, room }: Wording,
 ): readonly string[] {
-  const inInventory = new Set(all.flatMap(({ host, step }) => (step ? [] : host)));
-  const lost = all.filter(({ host, step }) => step === undefined || !inInventory.has(host));
-  const describeWinner = oncePerObject((origin: Origin) => {
-    const [winner] = origin.winners;
+  const inInventory = new Set(all.flatMap((row) => (isInPlay(row) ? [] : row.host)));
+  const lost = all.filter((row) => !isInPlay(row) || !inInventory.has(row.host));
+  const describeWinner = oncePerObject((answer: Answer) => {
+    const [winner] = answer.winners;
     return winner
-      ? `to ${show(winner.node, origin, keys)} in ${placeText(winner)}`
+      ? `to ${show(winner.node, answer, keys)} in ${placeText(winner)}`
       : 'to a removal';
   });
-  const lines = largestFirst(lost, ({ origin }) => describeWinner(origin)).map(
+  const lines = largestFirst(lost, ({ answer }) => describeWinner(answer)).map(
     ([winner, own], index, { length }) => {
       const hosts = length > 1 && index < room ? ` on ${hostsText(own)}` : '';
       return (
@@ -255,18 +282,19 @@ function describeLosses(
 }
 
 /** The files and roles that could not be read, and may set the variable or what its templates read. */
-export function listUnread(sightings: Sightings): readonly Unread[] {
-  const own = [...new Set(sightings.map(({ origin }) => origin))].flatMap(({ rivals, gaps }) => [
+export function listUnread(answers: readonly Answer[]): readonly Unread[] {
+  const own = listDistinctOrigins(answers).flatMap(({ rivals, gaps }) => [
     ...rivals
       .filter(({ vars }) => !gaps.some(({ name }) => name === vars.source.name))
       .map(toUnread),
     ...gaps,
   ]);
   const names = new Set(own.map(({ name }) => name));
-  const others = [...new Set(sightings.flatMap(({ notes }) => notes))].flatMap((note): Unread[] =>
-    note.kind === 'unread-file' && !names.has(note.subject)
-      ? [{ kind: note.text.endsWith(passwordHelp) ? 'encrypted' : 'invalid', name: note.subject }]
-      : [],
+  const others = [...new Set(answers.flatMap(({ result }) => result?.notes ?? []))].flatMap(
+    (note): Unread[] =>
+      note.kind === 'unread-file' && !names.has(note.subject)
+        ? [{ kind: note.text.endsWith(passwordHelp) ? 'encrypted' : 'invalid', name: note.subject }]
+        : [],
   );
   return [...own, ...others];
 }

@@ -13,23 +13,22 @@ import {
   listPlaces,
   listUnread,
   type Wording,
+  toRows,
 } from './hover-text.js';
 import { lacksAnsible, type OpenEnvironment, type ProjectView } from './open-environment.js';
-import { seeVariable, type Seen, type Sighting } from './sightings.js';
-import {
-  isInDefinition,
-  listSources,
-  locateVariable,
-  type Cursor,
-  type VariableAt,
-} from './variable-at.js';
+import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
+import type { Answer } from '../../ansible/analysis/answers/model.js';
+import { type Reach, isInDefinition } from '../../ansible/analysis/answers/in-file.js';
+import { askAtVariable } from './ask-at-cursor.js';
 
 export interface ProjectHover {
   readonly span: Span;
   readonly text: string;
 }
 
-interface Part extends Seen {
+interface Part {
+  readonly answers: readonly Answer[];
+  readonly reach: Reach;
   readonly opened: OpenEnvironment;
 }
 
@@ -49,17 +48,17 @@ export async function hoverInProject(
   const environments = meant.length > 0 ? meant : all;
   const seen: Part[] = [];
   for (const opened of environments)
-    seen.push({ opened, ...(await seeVariable(opened, variable)) });
-  const isRun = seen.some(({ reach, sightings }) => reach !== 'none' && sightings.length > 0);
+    seen.push({ opened, ...(await askAtVariable(opened, variable)) });
+  const isRun = seen.some(({ reach, answers }) => reach !== 'none' && answers.length > 0);
   const parts = seen.map((part) =>
-    isRun && part.reach === 'none' ? { ...part, sightings: [] } : part,
+    isRun && part.reach === 'none' ? { ...part, answers: [] } : part,
   );
   const blocks = describeParts(parts, variable, views.some(mayBeMistaken));
-  const sightings = parts.flatMap((part) => part.sightings);
-  const unread = prose(summarizeUnread(listUnread(sightings)));
-  const isUnset = ({ origin, obstacle }: Sighting): boolean =>
-    origin.written === undefined && origin.possible.length === 0 && obstacle?.kind === 'undefined';
-  const hasNoValue = blocks.length === 0 || sightings.every(isUnset);
+  const answers = parts.flatMap((part) => part.answers);
+  const unread = prose(summarizeUnread(listUnread(answers)));
+  const isUnset = ({ whole, possible, result }: Answer): boolean =>
+    whole === undefined && possible.length === 0 && result?.obstacles[0]?.kind === 'undefined';
+  const hasNoValue = blocks.length === 0 || answers.every(isUnset);
   const text = [
     `**variable** ${code(pathText(variable.keys))}`,
     ...(isRun || blocks.length === 0
@@ -94,7 +93,7 @@ function describeParts(
   variable: VariableAt,
   isTitled: boolean,
 ): readonly string[] {
-  const reached = parts.filter(({ sightings }) => sightings.length > 0);
+  const reached = parts.filter(({ answers }) => answers.length > 0);
   const wording = { keys: variable.keys, room: [5, 3][reached.length - 1] ?? 2 };
   const alike = [...groupedBy(reached, (part) => describePart(part, variable, wording))].filter(
     ([text]) => text !== '',
@@ -115,13 +114,14 @@ function describeParts(
   ];
 }
 
-function describePart({ opened, sightings }: Part, variable: VariableAt, wording: Wording): string {
-  if (variable.definition === undefined) return describeValues(sightings, wording);
+function describePart({ opened, answers }: Part, variable: VariableAt, wording: Wording): string {
+  const rows = toRows(answers, opened.inventory.listHosts());
+  if (variable.definition === undefined) return describeValues(rows, wording);
   const { system } = opened.inventory.files;
   const target = system.realPath(variable.span.source.path);
   const isHere = (span: Span): boolean =>
     system.realPath(span.source.path) === target && isInDefinition(variable, span);
-  return describeWinsAndLosses(sightings, wording, isHere);
+  return describeWinsAndLosses(rows, wording, isHere);
 }
 
 function listNotes(opened: OpenEnvironment): readonly string[] {

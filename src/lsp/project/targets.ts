@@ -26,8 +26,8 @@ import { safeName } from '../../inventory/model/safe-name.js';
 import { outlineInventories, scanInventories } from '../../tools/lint/written/scanned-file.js';
 import { findHandlers } from './handlers.js';
 import type { OpenEnvironment, ProjectView } from './open-environment.js';
-import { findUse, listPlaysAt } from './places-of-file.js';
 import { parseDocument, readDocument, wordAt, type Cursor } from './variable-at.js';
+import { listPlaysAt, findUse } from '../../ansible/analysis/answers/in-file.js';
 
 /** One way in which Ansible reads the file. */
 interface Reading extends Place {

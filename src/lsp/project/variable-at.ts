@@ -8,18 +8,11 @@ import { textAt, type Source, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import type { ProjectView } from './open-environment.js';
+import type { WrittenVariable } from '../../ansible/analysis/answers/in-file.js';
 
-export interface VariableAt {
-  /** The name, and the keys up to the word at the cursor. */
-  readonly keys: readonly [string, ...string[]];
-  /** That word. */
+export interface VariableAt extends WrittenVariable {
+  /** The word at the cursor. */
   readonly span: Span;
-  /** Where the name itself starts. */
-  readonly start: number;
-  /** Set if the variable is set here. */
-  readonly definition?: Definition;
-  /** Set if it is read from `hostvars`, which lacks the variables of plays: the host, or true if that is computed. */
-  readonly hostvars?: string | true | undefined;
 }
 
 export interface Cursor {
@@ -130,16 +123,5 @@ function isAt({ key, span }: Definition, at: Span, lineOf: (span: Span) => numbe
   return (
     (span.start <= at.start && at.start <= span.end && lineOf(span) === lineOf(at)) ||
     /^["']?\s*:\s*$/.test(gap)
-  );
-}
-
-/** Whether a span in its file starts in a definition. That of an INI file ends with the name. */
-export function isInDefinition(
-  { start: name, definition }: Pick<VariableAt, 'start' | 'definition'>,
-  { source, start }: Span,
-): boolean {
-  if (definition === undefined || start < Math.min(name, definition.span.start)) return false;
-  return (
-    start <= definition.span.end || /^\s*=\s*$/.test(source.text.slice(definition.span.end, start))
   );
 }

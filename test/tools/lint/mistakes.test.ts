@@ -246,7 +246,7 @@ const variables: readonly Row[] = [
   [
     'a word of its own beside a missing role',
     { ...sets('shop_prot: 1'), ...besideRole('web', 'shop_port') },
-    [unread('warning', '`shop_prot`')],
+    [unread('hint', '`shop_prot`, unless a role')],
   ],
   [
     'a known word beside a missing role',

@@ -173,7 +173,7 @@ const unread: readonly LintRow[] = [
   [
     'a typo beside a missing role',
     { ...misspelled, ...site('roles: [app, acme.mail]') },
-    [typo, 'site.yml:1 hint lint/not-checked: `acme.mail`'],
+    [typo.replace('warning', 'hint'), 'site.yml:1 hint lint/not-checked: `acme.mail`'],
   ],
   [
     'the prefix of a missing role',

@@ -5,21 +5,17 @@
  * on it.
  */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import type { Node } from '../../../formats/yaml/node.js';
-import { identical } from '../../../inventory/resolve/unify.js';
 import { toScopeLayers } from '../../plays/read.js';
 import { withLayers, type Plays } from './open-plays.js';
 import { findValue, type PlayLayer, type ScopeLayers } from './values.js';
+import { agree, isDisagreement } from '../answers/agree.js';
 
 export function asAgreeing(plays: Plays): Plays {
   const isDisputed = (host: string, name: string): boolean => {
     const starts = plays.listStarts(host);
-    return memo(disputes(starts), name, () => {
-      const [first, ...others] = starts.flatMap(
-        (step): Node | [] => findValue(step, host, name) ?? [],
-      );
-      return first !== undefined && others.some((other) => !identical(first, other));
-    });
+    return memo(disputes(starts), name, () =>
+      isDisagreement(agree(starts.map((step) => ({ written: findValue(step, host, name) })))),
+    );
   };
   return withLayers(plays, (step, host) => {
     const layers = plays.listLayers(step, host);

@@ -29,11 +29,16 @@ import {
   type PlayRun,
   type Step,
 } from './steps.js';
+import type { TaskStep } from '../../plays/trace.js';
+import { findDoubts } from '../../plays/conditions.js';
+import { findTaskDoubts } from '../../plays/loops.js';
 
 export interface Reader {
   readonly step: Step;
   /** In the order of the text. */
   readonly spans: readonly Span[];
+  /** True if the step is that of a role which is not installed, and is only given the variable. */
+  readonly isAssumed?: boolean;
 }
 
 /** A step that reads the variable for all its hosts in `spans`, and may read it elsewhere for some. */
@@ -69,6 +74,23 @@ export function findReaders(
     if (spans.length === 0) return [];
     return { step: step === run.steps[0] ? startOf(run, host) : step, spans };
   });
+}
+
+/** False if the host certainly skips a reader. A `when` is read even if it is false, unless an inherited one is false first. */
+export function maySee({ step, spans }: Reader, host: string): boolean {
+  if (step.isLoading || step.kind === 'play') return true;
+  const isRead = (when: Node | undefined): boolean =>
+    when !== undefined && spans.some((span) => isInside(span, when));
+  if (step.task?.blocks.some((block) => isRead(nodeAt(block, 'when')))) return true;
+  const isOwnCondition = step.task === undefined || isRead(nodeAt(step.node, 'when'));
+  const doubts = isOwnCondition
+    ? findDoubts({ ...step, task: undefined }, host)
+    : findTaskDoubts(step as TaskStep, host);
+  return doubts !== undefined;
+}
+
+function isInside({ source, start }: Span, outer: Span): boolean {
+  return outer.source === source && outer.start <= start && start < outer.end;
 }
 
 function listCandidates(
@@ -119,8 +141,7 @@ function seesTheSame(step: Step, earlier: Step): boolean {
 function splitLoading(candidate: Candidate): readonly Candidate[] {
   const { step, spans } = candidate;
   const early = spans.length === 0 ? [] : listLoaded(step);
-  const isEarly = ({ source, start }: Span): boolean =>
-    early.some((one) => one.source === source && one.start <= start && start < one.end);
+  const isEarly = (span: Span): boolean => early.some((one) => isInside(span, one));
   if (!spans.some(isEarly)) return [candidate];
   return [
     { step: { ...step, isLoading: true }, spans: spans.filter(isEarly), inFiles: [] },

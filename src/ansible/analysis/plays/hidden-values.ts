@@ -1,8 +1,6 @@
 /** Keeps the values that Ansible's own variables hide out of what a play is said to see. */
 import { byCodePoint } from '../../../base/data/order.js';
-import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
-import { nowhere } from '../../../base/source/source.js';
-import { someNames } from '../../../base/text/some-names.js';
+import type { Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { findDecidingLayer } from '../../layers/fold.js';
@@ -76,16 +74,4 @@ export function withoutHiddenValues(
     };
   });
   return { ...outcome, value: { ...view, hosts }, hidden: [...all] };
-}
-
-export function warnOfHiddenValues(
-  views: readonly { readonly hidden: readonly string[] }[],
-  isUsed: (name: string) => boolean,
-): readonly Diagnostic[] {
-  const used = [...new Set(views.flatMap(({ hidden }) => hidden))].filter(isUsed);
-  if (used.length === 0) return [];
-  const message = `in a play, Ansible sets ${someNames(used)} itself, so no value is shown`;
-  const help =
-    'give the variable another name; without `--playbook`, the value of the inventory is shown';
-  return [diagnostic('ansible/uncertain-value', nowhere, message, { help })];
 }

@@ -10,7 +10,6 @@ import { someNames } from '../../../base/text/some-names.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import { receivedValues } from '../../../inventory/resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
-import { identical } from '../../../inventory/resolve/unify.js';
 import { layersOf } from '../../layers/host-layers.js';
 import type { OpenInventory } from '../../layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../../layers/play-view.js';
@@ -18,10 +17,12 @@ import type { Project } from '../../playbooks/model.js';
 import { appliesTo, openPlays, openProjectOf, type Plays } from './open-plays.js';
 import { withoutHiddenValues } from './hidden-values.js';
 import { asAgreeing } from './agreeing-plays.js';
-import { explainHelp, warnOfUncertainty, type UsedVariables } from './play-warnings.js';
+import { warnOfUncertainty } from './play-warnings.js';
 import { startOf, type Step } from './steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Variable } from '../../../inventory/resolve/variables.js';
+import { type UsedVariables, explainHelp } from '../answers/warnings.js';
+import { agree, isDisagreement } from '../answers/agree.js';
 
 export interface PlaybookOptions extends PlayOptions {
   /** The values of `--playbook`. */
@@ -29,7 +30,7 @@ export interface PlaybookOptions extends PlayOptions {
 }
 
 /** What the tasks of a play see outside its roles. It has only the hosts that the play can apply to. */
-export interface PlayView extends Outcome<ResolvedInventory> {
+interface PlayView extends Outcome<ResolvedInventory> {
   readonly scope: Step;
   /** The variables that are left out, because Ansible's own hide them. */
   readonly hidden: readonly string[];
@@ -51,7 +52,7 @@ export function openNamedPlays(
   return openPlays(openExplainedProject(inventory, options), inventory, resolved);
 }
 
-export function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): readonly PlayView[] {
+function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): readonly PlayView[] {
   return plays.listPlanned().flatMap((planned) => {
     const reached = hosts.filter(({ host }) => appliesTo(planned, host.name) !== 'no');
     return Array.from(
@@ -195,12 +196,14 @@ function compareViews(hosts: readonly ResolvedHost[]): {
   readonly owners: ReadonlyMap<string, number>;
   readonly disputed: ReadonlySet<string>;
 } {
+  const values = (hosts.length > 1 ? hosts.map(receivedValues) : []).flatMap((own, index) =>
+    Array.from(own, ([name, written]) => ({ name, written, index })),
+  );
   const owners = new Map<string, number>();
   const disputed = new Set<string>();
-  const values = hosts.length > 1 ? hosts.map(receivedValues) : [];
-  for (const [index, own] of values.entries())
-    for (const [name, value] of own)
-      if (!identical(values[memo(owners, name, () => index)]?.get(name) ?? value, value))
-        disputed.add(name);
+  for (const [name, alike] of groupedBy(values, (value) => value.name)) {
+    owners.set(name, alike[0].index);
+    if (isDisagreement(agree(alike))) disputed.add(name);
+  }
   return { owners, disputed };
 }

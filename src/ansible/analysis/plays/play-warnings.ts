@@ -8,25 +8,21 @@ import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve
 import { warnOfGaps } from '../../playbooks/gap-messages.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
 import type { Gap } from '../../playbooks/project-files.js';
-import { warnOfHiddenValues } from './hidden-values.js';
 import type { Plays } from './open-plays.js';
 import { findUncertainty } from './possible-values.js';
 import type { Step } from './steps.js';
 import { listGaps, viewHost } from './values.js';
-
-export const explainHelp = '`explain HOST VARIABLE --playbook FILE` shows the value of each play';
+import {
+  type UsedVariables,
+  explainHelp,
+  warnOfOwnNames,
+  warnOfPossiblePlays,
+} from '../answers/warnings.js';
 
 interface View {
   readonly scope: Step;
   readonly value: ResolvedInventory;
   readonly hidden: readonly string[];
-}
-
-export interface UsedVariables {
-  /** Whether a variable matters. */
-  readonly isUsed: (name: string) => boolean;
-  /** Those that the user has named. They matter even if no host has them. */
-  readonly named?: readonly string[];
 }
 
 export function warnOfUncertainty(
@@ -56,10 +52,11 @@ export function warnOfUncertainty(
       }
     }
   }
+  const hidden = [...new Set(views.flatMap((view) => view.hidden))].filter(isUsed);
   const message = `${someNames([...names])} may be overridden while the plays run, on ${someNames([...hosts])}`;
   return [
-    ...warnOfHiddenValues(views, isUsed),
-    ...warnOfPossiblePlays(views, isUsed),
+    ...(hidden.length === 0 ? [] : [warnOfOwnNames(hidden)]),
+    ...findPossiblePlays(views, isUsed),
     ...warnOfGaps(gaps),
     ...(names.size === 0
       ? []
@@ -67,8 +64,8 @@ export function warnOfUncertainty(
   ];
 }
 
-/** A play that lacks a variable does not count, but it may be the only one that runs. */
-export function warnOfPossiblePlays(
+/** Warns of the variables that a host has only in plays which may not run on it. */
+function findPossiblePlays(
   views: readonly View[],
   isUsed: (name: string) => boolean,
 ): readonly Diagnostic[] {
@@ -90,9 +87,7 @@ export function warnOfPossiblePlays(
       hosts.add(hostName);
     }
   }
-  if (names.size === 0) return [];
-  const message = `only plays that may not run on ${someNames([...hosts])} have ${someNames([...names])}`;
-  return [diagnostic('ansible/uncertain-value', nowhere, message, { help: explainHelp })];
+  return names.size === 0 ? [] : [warnOfPossiblePlays([...names], [...hosts])];
 }
 
 interface Interest {

@@ -15,18 +15,7 @@ import type { Viewpoint } from '../../plays/trace.js';
 import type { Plays } from './open-plays.js';
 import { listOutside, listWorkOutside, type Step } from './steps.js';
 import { listGaps, readValue, viewHost, type PlayLayer } from './values.js';
-
-export interface PossibleValue {
-  /** A layer that may apply, or the action of a task. */
-  readonly kind: Layer['kind'];
-  readonly span: Span;
-  /** Undefined if it is not written down. */
-  readonly value: Node | undefined;
-  /** Such as "vars of role a, after the task at site.yml:7". */
-  readonly origin: string;
-  /** True for a task, and false for a layer. */
-  readonly isTask: boolean;
-}
+import type { PossibleValue } from '../answers/model.js';
 
 export interface Uncertainty {
   /** Highest first. Values that equal the result are omitted. */

@@ -20,6 +20,7 @@ import {
   type Step,
 } from './steps.js';
 import { listWrittenLayers, type PlayLayer, type ScopeLayers } from './values.js';
+import { listMissingStarts } from './missing-roles.js';
 
 /** What one run of a play gives a host. Hosts that get the same share the object. */
 export interface Sources {
@@ -36,7 +37,7 @@ export function listSources(planned: PlannedPlay, host: string): Sources {
   const { keep, sharing } = run.interpreter;
   const opening = listWrittenLayers(openingOf(planned), host);
   const { steps } = keep(run, listSources, () =>
-    openWays(run.steps.filter(({ kind }) => kind === 'role')),
+    openWays([...run.steps.filter(({ kind }) => kind === 'role'), ...listMissingStarts(run)]),
   )(host);
   const roles = keep(steps, listSources, () =>
     [...new Map(steps.toReversed().map((step) => [listRoleLayers(step), step])).values()].reverse(),

@@ -29,7 +29,8 @@ import {
   viewHost,
   type ScopeLayers,
 } from './values.js';
-import { askPlays } from './variable-in-plays.js';
+import { variablesOfHost } from '../../templates/resolved-variables.js';
+import { viewVariable } from './view-variable.js';
 
 /** For the start of a play, which stands for all its tasks outside roles. */
 export interface WholePlay {
@@ -54,8 +55,10 @@ export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePla
   const listNotes = whole
     ? openNotes(step, hostName, whole)
     : (name: string) => noteSetter(step, hostName, name);
-  const explain = (name: string): HostVariables | undefined =>
-    whole && askPlays(whole.plays, host, [name], forTemplates).variablesAt(step);
+  const explain = (name: string): HostVariables | undefined => {
+    const [view] = whole ? viewVariable(whole.plays, name, forTemplates).view(step, [host]) : [];
+    return view && variablesOfHost(view.resolved, view.host);
+  };
   return {
     get,
     getMagic: (name) => findMagic(step, hostName, name),
@@ -80,7 +83,7 @@ function findParts({ possible }: ScopeLayers, name: string): Node | undefined {
     : undefined;
 }
 
-export function forTemplates(plays: Plays): Plays {
+function forTemplates(plays: Plays): Plays {
   return { ...asAgreeing(plays), countsKeyOrder: true };
 }
 

@@ -10,8 +10,7 @@ import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve
 import { everything } from '../../../inventory/resolve/select.js';
 import { listUnconvertedFiles, type OpenInventory } from '../../layers/open-inventory.js';
 import { viewAsPlay, viewAsPlayDecrypted } from '../../layers/play-view.js';
-import { withoutHiddenValues } from './hidden-values.js';
-import { withWrites, forTemplates, variablesAtStep } from './step-variables.js';
+import { withWrites, variablesAtStep } from './step-variables.js';
 import type { Step } from './steps.js';
 import { openNamedPlays, type PlaybookOptions } from './named-plays.js';
 import { readController } from '../../templates/controller.js';
@@ -29,14 +28,12 @@ import {
 } from '../../templates/resolved-variables.js';
 import type { HostVariables, OtherVariables } from '../../templates/template-inventory.js';
 import type { TemplateScope } from '../../templates/scopes.js';
+import { safeName } from '../../../inventory/model/safe-name.js';
 
 /** A task outside any role, on one host. */
 export interface Task {
   /** Undefined if the task has only the values of the inventory. */
   readonly play: Step | undefined;
-  readonly host: ResolvedHost;
-  /** The host with all variables of its play, for which all files of the play are parsed. */
-  readonly viewWhole: () => ResolvedHost;
   readonly evaluator: Evaluator;
   readonly scope: TemplateScope;
 }
@@ -44,8 +41,14 @@ export interface Task {
 /** Gives at least one task. A host to which no play applies has the values of the inventory. */
 export type ListTasks = (host: ResolvedHost) => readonly Task[];
 
-/** The task of one step. Only the files that set what its templates read are parsed. */
-export type OpenStep = (step: Step, host: ResolvedHost) => Task;
+export interface TaskOpener {
+  /** Before any play. The host needs its variables files. */
+  readonly inInventory: (host: ResolvedHost) => Task;
+  /** The start of a play, which stands for all its tasks outside roles. */
+  readonly atStart: (start: Step, host: ResolvedHost) => Task;
+  /** One step. Only the files that set what its templates read are parsed. */
+  readonly atStep: (step: Step, host: ResolvedHost) => Task;
+}
 
 interface TaskOptions extends PlaybookOptions, Pick<EvaluatorOptions, 'reveals'> {
   /** True if `attempt` needs only steps, and the values of the inventory. */
@@ -64,7 +67,7 @@ export async function withTasks<T>(
   inventory: OpenInventory,
   shown: ResolvedInventory,
   options: TaskOptions,
-  attempt: (listTasks: ListTasks, openStep: OpenStep) => T,
+  attempt: (listTasks: ListTasks, opener: TaskOpener) => T,
 ): Promise<T> {
   const { playbooks, openKeyring, reveals, readsFew = false } = options;
   const isNamed = playbooks.length > 0 && options.skipsPlays !== true;
@@ -92,34 +95,43 @@ export async function withTasks<T>(
               openOthers: () => memo(hostvars, play, () => withWrites(evaluator.inventory, play)),
             }
           : variables;
-        const viewWhole = (): ResolvedHost =>
-          (play &&
-            withoutHiddenValues(inventory, forTemplates(named()).view(play, [host])).value
-              .hosts[0]) ??
-          host;
-        return {
-          play,
-          host,
-          viewWhole,
-          evaluator,
-          scope: evaluator.openScope(host.host.name, own),
-        };
+        return { play, evaluator, scope: evaluator.openScope(host.host.name, own) };
+      };
+      const opener: TaskOpener = {
+        inInventory: (host) => open(undefined, host, variablesOfHost(shown, host, notes.inAnyPlay)),
+        atStart(start, host) {
+          const listed = host.files?.listed ?? host;
+          return open(
+            start,
+            listed,
+            variablesAtStep(start, listed, { plays: named(), notes, readsFew }),
+          );
+        },
+        atStep: (step, host) => open(step, host, variablesAtStep(step, host)),
       };
       const listTasks: ListTasks = (host) => {
         const starts = isNamed ? named().listStarts(host.host.name) : [];
-        if (starts.length === 0)
-          return [open(undefined, host, variablesOfHost(shown, host, notes.inAnyPlay))];
-        const listed = host.files?.listed ?? host;
-        return starts.map((play) =>
-          open(play, listed, variablesAtStep(play, listed, { plays: named(), notes, readsFew })),
-        );
+        return starts.length === 0
+          ? [opener.inInventory(host)]
+          : starts.map((start) => opener.atStart(start, host));
       };
-      return attempt(listTasks, (step, host) => open(step, host, variablesAtStep(step, host)));
+      return attempt(listTasks, opener);
     });
   const runDecrypted = (): Promise<T> =>
     isNamed ? named().withDecrypted(openKeyring, run) : run();
   const result = await runDecrypted();
   return (await others.complete()) ? await runDecrypted() : result;
+}
+
+/** The tasks that have the variable of a path, or the first if none has. */
+export function listHaving(
+  tasks: readonly Task[],
+  [name = '']: readonly string[],
+): readonly Task[] {
+  const having = tasks.filter(
+    ({ scope }) => (scope.variables.get(name) ?? scope.variables.get(safeName(name))) !== undefined,
+  );
+  return having.length > 0 ? having : tasks.slice(0, 1);
 }
 
 interface OtherHosts {

@@ -26,6 +26,7 @@ import type { RunPair } from './pair-runs.js';
 import { pairSteps } from './pair-steps.js';
 import { createEntry, type Entry } from './play-cases.js';
 import type { PlaySide } from './play-side.js';
+import { listMissingStarts } from '../../../ansible/analysis/plays/missing-roles.js';
 
 export function listStepEntries(
   sides: Both<PlaySide>,
@@ -34,7 +35,10 @@ export function listStepEntries(
 ): readonly Entry[] {
   const hasName = oncePerObject(({ text }: Source) => mentions(names)?.(text) ?? true);
   const waysOf = oncePerObject((run: PlayRun) =>
-    openWays(listSteps(run.steps, (source, { use }) => use === undefined || hasName(source))),
+    openWays([
+      ...listSteps(run.steps, (source, { use }) => use === undefined || hasName(source)),
+      ...listMissingStarts(run),
+    ]),
   );
   return pairs.flatMap((pair) => {
     const { old, new: current } = pair.runs;

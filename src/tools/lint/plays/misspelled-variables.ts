@@ -1,28 +1,27 @@
 /**
  * Reports a variable that nothing reads if its twin is read.
- * It is a hint if the same file sets both, or if a missing role may well read the name.
+ * It is a hint if the same file sets both, or if a host with the variable runs a role that is missing.
  */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
-import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { listNeeded } from '../../../ansible/templates/needed-variables.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../../base/data/memo.js';
+import { memo, once } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { classifyName } from '../../../base/secrecy/secret-names.js';
 import { spanOf, type Span } from '../../../base/source/source.js';
 import { didYouMean } from '../../../base/text/suggest.js';
 import { findTwins } from '../../../base/text/twins.js';
-import { findEntry, type Entry, type MapNode } from '../../../formats/yaml/node.js';
+import { findEntry, type Entry } from '../../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, isOfInventory, type Variable } from './inventory-variables.js';
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 import { isThirdParty } from './third-party.js';
-import { missingCodeTester, missingRoleTester, unreadTester } from './unread-tests.js';
+import { missingRoleTester, unreadTester, missingReaderTester } from './unread-tests.js';
 
 /** Shorter names, such as `ip` and `id`, are twins by chance. */
 const minLength = 5;
@@ -41,7 +40,9 @@ export function findMisspelled(
   const words = all.length === 0 ? [] : indexNames(project).listWords();
   const twins = findTwins(new Set(all.map(({ name }) => name)), words);
   const reads = new Map<string, Span | undefined>();
-  const [isUnread, mayBeRead] = [unreadTester(files), doubtTester(files, hosts)];
+  const isUnread = unreadTester(files);
+  const reachesMissing = missingReaderTester(project, hosts);
+  const hasKnownWords = wordTester(project);
   const isOfMissingRole = missingRoleTester(project);
   const check = (variable: Variable, twin: string): Foldable | [] => {
     const { name, layer, entry } = variable;
@@ -49,9 +50,12 @@ export function findMisspelled(
     const isMadeOfTwin = listNeeded(entry.value).some((need) => need.name === twin);
     const span =
       isPrivate || isMadeOfTwin ? undefined : memo(reads, twin, () => findRead(files, twin));
-    const isOpen = span !== undefined && mayBeRead(variable, twin);
+    const mayBeRead = span !== undefined && reachesMissing(variable);
+    // A role that is missing may read any name, but hardly one with a word that the project has nowhere else.
+    const isOpen = mayBeRead && hasKnownWords(name, twin);
+    const isHint = isOpen || (mayBeRead && !layer.kind.startsWith('role_'));
     if (span === undefined || (isOpen && isOfMissingRole(name))) return [];
-    const message = `nothing reads \`${name}\`${isOpen ? ', unless a role that is not installed does' : ''}`;
+    const message = `nothing reads \`${name}\`${isHint ? ', unless a role that is not installed does' : ''}`;
     const plain = diagnostic('lint/unread-variable', spanOf(entry), message, {
       help: didYouMean(twin),
       related: [{ span, message: `\`${twin}\` is read here` }],
@@ -60,6 +64,7 @@ export function findMisspelled(
     // Who sets both names in one place has not confused them.
     if (isOpen || findEntry(layer.vars, twin))
       return isOfInventory(layer) ? { diagnostic: asHint(finding) } : [];
+    if (isHint) return { diagnostic: asHint(finding) };
     // A value that needs the twin has a finding of its own, which names this variable.
     return {
       diagnostic: finding,
@@ -106,32 +111,17 @@ function findRead({ use: { project }, sources }: LintedFiles, name: string): Spa
   return isOfTasks && definitions.length > 0 ? undefined : read?.span;
 }
 
-/** A role that is missing may read any name, but hardly one with a word that the project has nowhere else. */
-function doubtTester(
-  { use: { project } }: LintedFiles,
-  hosts: LintedHosts | undefined,
-): (variable: Variable, twin: string) => boolean {
+/** Returns a function that says whether a name has only words that the project uses elsewhere too. */
+function wordTester(project: Project): (name: string, twin: string) => boolean {
   const counts = once(() => {
     const byWord = new Map<string, number>();
     for (const name of indexNames(project).listWords())
       for (const word of new Set(name.split('_'))) byWord.set(word, (byWord.get(word) ?? 0) + 1);
     return byWord;
   });
-  const meetsMissing = hosts && missingCodeTester(project, hosts);
-  const reachesMissing = oncePerObject((vars: MapNode) =>
-    hosts === undefined || hosts.findUnread('host_vars', 'any host') !== undefined
-      ? listMissing(project).length > 0
-      : hosts.views.all
-          .flatMap((view) => view.listHosts())
-          .some(
-            ({ name, layers }) => layers.some((own) => own.vars === vars) && meetsMissing?.(name),
-          ),
-  );
   const isKnown = (word: string, twin: string): boolean =>
     twin.split('_').some((own) => stemOf(own) === stemOf(word)) || (counts().get(word) ?? 0) > 1;
-  return ({ name, layer }, twin) =>
-    (isOfInventory(layer) ? reachesMissing(layer.vars) : listMissing(project).length > 0) &&
-    name.split('_').every((word) => isKnown(word, twin));
+  return (name, twin) => name.split('_').every((word) => isKnown(word, twin));
 }
 
 /** A plural, or a word with a number, is a word too. */

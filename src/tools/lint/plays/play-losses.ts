@@ -1,4 +1,4 @@
-/** Follows the values of an inventory through the scopes that read them, and lets the fold say whether they arrive. */
+/** Follows the values of an inventory through the scopes that read them, and has the analysis confirm each loss. */
 import { listWinners } from '../../../ansible/layers/fold.js';
 import { findSpellings } from '../../../ansible/layers/spellings.js';
 import type { Play, Project, TaskScope } from '../../../ansible/playbooks/model.js';
@@ -6,7 +6,7 @@ import type { PlayLayer } from '../../../ansible/analysis/plays/values.js';
 import { findFirstRead } from '../../../ansible/playbooks/reads.js';
 import { keyOfFiles } from '../../../ansible/playbooks/scope-files.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { memo, oncePerObject, once } from '../../../base/data/memo.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../../formats/yaml/node.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
@@ -14,6 +14,10 @@ import type { LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { identifyEntry, type Variable } from './inventory-variables.js';
 import { scopeViewer, type ScopeView } from './scope-views.js';
+import type { Answer } from '../../../ansible/analysis/answers/model.js';
+import { askReadsInPlay } from '../../../ansible/analysis/answers/confirm-reads.js';
+import { keyOfSpan } from '../../../ansible/analysis/answers/join-answers.js';
+import { openPlays } from '../../../ansible/analysis/plays/open-plays.js';
 
 /** The first play that reads a variable and certainly gets another value. */
 export interface Loss {
@@ -38,6 +42,7 @@ export function findLosses(
   const listViews = scopeViewer(project, linted);
   const findRead = readFinder(project);
   const groupByValue = valueGrouper(byName);
+  const confirmLoss = lossConfirmer(project, linted);
   const listNames = oncePerObject(({ entries }: MapNode) => {
     const names = entries.map(({ key }) => nameInAnsible(key));
     return new Set(names.filter((name) => byName.has(name)));
@@ -58,6 +63,7 @@ export function findLosses(
         const read = findRead(scope, name);
         const rival = read && findRival(above, variable, combines);
         if (read === undefined || rival === undefined) continue;
+        const losing = confirmLoss(scope, variable, hosts);
         const start = (): Loss => ({
           ...rival,
           play,
@@ -65,7 +71,7 @@ export function findLosses(
           hosts: new Set(),
           isUsedByAPlay: false,
         });
-        for (const host of hosts) memo(losses, variable, start).hosts.add(host.name);
+        for (const host of losing) memo(losses, variable, start).hosts.add(host);
       }
   const lostNames = new Set([...losses.keys()].map(({ name }) => name));
   for (const { scope, above, hosts } of lostNames.size === 0 ? [] : listViews())
@@ -76,6 +82,28 @@ export function findLosses(
         loss.isUsedByAPlay = findRival(above, variable, combines) === undefined;
       }
   return losses;
+}
+
+/**
+ * Returns a function that keeps the hosts which get to a reader in a scope, and see another value there. The
+ * written files do not show that a host skips a role.
+ */
+function lossConfirmer(
+  project: Project,
+  { inventory, resolved }: LintedHosts,
+): (scope: TaskScope, variable: Variable, hosts: readonly HostLayers[]) => readonly string[] {
+  const byName = once(() => new Map(resolved.hosts.map((host) => [host.host.name, host])));
+  return ({ play, use }, { entry }, candidates) => {
+    const hosts = candidates.flatMap(({ name }) => byName().get(name) ?? []);
+    const answers = askReadsInPlay(openPlays(project, inventory, resolved), play, hosts, [
+      entry.key,
+    ]);
+    const isLost = ({ places, winners }: Answer): boolean =>
+      places.some(({ role }) => role?.path === use?.role.path) &&
+      winners.every(({ span }) => keyOfSpan(span) !== keyOfSpan(entry.value));
+    const losing = new Set(answers.filter(isLost).flatMap((answer) => answer.hosts));
+    return candidates.flatMap(({ name }) => (losing.has(name) ? name : []));
+  };
 }
 
 /** Returns a function that finds the first place where a scope reads a variable. */

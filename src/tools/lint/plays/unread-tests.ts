@@ -9,7 +9,8 @@ import { openPlays } from '../../../ansible/analysis/plays/open-plays.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { holdsAnchor } from '../removal-edits.js';
-import type { Variable } from './inventory-variables.js';
+import { type Variable, isOfInventory } from './inventory-variables.js';
+import type { MapNode } from '../../../formats/yaml/node.js';
 
 const minRelatedLength = 4;
 
@@ -49,6 +50,25 @@ export function missingCodeTester(
     listPlays().some(
       (play) => openPlays(project, inventory, resolved).appliesTo(play, host) !== 'no',
     );
+}
+
+/** Returns a function that says whether a host with a variable may run a role or task file that could not be read. */
+export function missingReaderTester(
+  project: Project,
+  hosts: LintedHosts | undefined,
+): (variable: Pick<Variable, 'layer'>) => boolean {
+  const meetsMissing = hosts && missingCodeTester(project, hosts);
+  const reachesMissing = oncePerObject((vars: MapNode) =>
+    hosts === undefined || hosts.findUnread('host_vars', 'any host') !== undefined
+      ? listMissing(project).length > 0
+      : hosts.views.all
+          .flatMap((view) => view.listHosts())
+          .some(
+            ({ name, layers }) => layers.some((own) => own.vars === vars) && meetsMissing?.(name),
+          ),
+  );
+  return ({ layer }) =>
+    isOfInventory(layer) ? reachesMissing(layer.vars) : listMissing(project).length > 0;
 }
 
 /** Returns a function that says whether a variable is named after a role that is not installed. */

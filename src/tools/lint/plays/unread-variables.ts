@@ -16,7 +16,7 @@ import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { asHint } from '../seriousness.js';
 import { findMisspelled, hideSecret } from './misspelled-variables.js';
-import { firstWord, missingRoleTester, unreadTester } from './unread-tests.js';
+import { firstWord, missingRoleTester, unreadTester, missingReaderTester } from './unread-tests.js';
 
 interface RoleNames {
   readonly role: Role;
@@ -46,6 +46,7 @@ export function findUnreadVariables(
     ({ defaults }) => findPrefix(defaults),
   );
   const isOfMissingRole = missingRoleTester(project);
+  const reachesMissing = missingReaderTester(project, hosts);
   const findRoles = ({ name }: Variable): readonly RoleNames[] | undefined =>
     name.includes('_') && !isOfMissingRole(name) && !startsWithGroup(name, groupNames)
       ? byPrefix.get(firstWord(name))
@@ -53,9 +54,12 @@ export function findUnreadVariables(
   const withPrefix = variables.flatMap((variable) => {
     const roles = findRoles(variable);
     if (roles === undefined || !isUnread(variable)) return [];
-    const finding = report(variable, roles);
+    const mayBeRead = reachesMissing(variable);
+    const finding = report(variable, roles, mayBeRead);
     // Without an inventory, any name may start with that of a group.
-    return hosts === undefined ? { ...finding, diagnostic: asHint(finding.diagnostic) } : finding;
+    return hosts === undefined || mayBeRead
+      ? { ...finding, diagnostic: asHint(finding.diagnostic) }
+      : finding;
   });
   const lacksPrefix = (variable: Variable): boolean => findRoles(variable) === undefined;
   return [...withPrefix, ...findMisspelled(files, hosts, variables, lacksPrefix)];
@@ -74,7 +78,11 @@ function startsWithGroup(name: string, groups: ReadonlySet<string>): boolean {
   return [...name.matchAll(/_|$/g)].some(({ index }) => groups.has(name.slice(0, index)));
 }
 
-function report({ name, entry }: Variable, roles: readonly RoleNames[]): Foldable {
+function report(
+  { name, entry }: Variable,
+  roles: readonly RoleNames[],
+  mayBeRead: boolean,
+): Foldable {
   const prefix = `${firstWord(name)}_`;
   const endings = roles
     .flatMap(({ defaults }) => defaults)
@@ -83,12 +91,12 @@ function report({ name, entry }: Variable, roles: readonly RoleNames[]): Foldabl
   const similar = ending && prefix + ending;
   const owner = roles.find(({ defaults }) => defaults.includes(similar ?? '')) ?? roles[0];
   const describe = (names: readonly string[]): string =>
-    `nothing reads ${someNames(names)}, although ${agreeing(names, 'it is', 'they are')} named like the variables of the role \`${owner?.role.name ?? ''}\``;
+    `nothing reads ${someNames(names)}, although ${agreeing(names, 'it is', 'they are')} named like the variables of the role \`${owner?.role.name ?? ''}\`${mayBeRead ? '; a role that is not installed may' : ''}`;
   const help =
     similar === undefined
       ? "compare with the role's defaults, then rename or remove"
       : didYouMean(similar);
-  const key = [entry.source.path, owner?.role.path, similar].join('\n');
+  const key = [entry.source.path, owner?.role.path, similar, mayBeRead].join('\n');
   const finding = diagnostic('lint/unread-variable', spanOf(entry), describe([name]), { help });
   return { diagnostic: hideSecret(finding, entry, similar), fold: { key, name, describe } };
 }

@@ -1,5 +1,4 @@
 /** What can make a short answer wrong, with one line for each kind of doubt. */
-import type { PossibleValue } from '../../../ansible/analysis/plays/possible-values.js';
 import type { Leaf } from '../../../ansible/layers/fold.js';
 import {
   namesHelp,
@@ -11,9 +10,11 @@ import type { ResultNote } from '../../../ansible/templates/notes.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { someNames } from '../../../base/text/some-names.js';
-import { partAt, type PlaysReport } from './explain-plays-text.js';
+import { partAt } from './explain-plays-text.js';
 import { nodeText, rowText } from './explain-text.js';
 import { fitRow } from './short-rows.js';
+import type { PlaysReport } from './plays-report.js';
+import type { PossibleValue } from '../../../ansible/analysis/answers/model.js';
 
 export interface Doubts {
   readonly leaves: readonly Leaf[];
@@ -28,7 +29,7 @@ const maxRows = 2;
 
 export function doubtLines(doubts: Doubts, keys: readonly string[]): readonly string[] {
   const { notes, report } = doubts;
-  const possible = (report?.results ?? []).flatMap((result) => [...result.possible.values()]);
+  const possible = (report?.results ?? []).flatMap((result) => result.possible);
   const setters = notes.flatMap((note) => (note.kind === 'setter' ? note.subject : []));
   const isSaid = (note: ResultNote): boolean =>
     note.kind === 'assumption'
@@ -77,7 +78,7 @@ function listUnread({ leaves, notes, unreadFiles, report }: Doubts): readonly Un
     leaves.length === 0 ||
     notes.some((note) => note.kind === 'unread-file' && note.subject === name);
   const gaps = results.some(({ reads }) => reads.length > 0)
-    ? [...(report?.project.gaps ?? []), ...results.flatMap((result) => [...result.gaps])]
+    ? [...(report?.project.gaps ?? []), ...results.flatMap((result) => result.gaps)]
     : (report?.gaps ?? []);
   const named = new Set(gaps.map(({ name }) => name));
   const files = [

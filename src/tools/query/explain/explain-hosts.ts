@@ -15,11 +15,12 @@ import {
   originText,
   valueText,
 } from './explain-text.js';
-import { describeValue, findSingle, hasValue } from './seen-values.js';
 import { lineWidth, mapLines, rowLines } from './short-rows.js';
 import { explainLeaves, type Leaf } from '../../../ansible/layers/fold.js';
 import { layersOf } from '../../../ansible/layers/host-layers.js';
 import { escapeControls } from '../../../base/text/terminal.js';
+import type { ProjectJson } from './explain-json.js';
+import { describeValue, findSingle, hasValue } from './list-values.js';
 
 export interface AlikeHosts {
   /** In file order. */
@@ -137,7 +138,7 @@ export function alikeHostsJson(
   sets: readonly AlikeHosts[],
   keys: readonly string[],
   context: ExplainContext,
-  more: object = {},
+  more: ProjectJson = {},
 ): string {
   return explanationToJson({
     path: pathText(keys),

@@ -14,6 +14,7 @@ import { shorten } from '../../../base/text/shorten.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import type { ProjectExplanation } from './explain-project.js';
 import { dataOf, locationData, nodeText, rawJson } from './explain-text.js';
+import type { ProjectJson } from './explain-json.js';
 
 const maxRows = { brief: 3, verbose: 8 };
 const maxLineNumbers = 5;
@@ -159,7 +160,7 @@ function placeLines(lead: string, uses: readonly Use[], limit: number): readonly
   return [`${lead} in ${counted(byFile.length, 'file')}:`, ...lines, ...restLine(hidden, limit)];
 }
 
-export function projectData({ definitions, ofHosts, uses, gaps }: ProjectExplanation): object {
+export function projectData({ definitions, ofHosts, uses, gaps }: ProjectExplanation): ProjectJson {
   return {
     definitions: [
       ...ofHosts.map((own) => ({ ...dataOf(own, []), in_sets: true, certain: true })),

@@ -25,9 +25,19 @@ import {
   type RecordOriginsAt,
 } from './record-origins.js';
 import { explainLoss } from '../../../ansible/layers/loss-rules.js';
-import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import type { ResultNote } from '../../../ansible/templates/notes.js';
 import { mapParts } from '../../../formats/yaml/walk.js';
+import type {
+  ExplainJson,
+  LeafJson,
+  LeavesJson,
+  LoserJson,
+  OriginJson,
+  PlaceJson,
+  RawJson,
+  UpstreamJson,
+} from './explain-json.js';
+import type { Place } from '../../../ansible/analysis/answers/model.js';
 
 const reasons: Readonly<Record<LossReason, string>> = {
   replaced: 'replaced',
@@ -48,7 +58,7 @@ export type CarrierOf = (variable: string) => string | undefined;
 /** Lines below a leaf, and more fields of its JSON. */
 export interface LeafAddition {
   readonly lines: readonly string[];
-  readonly data: object;
+  readonly data: Pick<LeafJson, 'evaluations'>;
   /** For a short answer: one result, or several if the named plays disagree. */
   readonly results: readonly BriefResult[];
 }
@@ -57,7 +67,8 @@ export interface LeafAddition {
 export interface BriefResult {
   readonly text: string;
   readonly isKnown: boolean;
-  readonly play?: Step | undefined;
+  readonly value: Node | undefined;
+  readonly place?: Place | undefined;
   /** The variables that the templates name, each with its value, and then with its place. */
   readonly reads?: readonly (readonly [string, string])[];
   readonly notes: readonly ResultNote[];
@@ -116,13 +127,13 @@ export function explainData(
     recordsAt = () => [],
     additions,
   }: ExplainContext,
-): object {
-  const contributionData = (contribution: Contribution): object => ({
+): LeavesJson {
+  const contributionData = (contribution: Contribution): OriginJson => ({
     ...dataOf(contribution, originsAt(contribution.span)),
     ...recordOriginData(recordsAt(contribution.span)),
   });
   const listedLeaves = withLosers ? leaves : leaves.filter(isListedByDefault);
-  const data = listedLeaves.map((leaf) => ({
+  const data = listedLeaves.map((leaf): LeafJson => ({
     path: rawJson(JSON.stringify(pathText(leaf.keys))),
     ...(leaf.outcome === 'value' ? { value: rawJson(valueText(leaf)) } : {}),
     winners: leaf.winners.map(contributionData),
@@ -141,7 +152,7 @@ export function explainData(
       : {}),
     ...additions?.get(leaf)?.data,
   }));
-  return { [typeof host === 'string' ? 'host' : 'hosts']: host, leaves: data };
+  return { ...(typeof host === 'string' ? { host } : { hosts: host }), leaves: data };
 }
 
 /** Returns the carrier group of a leaf; undefined if it has no value or no carrier. */
@@ -153,7 +164,7 @@ export function carrierIn(
   return outcome === 'value' && !isFromFile ? carrierOf(keys[0] ?? '') : undefined;
 }
 
-function rivalData(layer: Layer): object {
+function rivalData(layer: Layer): OriginJson {
   return dataOf({ layer, span: layer.vars }, []);
 }
 
@@ -164,7 +175,7 @@ export function rivalsText({ rivals = [] }: Leaf): string {
   return names.length === 0 ? '' : `unless set in ${where}`;
 }
 
-function carrierData(carrier: string | undefined): object {
+function carrierData(carrier: string | undefined): Pick<LeafJson, 'carrier'> {
   return carrier === undefined ? {} : { carrier };
 }
 
@@ -314,14 +325,14 @@ function withUnsetAsString(node: Node): Node {
 }
 
 /** The overridden value; `!unset` has none. */
-function valueData({ node }: Contribution): object {
+function valueData({ node }: Contribution): Pick<LoserJson, 'value'> {
   return node.kind === 'unset' ? {} : { value: rawJson(nodeText(node)) };
 }
 
 export function dataOf(
   { span, layer }: Pick<Contribution, 'span' | 'layer'>,
   origins: readonly ExportOrigin[],
-): object {
+): OriginJson {
   return {
     place: hasNoLine({ span, layer })
       ? { file: span.source.path || null, line: null, column: null }
@@ -332,7 +343,7 @@ export function dataOf(
 }
 
 /** JSON output, with fixed keys and `null` for unknown values. */
-export function originData({ name, depth, exported, state }: ExportOrigin): object {
+export function originData({ name, depth, exported, state }: ExportOrigin): UpstreamJson {
   return {
     export: name,
     depth,
@@ -351,13 +362,8 @@ export function originData({ name, depth, exported, state }: ExportOrigin): obje
   };
 }
 
-export function locationData(span: Span): object {
+export function locationData(span: Span): PlaceJson {
   return { file: span.source.path, ...positionAt(span.source, span.start) };
-}
-
-/** JSON text that is embedded unchanged in other JSON, so that numbers keep every digit. */
-export interface RawJson {
-  readonly raw: string;
 }
 
 export function rawJson(raw: string): RawJson {
@@ -365,7 +371,7 @@ export function rawJson(raw: string): RawJson {
 }
 
 /** Prints data as JSON with an indentation of 2 and a final newline. Inserts `RawJson` values verbatim. */
-export function explanationToJson(data: object): string {
+export function explanationToJson(data: ExplainJson): string {
   const raws: string[] = [];
   const mark = '\uE000raw:';
   const text = JSON.stringify(

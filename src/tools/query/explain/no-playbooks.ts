@@ -6,13 +6,9 @@ import type { Project } from '../../../ansible/playbooks/model.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { someNames } from '../../../base/text/some-names.js';
 import { escapeControls } from '../../../base/text/terminal.js';
+import type { Addition } from './explain-json.js';
 
-interface Note {
-  readonly text: string;
-  readonly data: object;
-}
-
-export function describeNoPlaybooks(project: Project, inventory: OpenInventory): Note {
+export function describeNoPlaybooks(project: Project, inventory: OpenInventory): Addition {
   const { plays, gaps, isNamed, root, files } = project;
   if (plays.length + gaps.length > 0 || !expectsPlaybooks(project, inventory))
     return { text: '', data: {} };
@@ -41,7 +37,7 @@ function expectsPlaybooks(project: Project, { format }: OpenInventory): boolean 
 }
 
 /** For an answer that does not list its gaps: the playbooks that were not read, in one line. */
-export function describeUnreadPlaybooks({ gaps }: Project): Note {
+export function describeUnreadPlaybooks({ gaps }: Project): Addition {
   if (gaps.length === 0) return { text: '', data: {} };
   const text = `${gapLead} ${someNames(gaps.map(({ name }) => name))} could not be read`;
   return { text: `${escapeControls(text)}\n`, data: { unread: gapsData(gaps) } };

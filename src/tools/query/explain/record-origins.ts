@@ -5,6 +5,7 @@ import { positionAt } from '../../../base/source/position.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { parseReferences } from '../../../inventory/upstream/reference-text.js';
 import { findRecordAt } from '../../../inventory/model/host-owner.js';
+import type { OriginJson } from './explain-json.js';
 
 export interface RecordOrigin {
   readonly record: HostRecord;
@@ -45,7 +46,7 @@ export function recordText({ hostSource, id, source, start }: HostRecord): strin
 }
 
 /** The key `records` of JSON output; nothing if there are none. */
-export function recordOriginData(origins: readonly RecordOrigin[]): object {
+export function recordOriginData(origins: readonly RecordOrigin[]): Pick<OriginJson, 'records'> {
   const records = origins.map(({ record, field }) => ({
     source: record.hostSource.name,
     field: field.name,

@@ -8,7 +8,6 @@ import { passwordHelp } from '../../../ansible/vars-files/read-vars-file.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { pathText } from '../../../base/text/path-text.js';
 import { shorten } from '../../../base/text/shorten.js';
-import type { ExplainedRead, ExplainedResult, TaskResult } from './explain-templates.js';
 import {
   dataOf,
   nodeText,
@@ -20,6 +19,13 @@ import {
   type LeafAddition,
 } from './explain-text.js';
 import { describePlay } from '../../../ansible/playbooks/model.js';
+import type { EvaluationJson, PlayJson, TemplateReadJson } from './explain-json.js';
+import type {
+  ExplainedRead,
+  ExplainedResult,
+  TaskResult,
+} from '../../../ansible/analysis/answers/explain-templates.js';
+import type { Place } from '../../../ansible/analysis/answers/model.js';
 
 /** A template may read a variable of thousands of hosts. JSON lists them all. */
 const maxOtherHosts = 10;
@@ -40,7 +46,7 @@ export function describeLeaves<Leaf>(
     additions.set(leaf, {
       lines: note === undefined ? lines : [...lines, noteLine(note)],
       data,
-      results: own.map((result) => ({ ...toBrief(result), play: result.play })),
+      results: own.map((result) => ({ ...toBrief(result), place: result.place })),
     });
   }
   return additions;
@@ -58,7 +64,13 @@ export function toBrief(result: ExplainedResult): BriefResult {
   const text = resultText(result).replaceAll(`; ${passwordHelp}`, '');
   const advice = { kind: 'run-time', text: `to evaluate it, ${passwordHelp}` } as const;
   const notes = text === resultText(result) ? result.notes : [advice, ...result.notes];
-  return { text, isKnown: obstacles.length === 0, notes, reads: reads.map(describe) };
+  return {
+    text,
+    value: result.value,
+    isKnown: obstacles.length === 0,
+    notes,
+    reads: reads.map(describe),
+  };
 }
 
 function noteLine(note: string): string {
@@ -67,18 +79,22 @@ function noteLine(note: string): string {
 
 /** There are several results if the named plays disagree. */
 function describeResults(results: readonly TaskResult[]): Omit<LeafAddition, 'results'> {
-  const data = results.map(({ play, ...result }) => ({
-    play: play ? { name: play.play.name ?? null, place: locationData(play.play.node) } : null,
+  const data = results.map(({ place, ...result }) => ({
+    play: place ? playData(place) : null,
     ...resultData(result),
   }));
   return { lines: results.flatMap(resultLines), data: { evaluations: data } };
 }
 
+export function playData({ play }: Place): PlayJson {
+  return { name: play.name ?? null, place: locationData(play.node) };
+}
+
 /** A list of all variables has no room for reads and notes. */
 function resultLines(result: TaskResult): readonly string[] {
-  const { play, reads, notes } = result;
+  const { place, reads, notes } = result;
   const basis =
-    play === undefined ? "with the inventory's values" : `in ${describePlay(play.play)}`;
+    place === undefined ? "with the inventory's values" : `in ${describePlay(place.play)}`;
   const head = `  evaluated  ${resultText(result)}  ${basis}`;
   if (reads === undefined)
     return [notes.length === 0 ? head : `${head}, with ${counted(notes.length, 'note')}`];
@@ -86,7 +102,7 @@ function resultLines(result: TaskResult): readonly string[] {
   const own = notes.flatMap(({ kind, text }) =>
     kind === 'gap' || kind === 'old-core' ? [] : text,
   );
-  if (play === undefined && lacksPlayVariable(reads, notes))
+  if (place === undefined && lacksPlayVariable(reads, notes))
     own.push('add --playbook FILE to evaluate it with the values of a play');
   return [head, ...readLines(reads, '    '), ...own.map(noteLine)];
 }
@@ -146,7 +162,7 @@ function magicJson(value: string | readonly string[]): string {
     : `[${value.map((item) => JSON.stringify(item)).join(', ')}]`;
 }
 
-export function resultData({ value, obstacles, notes, reads }: ExplainedResult): object {
+export function resultData({ value, obstacles, notes, reads }: ExplainedResult): EvaluationJson {
   const isWhole = value !== undefined && value.kind !== 'unknown';
   return {
     status: statusOf(value, obstacles.length > 0),
@@ -159,13 +175,16 @@ export function resultData({ value, obstacles, notes, reads }: ExplainedResult):
   };
 }
 
-function statusOf(value: ExplainedResult['value'], hasObstacles: boolean): string {
+function statusOf(
+  value: ExplainedResult['value'],
+  hasObstacles: boolean,
+): EvaluationJson['status'] {
   if (value === undefined) return 'omitted';
   if (hasObstacles) return 'unknown';
   return isSensitive(value) ? 'secret' : 'known';
 }
 
-function readData({ read, host, origins, result }: ExplainedRead): object {
+function readData({ read, host, origins, result }: ExplainedRead): TemplateReadJson {
   return {
     path: pathText(read.path),
     ...(host !== undefined && { host }),
@@ -175,7 +194,7 @@ function readData({ read, host, origins, result }: ExplainedRead): object {
   };
 }
 
-function valueData(read: Read): object {
+function valueData(read: Read): Pick<TemplateReadJson, 'kind' | 'value'> {
   switch (read.kind) {
     case 'variable':
       return { kind: 'variable', value: rawJson(nodeText(read.node)) };

@@ -2,7 +2,6 @@
  * The text of `explain HOST VARIABLE`. Its first line is the answer. Then come the places that set the
  * value, a task that reads it, and the doubts that can affect it.
  */
-import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Leaf } from '../../../ansible/layers/fold.js';
 import {
   contradicts,
@@ -18,8 +17,7 @@ import { shorten } from '../../../base/text/shorten.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { findEntry } from '../../../formats/yaml/node.js';
 import { doubtLines } from './doubt-rows.js';
-import { focus, listSome, partAt, type PlaysReport } from './explain-plays-text.js';
-import { haveSameValue, keyOfWinners, placeOf } from './explain-plays.js';
+import { listSome, partAt, assumedRead } from './explain-plays-text.js';
 import {
   carrierIn,
   listRows,
@@ -28,15 +26,20 @@ import {
   type ExplainContext,
   type Row,
 } from './explain-text.js';
+import { describeOnlyLayer, fitRow, lineWidth, mapLines, rowLines } from './short-rows.js';
+import { type Comparable, haveSameValue } from '../../../ansible/analysis/answers/agree.js';
 import {
+  type EqualValues,
+  type ListedValue,
   describeValue,
   findSingle,
   hasValue,
-  listSeenValues,
-  type SeenValue,
-  type Sight,
-} from './seen-values.js';
-import { describeOnlyLayer, fitRow, lineWidth, mapLines, rowLines } from './short-rows.js';
+  listValues,
+} from './list-values.js';
+import type { Place } from '../../../ansible/analysis/answers/model.js';
+import { type PlaysReport, focus } from './plays-report.js';
+import { keyOfSpan, keyOfWinners } from '../../../ansible/analysis/answers/join-answers.js';
+import { toBrief } from './result-text.js';
 
 export interface Explanation {
   readonly keys: readonly string[];
@@ -52,7 +55,7 @@ const [maxOtherValues, maxReads] = [2, 3];
 export function shortAnswer(whole: Explanation): string {
   const explanation = { ...whole, report: whole.report && focus(whole.report) };
   const { keys, leaves, context, report } = explanation;
-  const values = listSeenValues(leaves, keys, context, report);
+  const values = listValues(leaves, keys, context, report);
   const [first, ...others] = values;
   const rest = others.length - maxOtherValues;
   const notes = values.flatMap((value) => listNotes(value, context));
@@ -62,7 +65,7 @@ export function shortAnswer(whole: Explanation): string {
     ...others
       .slice(0, maxOtherValues)
       .flatMap((value) => [
-        otherLine('or', value[0], listScopes(value), keys),
+        otherLine('or', value[0], listPlaces(value), keys),
         ...readLines(value),
       ]),
     ...(rest > 0 ? [rowText('or', `${counted(rest, 'more value')}; --verbose lists all`)] : []),
@@ -79,9 +82,9 @@ export function headlineOf(whole: Explanation): string {
 }
 
 /** A task that reads the value knows better than the inventory whether a play sets what its template needs. */
-function listNotes(value: SeenValue, { additions }: ExplainContext): readonly ResultNote[] {
+function listNotes(value: EqualValues, { additions }: ExplainContext): readonly ResultNote[] {
   const ofReaders = value.flatMap(({ reads }) =>
-    reads.flatMap(({ result }) => result?.brief ?? []),
+    reads.flatMap(({ result }) => (result ? toBrief(result) : [])),
   );
   // Each value in a map has a result of its own.
   const own = value
@@ -98,20 +101,20 @@ function listNotes(value: SeenValue, { additions }: ExplainContext): readonly Re
 
 function headline(
   { keys, leaves, context, report }: Explanation,
-  values: readonly SeenValue[],
+  values: readonly EqualValues[],
 ): string {
   const [first, second] = values;
   const name = pathText(findSingle(first?.[0].leaves ?? [], keys)?.keys ?? keys);
   if (first === undefined || !hasValue(first[0].leaves)) {
-    const isOpen = report?.results.some(({ possible }) => possible.size > 0) === true;
+    const isOpen = report?.results.some(({ possible }) => possible.length > 0) === true;
     return `${name} is not set${isOpen ? ', unless a run sets it' : ''}`;
   }
-  const [sight] = first;
-  const single = findSingle(sight.leaves, keys);
+  const [listed] = first;
+  const single = findSingle(listed.leaves, keys);
   const carrier = single && context.carrierOf && carrierIn(single, context.carrierOf);
-  const text = describeValue(sight, keys);
+  const text = describeValue(listed, keys);
   const isNamed = report?.project.isNamed === true;
-  if (second === undefined && sight.inPlays === undefined)
+  if (second === undefined && listed.inPlays === undefined)
     return [
       `${name} = ${text}`,
       single ? '' : describeOnlyLayer(leaves),
@@ -119,15 +122,15 @@ function headline(
     ]
       .filter(Boolean)
       .join('  ');
-  const where = (value: SeenValue, isLong: boolean): string =>
+  const where = (value: EqualValues, isLong: boolean): string =>
     describePlace(value, value === first ? second : first, isNamed, isLong);
   const compose = (isLong: boolean, maxLength: number): string =>
     [
       `${name} = ${shorten(text, second ? maxLength : Infinity)}  ${where(first, isLong)}`,
       second
-        ? `, but ${shorten(describeOther(second[0], sight, keys), maxLength)} ${where(second, isLong)}`
+        ? `, but ${shorten(describeOther(second[0], listed, keys, report), maxLength)} ${where(second, isLong)}`
         : '',
-      leaves.length > 0 || isNamed ? '' : describeAbsence(sight, report),
+      leaves.length > 0 || isNamed ? '' : describeAbsence(listed, report),
     ].join('');
   return (
     [compose(true, Infinity), compose(false, Infinity)].find(({ length }) => length <= lineWidth) ??
@@ -136,7 +139,7 @@ function headline(
 }
 
 /** Why the inventory lacks a value. It may well set it, for a group that the host joins in a play. */
-function describeAbsence({ leaves }: Sight, report: PlaysReport | undefined): string {
+function describeAbsence({ leaves }: ListedValue, report: PlaysReport | undefined): string {
   const { kind = '', name = 'all' } = leaves.flatMap(({ winners }) => winners)[0]?.layer ?? {};
   if (/^group(?:_vars)?$/.test(kind) && name !== 'all' && report?.groups.includes(name) === false)
     return `; ${report.host} joins ${name} in a play`;
@@ -146,42 +149,48 @@ function describeAbsence({ leaves }: Sight, report: PlaysReport | undefined): st
 
 /** Where a value holds, in words that tell it from the other one. */
 function describePlace(
-  value: SeenValue,
-  other: SeenValue | undefined,
+  value: EqualValues,
+  other: EqualValues | undefined,
   isNamed: boolean,
   isLong: boolean,
 ): string {
-  const [scopes, others] = [listScopes(value), other ? listScopes(other) : []];
-  if (value[0].inPlays === undefined && value[0].scopes.length === 0) {
+  const [places, others] = [listPlaces(value), other ? listPlaces(other) : []];
+  if (value[0].inPlays === undefined && value[0].places.length === 0) {
     if (!isNamed) return 'in the inventory';
-    return others.every(({ use }) => use) ? 'outside roles' : 'at the first task';
+    return others.every(({ role }) => role) ? 'outside roles' : 'at the first task';
   }
-  const text = describeScopes(scopes, isLong);
+  const text = describePlaces(places, isLong);
   const isAlike =
-    others.length > 0 && describeScopes(others, true) === describeScopes(scopes, true);
+    others.length > 0 && describePlaces(others, true) === describePlaces(places, true);
   const [read] = value.flatMap(({ reads }) => reads);
   if (read && (isAlike || !hasValue(value[0].leaves))) return `at ${lineOf(read.span)}`;
   return isAlike ? `elsewhere in ${text}` : `in ${text}`;
 }
 
-function describeOther(other: Sight, first: Sight, keys: readonly string[]): string {
-  if (other.result?.isKnown === false && haveSameValue(other.leaves, first.leaves))
+function describeOther(
+  other: ListedValue,
+  first: ListedValue,
+  keys: readonly string[],
+  report: PlaysReport | undefined,
+): string {
+  const answerOf = ({ inPlays }: ListedValue): Comparable => inPlays ?? report?.head ?? {};
+  if (other.result?.isKnown === false && haveSameValue(answerOf(other), answerOf(first)))
     return 'not known';
   const text = describeValue(other, keys);
   return text === describeValue(first, keys) ? 'another value' : text;
 }
 
-function listScopes(value: SeenValue): readonly Step[] {
-  return value.flatMap(({ scopes }) => scopes);
+function listPlaces(value: EqualValues): readonly Place[] {
+  return value.flatMap(({ places }) => places);
 }
 
 /** The short form has files in place of names. */
-function describeScopes(scopes: readonly Step[], isLong: boolean): string {
-  const plays = [...new Set(scopes.map(({ play }) => play))];
-  const [first] = scopes;
+function describePlaces(places: readonly Place[], isLong: boolean): string {
+  const plays = [...new Set(places.map(({ play }) => play))];
+  const [first] = places;
   if (first === undefined) return 'a play';
-  const roles = new Set(scopes.map(({ use }) => use?.role.name));
-  if (roles.size === 1 && first.use !== undefined) return `the role ${first.use.role.name}`;
+  const roles = new Set(places.map(({ role }) => role?.name));
+  if (roles.size === 1 && first.role !== undefined) return `the role ${first.role.name}`;
   const { name, node, service } = first.play;
   if (!isLong) return plays.length > 1 ? `${plays.length} plays` : lineOf(node);
   const play =
@@ -192,7 +201,7 @@ function describeScopes(scopes: readonly Step[], isLong: boolean): string {
   );
 }
 
-function placeLines({ keys, context }: Explanation, value: SeenValue): readonly string[] {
+function placeLines({ keys, context }: Explanation, value: EqualValues): readonly string[] {
   const [{ leaves, result }] = value;
   const single = findSingle(leaves, keys);
   // Other plays may get the same value from another place.
@@ -207,10 +216,10 @@ function placeLines({ keys, context }: Explanation, value: SeenValue): readonly 
   const winning = new Set(
     others
       .flatMap((one) => one.leaves.flatMap(({ winners }) => winners))
-      .map(({ span }) => placeOf(span)),
+      .map(({ span }) => keyOfSpan(span)),
   );
   const isShown = ({ label, writer }: Row): boolean =>
-    label !== 'replaced' || !winning.has(placeOf(writer.span));
+    label !== 'replaced' || !winning.has(keyOfSpan(writer.span));
   const lost = listLostInPlays(value, rows, keys).filter(isShown);
   const { reads = [] } = result ?? {};
   const more = reads.length > maxReads ? `and ${reads.length - maxReads} more` : '';
@@ -218,7 +227,7 @@ function placeLines({ keys, context }: Explanation, value: SeenValue): readonly 
     ...(single
       ? rowLines([...rows.filter(isShown), ...lost])
       : [...mapLines(leaves, keys, context), ...rowLines(lost)]),
-    ...others.map((one) => otherLine('also', one, one.scopes, keys)),
+    ...others.map((one) => otherLine('also', one, one.places, keys)),
     ...(result?.isKnown === false ? [fitRow('evaluated', result.text)] : []),
     ...reads
       .slice(0, maxReads)
@@ -230,17 +239,17 @@ function placeLines({ keys, context }: Explanation, value: SeenValue): readonly 
 
 /** The values of plays and roles that lose, such as defaults, and that `rows` do not have. */
 function listLostInPlays(
-  value: SeenValue,
+  value: EqualValues,
   rows: readonly Row[],
   keys: readonly string[],
 ): readonly Row[] {
-  const listed = new Set(rows.map(({ writer }) => placeOf(writer.layer.vars)));
+  const listed = new Set(rows.map(({ writer }) => keyOfSpan(writer.layer.vars)));
   return value
     .filter(({ leaves }) => keyOfWinners(leaves) === keyOfWinners(value[0].leaves))
-    .flatMap(({ inPlays }) => [...(inPlays?.layers ?? [])].reverse())
+    .flatMap(({ inPlays }) => inPlays?.playLayers.toReversed() ?? [])
     .flatMap((layer) => {
       const whole = findEntry(layer.vars, keys[0] ?? '')?.value;
-      if (whole === undefined || listed.size === listed.add(placeOf(layer.vars)).size) return [];
+      if (whole === undefined || listed.size === listed.add(keyOfSpan(layer.vars)).size) return [];
       const node = partAt(whole, keys);
       return {
         label: 'replaced',
@@ -252,29 +261,30 @@ function listLostInPlays(
 
 function otherLine(
   label: string,
-  sight: Sight,
-  scopes: readonly Step[],
+  listed: ListedValue,
+  places: readonly Place[],
   keys: readonly string[],
 ): string {
-  const text = sight.result?.isKnown === false ? sight.result.text : describeValue(sight, keys);
-  const origin = originText(sight.leaves.flatMap(({ winners }) => winners).slice(0, 1));
+  const text = listed.result?.isKnown === false ? listed.result.text : describeValue(listed, keys);
+  const origin = originText(listed.leaves.flatMap(({ winners }) => winners).slice(0, 1));
   const compose = (isLong: boolean): string =>
     fitRow(
       label,
       text,
-      `${origin}${origin === '' ? '' : ', '}in ${describeScopes(scopes, isLong)}`,
+      `${origin}${origin === '' ? '' : ', '}in ${describePlaces(places, isLong)}`,
     );
   return compose(compose(true).length <= lineWidth);
 }
 
-function readLines(value: SeenValue): readonly string[] {
-  const reads = value.flatMap((sight) => sight.reads);
+function readLines(value: EqualValues): readonly string[] {
+  const reads = value.flatMap((listed) => listed.reads);
   const first = reads.find(({ through }) => through === undefined) ?? reads[0];
   if (first === undefined) return [];
   const rest = new Set(reads.map(({ span }) => span.source.path)).size - 1;
   const remarks = [
     first.through ? ` through ${first.through}` : '',
-    first.step.isLoading ? ', where Ansible has no host' : '',
+    first.place.isHostless ? ', where Ansible has no host' : '',
+    first.isAssumed ? `, ${assumedRead}` : '',
     rest > 0 ? ` and ${rest} more` : '',
   ];
   return [rowText('read in', lineOf(first.span) + remarks.join(''))];
@@ -283,9 +293,9 @@ function readLines(value: SeenValue): readonly string[] {
 /** The keywords that lose to a connection variable. */
 function keywordLines({ keys: [name = ''], report }: Explanation): readonly string[] {
   if (report === undefined || !keywordOfVariable.has(name)) return [];
-  const lost = [...report.results, ...report.others].flatMap(({ leaves, scopes }) => {
+  const lost = [...report.results, ...report.others].flatMap(({ leaves, places }) => {
     const value = leaves[0]?.winners[0]?.node;
-    return [...new Set(scopes.map(({ play }) => play))]
+    return [...new Set(places.map(({ play }) => play))]
       .flatMap((play) => listKeywords(report.project, play, name))
       .filter((keyword) => value !== undefined && contradicts(keyword, value));
   });
@@ -301,10 +311,10 @@ function unreadLines({ leaves, report }: Explanation): readonly string[] {
       rowText('set in', `${listSome(elsewhere.map(lineOf), 1)}, which nothing reads for ${host}`),
     ];
   if (results.length > 0 || others.length === 0 || leaves.length === 0) return [];
-  const scopes = others.flatMap((other) =>
-    hasValue(other.leaves) && !haveSameValue(other.leaves, leaves) ? other.scopes : [],
+  const places = others.flatMap((other) =>
+    hasValue(other.leaves) && !haveSameValue(other, report?.head ?? {}) ? other.places : [],
   );
   const more =
-    scopes.length === 0 ? '' : `; ${describeScopes(scopes, true)} would see another value`;
+    places.length === 0 ? '' : `; ${describePlaces(places, true)} would see another value`;
   return [rowText('read in', `no play, as far as can be seen${more}`)];
 }

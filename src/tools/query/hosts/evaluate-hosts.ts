@@ -2,13 +2,11 @@
 import { createRoom, type TakeRoom } from '../../../ansible/templates/result-room.js';
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import {
-  evaluateValue,
   unknownAt,
   notesOf,
   withoutUnsafeMarks,
 } from '../../../ansible/templates/evaluate-value.js';
 import type { Evaluation, Obstacle } from '../../../ansible/templates/template-inventory.js';
-import type { ListTasks, Task } from '../../../ansible/analysis/plays/with-tasks.js';
 import { memo } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -23,9 +21,10 @@ import { hostsWhere } from '../../../inventory/resolve/where.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { pathText, parsePath } from '../../../base/text/path-text.js';
 import { withValue } from '../../../inventory/resolve/overlay.js';
-import { listDistinct, listReaders } from '../../../ansible/analysis/plays/agree.js';
 import type { HostListFormat } from './host-lists.js';
 import type { ResultNote } from '../../../ansible/templates/notes.js';
+import type { HostEvaluator } from '../../../ansible/analysis/answers/evaluate-in-plays.js';
+import { agree, isDisagreement } from '../../../ansible/analysis/answers/agree.js';
 
 export interface HostsEvaluation {
   readonly where: Spanned<string> | undefined;
@@ -85,7 +84,7 @@ function startRun(): Run {
 }
 
 export function evaluateHosts(
-  listTasks: ListTasks,
+  open: (host: ResolvedHost) => HostEvaluator,
   view: ResolvedInventory,
   request: HostsEvaluation,
 ): EvaluatedHosts {
@@ -102,17 +101,14 @@ export function evaluateHosts(
   const run = startRun();
   const undecided = new Map<string, Problem & { readonly isQuiet: boolean }>();
   const hosts = view.hosts.flatMap((host) => {
-    const tasks = listTasks(host);
-    if (where === undefined || parsed?.ok !== true) return withResults(run, tasks, host, listShown);
-    const answer = decide(
-      run,
-      tasks.map(({ evaluator, scope, play }) =>
-        evaluator.evaluateExpression(scope, parsed.value, where.span, play === undefined),
-      ),
-    );
-    const hasTemplate = tasks.some(({ scope }) => scope.frames.size > 0);
+    const evaluator = open(host);
+    if (where === undefined || parsed?.ok !== true)
+      return withResults(run, evaluator, host, listShown);
+    const { evaluations, hasTemplate } = evaluator.test(parsed.value, where.span);
+    const answer = decide(run, evaluations);
     run.isEvaluated ||= hasTemplate;
-    if (typeof answer === 'boolean') return answer ? withResults(run, tasks, host, listShown) : [];
+    if (typeof answer === 'boolean')
+      return answer ? withResults(run, evaluator, host, listShown) : [];
     // As without templates, it is normal that only some hosts have a variable of the condition.
     const isQuiet = !strict && !hasTemplate && answer.kind === 'undefined';
     const key = isQuiet ? `${answer.message} ` : answer.message;
@@ -149,13 +145,17 @@ function decide({ notes }: Run, evaluations: readonly Evaluation[]): boolean | U
   if (evaluations.some(({ isSecret }) => isSecret))
     return { message: 'it reads a secret, which the list of hosts would reveal' };
   for (const note of evaluations.flatMap(notesOf)) notes.set(note.text, note);
-  const [result, other] = listDistinct(
+  const agreed = agree(
     evaluations.map((evaluation) => ({
-      value: evaluation.kind === 'value' ? evaluation.value : undefined,
-      obstacles: evaluation.kind === 'unknown' ? [evaluation.obstacle] : [],
+      result: {
+        value: evaluation.kind === 'value' ? evaluation.value : undefined,
+        obstacles: evaluation.kind === 'unknown' ? [evaluation.obstacle] : [],
+        notes: [],
+      },
     })),
   );
-  if (other !== undefined) return { message: disagreement };
+  if (isDisagreement(agreed)) return { message: disagreement };
+  const result = agreed?.result;
   if (result?.value?.kind === 'bool') return result.value.value;
   return result?.obstacles[0] ?? { message: 'its result is neither true nor false' };
 }
@@ -164,14 +164,14 @@ const disagreement = 'the plays disagree';
 
 function withResults(
   run: Run,
-  tasks: readonly Task[],
+  evaluator: HostEvaluator,
   host: ResolvedHost,
   listShown: ListShown,
 ): ResolvedHost {
   const evaluate = (name: string, node: Node): Node | undefined => {
     const shown = containsTemplate(node) ? listShown(name) : [];
     const value =
-      shown.length === 0 ? node : evaluateShown(run, tasks, node, { path: [name], shown });
+      shown.length === 0 ? node : evaluateShown(run, evaluator, node, { path: [name], shown });
     // The settings of the connection are read as templates once more, which the marks prevent.
     return value === node || isConnectionVariable(name)
       ? value
@@ -200,7 +200,7 @@ function withResults(
 /** Skips the entries of a map that are not shown, so that they cause no warnings. */
 function evaluateShown(
   run: Run,
-  tasks: readonly Task[],
+  evaluator: HostEvaluator,
   node: Node,
   {
     path,
@@ -213,26 +213,22 @@ function evaluateShown(
         .filter(([key = entry.key]) => key === entry.key)
         .map((keys) => keys.slice(1));
       const part = { path: [...path, entry.key], shown: below };
-      const value = below.length === 0 ? entry.value : evaluateShown(run, tasks, entry.value, part);
+      const value =
+        below.length === 0 ? entry.value : evaluateShown(run, evaluator, entry.value, part);
       return value === undefined ? [] : withValue(entry, value);
     });
     return { ...node, entries };
   }
   if (isSensitive(node) || !containsTemplate(node)) return node;
   run.isEvaluated = true;
-  const [result, other] = listDistinct(
-    listReaders(tasks, path).map(({ evaluator, scope }) =>
-      evaluateValue(evaluator, scope, { node, path }),
-    ),
-  );
-  const refusal = other ? disagreement : takeRoom(run, result?.value);
+  const agreed = evaluator.evaluate(node, path);
+  const result = (isDisagreement(agreed) ? agreed.disputed[0] : agreed)?.result;
+  const refusal = isDisagreement(agreed) ? disagreement : takeRoom(run, result?.value);
   const messages = refusal ? [refusal] : (result?.obstacles.map(({ message }) => message) ?? []);
   for (const note of result?.notes ?? []) run.notes.set(note.text, note);
   for (const message of new Set(messages)) {
     const text = `the value of \`${pathText(path)}\` is not known: ${message}`;
-    memo(run.unknownValues, text, () => ({ span: node, hosts: [] })).hosts.push(
-      tasks[0]?.scope.host ?? '',
-    );
+    memo(run.unknownValues, text, () => ({ span: node, hosts: [] })).hosts.push(evaluator.host);
   }
   return refusal === undefined ? result?.value : unknownAt(node, refusal);
 }

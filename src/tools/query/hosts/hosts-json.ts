@@ -11,7 +11,25 @@ import { displayVariables } from '../show/display-variables.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 
-/** `{"hosts": [{"name", "address"?, "port"?, "user"?, "connection"?, "tags", "groups", "services", "vars"?}]}`. */
+/** One item of `hosts`. Programs rely on it, so a field is never renamed or removed. */
+export interface HostJson {
+  readonly name: string;
+  readonly address?: string;
+  /** A text if it is no number, such as a template. */
+  readonly port?: number | string;
+  readonly user?: string;
+  readonly connection?: string;
+  readonly tags: readonly string[];
+  readonly groups: readonly string[];
+  readonly services: readonly { readonly name: string; readonly state: string }[];
+  /** Only with `--vars`. */
+  readonly vars?: Readonly<Record<string, unknown>>;
+}
+
+/** A field with its JSON text, in which numbers keep every digit. */
+type Field = readonly [keyof HostJson, string];
+
+/** Prints `{"hosts": [HostJson, …]}`. */
 export function hostsJson(hosts: readonly HostFacts[], withVariables: boolean): string {
   return `${jsonObject(
     [
@@ -38,7 +56,7 @@ function hostJson(host: HostFacts, withVariables: boolean): string {
       inner,
     );
   const connection = (['address', 'port', 'user', 'connection'] as const).flatMap(
-    (part): [string, string][] => {
+    (part): Field[] => {
       const text = displayValue(host.connection(part));
       return text === undefined
         ? []
@@ -52,7 +70,7 @@ function hostJson(host: HostFacts, withVariables: boolean): string {
           ];
     },
   );
-  const pairs: (readonly [string, string])[] = [
+  const pairs: Field[] = [
     ['name', JSON.stringify(host.name)],
     ...connection,
     ['tags', namesOf(host.tags)],
@@ -60,7 +78,7 @@ function hostJson(host: HostFacts, withVariables: boolean): string {
     [
       'services',
       dataToJson(
-        host.services.map(({ name, state }) => ({ name, state })),
+        host.services.map(({ name, state }) => ({ name, state })) satisfies HostJson['services'],
         style,
         inner,
       ),

@@ -1,7 +1,7 @@
 /** The variables on which a list of hosts depends. */
 import { isOwnName } from '../../../ansible/layers/own-names.js';
-import type { UsedVariables } from '../../../ansible/analysis/plays/play-warnings.js';
 import { scanJinja } from '../../../inventory/expr/scan-jinja.js';
+import type { UsedVariables } from '../../../ansible/analysis/answers/warnings.js';
 
 interface Question {
   readonly where: string | undefined;

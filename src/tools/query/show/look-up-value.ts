@@ -13,6 +13,7 @@ import { fail, ok, type Result } from '../../../base/data/result.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
 import { isTemplate } from '../../../ansible/templates/convert-value.js';
+import type { Source } from '../../../base/source/source.js';
 
 /** Why there is no value to print. */
 export interface NoValue {
@@ -38,12 +39,33 @@ export function lookUpValue(
   path: string,
   mode: boolean | Evaluating,
 ): Result<Node, NoValue> {
+  const variables = variablesOf(host, inventory);
+  return lookUpIn(variables, { host: host.host.name, inventory, path }, mode);
+}
+
+export interface LookUp {
+  readonly host: string;
+  readonly inventory: Inventory;
+  readonly path: string;
+}
+
+/** The keys of a path. The first is a variable, so a leading `vars.` is dropped unless `variables` have that name. */
+export function splitPath(path: string, variables: { has(name: string): boolean }): string[] {
+  const keys = keysOf(path) ?? [];
+  return keys[0] === 'vars' && keys.length > 1 && !variables.has('vars') ? keys.slice(1) : keys;
+}
+
+/** Like `lookUpValue`, in variables that have their names in Ansible. */
+export function lookUpIn(
+  variables: ReadonlyMap<string, Node>,
+  { host, inventory, path }: LookUp,
+  mode: boolean | Evaluating,
+): Result<Node, NoValue> {
   const options = typeof mode === 'boolean' ? { reveals: mode, evaluate: undefined } : mode;
   const { reveals } = options;
   let { evaluate } = options;
-  let children = variablesOf(host, inventory);
-  const keys = keysOf(path) ?? [];
-  if (keys[0] === 'vars' && keys.length > 1 && !children.has('vars')) keys.shift();
+  let children = variables;
+  const keys = splitPath(path, variables);
   let value: Node | undefined;
   for (const [depth, key] of keys.entries()) {
     value =
@@ -52,7 +74,7 @@ export function lookUpValue(
     if (value === undefined) {
       const similar = /^\d+$/.test(key) ? undefined : nearest(key, children.keys());
       return fail({
-        message: `host \`${host.host.name}\` has no variable \`${path}\``,
+        message: `host \`${host}\` has no variable \`${path}\``,
         help: similar && didYouMean(pathText([...keys.slice(0, depth), similar])),
         isMissing: depth === 0,
       });
@@ -117,9 +139,20 @@ export function dropOutranked(
   const layers = layersOf(host, inventory);
   const name = keysOf(path)?.[0] ?? '';
   const top = layers.findLastIndex(({ vars }) => findEntry(vars, name) !== undefined);
-  const outranked = new Set(layers.slice(0, top + 1).map(({ vars }) => vars.source.path));
+  return withoutOutranked(
+    warnings,
+    layers.slice(0, top + 1).map(({ vars }) => vars.source),
+  );
+}
+
+/** Drops the warnings that these files were not read. */
+export function withoutOutranked(
+  warnings: readonly Diagnostic[],
+  outranked: readonly Source[],
+): readonly Diagnostic[] {
+  const paths = new Set(outranked.map(({ path }) => path));
   return warnings.filter(
-    ({ code, span }) => code !== 'ansible/unread-vars-file' || !outranked.has(span.source.path),
+    ({ code, span }) => code !== 'ansible/unread-vars-file' || !paths.has(span.source.path),
   );
 }
 
@@ -146,7 +179,7 @@ function keysOf(path: string): string[] | undefined {
 }
 
 /** Returns a host's variables under the names that Ansible receives. */
-function variablesOf(host: ResolvedHost, inventory: Inventory): ReadonlyMap<string, Node> {
+export function variablesOf(host: ResolvedHost, inventory: Inventory): ReadonlyMap<string, Node> {
   const added = layersOf(host.files?.listed ?? host, inventory)
     .filter(({ kind }) => kind === 'tool')
     .flatMap(({ vars }) => [...childrenOf(vars)]);

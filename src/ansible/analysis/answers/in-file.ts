@@ -1,36 +1,52 @@
 /** Where a file of a project is evaluated: in which steps of its plays, and for which hosts. */
 import { dirname, sep } from 'node:path';
-import { isPlay, openFileUses } from '../../ansible/analysis/file-users.js';
-import { findDirectUse, type FileUse } from '../../ansible/analysis/loaded-places.js';
-import { layersOf } from '../../ansible/layers/host-layers.js';
-import { viewAsPlay } from '../../ansible/layers/play-view.js';
-import type { Play, Project } from '../../ansible/playbooks/model.js';
-import { listCreated } from '../../ansible/playbooks/run-time.js';
-import { contentsOf } from '../../ansible/playbooks/scopes.js';
-import { findReaders } from '../../ansible/analysis/plays/find-readers.js';
-import { appliesTo, openPlays, type Plays } from '../../ansible/analysis/plays/open-plays.js';
-import {
-  endOf,
-  getsTo,
-  startOf,
-  type PlayRun,
-  type Step,
-} from '../../ansible/analysis/plays/steps.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { Source, Span } from '../../base/source/source.js';
-import type { Entry } from '../../formats/yaml/node.js';
-import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import type { OpenEnvironment } from './open-environment.js';
-import { isInDefinition, type VariableAt } from './variable-at.js';
+import type { Definition } from '../definitions.js';
+import type { Entry } from '../../../formats/yaml/node.js';
+import type { Keys } from './origins.js';
+import type { OpenInventory } from '../../layers/open-inventory.js';
+import type { Play, Project } from '../../playbooks/model.js';
+import { type Plays, appliesTo } from '../plays/open-plays.js';
+import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
+import { type Source, type Span } from '../../../base/source/source.js';
+import { contentsOf } from '../../playbooks/scopes.js';
+import { endOf, getsTo, startOf, type Step, type PlayRun } from '../plays/steps.js';
+import { findDirectUse, type FileUse } from '../loaded-places.js';
+import { isPlay, openFileUses } from '../file-users.js';
+import { layersOf } from '../../layers/host-layers.js';
+import { listCreated } from '../../playbooks/run-time.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { viewAsPlay } from '../../layers/play-view.js';
+import { findReaders } from '../plays/find-readers.js';
 
-export interface Places {
+/** A place in a file, or with only a `source` the whole file. */
+export interface FilePosition {
+  readonly source: Source;
+  readonly offset?: number;
+  /** Set if a variable is read or set there. */
+  readonly variable?: WrittenVariable;
+}
+
+export interface WrittenVariable {
+  /** The name in Ansible, and the keys up to the word at the position. */
+  readonly keys: Keys;
+  /** Where the name itself starts. */
+  readonly start: number;
+  /** Set if the variable is set here. */
+  readonly definition?: Definition;
+  /** Set if it is read from `hostvars`, which lacks the variables of plays: the host, or true if that is computed. */
+  readonly hostvars?: string | true | undefined;
+}
+
+/** `cut short` if steps were left out, and `none` if no play is known to run the file: the hosts then have only their inventory. */
+export type Reach = 'whole' | 'cut short' | 'none';
+
+interface Places {
   readonly plays: Plays;
   /** All hosts with their variables files. */
   readonly shown: ResolvedInventory;
   /** `undefined` stands for the inventory without a play. The hosts are those of `shown`. */
   readonly hostsByStep: ReadonlyMap<Step | undefined, readonly ResolvedHost[]>;
-  /** `cut short` if steps were left out, and `none` if no play is known to run the file: the hosts then have only their inventory. */
-  readonly reach: 'whole' | 'cut short' | 'none';
+  readonly reach: Reach;
 }
 
 type StepLister = (run: PlayRun, host: string) => readonly Step[];
@@ -63,23 +79,24 @@ export function findUse(project: Project, path: string): FileUse | undefined {
 
 /**
  * At a variable, the steps that read it there, or if it is set there, all that read it. If there are
- * none, and at an offset, the starts of the roles or plays that have the place.
+ * none, and at an offset, the starts of the roles or plays that have the place. `usualDir` is the folder
+ * of the playbooks, unless the file lies beside another.
  */
 export function findPlaces(
-  opened: OpenEnvironment,
-  source: Source,
-  at?: VariableAt | number,
+  plays: Plays,
+  resolved: ResolvedInventory,
+  { source, variable, offset = variable?.start }: FilePosition,
+  usualDir: string | undefined,
 ): Places {
-  const { inventory, resolved } = opened;
-  const [variable, offset] = typeof at === 'number' ? [undefined, at] : [at, at?.start];
-  const playbookDir = findPlaybookDir(opened, source);
+  const { inventory } = plays;
+  const playbookDir = findPlaybookDir(plays.project, source) ?? usualDir;
   const shown = inventory.files.keep(
     inventory,
     `shown ${playbookDir ?? ''}`,
     () => viewAsPlay(inventory, resolved, { playbookDir }).value,
   );
   const places: Collected = {
-    plays: openPlays(opened.project(), inventory, resolved),
+    plays,
     shown,
     hostsByStep: new Map(),
     reach: 'whole',
@@ -90,14 +107,14 @@ export function findPlaces(
     if (named.length > 0) places.hostsByStep.set(undefined, named);
     return places;
   }
-  if (isOfInventory(opened, source, variable)) addOwners(places, source, variable);
+  if (isOfInventory(inventory, source, variable)) addOwners(places, source, variable);
   if (places.hostsByStep.size === 0) addUsers(places, source, variable, offset);
   return places;
 }
 
 interface Collected extends Places {
   readonly hostsByStep: Map<Step | undefined, ResolvedHost[]>;
-  reach: Places['reach'];
+  reach: Reach;
 }
 
 function addSteps(
@@ -115,15 +132,19 @@ function addSteps(
         else places.reach = 'cut short';
 }
 
-function isOfInventory(opened: OpenEnvironment, source: Source, variable?: VariableAt): boolean {
+function isOfInventory(
+  inventory: OpenInventory,
+  source: Source,
+  variable?: WrittenVariable,
+): boolean {
   return (
     inVarsFolder.test(source.path) ||
-    opened.inventory.sourceFiles.some(({ path }) => path === source.path) ||
-    (variable?.definition?.kind === 'file' && isLinkedAsVars(opened, source))
+    inventory.sourceFiles.some(({ path }) => path === source.path) ||
+    (variable?.definition?.kind === 'file' && isLinkedAsVars(inventory, source))
   );
 }
 
-function addOwners(places: Collected, source: Source, variable: VariableAt | undefined): void {
+function addOwners(places: Collected, source: Source, variable: WrittenVariable | undefined): void {
   const { project } = places.plays;
   const owners = listOwners(places.shown, source, variable, project);
   if (owners.length > 0) places.hostsByStep.set(undefined, [...owners]);
@@ -136,7 +157,7 @@ function addOwners(places: Collected, source: Source, variable: VariableAt | und
 function addUsers(
   places: Collected,
   source: Source,
-  variable: VariableAt | undefined,
+  variable: WrittenVariable | undefined,
   offset: number | undefined,
 ): void {
   const { plays, shown, hostsByStep } = places;
@@ -170,7 +191,7 @@ function addUsers(
 }
 
 /** Whether a link in `group_vars` or `host_vars` leads to the file. */
-function isLinkedAsVars({ inventory }: OpenEnvironment, { path }: Source): boolean {
+function isLinkedAsVars(inventory: OpenInventory, { path }: Source): boolean {
   const { system } = inventory.files;
   const target = system.realPath(path);
   return [...inventory.varsFiles.keys()].some((own) => system.realPath(own) === target);
@@ -193,19 +214,16 @@ export function listPlaysAt(
 }
 
 /** The variables folders beside a playbook count only for its plays. */
-function findPlaybookDir(
-  { project, playbookDir }: OpenEnvironment,
-  { path }: Source,
-): string | undefined {
+function findPlaybookDir({ plays }: Project, { path }: Source): string | undefined {
   const parent = inVarsFolder.exec(path)?.[1] ?? dirname(path);
-  return project().plays.some(({ folder }) => folder.path === parent) ? parent : playbookDir;
+  return plays.some(({ folder }) => folder.path === parent) ? parent : undefined;
 }
 
 /** The hosts that get the map of variables which has the cursor. */
 function listOwners(
   shown: ResolvedInventory,
   source: Source,
-  variable: VariableAt | undefined,
+  variable: WrittenVariable | undefined,
   { files: { system } }: Project,
 ): readonly ResolvedHost[] {
   const target = system.realPath(source.path);
@@ -224,7 +242,10 @@ function listOwners(
   );
 }
 
-function readerLister(source: Source, { keys: [name], start, definition }: VariableAt): StepLister {
+function readerLister(
+  source: Source,
+  { keys: [name], start, definition }: WrittenVariable,
+): StepLister {
   const isHere = (span: Span): boolean =>
     definition !== undefined || (span.start <= start && start < span.end);
   return (run, host) =>
@@ -239,4 +260,15 @@ function startLister(use: FileUse | undefined): StepLister {
     steps.filter((step) => step.kind === 'role' && step.use?.role.path === use.role),
   );
   return (run, host) => listAll(run).filter((step) => getsTo(step, host) !== 'no');
+}
+
+/** Whether a span in its file starts in a definition. That of an INI file ends with the name. */
+export function isInDefinition(
+  { start: name, definition }: Pick<WrittenVariable, 'start' | 'definition'>,
+  { source, start }: Span,
+): boolean {
+  if (definition === undefined || start < Math.min(name, definition.span.start)) return false;
+  return (
+    start <= definition.span.end || /^\s*=\s*$/.test(source.text.slice(definition.span.end, start))
+  );
 }

@@ -1,27 +1,27 @@
 /**
  * Explains the result of the templates in a value: what they read, and where that comes from, to any depth.
+ * Loads late: only templates need it.
  */
-import type { Task } from '../../../ansible/analysis/plays/with-tasks.js';
-import {
-  explainLeaves,
-  spelledKeys,
-  type Contribution,
-  type Leaf,
-} from '../../../ansible/layers/fold.js';
-import { containsTemplate, type Path } from '../../../ansible/templates/convert-value.js';
-import { evaluateValue, type EvaluatedValue } from '../../../ansible/templates/evaluate-value.js';
-import type { Evaluator } from '../../../ansible/templates/evaluator.js';
-import { listReads, type Read } from '../../../ansible/templates/reads.js';
-import type { TemplateScope } from '../../../ansible/templates/scopes.js';
-import { memo } from '../../../base/data/memo.js';
+import { listReads, type Read } from '../../templates/reads.js';
+import { type Contribution, type Leaf, explainLeaves, spelledKeys } from '../../layers/fold.js';
+import { type EvaluatedValue, evaluateValue } from '../../templates/evaluate-value.js';
+import type { Evaluator } from '../../templates/evaluator.js';
+import { type Node, findEntry } from '../../../formats/yaml/node.js';
+import { type Path, containsTemplate } from '../../templates/convert-value.js';
+import type { Place } from './model.js';
+import type { Subject } from './ask-variable.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+import { createPlaceFinder } from './look.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
-import { findEntry, type Node } from '../../../formats/yaml/node.js';
+import { listDistinct } from './agree.js';
+import { listHaving, withTasks, type Task } from '../plays/with-tasks.js';
+import { memo, once } from '../../../base/data/memo.js';
+import { openNamedPlays } from '../plays/named-plays.js';
 import { safeName } from '../../../inventory/model/safe-name.js';
-import { listDistinct, listReaders } from '../../../ansible/analysis/plays/agree.js';
 
 export interface ExplainedResult extends EvaluatedValue {
   /** Undefined if they were not asked for, or are explained elsewhere in the same tree. */
-  readonly reads: readonly ExplainedRead[] | undefined;
+  readonly reads?: readonly ExplainedRead[] | undefined;
 }
 
 export interface ExplainedRead {
@@ -43,14 +43,31 @@ function hasPublicTemplate(node: Node | undefined): node is Node {
 
 /** The result of a leaf in one play, or with the values of the inventory. */
 export interface TaskResult extends ExplainedResult {
-  readonly play: Task['play'];
+  readonly place: Place | undefined;
 }
 
 /** The results of the leaves that contain templates, one for each that plays get. `withReads` adds what they read. */
-export function explainResults(
+export function explainTemplates(
+  { inventory, shown, play }: Subject,
+  leaves: readonly Leaf[],
+  withReads: boolean,
+): Promise<ReadonlyMap<Leaf, readonly TaskResult[]>> {
+  const placeOf = once(() => createPlaceFinder(openNamedPlays(inventory, shown, play)));
+  return withTasks(inventory, shown, { ...play, readsFew: withReads }, (listTasks) =>
+    explainResults(
+      shown.hosts.flatMap(listTasks),
+      leaves,
+      withReads,
+      (task) => task.play && placeOf()(task.play, task.scope.host),
+    ),
+  );
+}
+
+function explainResults(
   tasks: readonly Task[],
   leaves: readonly Leaf[],
   withReads: boolean,
+  placeOf: (task: Task) => Place | undefined,
 ): ReadonlyMap<Leaf, readonly TaskResult[]> {
   const results = new Map<Leaf, readonly TaskResult[]>();
   // What a value reads is listed once, so that the output does not grow with the number of routes to it.
@@ -80,16 +97,16 @@ export function explainResults(
     const { value: node, keys: path } = leaf;
     if (!hasPublicTemplate(node)) continue;
     const distinct = listDistinct(
-      listReaders(tasks, path).map((task) => ({
-        ...evaluateValue(task.evaluator, task.scope, { node, path }),
+      listHaving(tasks, path).map((task) => ({
+        result: evaluateValue(task.evaluator, task.scope, { node, path }),
         task,
       })),
     );
     results.set(
       leaf,
-      distinct.map(({ task: { evaluator, scope, play } }) => ({
-        ...explain(evaluator, { scope, node, path }, 0),
-        play,
+      distinct.map(({ task }) => ({
+        ...explain(task.evaluator, { scope: task.scope, node, path }, 0),
+        place: placeOf(task),
       })),
     );
   }
