@@ -6,6 +6,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
+import { importCycles, importsOf, sourcesIn, spreadCalls } from './support/source-text.js';
 
 const root = fileURLToPath(new URL('../src/', import.meta.url));
 const map = readFileSync(join(root, 'README.md'), 'utf8');
@@ -356,62 +357,4 @@ function isInternalOfPlays(path: string, name: string): boolean {
 
 function code(file: string): string {
   return readFileSync(join(root, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
-}
-
-/** Returns the names of the variadic built-in functions that a source calls with a spread argument. */
-function spreadCalls(source: string): readonly string[] {
-  const tokens =
-    /'(?:[^'\\\n]|\\.)*'|\b(push|unshift|splice|Math\.max|Math\.min|fromCharCode|fromCodePoint)\(|\.{3}|[()[\]{}]/g;
-  const calls: string[] = [];
-  // One entry for each open bracket: the name of the built-in function, if the bracket starts its arguments.
-  const brackets: (string | undefined)[] = [];
-  for (const [token, name] of source.matchAll(tokens)) {
-    const callee = brackets.at(-1);
-    if (name !== undefined || '([{'.includes(token)) brackets.push(name);
-    else if (')]}'.includes(token)) brackets.pop();
-    else if (token === '...' && callee !== undefined) calls.push(callee);
-  }
-  return calls;
-}
-
-function sourcesIn(folder: string): readonly string[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.tsx?$/.test(name) && !name.endsWith('.d.ts'))
-    .map((name) => join(folder, name));
-}
-
-/** Lists the static imports, late imports and Node built-ins of a source file. */
-function importsOf(text: string): readonly string[] {
-  const uses = text
-    .replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
-    .matchAll(
-      /^(?:import|export|\}) .*from '([^']+)'|(?:import|require\w*)\(\s*'([^']+)'|(?:lazyPackage|getBuiltinModule)\(\s*'([^']+)'/gm,
-    );
-  return Array.from(uses, ([, imported, required, late]) => imported ?? required ?? late ?? '');
-}
-
-/** Finds the import cycles in a folder, and returns the path of each. */
-function importCycles(folder: string): readonly string[] {
-  const sources = new Set(sourcesIn(folder));
-  const cycles: string[] = [];
-  const done = new Set<string>();
-  const way: string[] = [];
-  const visit = (file: string): void => {
-    if (done.has(file)) return;
-    const start = way.indexOf(file);
-    if (start >= 0) {
-      const round = [...way.slice(start), file].map((name) => relative(folder, name));
-      cycles.push(round.join(' → '));
-      return;
-    }
-    way.push(file);
-    for (const to of importsOf(readFileSync(file, 'utf8'))) {
-      const target = resolve(dirname(file), to).replace(/\.js$/, '');
-      for (const name of [`${target}.ts`, `${target}.tsx`]) if (sources.has(name)) visit(name);
-    }
-    way.pop();
-    done.add(file);
-  };
-  for (const file of sources) visit(file);
-  return cycles;
 }

@@ -6,6 +6,10 @@ import { locateProject } from '../../tools/diff/account/reaches-environment.js';
 import type { Claims } from '../../tools/diff/account/unclaimed-files.js';
 import { mapBoth, type Both } from '../../tools/diff/both.js';
 import type { SideOrigin } from '../../tools/diff/sides/side.js';
+import type { Project } from '../../ansible/playbooks/model.js';
+import { hasUnclaimedContent } from '../../tools/diff/output/account-lines.js';
+import { listMissing } from '../../ansible/analysis/project-gaps.js';
+import type { DiffPlayOptions } from '../../tools/diff/add-plays.js';
 
 export interface Claimant {
   readonly origins: Both<SideOrigin>;
@@ -29,12 +33,26 @@ export function accountForFiles(
   return accountForRest([...unclaimed.values()], {
     files: mapBoth(first.origins, ({ analysis }) => analysis.files),
     hosts,
-    openProjects() {
-      const places = claimants.flatMap(({ origins }) => {
-        const { environment, analysis } = origins.new.environment ? origins.new : origins.old;
-        return environment ? locateProject(system, analysis.files, environment) : [];
-      });
-      return [...groupedBy(places, ({ root }) => root).values()].map(([{ open }]) => open());
-    },
+    openProjects: () => openProjects(system, claimants),
   });
+}
+
+/** With `--files` or `--tasks`, adds what the projects lack, since that may read a file which nothing else uses. */
+export function accountForAll(
+  system: System,
+  claimants: readonly Claimant[],
+  { comparesFiles, comparesTasks }: DiffPlayOptions,
+): Rest {
+  const rest = accountForFiles(system, claimants);
+  if (!(comparesFiles || comparesTasks) || !hasUnclaimedContent(rest)) return rest;
+  const missing = openProjects(system, claimants).flatMap(listMissing);
+  return { ...rest, missingCode: missing.map(({ name }) => name) };
+}
+
+function openProjects(system: System, claimants: readonly Claimant[]): readonly Project[] {
+  const places = claimants.flatMap(({ origins }) => {
+    const { environment, analysis } = origins.new.environment ? origins.new : origins.old;
+    return environment ? locateProject(system, analysis.files, environment) : [];
+  });
+  return [...groupedBy(places, ({ root }) => root).values()].map(([{ open }]) => open());
 }

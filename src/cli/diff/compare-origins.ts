@@ -24,6 +24,7 @@ import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { listMissingValues, notAppliedText } from '../terminal/beside-values.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import { checkExtraFiles } from '../../tools/diff/sides/extra-files.js';
+import { type CallChange, toUnreadChange } from '../../tools/diff/task-changes.js';
 
 export interface CompareSettings extends LoadOptions {
   /** Folders of inventories that may use the exports; undefined if not requested. */
@@ -77,7 +78,9 @@ export async function compareOrigins(
         )
       : {
           value: {
-            diff: settings.play.comparesTasks ? { ...listed, tasks: [] } : listed,
+            diff: settings.play.comparesTasks
+              ? { ...listed, tasks: listUncomparedTasks(before, after) }
+              : listed,
             claims: claimOwnFiles([before, after], inGit.value),
           },
           diagnostics: [],
@@ -95,6 +98,19 @@ export async function compareOrigins(
   const diff = unread.length === 0 ? value.diff : { ...value.diff, hasUnread: true };
   const result = { diff, names, unread, hosts: after.inventory?.listHosts() ?? [] };
   return ok({ result, claims: value.claims, sides: all });
+}
+
+/** One entry stands for all tasks of an inventory that only one side has. */
+function listUncomparedTasks(before: LoadedSide, after: LoadedSide): readonly CallChange[] {
+  const {
+    inventory,
+    name: { path: name },
+  } = after.inventory ? after : before;
+  const hosts = inventory?.listHosts() ?? [];
+  if (inventory === undefined || hosts.length === 0) return [];
+  const span = startOf({ path: inventory.path, name, text: '' });
+  const reason = `\`${name}\` is only on the ${after.inventory ? 'new' : 'old'} side, so the tasks of its hosts are not compared; \`tasks HOST\` lists them`;
+  return [toUnreadChange({ span, name, reason, hosts })];
 }
 
 /** An inventory that is added or removed is compared without its plays. */

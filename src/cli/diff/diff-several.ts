@@ -23,7 +23,7 @@ import type {
 import { listRefusals, loadSide } from '../../tools/diff/sides/side.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { canReadNamed, findSkipReason } from '../../tools/discover/skip-unread.js';
-import { accountForFiles, type Claimant } from './account-for-files.js';
+import { type Claimant, accountForAll } from './account-for-files.js';
 import {
   compareOrigins,
   sideMessages,
@@ -89,7 +89,7 @@ export async function diffSeveral(
   );
   return ok({
     inventories: hideInAll(inventories),
-    rest: accountForFiles(system, claimants),
+    rest: accountForAll(system, claimants, settings.play),
     stderr: messages.join(''),
   });
 }

@@ -101,6 +101,7 @@ function addFilesAndTasks(
     otherTasks: [...listOtherTasks(sides, differences, showPath), ...listLeftOut(sides, compared)],
     notCompared: withoutCovered(diff.notCompared ?? [], edits, compared),
     unreadReaders: listUnreadReaders(sides.new, edits),
+    missingCode: listMissing(sides.new.plays().project).map(({ name }) => name),
   };
   if (!isWhole) return withFiles;
   const tasks = [

@@ -47,8 +47,28 @@ export interface TaskChanges {
   readonly taskNotices?: readonly TaskNotice[] | undefined;
   /** What was not read, and may read the changed values of other hosts: roles and files. */
   readonly unreadReaders?: readonly string[];
+  /** The roles and files of tasks that are missing. They are taken to read no file that nothing names. */
+  readonly missingCode?: readonly string[];
   /** The encrypted files of variables, which are taken to override no visible value. */
   readonly unreadVaults?: readonly string[];
   /** True if text and Markdown are to list each task. */
   readonly isUnfolded?: boolean | undefined;
+}
+
+/** The entry for something that was not read or compared. */
+export function toUnreadChange(
+  part: Pick<CallChange, 'span' | 'name' | 'reason' | 'hosts'>,
+): CallChange {
+  return {
+    ...part,
+    status: 'may change',
+    module: 'unknown',
+    role: undefined,
+    playbooks: [],
+    lines: [],
+    conditions: [],
+    notifies: [],
+    readers: [],
+    isOfRole: false,
+  };
 }

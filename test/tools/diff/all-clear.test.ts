@@ -50,6 +50,26 @@ describe('the summary of diff, with Git', () => {
         .and.not.include('no file');
     });
 
+  it('states that a missing role is assumed not to read a file that nothing names', async () => {
+    const files = { 'site.yml': '- {hosts: all, roles: [acme.compose]}\n' };
+    expect(await diff(files, { 'services/web1/compose.yaml': 'a: 1\n' }, '--tasks'))
+      .to.include('no differences in what could be read')
+      .and.to.match(/is assumed to read only .*: acme\.compose/);
+    expect(await diff(files, { 'services/web1/compose.yaml': 'a: 1\n' }, '--tasks -r')).to.match(
+      /is assumed to read only .*: acme\.compose/,
+    );
+    expect(await diff(files, { 'README.md': 'a\n' }, '--tasks'))
+      .to.include('no differences\n')
+      .and.not.include('assumed');
+  });
+
+  it('does not call the tasks of an added inventory unchanged', async () => {
+    const edit = { 'new.yaml': 'hosts: [{name: db1}]\n', ...play('b') };
+    expect(await diff({}, edit, '-i new.yaml --tasks'))
+      .to.include('is only on the new side, so the tasks of its hosts are not compared')
+      .and.not.include('no task or file changes');
+  });
+
   for (const flags of ['-r --markdown', '-r --files --markdown'])
     it(`calls an inventory unchanged only without an edited task, with ${flags}`, async () => {
       expect(await diff({}, play('b'), flags))

@@ -23,6 +23,8 @@ import { differs, type ChangedFile } from '../plays/changed-files.js';
 export interface Rest {
   readonly notCompared: readonly UncomparedFile[];
   readonly otherFiles: readonly OtherFile[];
+  /** The roles and files of tasks that are missing, if one of these files could be theirs. */
+  readonly missingCode?: readonly string[];
   /** Empty with `--tasks`, for which a file that is not compared counts as a difference. */
   readonly tasks?: readonly never[] | undefined;
 }

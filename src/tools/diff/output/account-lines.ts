@@ -56,12 +56,33 @@ export function listFileSections({
   return [{ title: 'Not compared', count: 0, label: counted(notCompared.length, 'file'), blocks }];
 }
 
+const documentation = /\.(?:md|rst|adoc)$|(?:^|\/)(?:README|LICENSE|CHANGELOG)[^/]*$|(?:^|\/)\.git/;
+
+type Unclaimed = Pick<Diff, 'otherFiles' | 'notCompared'>;
+
+/** Whether a changed file that no task is known to use could be one that a role finds by itself. */
+export function hasUnclaimedContent({ otherFiles = [], notCompared = [] }: Unclaimed): boolean {
+  const files = [...otherFiles, ...notCompared.filter(({ kind }) => kind === 'content')];
+  return files.some(({ file }) => !documentation.test(file));
+}
+
+/** Whether there is such a file, and a role that is not installed. */
+export function assumesUnreadFiles(diff: TaskChanges & Unclaimed): boolean {
+  return (diff.missingCode ?? []).length > 0 && hasUnclaimedContent(diff);
+}
+
 /** What a comparison of tasks or files takes for granted. */
 export function listAssumptions(
-  { unreadReaders = [], unreadVaults = [] }: TaskChanges,
+  diff: TaskChanges & Unclaimed,
   quote: (name: string) => string,
 ): readonly string[] {
+  const { unreadReaders = [], unreadVaults = [], missingCode = [] } = diff;
   return [
+    ...(assumesUnreadFiles(diff)
+      ? [
+          `What is not installed is assumed to read only the files that a variable names, and the templates/, files/ and vars/ of its playbook: ${listSome([...new Set(missingCode)].map(quote))}`,
+        ]
+      : []),
     ...(unreadReaders.length === 0
       ? []
       : [
@@ -77,7 +98,7 @@ export function listAssumptions(
 
 /** The last lines of a diff. `quote` marks a name. */
 export function listClosingLines(
-  diff: Pick<Diff, 'ownLookups' | 'otherFiles' | 'hostFiles'> & TaskChanges,
+  diff: Pick<Diff, 'ownLookups' | 'otherFiles' | 'hostFiles' | 'notCompared'> & TaskChanges,
   quote: (name: string) => string = escapeControls,
 ): readonly string[] {
   const list = (names: readonly string[]): string => listSome(names.map(quote), 3);

@@ -7,10 +7,10 @@
 import { maxOf } from '../../../base/data/arrays.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { shorten } from '../../../base/text/shorten.js';
-import { listClosingLines } from './account-lines.js';
+import { assumesUnreadFiles, listClosingLines } from './account-lines.js';
 import { line } from '../change-line.js';
 import { sectionsOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
-import { hasNews, summaryOf } from './summary.js';
+import { hasNews, noDifferences, summaryOf } from './summary.js';
 import type { Diff } from '../model.js';
 import { lineText, sideText, type SideNames } from './render-text.js';
 import { counted } from '../../../base/text/counted.js';
@@ -49,8 +49,8 @@ export function renderDiffMarkdown(
   const without = leftOut.map(({ file }) => quote(file)).join(', ');
   const caveat = without === '' ? '' : ` Not compared: ${without}.`;
   const ofChanges = sectionsOf(diff);
-  const isWhole = leftOut.length + unread.length === 0;
-  const equal = isWhole ? 'No changes for Ansible' : 'No differences';
+  const isWhole = leftOut.length + unread.length === 0 && !assumesUnreadFiles(diff);
+  const equal = isWhole ? 'No changes for Ansible' : noDifferences(diff).replace('no', 'No');
   const head = `${title}\n\n${hasNews(diff) ? summaryOf(diff, ofChanges) : equal}.${caveat}\n`;
   const sections = [...ofChanges, ...listUnreadSections(unread)];
   const closing = closingMarkdown(diff);

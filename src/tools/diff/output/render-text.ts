@@ -5,7 +5,7 @@
 import { escapeControls } from '../../../base/text/terminal.js';
 import { listClosingLines } from './account-lines.js';
 import { sectionsOf, type ChangeLine, type DiffSection } from './lines.js';
-import { hasNews, summaryOf } from './summary.js';
+import { hasNews, noDifferences, summaryOf } from './summary.js';
 import type { Diff, SideName } from '../model.js';
 
 export interface SideNames {
@@ -23,7 +23,7 @@ export function renderDiffText(
 ): string {
   const head = [paint('-', `--- ${sideText(old)}`), paint('+', `+++ ${sideText(current)}`)];
   const closing = listClosingLines(diff);
-  if (!hasNews(diff)) return [...head, 'no differences', ...closing, ''].join('\n');
+  if (!hasNews(diff)) return [...head, noDifferences(diff), ...closing, ''].join('\n');
   const sections = sectionsOf(diff);
   const texts = sections.map((section) => sectionText(section, paint));
   const body = [...texts, ...(closing.length === 0 ? [] : [closing.join('\n')])].join('\n\n');

@@ -8,6 +8,7 @@ import { summarizeFiles } from './file-sections.js';
 import { hasDifferences, type Change, type Diff } from '../model.js';
 import { isCertain } from './task-sections.js';
 import type { CallChange } from '../task-changes.js';
+import { assumesUnreadFiles } from './account-lines.js';
 
 /**
  * The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that
@@ -27,8 +28,13 @@ export function summaryOf(diff: Diff, sections: readonly DiffSection[]): string 
   const noFile = leavesFilesAlone(diff) ? ['no file on a host changes'] : [];
   if (changes.length > 0)
     return [countChanges(diff, sections), ...noFile, ...onHosts, ...files].join('; ');
-  const equal = hasNews(diff) ? 'the compared values are the same' : 'no differences';
+  const equal = hasNews(diff) ? 'the compared values are the same' : noDifferences(diff);
   return [...onHosts, ...files, ...(onHosts.length === 0 ? [equal] : [])].join('; ');
+}
+
+/** The verdict on a diff without news. */
+export function noDifferences(diff: Diff): string {
+  return assumesUnreadFiles(diff) ? 'no differences in what could be read' : 'no differences';
 }
 
 /**
@@ -71,15 +77,13 @@ export function hasNews(diff: Diff): boolean {
 }
 
 /** Such as "3 of 48 hosts: 1 task changed, 1 added; 1 file changed; 1 role could not be read". */
-function summarizeTasks(
-  { tasks = [], hostFiles = [], hosts, unreadReaders = [], ownLookups = [] }: Diff,
-  isAllCompared: boolean,
-): readonly string[] {
+function summarizeTasks(diff: Diff, isAllCompared: boolean): readonly string[] {
+  const { tasks = [], hostFiles = [], hosts, unreadReaders = [], ownLookups = [] } = diff;
   const all = [...tasks, ...hostFiles];
   if (all.length === 0) {
     if (!isAllCompared) return [];
     return [
-      unreadReaders.length + ownLookups.length === 0
+      unreadReaders.length + ownLookups.length === 0 && !assumesUnreadFiles(diff)
         ? 'no task or file changes'
         : 'the tasks and files that could be read are the same',
     ];

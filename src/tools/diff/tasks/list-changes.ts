@@ -32,7 +32,7 @@ import {
   nameOfCall,
   type CallDescription,
 } from './describe-calls.js';
-import type { CallChange, TaskNotice } from '../task-changes.js';
+import { type CallChange, type TaskNotice, toUnreadChange } from '../task-changes.js';
 import { patternOf, createTextTest } from './pair-playbooks.js';
 import { resolve } from 'node:path';
 import { type Difference, type CatalogDiff, limitReason } from './differences.js';
@@ -176,18 +176,6 @@ function foldReaders(all: readonly Described[]): {
 
 const producersOf = oncePerObject((call: Call) => listProducers(listOpenInputs(call)));
 
-const unread = {
-  status: 'may change',
-  module: 'unknown',
-  role: undefined,
-  playbooks: [],
-  lines: [],
-  conditions: [],
-  notifies: [],
-  readers: [],
-  isOfRole: false,
-} as const;
-
 /** One entry for each changed file of variables that cannot be read, for each such playbook, and for the limit on the work. */
 export function listUnreadChanges(
   sides: Both<PlaySide>,
@@ -199,16 +187,16 @@ export function listUnreadChanges(
     name: string | undefined,
     reason: string,
     hosts: readonly string[],
-  ): CallChange => ({
-    ...unread,
-    name,
-    span,
-    reason,
-    hosts: inHostOrder(
-      sides.new,
-      hosts.filter((host) => host !== otherHost),
-    ),
-  });
+  ): CallChange =>
+    toUnreadChange({
+      name,
+      span,
+      reason,
+      hosts: inHostOrder(
+        sides.new,
+        hosts.filter((host) => host !== otherHost),
+      ),
+    });
   const ofFiles = edits.files
     .filter(({ hidden }) => hidden)
     .map(({ name, paths, listHosts, users }) =>

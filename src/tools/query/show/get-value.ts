@@ -54,17 +54,17 @@ export async function getValue(subject: Subject, request: ValueRequest): Promise
   const key = findSpellings(shown.inventory).nameInInventory(name);
   const answers = await askVariable(subject, [key, ...below], { at, evaluates, reveals });
   const lookUp = { host: host?.host.name ?? '', inventory: shown.inventory, path };
-  const found = answers.map((answer) =>
+  const outcomes = answers.map((answer) =>
     findIn(answer, withValue(variables, name, answer), lookUp, request),
   );
-  const set = found.filter(({ isSet }) => isSet);
+  const set = outcomes.filter(({ isSet }) => isSet);
   const warnings =
     at === 'starts'
       ? warnOfDoubts(subject, answers, { name, isSet: set.length > 0 })
       : (request.warnings ?? []);
   // A secret that may not be printed is not compared either.
   const refused = evaluates ? undefined : set.find(({ value }) => !value.ok);
-  const distinct = refused ? [refused] : listDistinct(set.length > 0 ? set : found);
+  const distinct = refused ? [refused] : listDistinct(set.length > 0 ? set : outcomes);
   const isOfInventory = at === 'inventory' && distinct.some(({ hasTemplate }) => hasTemplate);
   const notes = distinct.flatMap(({ result }) => result?.notes ?? []);
   return {
