@@ -94,7 +94,12 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:net': ['base/platform/network-route.ts', 'base/text/address.ts'],
   'node:sea': ['base/platform/version.ts'],
   'node:module': ['base/platform/lazy-package.ts', 'cli/parts.ts'],
-  'node:util': ['cli/arguments/quick-parse.ts', 'base/diagnostics', 'cli/terminal/painter.ts'],
+  'node:util': [
+    'cli/arguments/quick-parse.ts',
+    'cli/inventory/suggest-command.ts',
+    'base/diagnostics',
+    'cli/terminal/painter.ts',
+  ],
   'node:v8': ['cli/optimize-late.ts', 'lsp/project/lint-thread.ts'],
   'node:os': ['tools/cache', 'base/platform/machine.ts'],
   'node:child_process': [

@@ -101,7 +101,7 @@ export const vaultFlags = {
     description: 'a file that contains a vault password, or a program that prints one',
     offers: 'files',
   },
-  'ask-vault-pass': { kind: 'switch', description: 'ask for a vault password' },
+  'ask-vault-pass': { kind: 'switch', short: 'J', description: 'ask for a vault password' },
   'encrypt-vault-id': {
     kind: 'text',
     value: 'LABEL',

@@ -28,14 +28,14 @@ export async function runWithProgress(
   args: readonly string[],
   scriptPath: string,
 ): Promise<CommandResult> {
-  const ordered = commandFirst(args, allCommands);
+  const ordered = commandFirst(withOwnSpellings(args), allCommands);
   const command = commandOf(ordered, allCommands);
   const isQuick = command?.isQuick === true;
   if (command !== undefined && 'extra-vars' in command.flags) optimizeLate();
   if (isQuick || ordered.includes('--watch') || asksForHelp(ordered, valueFlags(allCommands)))
     return await runProgram(system, args, scriptPath);
   // The progress line would overwrite Ansible's password prompt.
-  if (ordered.some((word) => /^--ask-vault-pass$|(?:^|[@=])prompt$/.test(word)))
+  if (ordered.some((word) => /^--ask-vault-pass$|^-J$|(?:^|[@=])prompt$/.test(word)))
     return await runProgram(system, args, scriptPath);
   return await withProgress(system, (watched) => runProgram(watched, args, scriptPath));
 }
@@ -51,7 +51,7 @@ export async function runProgram(
   commands: readonly Command[] = allCommands,
 ): Promise<CommandResult> {
   const takesValue = valueFlags(commands);
-  const ordered = commandFirst(markDashedFiles(system, args), commands);
+  const ordered = commandFirst(markDashedFiles(system, withOwnSpellings(args)), commands);
   const selectedCommand = commandOf(ordered, commands);
   if (selectedCommand === undefined) throw new Error('the command without a name is missing');
   if (asksForHelp(ordered, takesValue))
@@ -82,9 +82,20 @@ export async function runProgram(
     const result = await runWithNotices(selectedCommand, context, parsed);
     return safeResult(system, result, outputKind(selectedCommand, parsed), context.colour);
   } catch (error) {
-    if (error instanceof Misuse) return misuse(error, selectedCommand, args, commands);
-    throw error;
+    if (!(error instanceof Misuse)) throw error;
+    const { suggestOwnCommand } = await import('./inventory/suggest-command.js');
+    const help = suggestOwnCommand(system, selectedCommand, ordered, commands);
+    return misuse(error, selectedCommand, withOwnSpellings(args), { commands, help });
   }
+}
+
+/** Ansible has two names for these flags. */
+function withOwnSpellings(args: readonly string[]): readonly string[] {
+  return args.map((word) =>
+    word
+      .replace(/^--vault-pass-file(?==|$)/, '--vault-password-file')
+      .replace(/^--ask-vault-password$/, '--ask-vault-pass'),
+  );
 }
 
 /** Prints remarks such as the age of live snapshots, except to Ansible. */

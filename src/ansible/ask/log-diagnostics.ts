@@ -100,7 +100,7 @@ export function hasUnreadSource(system: System, log: readonly LogEntry[]): boole
 /** Returns a span at the start of a file. The span does not carry the file's text. */
 export function fileStart(system: System, name: string): Span {
   const path = resolve(system.cwd, name);
-  return startOf({ path, name: displayName(system.cwd, path), text: '' });
+  return startOf({ path, name: displayName(system, path), text: '' });
 }
 
 /**

@@ -71,7 +71,7 @@ export function findOtherSources(system: System, path: string): readonly string[
     const sources = config.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
     const files = listSourceFiles(system, sources, readIgnoredNames(config));
     const others = files.some(isOwn) ? files.filter((file) => !isOwn(file)) : [];
-    return others.map((file) => displayName(system.cwd, file));
+    return others.map((file) => displayName(system, file));
   });
 }
 

@@ -1,6 +1,6 @@
 /** An environment: a list of inventory sources that Ansible would merge, such as those of staging. */
 import { isAbsolute } from 'node:path';
-import { displayName } from '../../base/source/display-name.js';
+import { displayName, type Viewpoint } from '../../base/source/display-name.js';
 
 export interface Environment {
   /** Absolute paths of files and folders, or lists of hosts, in Ansible's order. They need not exist. */
@@ -17,11 +17,11 @@ export interface Environment {
 
 /** Such as `inventories/staging/hosts`, or `hosts.ini, cloud.yml`. */
 export function describeEnvironment(
-  cwd: string,
+  from: Viewpoint,
   { sources }: Pick<Environment, 'sources'>,
 ): string {
   return sources
-    .map((source) => (isAbsolute(source) ? displayName(cwd, source) : source))
+    .map((source) => (isAbsolute(source) ? displayName(from, source) : source))
     .join(', ');
 }
 

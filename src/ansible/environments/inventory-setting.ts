@@ -63,7 +63,7 @@ export function isReplacedData(system: System, path: string): boolean {
 }
 
 /** Such as "`hosts.ini` (from `ansible.cfg`)". */
-export function describeSetting({ cwd }: System, { value, origin }: InventorySetting): string {
-  const show = (path: string): string => (isAbsolute(path) ? displayName(cwd, path) : path);
+export function describeSetting(system: System, { value, origin }: InventorySetting): string {
+  const show = (path: string): string => (isAbsolute(path) ? displayName(system, path) : path);
   return `${someNames(value.map(show))} (from \`${show(origin)}\`)`;
 }

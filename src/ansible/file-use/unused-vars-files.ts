@@ -148,7 +148,7 @@ function checkSkipped(
     return [];
   if (use.findReader(path) !== undefined) return [];
   const span = fileStart(files.system, path);
-  const first = rival && displayName(files.system.cwd, join(folder.path, rival));
+  const first = rival && displayName(files.system, join(folder.path, rival));
   const [reason, help] =
     first === undefined
       ? explainName(path, folder)

@@ -103,7 +103,7 @@ function present(state: State): Files {
   // Ansible's answer keeps its files for many edits, while each edit brings new owners.
   const kept = new WeakMap<object, Map<string, unknown>>();
   const toSource = (path: string, text: string): Source =>
-    texts.share({ path, name: displayName(system.cwd, path), text });
+    texts.share({ path, name: displayName(system, path), text });
   const files: Files = {
     system,
     revision: revision?.tree,

@@ -147,7 +147,7 @@ function reportUnlisted(system: System, { all }: PlayFolders): readonly Diagnost
   return all
     .flatMap(({ unlisted }) => unlisted)
     .map((path) => {
-      const name = displayName(system.cwd, path);
+      const name = displayName(system, path);
       const message = `\`${name}\` cannot be listed, and its files may override values`;
       return diagnostic('ansible/unread-vars-file', startOf({ path, name, text: '' }), message);
     });

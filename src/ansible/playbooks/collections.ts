@@ -6,6 +6,7 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { listCollectionsPaths } from '../plugin-setup/locations.js';
 import type { PlaybookFolder } from './model.js';
+import { runFolder } from '../../base/source/display-name.js';
 
 /** Returns a function that computes something once for each folder of playbooks. */
 export function oncePerFolder<T>(
@@ -49,8 +50,9 @@ export const listCollections = oncePerFolder((system, folder) => [
 /** The collections whose sources hold the folder or the working directory, or lie directly in the latter, by their names. */
 export const listSourceCollections = oncePerFolder(
   (system, { path }): ReadonlyMap<string, string> => {
-    const inside = (system.listFolder(system.cwd) ?? []).map((name) => join(system.cwd, name));
-    const folders = new Set([...pathAndParents(path), ...pathAndParents(system.cwd), ...inside]);
+    const start = runFolder(system);
+    const inside = (system.listFolder(start) ?? []).map((name) => join(start, name));
+    const folders = new Set([...pathAndParents(path), ...pathAndParents(start), ...inside]);
     const collections = new Map<string, string>();
     for (const folder of folders) {
       const name = readCollectionName(system, folder);

@@ -16,22 +16,28 @@ import { maxEntries, maxLength, type ProjectFiles } from './project-files.js';
 import { walkProject } from './project-walk.js';
 import type { Files } from '../files/files.js';
 import { looksLikePlaybook } from '../files/file-kind.js';
+import { otherProjectTest } from './other-projects.js';
 
 /**
  * The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working
  * directory. A repository inside the project of `ansible.cfg` is a part of that project.
  */
-export function findRoot(system: System, folder: string, { file }: AnsibleConfig): string {
-  const isGeneral =
-    file === undefined ||
-    basename(file.path) === '.ansible.cfg' ||
-    file.path === '/etc/ansible/ansible.cfg';
-  const home = isGeneral ? undefined : dirname(file.path);
+export function findRoot(system: System, folder: string, config: AnsibleConfig): string {
+  const home = findHome(config);
   const tree = workTreeOf(system, folder);
   if (tree === undefined || home === undefined) return system.realPath(tree ?? home ?? system.cwd);
   const [own, outer] = [system.realPath(tree), system.realPath(workTreeOf(system, home) ?? home)];
   const isPart = isWithin(outer, own) && system.kindOf(join(own, 'ansible.cfg')) === undefined;
   return isPart ? outer : own;
+}
+
+/** The folder of `ansible.cfg`, unless those are the settings of a user or of the machine. */
+function findHome({ file }: AnsibleConfig): string | undefined {
+  const isGeneral =
+    file === undefined ||
+    basename(file.path) === '.ansible.cfg' ||
+    file.path === '/etc/ansible/ansible.cfg';
+  return isGeneral ? undefined : dirname(file.path);
 }
 
 export interface Search {
@@ -49,17 +55,22 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
     ownFolders.some((own) => isWithin(folder, own)),
   );
   if (!walk.isComplete) {
-    const name = displayName(system.cwd, root);
+    const name = displayName(system, root);
     const message = `the search for playbooks in \`${name}\` stopped after ${maxEntries} entries`;
     files.note('limit', name, nowhere, message);
   }
   const paths = new Set(walk.files);
+  const written = findHome(files.all.config());
+  const home = written && system.realPath(written);
+  const isOfOther =
+    home && isWithin(root, home) ? otherProjectTest(files.all, home, ownFolders) : undefined;
   return walk.files.filter(
     (path) =>
       /\.ya?ml(?:\.sample)?$/.test(path) &&
       !(path.endsWith('.sample') && paths.has(path.slice(0, -'.sample'.length))) &&
       !otherFiles.has(path) &&
-      mayBePlaybook(files.all, path),
+      mayBePlaybook(files.all, path) &&
+      isOfOther?.(path) !== true,
   );
 }
 

@@ -14,6 +14,7 @@ import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-conf
 import { findCollection, listSourceCollections, oncePerFolder } from './collections.js';
 import type { PlaybookFolder, Role } from './model.js';
 import type { ProjectFiles } from './project-files.js';
+import { runFolder } from '../../base/source/display-name.js';
 
 const rolesPath = {
   type: 'pathspec',
@@ -40,12 +41,12 @@ export function openPlaybookFolder(
   const home = pathAndParents(hasOwn ? root : path).find(
     (folder) => isWithin(root, folder) && system.kindOf(join(folder, 'ansible.cfg')) === 'file',
   );
-  if (hasOwn || home === undefined) return { path, config, workingFolders: [system.cwd] };
+  if (hasOwn || home === undefined) return { path, config, workingFolders: [runFolder(system)] };
   const nearest = readSettingsFile(system, join(home, 'ansible.cfg'));
   return {
     path,
     config: { file: nearest.file, get: (setting) => config.get(setting) ?? nearest.get(setting) },
-    workingFolders: [system.cwd, home],
+    workingFolders: [runFolder(system), home],
   };
 }
 

@@ -111,7 +111,7 @@ export function openProjectFiles(
   const contentOf = (path: string): Content => memo(contents, path, read);
   const { note, ...others } = gapKeeper(gaps);
   const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => {
-    const name = displayName(system.cwd, path);
+    const name = displayName(system, path);
     return { gap: note(kind, name, startOf({ path, name, text: '' }), `\`${name}\` ${reason}`) };
   };
   const parse = (path: string, source: Source): ParsedFile => {

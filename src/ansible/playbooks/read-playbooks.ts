@@ -108,7 +108,7 @@ function importFollower(
   return (target, folder, vars) => {
     const path = locatePlaybook(files, target, folder, vars);
     if (path === undefined) return undefined;
-    const name = displayName(system.cwd, path);
+    const name = displayName(system, path);
     if (open.has(system.realPath(path)))
       files.note('cycle', name, target, `the playbook \`${name}\` imports itself`);
     else if (open.size >= maxDepth || (vars.length > 0 && ++importsWithVars > maxImports))

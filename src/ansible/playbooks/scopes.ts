@@ -297,7 +297,7 @@ export function checkNesting(
   const isCycle =
     start >= 0 && isImport && chain.slice(start + 1).every(([, isStatic]) => isStatic);
   if (!isCycle && open.size < maxDepth) return undefined;
-  const name = displayName(files.system.cwd, path);
+  const name = displayName(files.system, path);
   const span = { source: { path, name, text: '' }, start: 0, end: 0 };
   return isCycle
     ? files.note('cycle', name, span, `\`${name}\` imports itself`)

@@ -42,6 +42,7 @@ import { checkLimits } from '../ask/check-limits.js';
 import type { Files } from '../files/files.js';
 import { Positions } from './positions.js';
 import { findUnreadSources } from './unread-sources.js';
+import { runFolder } from '../../base/source/display-name.js';
 
 export interface UnconvertedRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
@@ -128,7 +129,7 @@ export function readSettings(
   // Like `ansible-inventory`, this takes the working directory for that of the playbooks by default.
   const playbookFolder = resolve(
     system.cwd,
-    playbookDir ?? config.get(ansibleSettings.PLAYBOOK_DIR)?.value ?? '.',
+    playbookDir ?? config.get(ansibleSettings.PLAYBOOK_DIR)?.value ?? runFolder(system),
   );
   return {
     ...readPlaySettings(system, [], playbookFolder, config),

@@ -59,14 +59,16 @@ export function describeSettings(config: AnsibleConfig, play: PlaySettings): Sys
 
 /** `folder` is that of the session. */
 export function confineEnvironment(
-  { env, cwd }: System,
+  { env, cwd, project }: System,
   config: AnsibleConfig,
   folder: string,
 ): System['env'] {
   const home = join(folder, 'home');
   const enabled = listInventoryPlugins(config).filter((name) => parsers.has(name));
   const withoutProject = (paths = ''): string | undefined => {
-    const kept = paths.split(delimiter).filter((path) => isAbsolute(path) && resolve(path) !== cwd);
+    const kept = paths
+      .split(delimiter)
+      .filter((path) => isAbsolute(path) && ![cwd, project].includes(resolve(path)));
     return kept.length === 0 ? undefined : kept.join(delimiter);
   };
   return {
@@ -118,7 +120,7 @@ export function refuseRunning(system: System, paths: readonly string[]): readonl
     if (name !== pluginName)
       return refuse(`needs the plugin \`${name}\`, and plugins are not run by default`);
     const named = /^[ \t]*["']?([^\s"']+)/.exec(readSections(text).get('inventory') ?? '')?.[1];
-    const inventory = displayName(system.cwd, resolve(dirname(path), named ?? '.'));
+    const inventory = displayName(system, resolve(dirname(path), named ?? '.'));
     return refuse(
       "is the plugin's configuration file, not an inventory",
       `pass that inventory instead: \`-i ${fileWord(inventory)}\``,

@@ -12,7 +12,7 @@ export function checkSettings(system: System, config: AnsibleConfig): Diagnostic
   const { path, reason, help } = refused;
   if (path === undefined)
     return diagnostic('import/ansible-failed', nowhere, `Ansible does not start: ${reason}`);
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   return diagnostic(
     'import/ansible-failed',
     startOf({ path, name, text: '' }),

@@ -30,7 +30,7 @@ export function readVarsFile(files: Files, { kind, owner, path }: VarsPath): Var
   const read = files.read(path);
   const file = { kind, owner, isEncrypted: read.ok && isVaultText(read.value.text) };
   if (!read.ok) {
-    const empty = { path, name: displayName(files.system.cwd, path), text: '' };
+    const empty = { path, name: displayName(files.system, path), text: '' };
     return asUnread(file, empty, reasons[read.error.failure] ?? 'cannot be opened');
   }
   if (file.isEncrypted) return asUnread(file, read.value, 'is encrypted', passwordHelp);

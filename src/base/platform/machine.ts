@@ -90,6 +90,8 @@ export interface Machine {
   /** The host name, and the name of the current user. */
   readonly host: string;
   readonly user: string;
+  /** The number of that user; undefined on a system without such numbers. */
+  readonly userId?: number | undefined;
   readonly processId: number;
   /** Identifies the PID namespace. Process IDs are comparable only within the same namespace. */
   readonly processSpace: string;
@@ -144,6 +146,7 @@ export function nodeMachine(): Machine {
     secrets: secretInput,
     host,
     user: userName(),
+    userId: process.geteuid?.(),
     processId: process.pid,
     processSpace: processSpace() ?? host,
     isRunning,

@@ -118,6 +118,8 @@ export type ProgramRun =
 
 export interface System {
   readonly cwd: string;
+  /** Set if a command has looked upward, and found its project in this folder above `cwd`. */
+  readonly project?: string | undefined;
   readonly env: Readonly<Record<string, string | undefined>>;
   /**
    * Reads a whole file. Fails if the file changes during the read, rather than returning mixed

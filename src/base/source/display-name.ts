@@ -1,8 +1,21 @@
 /** File names for messages. */
-import { relativePath } from './relative-path.js';
+import { isWithin, relativePath } from './relative-path.js';
 
-/** Returns a relative path for a file under `cwd`, and the absolute path otherwise. */
-export function displayName(cwd: string, path: string): string {
+/** Where the user is. */
+export interface Viewpoint {
+  readonly cwd: string;
+  /** Set if a command has looked upward, and found its project in this folder above `cwd`. */
+  readonly project?: string | undefined;
+}
+
+/** Returns a relative path for a file under `cwd` or in the project above it, and the absolute path otherwise. */
+export function displayName({ cwd, project }: Viewpoint, path: string): string {
   const name = relativePath(cwd, path);
+  if (project !== undefined && isWithin(project, path)) return name || '.';
   return name === '' || name.startsWith('..') ? path : name;
+}
+
+/** The folder in which Ansible is taken to run. Its `ansible.cfg` and `group_vars` count. */
+export function runFolder({ cwd, project }: Viewpoint): string {
+  return project ?? cwd;
 }

@@ -15,9 +15,8 @@ import { findUnknown } from '../../ansible/output/unknown.js';
 import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
 import type { LoadedSource } from '../../inventory/model/host-source.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { everything } from '../../inventory/resolve/select.js';
+import { everything, suggestHost } from '../../inventory/resolve/select.js';
 import type { System } from '../../base/platform/system.js';
-import { suggestion } from '../../base/text/suggest.js';
 import { findNewerStates } from '../../tools/refresh/newer-states.js';
 import { answerLive } from './answer-live.js';
 import type { HostRequest, HotRequest, ListRequest } from './hot-arguments.js';
@@ -238,7 +237,7 @@ function host(
     return failure(system, inReadingOrder(loaded.value, [...diagnostics, ...unknown]));
   const [resolvedHost] = resolved.value.hosts;
   if (!isKnown || resolvedHost === undefined) {
-    const help = suggestion(name, hostNames);
+    const help = suggestHost(name, loaded.value.inventory);
     return {
       exitCode: 0,
       stdout: '{}\n',

@@ -21,7 +21,7 @@ export function appliedText(
   paint: DiffPaint,
 ): string {
   const { path, result, changes, unknown, ignoredOutputs, notes: extraNotes = [] } = applied;
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   if (result === 'failed' || result === 'skipped') return '';
   if (result === 'read_only')
     return `${escapeControls(`${name}: read-only, because its state belongs to Terraform or OpenTofu`)}\n`;
@@ -57,7 +57,7 @@ function headText(
   { result, location = '', serial, changes, unknown }: Applied,
   isDryRun: boolean,
 ): string {
-  const stateName = location.startsWith('/') ? displayName(system.cwd, location) : location;
+  const stateName = location.startsWith('/') ? displayName(system, location) : location;
   const isChanged = result === 'changed';
   const state =
     serial === undefined

@@ -82,7 +82,7 @@ function resultOf(
 ): CommandResult {
   const paint = painter(system, commandRequest.colour);
   const isFailed = results.some(({ result }) => result === 'failed' || result === 'skipped');
-  const name = (path: string): string => escapeControls(displayName(system.cwd, path));
+  const name = (path: string): string => escapeControls(displayName(system, path));
   const text = (): string =>
     [
       ...results.map((applied) => appliedText(system, applied, isDryRun, paint)),

@@ -74,15 +74,19 @@ function isFileName(system: System, word: string): boolean {
   return /[/.]/.test(word) || system.kindOf(resolve(system.cwd, word)) !== undefined;
 }
 
-/** The result for incorrect usage of `command`, which is one of `commands`. */
+/** The result for incorrect usage of `command`, which is one of `commands`. Their `help` replaces the usual advice. */
 export function misuse(
   error: Misuse,
   command: CommandUsage,
   args: readonly string[],
-  commands: readonly CommandUsage[],
+  {
+    commands,
+    help: own,
+  }: { readonly commands: readonly CommandUsage[]; readonly help?: string | undefined },
 ): CommandResult {
-  const { fault, help } =
+  const { fault, help: usual } =
     explainTypedError(error, command, commands) ?? explain(error.message, command, args, commands);
+  const help = own ?? usual;
   const hint = `see inventory-script ${command.name === '' ? '' : `${command.name} `}--help`;
   return {
     exitCode: 2,

@@ -56,7 +56,7 @@ export const affectedCommand = defineCommand({
     const inventories = [...causes].map(([{ name, path, environment }, changes]) => ({
       file: name,
       ...(path === undefined && {
-        sources: environment.sources.map((source) => displayName(system.cwd, source)),
+        sources: environment.sources.map((source) => displayName(system, source)),
       }),
       causes: changes,
     }));

@@ -62,7 +62,7 @@ export function runInstall(
   if (ofPip !== undefined) return ofPip;
   const searched = listCollectionsPaths(system, config);
   const path = withoutRootName(resolve(system.cwd, directory ?? searched[0] ?? '.'));
-  const show = (place: string): string => escapeControls(displayName(system.cwd, place));
+  const show = (place: string): string => escapeControls(displayName(system, place));
   const newer = findNewerVersion(system, collectionFolder(path));
   if (newer !== undefined && keepsNewer)
     return {
@@ -102,7 +102,7 @@ export function runInstall(
 function reportCopyOfPip(system: System, config: AnsibleConfig): TextResult | undefined {
   const packages = findInstalled(system, listPackageFolders(system, config));
   if (packages === undefined || !isCurrent(system, collectionFolder(packages))) return undefined;
-  const show = (place: string): string => escapeControls(displayName(system.cwd, place));
+  const show = (place: string): string => escapeControls(displayName(system, place));
   const first = findInstalled(system, listCollectionsPaths(system, config));
   const copy = first && collectionFolder(first);
   return {

@@ -76,7 +76,7 @@ export const explainCommand = defineCommand({
   prints: printsByJson,
   run(given, options) {
     const context = {
-      ...detectUnconverted(given, { ...options, guesses: true }),
+      ...detectUnconverted(given, { ...options, guesses: 'around' }),
       acceptsGaps: true,
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
@@ -105,10 +105,10 @@ export const explainCommand = defineCommand({
     const request = { ...narrowToHost(context, host ?? ''), json, play };
     return position === undefined
       ? withOpenInventory(context.system, request, (opened) => {
-          if (mayBeInUnreadSource(opened.value, host))
-            return failure(context.system, opened.diagnostics, request.colour);
-          return path === undefined && isVariable(opened.value, host ?? '', play)
-            ? runExplainAll(context, host ?? '', json, play)
+          if (path === undefined && isVariable(opened.value, host ?? '', play))
+            return runExplainAll(context, host ?? '', json, play);
+          return mayBeInUnreadSource(opened.value, host)
+            ? failure(context.system, opened.diagnostics, request.colour)
             : runExplain(context.system, { ...request, host, path }, opened);
         })
       : runExplainAt(context.system, request, position);

@@ -147,7 +147,7 @@ async function listDeclared(
   if (!ownState.ok) return ownState;
   return ok({
     span: ownState.value.declaration,
-    subject: `\`${displayName(system.cwd, path)}\``,
+    subject: `\`${displayName(system, path)}\``,
     exports: [...ownState.value.declared].sort((a, b) => byCodePoint(a.name, b.name)),
   });
 }

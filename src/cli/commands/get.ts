@@ -55,7 +55,7 @@ export const getCommand = defineCommand({
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
     const context = narrowToHost(
-      detectUnconverted(given, { ...options, guesses: true }),
+      detectUnconverted(given, { ...options, guesses: 'around' }),
       options.HOST,
     );
     const { HOST: name, PATH: path, reveal, json } = options;

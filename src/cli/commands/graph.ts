@@ -76,7 +76,8 @@ export const graphCommand = defineCommand({
     json: 'json',
   }),
   run(given, options) {
-    const context = detectUnconverted(given, { ...options, guesses: options.output === undefined });
+    const guesses = options.output === undefined ? 'around' : undefined;
+    const context = detectUnconverted(given, { ...options, guesses });
     return runGraph(
       context.system,
       { ...context, ...selected(options), format: options.format },

@@ -114,7 +114,8 @@ export const hostsCommand = defineCommand({
     'hosts-file': 'verbatim',
   }),
   run(given, options) {
-    const context = detectUnconverted(given, { ...options, guesses: options.output === undefined });
+    const guesses = options.output === undefined ? 'around' : undefined;
+    const context = detectUnconverted(given, { ...options, guesses });
     return runHosts(
       context.system,
       {

@@ -6,7 +6,7 @@
 import { passPipes } from '../../formats/vault/pass-pipes.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
-import { flags, formatFlag, printsByFormat } from '../flags.js';
+import { flags, formatFlag, printsByFormat, vaultFlags } from '../flags.js';
 import { findDefaultSources } from '../import/default-sources.js';
 import type { ImportOptions } from '../import/request.js';
 import { runImport } from '../import/run-import.js';
@@ -49,7 +49,7 @@ export const importCommand = defineCommand({
       description: 'a file that contains a vault password, or a program that prints one',
       offers: 'files',
     },
-    'ask-vault-pass': { kind: 'switch', description: 'ask for a vault password' },
+    'ask-vault-pass': vaultFlags['ask-vault-pass'],
     output: {
       ...flags.output,
       description: 'write the result to this new file; existing files are never replaced',

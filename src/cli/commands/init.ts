@@ -117,7 +117,7 @@ function adviseOnExisting(system: System, { paths, areUnconverted }: Existing): 
     return !('bytes' in read && hasPluginKey(decodeLeniently(read.bytes)));
   });
   if (skipped === undefined) return { exitCode: 0, stdout: '', stderr: '' };
-  const name = escapeControls(displayName(system.cwd, skipped));
+  const name = escapeControls(displayName(system, skipped));
   return failureMessage(
     areUnconverted
       ? `the plugin skips \`${name}\`, which is an ordinary inventory; convert it with \`inventory-script import\``
@@ -146,8 +146,7 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
   const warnings = isNewConfig ? warnOfNewConfig(system, folder) : '';
   const config = write(system, join(folder, configName), configText, 0o644);
   const ignore = write(system, join(folder, ignoreName), starterIgnore, 0o644);
-  const nameOf = (name: string): string =>
-    escapeControls(displayName(system.cwd, join(folder, name)));
+  const nameOf = (name: string): string => escapeControls(displayName(system, join(folder, name)));
   const inventoryName = nameOf(existing ?? inventoryNames[0]);
   const notes = [
     ...describe(inventoryName, inventory, 'it was not changed'),
@@ -169,7 +168,7 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
   const lint = isInventoryScriptFile(system, inventoryPath)
     ? await excludeFromLint(system, inventoryPath)
     : undefined;
-  const lintName = lint ? escapeControls(displayName(system.cwd, lint.settings)) : '';
+  const lintName = lint ? escapeControls(displayName(system, lint.settings)) : '';
   if (lint?.failure !== undefined)
     notes.push(
       `\`${lintName}\` cannot be changed: ${lint.failure}; add to it: exclude_paths: [${escapeControls(lint.added)}]`,
@@ -226,12 +225,12 @@ function ignoreAdvice(system: System, folder: string): string {
   const lines = new Set(decodeLeniently(read.bytes).split(/\r?\n/));
   const missing = stateIgnore.filter((line) => !lines.has(line));
   if (missing.length === 0) return '';
-  const name = escapeControls(displayName(system.cwd, path));
+  const name = escapeControls(displayName(system, path));
   return `${name} already exists; to keep applied values out of Git, add these lines:\n${missing.map((line) => `${line}\n`).join('')}`;
 }
 
 function nextSteps(system: System, folder: string): string {
-  const enter = folder === system.cwd ? [] : [`cd ${shellWord(displayName(system.cwd, folder))}`];
+  const enter = folder === system.cwd ? [] : [`cd ${shellWord(displayName(system, folder))}`];
   const steps = [
     ...enter,
     './inventory.yaml validate',

@@ -8,14 +8,11 @@ import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
 import { runLint, type LintRequest } from '../lint/run-lint.js';
-import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
+import { filesOperand, targetFlags } from '../several/targets.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
-import {
-  detectUnconverted,
-  readOpenOptions,
-  unconvertedFlags,
-} from '../inventory/unconverted-flags.js';
+import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { readPlayFlags, extraVarsFlag, playbooksFlag } from '../inventory/play-flags.js';
+import { findLinted } from '../lint/find-linted.js';
 
 export const lintCommand = defineCommand({
   name: 'lint',
@@ -24,7 +21,8 @@ export const lintCommand = defineCommand({
   operands: {
     FILE: {
       ...filesOperand,
-      description: 'one or more inventories, typed or ordinary: files or folders',
+      description:
+        'inventories, typed or ordinary; or playbooks, roles and collections, to see only their findings',
     },
   },
   flags: {
@@ -58,22 +56,20 @@ export const lintCommand = defineCommand({
   },
   examples: [
     'inventory-script lint -i hosts.ini',
+    'inventory-script lint site.yml roles/app',
     'inventory-script lint --recursive --strict',
     'inventory-script lint --fix --dry-run',
     'inventory-script lint --recursive --consumers .',
   ],
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   run(given, options) {
-    const targets = targetsOf(given, options);
-    const context =
-      targets === undefined
-        ? detectUnconverted(given, { ...options, guesses: !options.fix })
-        : given;
+    const { context, targets, parts } = findLinted(given, options);
     const { playbooks, playbookDir, openKeyring } = readPlayFlags(context.system, options);
     const reading = readOpenOptions(context.system, options);
     const request: LintRequest = {
       ...context,
       targets,
+      parts,
       reading,
       keyring: reading.vault.length === 0 ? undefined : openKeyring(),
       playbooks,

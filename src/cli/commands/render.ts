@@ -13,6 +13,7 @@ import {
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { runRender } from '../render/run-render.js';
 import { failure } from '../terminal/report-failure.js';
+import { withHostHelp } from '../inventory/suggest-host.js';
 
 export const renderCommand = defineCommand({
   name: 'render',
@@ -49,7 +50,7 @@ export const renderCommand = defineCommand({
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
     const { HOST: host, PATH: file, reveal: reveals, strict: isStrict, json } = options;
-    const context = narrowToHost(detectUnconverted(given, { ...options, guesses: true }), host);
+    const context = narrowToHost(detectUnconverted(given, { ...options, guesses: 'around' }), host);
     const { system, colour } = context;
     if (isMisplaced(system, context, host)) throw new MisplacedInventory(host);
     const play = readPlayFlags(system, options);
@@ -59,7 +60,8 @@ export const renderCommand = defineCommand({
       { ...everything, hosts: [host] },
       async ({ valid, inventory, resolved, diagnostics }) => {
         const name = resolved.hosts[0]?.host.name;
-        if (!valid || name === undefined) return failure(system, diagnostics, colour);
+        if (!valid || name === undefined)
+          return failure(system, withHostHelp(diagnostics, inventory, host), colour);
         const request = { host: name, file, reveals, openKeyring: play.openKeyring };
         return await runRender(context, openNamedPlays(inventory, resolved, play), {
           ...request,

@@ -261,7 +261,7 @@ async function reportedOf(
   const { loaded } = inventory;
   return {
     tool: `inventory-script ${version}`,
-    name: displayName(system.cwd, inventory.path),
+    name: displayName(system, inventory.path),
     resolved,
     findResult: await openResults({ inventory, shown: resolved, play: { ...play, playbooks: [] } }),
     documents: listDocuments(inventory),
@@ -271,7 +271,7 @@ async function reportedOf(
     ownState: loaded && (await readOwnState(system, loaded)),
     diagnostics: findings ?? diagnostics,
     isLinted: findings !== undefined,
-    nameOf: (path) => displayName(system.cwd, path),
+    nameOf: (path) => displayName(system, path),
   };
 }
 

@@ -62,7 +62,7 @@ export const tasksCommand = defineCommand({
   prints: printsByFormat({ text: 'text', json: 'json' }),
   async run(given, options) {
     const { HOST: host } = options;
-    const context = narrowToHost(detectUnconverted(given, { ...options, guesses: true }), host);
+    const context = narrowToHost(detectUnconverted(given, { ...options, guesses: 'around' }), host);
     if (isMisplaced(context.system, context, host)) throw new MisplacedInventory(host);
     const play = readPlayFlags(context.system, options);
     return await runTasks(context, { ...options, host, skipTags: options['skip-tags'], play });

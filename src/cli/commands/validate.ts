@@ -23,11 +23,16 @@ import {
 } from '../terminal/check-result.js';
 import { runFix } from '../validate/run-fix.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
-import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
-import { validateEnvironments } from '../validate/validate-environments.js';
-import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import {
+  readOpenOptions,
+  unconvertedFlags,
+  detectUnconverted,
+} from '../inventory/unconverted-flags.js';
+import { validateEnvironments, validateEnvironment } from '../validate/validate-environments.js';
+import { type OpenOptions, openAnalysis } from '../../ansible/analysis/analysis.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
+import { unconvertedMember } from '../../tools/discover/member.js';
 
 export const validateCommand = defineCommand({
   name: 'validate',
@@ -61,13 +66,17 @@ export const validateCommand = defineCommand({
     'inventory-script validate --affected main...HEAD --format github',
   ],
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
-  run(context, options) {
-    const targets = targetsOf(context, options);
+  run(given, options) {
+    const targets = targetsOf(given, options);
+    const context =
+      targets === undefined && !options.fix ? detectUnconverted(given, options) : given;
     if (targets === undefined && options.together)
       throw new Misuse('--together requires several inventories, or --recursive');
     const hasSelection = [...options.host, ...options.tag, ...options.service].length > 0;
     if (targets !== undefined && hasSelection)
       throw new Misuse('--host, --tag and --service only work for a single inventory');
+    if (context.unconverted !== undefined && hasSelection)
+      throw new Misuse('--host, --tag and --service only work for a typed inventory');
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');
     if (options.fix && (options.watch || hasSelection))
       throw new Misuse('--fix cannot be used with --watch, --host, --tag or --service');
@@ -75,7 +84,7 @@ export const validateCommand = defineCommand({
     const request = { ...context, ...selected(options), ...options, reading };
     const validate = async (system: System): Promise<CheckReport> =>
       targets === undefined
-        ? validateOne(system, request)
+        ? await validateOne(system, request)
         : await validateSeveral(system, targets, request);
     if (options.fix)
       return runFix(
@@ -96,11 +105,16 @@ interface ValidateRequest extends CommandRequest, Selection {
   readonly reading: OpenOptions;
 }
 
-function validateOne(system: System, request: ValidateRequest): CheckReport {
+async function validateOne(system: System, request: ValidateRequest): Promise<CheckReport> {
+  const { environment, reading, strict } = request;
+  if (environment?.typed.length === 0) {
+    const opened = await openAnalysis(system).open(environment, reading);
+    return validateEnvironment(unconvertedMember(system.cwd, environment), opened, strict);
+  }
   const located = locateInventory(system, request);
   if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
   return reportOf(
-    displayName(system.cwd, located.value),
+    displayName(system, located.value),
     withFileWarnings(
       system,
       validatePath(system, located.value, request),
@@ -141,7 +155,7 @@ function validateTyped(
       validatePath(store.system, path, everything, { store }),
       playbookDir,
     );
-  const nameOf = (path: string): string => displayName(store.system.cwd, path);
+  const nameOf = (path: string): string => displayName(store.system, path);
   if (!together) return paths.map((path) => reportOf(nameOf(path), validate(path), strict));
   // A clash is reported in the later of two inventories, so put the unaffected ones first: the
   // clash then appears in an affected one.

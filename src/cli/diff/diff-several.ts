@@ -152,7 +152,7 @@ export function listLeftOut(
       .flatMap(({ unreadSources }) => unreadSources)
       .map(({ span, message }) => [span.source.path, message] as const),
   ]);
-  return [...reasons].map(([path, reason]) => ({ file: displayName(system.cwd, path), reason }));
+  return [...reasons].map(([path, reason]) => ({ file: displayName(system, path), reason }));
 }
 
 function isMain({ member }: InventoryPair, { mainSources = [] }: SeveralSettings): boolean {

@@ -24,7 +24,7 @@ export async function noteOtherEnvironments(
   });
   const names = others
     .filter((other) => affected.has(other))
-    .map((other) => describeEnvironment(system.cwd, other));
+    .map((other) => describeEnvironment(system, other));
   if (names.length === 0) return '';
   const list = escapeControls(someNames(names));
   return `inventory-script: the change can also affect ${list}; add --recursive to compare all environments\n`;

@@ -39,6 +39,7 @@ import {
   findEnvironment,
   findUnconvertedSources,
   notifyOfOtherInventory,
+  listNamed,
 } from '../../tools/discover/find-environment.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { explainNotFound } from '../inventory/locate.js';
@@ -51,6 +52,7 @@ import { diffSeveral, listLeftOut } from './diff-several.js';
 import { findSides } from './find-sides.js';
 import { noteOtherEnvironments } from './note-other-environments.js';
 import { hideVariables } from '../../tools/diff/secrets/hide-variables.js';
+import { guessInventory } from '../inventory/guess-inventory.js';
 
 export interface DiffOptions extends PairOptions, CompareSettings {
   readonly format: 'text' | 'json' | 'markdown';
@@ -119,7 +121,10 @@ async function runSingle(
     changed,
   ]);
   if (compared === undefined)
-    return notFoundResult(system, request, located ?? locate([...files, ...paths]), origins.value);
+    return (
+      (located && !onDisk ? await runOnOnlyInventory(system, request, options) : undefined) ??
+      notFoundResult(system, request, located ?? locate([...files, ...paths]), origins.value)
+    );
   if (!compared.ok) return failureResult(compared.error);
   const { result, sides, claims } = compared.value;
   const stderr = sideMessages(system, sides, request.colour);
@@ -145,6 +150,17 @@ async function runSingle(
   };
 }
 
+/** Undefined unless there is just one inventory below the working directory, and it may be guessed. */
+async function runOnOnlyInventory(
+  system: System,
+  request: CommandRequest,
+  options: DiffOptions,
+): Promise<CommandResult | undefined> {
+  if (options.open.runsSources || listNamed(system, []).length > 0) return undefined;
+  const guessed = guessInventory({ ...request, system, files: options.files }, 'below');
+  return guessed && (await runDiff(guessed.system, guessed, { ...options, files: guessed.files }));
+}
+
 type Locate = (words: readonly string[]) => Environment | Diagnostic;
 
 function listPaths({ old, new: current }: Comparison): readonly string[] {
@@ -153,7 +169,7 @@ function listPaths({ old, new: current }: Comparison): readonly string[] {
 
 function noteMissing({ cwd }: System, { missing }: Origins): string {
   return missing
-    .map((path) => `\`${displayName(cwd, path)}\` exists on neither side, and is not compared`)
+    .map((path) => `\`${displayName({ cwd }, path)}\` exists on neither side, and is not compared`)
     .map((note) => `inventory-script: ${escapeControls(note)}\n`)
     .join('');
 }
@@ -221,7 +237,7 @@ function notFoundResult(
     'code' in located ? system.kindOf(path) === 'file' : system.kindOf(path) !== undefined;
   if (current.kind === 'working tree' && isOnDisk)
     return failureResult({
-      problem: `Git ignores the inventory \`${displayName(system.cwd, path)}\`, so no revision has it`,
+      problem: `Git ignores the inventory \`${displayName(system, path)}\`, so no revision has it`,
       help: 'commit it, or compare two files or folders: `diff OLD NEW`',
     });
   if (request.file === undefined && 'code' in located && old.target === current.target)

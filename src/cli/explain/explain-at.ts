@@ -113,7 +113,7 @@ function find(
   const document = workspace.documents.find(
     ({ source }) => source.path === path || system.realPath(source.path) === real,
   );
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   if (document === undefined) {
     return diagnostic(
       'resolve/unknown-selection',

@@ -78,7 +78,7 @@ export function notWritten(
   help?: string,
 ): Diagnostic {
   const path = resolve(system.cwd, output);
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   return diagnostic('report/not-written', nowhere, `\`${name}\` cannot be written: ${detail}`, {
     help,
   });

@@ -101,7 +101,7 @@ async function planAll(
     const byName = findInventory(system, context);
     const report =
       'path' in byName
-        ? skip(displayName(system.cwd, byName.path))
+        ? skip(displayName(system, byName.path))
         : { diagnostics: [located.error], lines: [] };
     return { plans: [], report };
   }
@@ -168,7 +168,7 @@ function planFormat(store: FileStore, path: string): FormatPlan {
     else if (outcome.diagnostics.length === 0) formattedCount++;
   }
   return {
-    file: displayName(system.cwd, path),
+    file: displayName(system, path),
     changes,
     formattedCount,
     skipped,

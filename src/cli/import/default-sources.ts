@@ -24,5 +24,5 @@ export function findDefaultSources(system: System): readonly string[] {
     throw new Misuse(
       `${missing}, because Ansible already reads a typed inventory in ${describeSetting(system, setting)}`,
     );
-  return setting.value.map((path) => (isAbsolute(path) ? displayName(system.cwd, path) : path));
+  return setting.value.map((path) => (isAbsolute(path) ? displayName(system, path) : path));
 }

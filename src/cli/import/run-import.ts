@@ -23,6 +23,8 @@ import { diagnosticsText } from '../terminal/report-failure.js';
 import { markdownReport } from './markdown-report.js';
 import type { ImportOptions } from './request.js';
 import { nextSteps, summaryOf } from './summary.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { shellWord } from '../../base/text/shell-word.js';
 
 /** The exit code is 0 if the inventory matches the sources and all files are written, otherwise 1. */
 export async function runImport(system: System, options: ImportOptions): Promise<CommandResult> {
@@ -99,7 +101,7 @@ function writeReport(system: System, options: ImportOptions, result: ImportResul
 }
 
 function notWritten(system: System, path: string, detail: string, help?: string): Diagnostic {
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   return diagnostic('import/not-written', nowhere, `\`${name}\` cannot be written: ${detail}`, {
     help,
   });
@@ -132,7 +134,7 @@ function print(system: System, options: ImportOptions, result: ImportResult): Co
     return {
       exitCode,
       stdout: inventory?.text ?? '',
-      stderr: `${messages}inventory-script: ${summary}`,
+      stderr: `${messages}inventory-script: ${summary}${exitCode === 0 ? '' : adviseOnTable(options)}`,
     };
   const steps = nextSteps(options, result)
     .map((line) => `  ${line}\n`)
@@ -142,4 +144,14 @@ function print(system: System, options: ImportOptions, result: ImportResult): Co
     stdout: summary + (steps === '' ? '' : `\nNext:\n${steps}`),
     stderr: messages,
   };
+}
+
+/** Ansible reads each row of a table as the name of a host. */
+function adviseOnTable({ sources, output }: ImportOptions): string {
+  const table = sources.find((source) => /\.csv$/i.test(source));
+  if (table === undefined) return '';
+  const draft = shellWord(`host_sources: {table: {type: csv, file: ${JSON.stringify(table)}}}`);
+  const target = output === undefined ? '' : ` > ${shellWord(output)}`;
+  const command = `echo ${draft} > draft.yaml && inventory-script -i draft.yaml refresh --suggest${target}`;
+  return `inventory-script: a table becomes a host source; run \`${escapeControls(command)}\`\n`;
 }

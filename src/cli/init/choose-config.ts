@@ -38,7 +38,7 @@ export function chooseConfig(system: System, folder: string): string {
 
 /** The warnings for a new `ansible.cfg` in `folder`. Call it before the file is written. */
 export function warnOfNewConfig(system: System, folder: string): string {
-  const show = (path: string): string => escapeControls(displayName(system.cwd, path));
+  const show = (path: string): string => escapeControls(displayName(system, path));
   const name = show(join(folder, configName));
   const current = readAnsibleConfig(overlay(system, { cwd: folder })).file?.path;
   const keys = current === undefined ? [] : listKeys(system, current);
@@ -59,7 +59,7 @@ export function warnOfOtherInventory(system: System, path: string): string {
   const config = readAnsibleConfig(overlay(system, { cwd: dirname(path) }));
   const setting = findReplacingSetting(system, config, path);
   if (setting === undefined) return '';
-  const text = `commands without -i now use \`${displayName(system.cwd, path)}\`, but Ansible still uses ${describeSetting(system, setting)}; to convert that inventory, remove the new file and run \`inventory-script import -o inventory.yaml\``;
+  const text = `commands without -i now use \`${displayName(system, path)}\`, but Ansible still uses ${describeSetting(system, setting)}; to convert that inventory, remove the new file and run \`inventory-script import -o inventory.yaml\``;
   return `inventory-script: warning: ${escapeControls(text)}\n`;
 }
 
@@ -74,6 +74,6 @@ export function explainIgnored(system: System, folder: string, path: string): st
   const isNamed = (system.env.ANSIBLE_CONFIG ?? '') !== '' && path !== join(folder, configName);
   const used = readAnsibleConfig(overlay(system, { cwd: folder })).file?.path;
   if (isNamed || used === path || !isWorldWritable(system, folder)) return undefined;
-  const word = shellWord(displayName(system.cwd, folder));
-  return `Ansible ignores \`${escapeControls(displayName(system.cwd, path))}\`, because its folder is world-writable; run \`chmod o-w ${word}\``;
+  const word = shellWord(displayName(system, folder));
+  return `Ansible ignores \`${escapeControls(displayName(system, path))}\`, because its folder is world-writable; run \`chmod o-w ${word}\``;
 }

@@ -16,11 +16,11 @@ const linkName = 'inventory-script';
 export function linkProgram(system: System, folder: string, scriptPath: string): TextResult {
   const link = join(folder, linkName);
   const program = resolve(system.cwd, scriptPath);
-  const name = escapeControls(displayName(system.cwd, link));
+  const name = escapeControls(displayName(system, link));
   const target = targetOf(system.realPath(folder), program);
   const failure = system.machine().createLink(target, link);
   if (failure === undefined) {
-    const source = shellWord(displayName(system.cwd, link));
+    const source = shellWord(displayName(system, link));
     return {
       exitCode: 0,
       stdout: `linked ${name} to ${escapeControls(target)}\n\nnext:\n  ansible-playbook -i ${source} site.yml\n`,

@@ -30,7 +30,7 @@ export async function setUpPlugin(
   base: string,
 ): Promise<TextResult> {
   const path = chooseConfig(system, folder);
-  const name = escapeControls(displayName(system.cwd, path));
+  const name = escapeControls(displayName(system, path));
   const isNew = system.kindOf(path) === undefined;
   const warnings = isNew ? warnOfNewConfig(system, folder) : '';
   const written = isNew

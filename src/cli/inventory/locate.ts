@@ -29,6 +29,9 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 import { commandFor } from '../../base/text/own-command.js';
+import { findProjectAbove } from '../../tools/discover/project-above.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { findProjectPart } from '../../tools/discover/project-parts.js';
 
 const [firstName, secondName] = inventoryNames;
 
@@ -88,13 +91,22 @@ export function explainNotFound(
   const mayBeHost = takesHosts && !/\/|\.ya?ml$/.test(located.argument);
   const help = /(?:^| )(?:-i|--inventory)/.test(commandLine)
     ? suggestEnvironments(system, system.cwd, { scriptPath, takesUnconverted })
-    : mayBeHost && `for a host, use \`--host ${shellWord(located.argument)}\``;
+    : mayBeHost && suggestHost(system, located.argument, request);
   return help ? { ...error, help } : error;
+}
+
+/** `explain` shows a host of any inventory. */
+function suggestHost(system: System, host: string, request: FindRequest): string {
+  const { scriptPath, takesUnconverted, commandLine = '' } = request;
+  const word = shellWord(host);
+  const fits = takesUnconverted === true || 'path' in findTypedInventory(system, { scriptPath });
+  const words = fits ? commandLine.replace(` ${word}`, ` --host ${word}`) : `explain ${word}`;
+  return `for a host, run \`inventory-script ${words}\``;
 }
 
 function refuseCycle(system: System, path: string): Result<string, Diagnostic> {
   if (!readFetchChain(system).some((outer) => outer === system.realPath(path))) return ok(path);
-  const message = `a host source of \`${displayName(system.cwd, path)}\` leads back to that inventory`;
+  const message = `a host source of \`${displayName(system, path)}\` leads back to that inventory`;
   return fail(diagnostic('source/fetch-failed', nowhere, message));
 }
 
@@ -147,16 +159,16 @@ function emptyFolder(
   request: FindRequest,
 ): Diagnostic {
   const origin = namedBy === undefined ? '' : ` (from \`${namedBy}\`)`;
-  const message = `folder \`${displayName(system.cwd, folder)}\`${origin} does not contain \`${firstName}\` or \`${secondName}\``;
+  const message = `folder \`${displayName(system, folder)}\`${origin} does not contain \`${firstName}\` or \`${secondName}\``;
   return diagnostic('load/not-found', nowhere, message, {
     help:
       suggestEnvironments(system, folder, request) ??
-      `specify a file, or create an inventory with \`inventory-script init ${fileWord(displayName(system.cwd, folder))}\``,
+      `specify a file, or create an inventory with \`inventory-script init ${fileWord(displayName(system, folder))}\``,
   });
 }
 
 function ambiguous(system: System, folder: string): Diagnostic {
-  const message = `\`${displayName(system.cwd, folder)}\` contains both \`${firstName}\` and \`${secondName}\``;
+  const message = `\`${displayName(system, folder)}\` contains both \`${firstName}\` and \`${secondName}\``;
   return diagnostic(
     'load/ambiguous-folder',
     startOfFile(system, join(folder, firstName)),
@@ -169,7 +181,7 @@ function ambiguous(system: System, folder: string): Diagnostic {
 }
 
 function severalConfigured(system: System, paths: readonly string[]): Diagnostic {
-  const flags = paths.map((path) => `\`-i ${shellWord(displayName(system.cwd, path))}\``);
+  const flags = paths.map((path) => `\`-i ${shellWord(displayName(system, path))}\``);
   return diagnostic(
     'load/not-found',
     nowhere,
@@ -182,7 +194,7 @@ function missingSource(system: System, request: FindRequest): Diagnostic | undef
   const setting = findMissingSource(system);
   if (setting === undefined) return undefined;
   const [name = '', origin] = [setting.value, setting.origin].map((path) =>
-    isAbsolute(path) ? displayName(system.cwd, path) : path,
+    isAbsolute(path) ? displayName(system, path) : path,
   );
   const message = `no inventory given, and \`${name}\` (from \`${origin ?? ''}\`) does not exist`;
   const other = request.takesUnconverted
@@ -210,7 +222,10 @@ function nothingNamed(
   folders: ReadonlyMap<string, string>,
   request: FindRequest,
 ): Diagnostic {
-  const help = suggestEnvironments(system, system.cwd, request);
+  const help =
+    suggestEnvironments(system, system.cwd, request) ??
+    suggestAbove(system, request) ??
+    suggestLint(system);
   // The names of our own format mean nothing to someone who has other inventories.
   if (help !== undefined && request.takesUnconverted === true)
     return diagnostic('load/not-found', nowhere, 'no inventory given', { help });
@@ -225,7 +240,28 @@ function nothingNamed(
   });
 }
 
+/** The command is to be run in the folder of the project, so the paths among its arguments start there. */
+function suggestAbove(system: System, request: FindRequest): string | undefined {
+  const above = findProjectAbove(system)?.system;
+  if (above === undefined) return undefined;
+  const commandLine = request.commandLine?.replace(/(?<= @?)[\w./][\w./-]*(?= |$)/g, (word) => {
+    const path = resolve(system.cwd, word);
+    const isPath = /[./]/.test(word) && !isAbsolute(word) && system.kindOf(path) !== undefined;
+    return isPath ? relativePath(above.project, path) || '.' : word;
+  });
+  return suggestEnvironments(above, above.project, { ...request, commandLine: commandLine ?? '' });
+}
+
+/** In the repository of a role or a collection, `init` would be bad advice. */
+function suggestLint(system: System): string | undefined {
+  const part = findProjectPart(system, '.');
+  return (
+    part &&
+    'a role or collection has none of its own: run `inventory-script lint`, or specify one with `-i FILE`'
+  );
+}
+
 /** Returns a span at the start of a file, without reading the file. */
 function startOfFile(system: System, path: string): Span {
-  return startOf({ path, name: displayName(system.cwd, path), text: '' });
+  return startOf({ path, name: displayName(system, path), text: '' });
 }

@@ -15,10 +15,10 @@ export function ownCommand(
   path: string,
 ): CommandFor {
   if (file !== undefined) return commandFor(file);
-  return commandFor(dirname(path) === system.cwd ? undefined : displayName(system.cwd, path));
+  return commandFor(dirname(path) === system.cwd ? undefined : displayName(system, path));
 }
 
 /** For an inventory that is not specified on the command line. */
 export function commandForPath(system: System, path: string): CommandFor {
-  return commandFor(displayName(system.cwd, path));
+  return commandFor(displayName(system, path));
 }

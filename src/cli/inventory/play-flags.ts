@@ -8,6 +8,7 @@ import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { vaultFlags } from '../flags.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
+import { runFolder } from '../../base/source/display-name.js';
 
 export const playbookFlag = {
   'playbook-dir': {
@@ -81,7 +82,7 @@ export function readPlayFlags(system: System, options: PlayFlagValues): Playbook
 /** The path of a playbook, which may be named as in `acme.web.deploy`. */
 function locatePlaybook(system: System, name: string): string {
   if (system.kindOf(resolve(system.cwd, name)) === 'file') return name;
-  const folder = { path: system.cwd, config: readAnsibleConfig(system), workingFolders: [] };
+  const folder = { path: runFolder(system), config: readAnsibleConfig(system), workingFolders: [] };
   const path = findCollectionPlaybook(system, folder, name);
   if (path !== undefined) return path;
   const expected = /^\w+\.\w+\.[\w.]+$/.test(name)

@@ -37,7 +37,7 @@ export async function suggestPlaybook(
   for (const playbook of rankPlaybooks(starts, reads).slice(0, maxTried)) {
     const named = { ...subject, play: { ...play, playbooks: [playbook] } };
     if ((await getValue(named, { path, evaluates: false, reveals: true })).value.ok)
-      return `a play has it: \`${retry(`--playbook ${fileWord(displayName(inventory.files.system.cwd, playbook))}`)}\``;
+      return `a play has it: \`${retry(`--playbook ${fileWord(displayName(inventory.files.system, playbook))}`)}\``;
   }
   return reads.length > 0 || (starts.length > 0 && !/[.[]/.test(path))
     ? `roles or tasks set it, but \`--playbook\` gives no single value; \`${retry('').replace(/ get /, ' explain ').trim()}\` shows each`

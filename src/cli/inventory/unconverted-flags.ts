@@ -1,13 +1,6 @@
 /** Lets a command accept an ordinary inventory. */
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
-import { dirname } from 'node:path';
-import { notify } from '../../base/platform/notices.js';
-import { displayName } from '../../base/source/display-name.js';
-import { counted } from '../../base/text/counted.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
-import { settings } from '../../formats/ansible-config/settings.js';
-import { findOnlyEnvironment } from '../../tools/discover/environments-below.js';
-import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
+import type { Environment } from '../../ansible/environments/environment.js';
 import {
   findEnvironment,
   findUnconvertedSources,
@@ -19,6 +12,7 @@ import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { playFlags, readPlayFlags } from './play-flags.js';
+import { guessInventory, type Guess } from './guess-inventory.js';
 
 export const unconvertedFlags = {
   ...playFlags,
@@ -35,8 +29,8 @@ export interface UnconvertedFlagValues {
   readonly 'ask-vault-pass': boolean;
   readonly 'run-sources': boolean;
   readonly recursive?: boolean;
-  /** True for a command that writes nothing. Without any inventory, it takes the only one below. */
-  readonly guesses?: boolean;
+  /** Where a command that writes nothing may look for the inventory, if it finds none in the usual places. */
+  readonly guesses?: Guess | undefined;
 }
 
 /** Sets `environment`, and `unconverted` if it has no typed inventory. Only a command with `--recursive` takes several of ours. */
@@ -54,8 +48,9 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   const request = { ...context, hasPassword: vault.length > 0 || options['run-sources'] };
   const located = options.recursive === true ? undefined : findEnvironment(recording, request);
   const isOpen = located?.ok === false && located.error.cause === 'nothing-named';
-  const guessed = isOpen && mayGuess(options) ? withOnlyEnvironment(context) : undefined;
-  if (guessed !== undefined) return detectUnconverted(guessed, { ...options, guesses: false });
+  const guess = isOpen && !options['run-sources'] ? options.guesses : undefined;
+  const guessed = guess && guessInventory(context, guess);
+  if (guessed !== undefined) return detectUnconverted(guessed, { ...options, guesses: undefined });
   const environment = located?.ok === true ? located.value : undefined;
   const detected =
     located === undefined
@@ -84,27 +79,6 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
     isSearched: isOpen,
     system: overlay(system, { readFile }),
   };
-}
-
-function mayGuess({ guesses, 'run-sources': runsSources }: UnconvertedFlagValues): boolean {
-  return guesses === true && !runsSources;
-}
-
-/** Names the one environment that a search finds, unless a setting names anything. */
-function withOnlyEnvironment(context: Context): Context | undefined {
-  const { system } = context;
-  if (readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST) !== undefined) return undefined;
-  const only = findOnlyEnvironment(system);
-  if (only === undefined) return undefined;
-  const { sources, origin, config } = only;
-  const isOwn = config === undefined || dirname(config) === system.cwd;
-  if (!isOwn && system.env.ANSIBLE_CONFIG !== undefined) return undefined;
-  const name = describeEnvironment(system.cwd, { sources: sources.slice(0, 1) });
-  const more = sources.length > 1 ? ` with ${counted(sources.length - 1, 'more source')}` : '';
-  notify(system, `using \`${name}\`${more}, the only inventory here`);
-  const files = origin === 'configured' ? [] : sources.map((path) => displayName(system.cwd, path));
-  const own = isOwn ? system : overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: config } });
-  return { ...context, system: own, files, file: files[0] };
 }
 
 function listUnconverted(environment: Environment | undefined): UnconvertedSources | undefined {

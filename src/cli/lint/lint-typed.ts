@@ -180,7 +180,7 @@ async function check(
   const hint =
     (removable === 0 || removed ? '' : `; --fix may remove ${removable}`) +
     describeSkipped(system, options.neighbours);
-  const file = displayName(system.cwd, loaded.workspace.path);
+  const file = displayName(system, loaded.workspace.path);
   const name = [
     file,
     ...(others?.merged?.merged?.sourceFiles ?? []).map((source) => source.name),
@@ -204,7 +204,7 @@ async function check(
 
 /** Says why parts of the inventory were not judged; empty if all were. */
 function describeSkipped(system: System, { broken, isCutShort = false }: Neighbours): string {
-  const names = broken.map((path) => displayName(system.cwd, path)).join(', ');
+  const names = broken.map((path) => displayName(system, path)).join(', ');
   return (
     (names === '' ? '' : `; skipped anything that ${names} may use, because it has errors`) +
     (isCutShort ? `; ${cutShortNote}` : '')

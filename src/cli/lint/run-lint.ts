@@ -31,22 +31,26 @@ import {
 import { finishReport, type LintReport } from './lint-report.js';
 import { lintAllTyped, lintTyped, type TypedSettings } from './lint-typed.js';
 import { reconcileReports } from '../../tools/lint/reconcile-reports.js';
+import { type ProjectPart, findProjectPart } from '../../tools/discover/project-parts.js';
+import type { Files } from '../../ansible/files/files.js';
+import { findProjectAbove } from '../../tools/discover/project-above.js';
+import { reportOnParts } from './lint-parts.js';
+import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 
 export interface LintRequest extends CommandRequest, TypedSettings {
   readonly format: 'text' | 'json' | 'sarif' | 'github';
   /** Undefined for a single inventory. */
   readonly targets: Targets | undefined;
+  /** The playbooks and roles among the operands. If there are any, only their findings are shown. */
+  readonly parts: readonly ProjectPart[];
 }
 
 /** The maximum number of findings printed in one run. */
 const maxDiagnostics = 1000;
 
 export async function runLint(system: System, request: LintRequest): Promise<CommandResult> {
-  const { targets } = request;
   const report =
-    targets === undefined
-      ? await lintOne(system, request)
-      : await lintSeveral(system, targets, request);
+    request.parts.length === 0 ? await lintAll(system, request) : await lintParts(system, request);
   const sorted = mostSeriousFirst(report.diagnostics);
   const fields = { hints: withSeverity(report.diagnostics, 'hint').length, ...report.fields };
   return checkResult(
@@ -54,6 +58,20 @@ export async function runLint(system: System, request: LintRequest): Promise<Com
     { ...request, maxDiagnostics },
     { ...report, diagnostics: sorted, fields },
   );
+}
+
+function lintAll(system: System, request: LintRequest): Promise<CheckReport> {
+  const { targets } = request;
+  return targets === undefined ? lintOne(system, request) : lintSeveral(system, targets, request);
+}
+
+async function lintParts(system: System, request: LintRequest): Promise<CheckReport> {
+  const { parts, environment, targets, file } = request;
+  const playbooks = parts.flatMap(({ isPlaybook, path }) => (isPlaybook ? path : []));
+  const own = { ...request, playbooks: [...request.playbooks, ...playbooks] };
+  const hasInventory = (environment ?? targets ?? file) !== undefined;
+  const report = hasInventory ? await lintAll(system, { ...own, strict: false }) : undefined;
+  return reportOnParts(system, parts, report?.diagnostics, own);
 }
 
 async function lintOne(system: System, request: LintRequest): Promise<CheckReport> {
@@ -71,7 +89,7 @@ async function lintOne(system: System, request: LintRequest): Promise<CheckRepor
   const report = { diagnostics: [located.error], lines: ['no inventory'] };
   const folders = listFolders(system, [request.file ?? '.']);
   return located.error.code === 'load/not-found'
-    ? addFindingsWithoutHosts(analysis.files, folders, report, request)
+    ? lintWithoutInventory(analysis.files, folders, report, request)
     : report;
 }
 
@@ -96,8 +114,23 @@ async function lintSeveral(
   const fixed = reports.reduce((sum, report) => sum + (report.fixed ?? 0), 0);
   const report = request.fix ? { ...combined, fields: { fixed, ...combined.fields } } : combined;
   return allMembers.length === 0
-    ? addFindingsWithoutHosts(files, listFolders(system, targets.operands), report, request)
+    ? lintWithoutInventory(files, listFolders(system, targets.operands), report, request)
     : report;
+}
+
+/** A role or a collection needs no inventory. For any other folder, `failure` stands. */
+function lintWithoutInventory(
+  files: Files,
+  folders: readonly string[],
+  failure: CheckReport,
+  request: LintRequest,
+): CheckReport {
+  const { system } = files;
+  const parts = folders.flatMap((folder) => findProjectPart(system, folder) ?? []);
+  const isAll = parts.length > 0 && parts.length === failure.diagnostics.length;
+  return isAll && !request.fix && !findMissingSource(system) && !findProjectAbove(system)
+    ? reportOnParts(system, parts, undefined, request)
+    : addFindingsWithoutHosts(files, folders, failure, request);
 }
 
 async function lintMembers(

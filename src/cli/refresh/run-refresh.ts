@@ -77,7 +77,7 @@ function print(
   path: string,
   { value: { sources, diff, isWritten }, diagnostics }: Outcome<Refreshed>,
 ): Pick<CommandResult, 'stdout' | 'stderr'> {
-  const inventory = displayName(system.cwd, path);
+  const inventory = displayName(system, path);
   const side = { kind: 'path', name: inventory, commit: undefined, exists: true } as const;
   if (format === 'json') {
     const names: SideNames = {
@@ -88,7 +88,7 @@ function print(
       name,
       type,
       status,
-      snapshot: snapshot === undefined ? null : displayName(system.cwd, snapshot),
+      snapshot: snapshot === undefined ? null : displayName(system, snapshot),
       records: records ?? null,
     }));
     const document = renderJson(diagnostics, { written: isWritten, sources: data, diff: null });
@@ -115,7 +115,8 @@ function describeSource(
   cwd: string,
 ): string {
   const count = records === undefined ? '' : `${counted(records, 'record')}, `;
-  const file = hostSource.maxAgeMilliseconds === undefined ? displayName(cwd, path) : 'the cache';
+  const file =
+    hostSource.maxAgeMilliseconds === undefined ? displayName({ cwd }, path) : 'the cache';
   switch (status) {
     case 'direct':
       return `${count}read directly from its file`;

@@ -32,7 +32,7 @@ export const targetFlags = {
   },
 } as const satisfies Flags;
 
-interface TargetOptions {
+export interface TargetOptions {
   readonly FILE: readonly string[];
   readonly recursive: boolean;
   readonly affected?: string | undefined;

@@ -95,7 +95,7 @@ const actions: Readonly<
       context,
       await pullState(context, { kind: 'file', path }),
       ({ serial, location }) =>
-        line(`wrote serial ${serial} of ${location} to ${displayName(cwd, path)}`),
+        line(`wrote serial ${serial} of ${location} to ${displayName({ cwd }, path)}`),
     );
   },
   async push(context) {

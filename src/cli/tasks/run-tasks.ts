@@ -31,6 +31,7 @@ import {
 import { besideValuesText } from '../terminal/beside-values.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
+import { withHostHelp } from '../inventory/suggest-host.js';
 
 interface TasksOptions {
   readonly host: string;
@@ -58,7 +59,8 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
     async (listed) => {
       const { valid, inventory, resolved, diagnostics } = selectIfImplicit(listed, options.host);
       const host = resolved.hosts[0]?.host.name;
-      if (!valid || host === undefined) return failure(system, diagnostics, colour);
+      if (!valid || host === undefined)
+        return failure(system, withHostHelp(diagnostics, inventory, options.host), colour);
       const { value: flags, diagnostics: ofLimit } = readRunFlags(system, inventory, options);
       if (hasErrors(ofLimit)) return failure(system, ofLimit, colour);
       const plays = openPlays(

@@ -1,6 +1,5 @@
 /**
- * `validate` for the ordinary ones among several inventories: whether Ansible
- * can read their sources and variables files.
+ * `validate` for ordinary inventories: whether Ansible can read their sources and variables files.
  * Loads late: most projects with typed inventories have no such environment.
  */
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
@@ -27,11 +26,15 @@ export async function validateEnvironments(
   const opened = await openUnconverted(inventories, reading);
   return [...opened].map(
     ([member, outcome]) =>
-      skipWithoutAnsible(member, outcome) ?? validate(member, outcome, isStrict),
+      skipWithoutAnsible(member, outcome) ?? validateEnvironment(member, outcome, isStrict),
   );
 }
 
-function validate(member: Member, opened: Opened, isStrict: boolean): InventoryReport {
+export function validateEnvironment(
+  member: Member,
+  opened: Opened,
+  isStrict: boolean,
+): InventoryReport {
   const { inventory, diagnostics: read } = resolveUnconverted(opened);
   const { unreadSources, warnings, isSound, files } = inventory;
   // A project that lets `lint` pass without a source has decided that for this check too.

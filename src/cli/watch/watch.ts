@@ -115,7 +115,7 @@ function show(
   { number, changed, watchesFiles }: WatchRun,
 ): void {
   const onScreen = isTerminal('stdout') && isTerminal('stderr');
-  const names = changed.map((path) => escapeControls(displayName(system.cwd, path)));
+  const names = changed.map((path) => escapeControls(displayName(system, path)));
   const cause =
     names.length === 0
       ? ''

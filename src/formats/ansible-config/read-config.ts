@@ -7,6 +7,7 @@ import type { System } from '../../base/platform/system.js';
 import { expandPath } from './expand-path.js';
 import { parseConfig, type ParsedConfig } from './parse-config.js';
 import type { SettingDefinition, SettingType, SettingValues } from './settings.js';
+import { runFolder } from '../../base/source/display-name.js';
 
 export interface Setting<Value> {
   readonly value: Value;
@@ -46,11 +47,12 @@ export function isWorldWritable(system: System, folder: string): boolean {
 
 function listCandidates(system: System): readonly string[] {
   const { cwd, env } = system;
+  const folder = runFolder(system);
   const named =
     env.ANSIBLE_CONFIG === undefined ? [] : [expandPath(system, cwd, env.ANSIBLE_CONFIG)];
   return [
     ...named.map((path) => (system.kindOf(path) === 'folder' ? join(path, 'ansible.cfg') : path)),
-    ...(isWorldWritable(system, cwd) ? [] : [join(cwd, 'ansible.cfg')]),
+    ...(isWorldWritable(system, folder) ? [] : [join(folder, 'ansible.cfg')]),
     expandPath(system, cwd, '~/.ansible.cfg'),
     '/etc/ansible/ansible.cfg',
   ];
@@ -82,7 +84,7 @@ function configure(
     get({ type, env, ini }) {
       const read = (text: string, origin: string, folder: string) => {
         const value = converters[type](text, (path) =>
-          expandPath(system, folder, path.split('{{CWD}}').join(system.cwd)),
+          expandPath(system, folder, path.split('{{CWD}}').join(runFolder(system))),
         );
         return value === undefined ? undefined : { value, origin };
       };

@@ -28,7 +28,7 @@ export async function readPassword(
       identity.isNew ? 'New vault password' : 'Vault password',
     );
   const machine = system.machine();
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   const kind = system.kindOf(path);
   if (kind === 'file' && machine.mayExecute(path))
     return passwordFrom(await runScript(system, path, identity), label, lineBreaks, {
@@ -38,7 +38,7 @@ export async function readPassword(
   const read = kind === undefined ? { reason: 'no such file' } : machine.secrets.readFile(path);
   return passwordFrom(read, label, whitespace, {
     message: `cannot read the vault password file \`${name}\``,
-    help: `check the file, and its path in \`${origin.startsWith('/') ? displayName(system.cwd, origin) : origin}\``,
+    help: `check the file, and its path in \`${origin.startsWith('/') ? displayName(system, origin) : origin}\``,
   });
 }
 

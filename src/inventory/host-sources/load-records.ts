@@ -183,7 +183,7 @@ function reportAbsent(context: RecordContext, hostSource: HostSource, problem: s
 
 /** The command line that refreshes a source. */
 export function refreshCommand({ system, inventory }: RecordContext, name: string): string {
-  const file = displayName(system.cwd, inventory);
+  const file = displayName(system, inventory);
   const isDefault = inventoryNames.some((inventoryName) => inventoryName === file);
   return commandFor(isDefault ? undefined : file)(`refresh ${name}`);
 }

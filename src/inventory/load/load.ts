@@ -197,7 +197,7 @@ interface PendingFile {
 function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: PendingFile): void {
   const real = loading.store.realPath(path);
   if (chain.includes(real)) {
-    if (from) loading.diagnostics.push(describeCycle(loading.system.cwd, [...chain, real], from));
+    if (from) loading.diagnostics.push(describeCycle(loading.system, [...chain, real], from));
     return;
   }
   const first = loading.seen.get(real);
@@ -310,7 +310,7 @@ function withLinkHelp({ system }: Loading, missing: Diagnostic): Diagnostic {
   const declaredPath = source.text.slice(start, end).replace(/^(["'])(.*)\1$/s, '$2');
   const help = linkHelp(source, declaredPath, {
     realPath: (path) => system.realPath(path),
-    nameOf: (path) => displayName(system.cwd, path),
+    nameOf: (path) => displayName(system, path),
   });
   return help === undefined ? missing : { ...missing, help };
 }

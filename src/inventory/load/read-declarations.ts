@@ -51,7 +51,7 @@ export function peerReader(store: FileStore): PeerReader {
   return {
     system,
     read: (path) => readDeclarations(store, path),
-    nameOf: (path) => displayName(system.cwd, path),
+    nameOf: (path) => displayName(system, path),
   };
 }
 

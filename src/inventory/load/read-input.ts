@@ -19,7 +19,7 @@ export function readInputFile(
 ): Result<Source, Diagnostic> {
   const isPiped = file === '-';
   const path = isPiped ? file : resolve(system.cwd, file);
-  const name = isPiped ? 'standard input' : displayName(system.cwd, path);
+  const name = isPiped ? 'standard input' : displayName(system, path);
   const subject = isPiped ? name : `\`${name}\``;
   const start = startOf({ path, name, text: '' });
   const read = isPiped ? readStandardInput(system) : readBytes(system, path);

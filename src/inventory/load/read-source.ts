@@ -18,7 +18,7 @@ export function readSource(
   target: string = system.realPath(path),
   encodings: OtherEncodings = {},
 ): Outcome<Source | undefined> {
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   const link = target === path ? undefined : { target, paths: new Map<string, string>() };
   const source = (text: string): Source =>
     link === undefined ? { path, name, text } : { path, name, text, link };

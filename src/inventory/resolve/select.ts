@@ -7,6 +7,7 @@ import type { Host, Inventory } from '../model/inventory.js';
 import { nowhere } from '../../base/source/source.js';
 import { suggestion } from '../../base/text/suggest.js';
 import type { TagSet } from './tag-sets.js';
+import { shellWord } from '../../base/text/shell-word.js';
 
 /** The names passed to `--host`, `--tag` and `--service`. Without names, nothing is filtered. */
 export interface Selection {
@@ -28,7 +29,7 @@ export function checkSelection(selection: Selection, inventory: Inventory): Diag
       .filter((name) => !knownNames.has(name))
       .map((name) =>
         diagnostic('resolve/unknown-selection', nowhere, `unknown ${kind} \`${name}\``, {
-          help: suggestion(name, knownNames),
+          help: kind === 'host' ? suggestHost(name, inventory) : suggestion(name, knownNames),
         }),
       );
   const hosts =
@@ -48,4 +49,18 @@ export function hostSelector(selection: Selection): (host: Host, set: TagSet) =>
   const hosts = new Set(selection.hosts);
   const tags = new Set(selection.tags);
   return (host, set) => hosts.has(host.name) || set.tags.some((tag) => tags.has(tag.name));
+}
+
+/** Help for a name that is no host. */
+export function suggestHost(name: string, { hosts, tags }: Inventory): string | undefined {
+  return name === 'all' || tags.has(name)
+    ? describeGroup(name)
+    : suggestion(
+        name,
+        hosts.map((host) => host.name),
+      );
+}
+
+export function describeGroup(name: string): string {
+  return `it is a group: \`explain --group ${shellWord(name)}\` lists its hosts`;
 }

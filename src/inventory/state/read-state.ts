@@ -75,7 +75,7 @@ export function interpret(
     case 'present': {
       const source: Source = {
         path: location,
-        name: declaration.type === 's3' ? location : displayName(system.cwd, location),
+        name: declaration.type === 's3' ? location : displayName(system, location),
         text: current.text,
       };
       const read =

@@ -44,7 +44,7 @@ export function findSideEffect(system: System, plan: PlannedRename): string | un
     const change =
       findNewError(before, after) ??
       (before.valid ? findChangedHost(before, after, mask) : undefined);
-    if (change !== undefined) return `in ${displayName(system.cwd, path)}, ${change}`;
+    if (change !== undefined) return `in ${displayName(system, path)}, ${change}`;
   }
   return undefined;
 }
@@ -69,7 +69,7 @@ export function findRemainingUses(system: System, plan: PlannedRename): readonly
         ['', '.yml', '.yaml', '.json'].map((end) => join(dirname(path), folder, stem + end)),
       )
       .filter((file) => system.kindOf(file) !== undefined)
-      .map((file) => displayName(system.cwd, file)),
+      .map((file) => displayName(system, file)),
   ]);
   return [...new Set(places)];
 }

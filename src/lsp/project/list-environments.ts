@@ -75,7 +75,7 @@ export async function searchEnvironments(
     const all = [...ignored, ...searched.filter((own) => !isReplaced(own))];
     if (inventory !== undefined && !all.some((own) => isNamedBy(own, inventory)))
       all.unshift(toEnvironment(files, inventory));
-    const byName = new Map(all.map((own) => [describeEnvironment(cwd, own), own]));
+    const byName = new Map(all.map((own) => [describeEnvironment({ cwd }, own), own]));
     return [...byName].map(([name, own]) => ({ ...own, name }));
   };
 }

@@ -134,7 +134,7 @@ function serveHover(connection: Connection, requestContext: RequestContext): voi
       );
       return hover === undefined
         ? []
-        : [{ ...hover, inventory: displayName(paths.home(), locatedFile.analysis.path) }];
+        : [{ ...hover, inventory: displayName({ cwd: paths.home() }, locatedFile.analysis.path) }];
     });
     const [first] = hovers;
     const texts = new Set(hovers.map((hover) => hover.text));

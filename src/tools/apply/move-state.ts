@@ -64,7 +64,7 @@ export async function pullState(
   return fail(
     reportFault(declaration, {
       code: 'state/unwritable',
-      message: `\`${displayName(system.cwd, target.path)}\` cannot be written: ${failure.detail}`,
+      message: `\`${displayName(system, target.path)}\` cannot be written: ${failure.detail}`,
       help: failure.failure === 'exists' ? 'choose a new file' : undefined,
     }),
   );

@@ -105,7 +105,7 @@ export function findOwnState(
   const faults = checkState(file);
   const source: Source = file?.exports[0]?.source ?? {
     path,
-    name: displayName(system.cwd, path),
+    name: displayName(system, path),
     text: '',
   };
   const declaration = file && stateDeclarationOf(file, startOf(source));
@@ -122,7 +122,7 @@ export function notApplied(
   declaration: StateDeclaration,
   command: CommandFor,
 ): Diagnostic {
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   const help =
     declaration.type === 'terraform'
       ? 'apply it with Terraform or OpenTofu first'
@@ -167,7 +167,7 @@ function waitsOf(
       upstream === name && exported !== undefined ? [`\`--set ${exported}=…\``] : [],
     );
     if (directory === undefined || exports.length === 0) return [];
-    const folder = displayName(system.cwd, pathFrom(directory.span.source, directory.value));
+    const folder = displayName(system, pathFrom(directory.span.source, directory.value));
     return [
       `\`${commandFor(folder)('apply')}\` (with ${[...new Set(exports)].join(' ')} for values that are not in the inventory)`,
     ];

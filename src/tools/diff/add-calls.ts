@@ -132,7 +132,7 @@ function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): rea
   return [
     ...new Set([
       ...listMissing(project).map(({ name }) => name),
-      ...unread.map((path) => displayName(project.files.system.cwd, path)),
+      ...unread.map((path) => displayName(project.files.system, path)),
     ]),
   ];
 }
@@ -150,6 +150,6 @@ function listAssumedVaults(
   ]);
   const paths = lasts.filter(({ host }) => catalogs.new.hasHost(host)).flatMap(listVaultsAt);
   return [...new Set(paths)]
-    .map((path) => displayName(inventory.files.system.cwd, path))
+    .map((path) => displayName(inventory.files.system, path))
     .sort(byCodePoint);
 }

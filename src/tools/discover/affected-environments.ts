@@ -84,7 +84,7 @@ export function affectedEnvironments(
     changes.flatMap(({ environment, roles }) => {
       for (const path of listOfPlays(environment)) roles.set(path, 'play');
       const causes = [...roles]
-        .map(([path, role]) => ({ file: displayName(system.cwd, path), role }))
+        .map(([path, role]) => ({ file: displayName(system, path), role }))
         .sort((a, b) => byCodePoint(a.file, b.file));
       return causes.length === 0 ? [] : [[environment, causes] as const];
     }),

@@ -8,12 +8,12 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import { findEnvironments } from '../../ansible/environments/find-environments.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import { openFiles } from '../../ansible/files/files.js';
-import type { System } from '../../base/platform/system.js';
+import { overlay, type System } from '../../base/platform/system.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
-import { displayName } from '../../base/source/display-name.js';
+import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { isWorldWritable, readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import type { FindRequest } from './find-inventory.js';
@@ -28,12 +28,19 @@ export function listEnvironmentsBelow(system: System, folder: string): readonly 
   return search(system, folder, isVerbose(system) ? maxSearched : maxSuggested).environments;
 }
 
-/** The one environment below the working directory. Undefined if there may be another. */
-export function findOnlyEnvironment(system: System): Environment | undefined {
-  const { environments, isComplete } = search(system, system.cwd, maxSearched);
+/** The one environment below `folder`. Undefined if there may be another. */
+export function findOnlyEnvironment(system: System, folder: string): Environment | undefined {
+  const { environments, isComplete } = search(system, folder, maxSearched);
   const [only, other] = environments;
   const isUsable = only !== undefined && exists(system, only) && !only.isOnlyDynamic;
   return isComplete && other === undefined && isUsable ? only : undefined;
+}
+
+/** False if anyone else could have planted settings or an inventory in the folder. */
+export function isTrusted(system: System, folder: string): boolean {
+  const { userId } = system.machine();
+  const owner = system.machine().metadataOf(folder)?.owner;
+  return !isWorldWritable(system, folder) && (userId === undefined || owner === userId);
 }
 
 function exists(system: System, { sources }: Environment): boolean {
@@ -45,9 +52,10 @@ function search(
   folder: string,
   maxEntries: number,
 ): { readonly environments: readonly Environment[]; readonly isComplete: boolean } {
-  const files = openFiles(system);
+  const files = openFiles(overlay(system, { cwd: runFolder(system) }));
   const skipsFolder = (path: string): boolean =>
-    /^(?:roles|ansible_collections)$/.test(basename(path));
+    /^(?:roles|ansible_collections)$/.test(basename(path)) ||
+    (system.project !== undefined && !isTrusted(system, path));
   const walk = files.walk([folder], { maxEntries, skipsFolder });
   const depthOf = ({ sources: [first = ''] }: Environment): number =>
     (isInventoryName(basename(first)) ? dirname(first) : first).split('/').length;
@@ -121,13 +129,13 @@ interface Choice {
 
 function describeChoices(system: System, environment: Environment): readonly Choice[] {
   const { sources, typed, origin, config } = environment;
-  const show = (path: string): string => displayName(system.cwd, path);
+  const show = (path: string): string => displayName(system, path);
   // The other settings of that file matter too.
-  const home = config === undefined ? system.cwd : dirname(config);
-  const isElsewhere = home !== system.cwd && isWithin(system.cwd, home);
+  const home = config === undefined ? runFolder(system) : dirname(config);
+  const isElsewhere = home !== system.cwd && isWithin(runFolder(system), home);
   const folder = fileWord(show(home));
   const flagFor = (start: string, path: string): string =>
-    `-i ${path === start ? '.' : shellWord(displayName(start, path))}`;
+    `-i ${path === start ? '.' : shellWord(displayName({ cwd: start }, path))}`;
   const choose = (paths: readonly string[]): Choice => {
     const from = (start: string): string => paths.map((path) => flagFor(start, path)).join(' ');
     const text = `\`${from(system.cwd)}\``;
@@ -135,8 +143,10 @@ function describeChoices(system: System, environment: Environment): readonly Cho
       ? { folder, flags: from(home), text }
       : { folder: '', flags: from(system.cwd), text };
   };
-  if (typed.length > 0)
-    return typed.map((path) => choose([isInventoryName(basename(path)) ? dirname(path) : path]));
+  const named = typed.map((path) => (isInventoryName(basename(path)) ? dirname(path) : path));
+  const isDefault = named.length === 1 && (origin === 'configured' || named[0] === home);
+  if (isDefault && isElsewhere) return [{ ...choose(named), flags: '' }];
+  if (named.length > 0) return named.map((path) => choose([path]));
   const text = `the one of \`${show(config ?? home)}\` (after \`cd ${folder}\`)`;
   if (origin === 'configured' && home !== system.cwd) return [{ folder, flags: '', text }];
   // ansible-core 2.14 skips `hosts.ini` in a folder.

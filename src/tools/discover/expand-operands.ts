@@ -157,8 +157,8 @@ function expandName(system: System, operand: string, request: Operands): Content
   return { members: [typedMember(system.cwd, located.value, environment)], diagnostics: [] };
 }
 
-function reportEmpty({ cwd }: System, folder: string): Diagnostic {
-  const message = `no inventory found below \`${displayName(cwd, folder)}\``;
+function reportEmpty(system: System, folder: string): Diagnostic {
+  const message = `no inventory found below \`${displayName(system, folder)}\``;
   return diagnostic('load/not-found', nowhere, message, {
     help: 'start each inventory with `plugin: inventory-script` or name it in `ansible.cfg`, and check that Git does not ignore it',
   });

@@ -129,7 +129,7 @@ function complete(system: System, { path, origin }: Found): Environment {
 export function notifyOfOtherInventory(system: System, path: string): void {
   const setting = findReplacingSetting(system, readAnsibleConfig(system), path);
   if (setting === undefined) return;
-  const name = describeEnvironment(system.cwd, { sources: [path] });
+  const name = describeEnvironment(system, { sources: [path] });
   notify(
     system,
     `using \`${name}\`, but Ansible uses ${describeSetting(system, setting)}; choose one with -i, or change the setting`,

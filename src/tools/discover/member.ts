@@ -27,7 +27,7 @@ export function isNamed({ isRequired, environment }: Member): boolean {
 }
 
 export function typedMember(cwd: string, path: string, environment: Environment): Member {
-  return { name: displayName(cwd, path), path, environment, isBesideTyped: false };
+  return { name: displayName({ cwd }, path), path, environment, isBesideTyped: false };
 }
 
 export function unconvertedMember(
@@ -35,7 +35,7 @@ export function unconvertedMember(
   environment: Environment,
   isBesideTyped = false,
 ): Member {
-  const name = describeEnvironment(cwd, environment);
+  const name = describeEnvironment({ cwd }, environment);
   return { name, path: undefined, environment, isBesideTyped };
 }
 

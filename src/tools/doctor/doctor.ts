@@ -120,16 +120,12 @@ export async function examineInventory(
     ? { inventory, view: await viewDecrypted(inventory, resolved, openKeyring) }
     : undefined;
   return [
-    inspectValidity(
-      displayName(system.cwd, path),
-      resolution,
-      named ?? displayName(system.cwd, path),
-    ),
+    inspectValidity(displayName(system, path), resolution, named ?? displayName(system, path)),
     ...(source === undefined
       ? []
       : await inspectFile(system, {
           path,
-          name: displayName(system.cwd, path),
+          name: displayName(system, path),
           text: source.text,
           namedFolder,
           playbookFolder: settings.playbookFolder,

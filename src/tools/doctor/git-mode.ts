@@ -17,7 +17,7 @@ export async function inspectGitMode(
   const args = ['--literal-pathspecs', 'ls-files', '--stage', '--', basename(real)];
   const listed = await runGit(system, dirname(real), args);
   if (!listed.ok || !listed.value.stdout.startsWith('100644 ')) return undefined;
-  const name = displayName(system.cwd, real);
+  const name = displayName(system, real);
   return {
     subject: 'exec-bit',
     level: 'warning',

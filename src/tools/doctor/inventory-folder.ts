@@ -32,11 +32,11 @@ export function inspectInventoryFolders(
       const files = listReadFiles(system, folder);
       const alternative =
         entry !== undefined && files.includes(entry)
-          ? `give Ansible the file ${fileWord(displayName(system.cwd, entry))} instead of the folder`
+          ? `give Ansible the file ${fileWord(displayName(system, entry))} instead of the folder`
           : 'set `ignore_patterns` below `[inventory]` in ansible.cfg';
       const report = (paths: readonly string[], problem: string): CheckResult[] => {
-        const names = paths.map((path) => displayName(system.cwd, path));
-        const message = `with the inventory folder \`${folder === system.cwd ? '.' : displayName(system.cwd, folder)}\`, Ansible reads ${someNames(names)} ${problem}`;
+        const names = paths.map((path) => displayName(system, path));
+        const message = `with the inventory folder \`${folder === system.cwd ? '.' : displayName(system, folder)}\`, Ansible reads ${someNames(names)} ${problem}`;
         const remedy = `move ${agreeing(names, 'it', 'them')} out of the folder, or ${alternative}`;
         return names.length === 0 ? [] : [{ subject: 'folder', level: 'warning', message, remedy }];
       };

@@ -31,7 +31,7 @@ export function inspectInventorySetting(
   const listed = config.get(settings.DEFAULT_HOST_LIST);
   if (listed === undefined || listed.value.length === 0) return reportUnset(files, config, path);
   const hosts = hostNames.filter((host) => !controllerNames.has(host));
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   const others = listStaticSources(files, listed.value);
   const report = (level: CheckResult['level'], message: string, remedy: string): CheckResult[] => [
     { subject: 'ansible-cfg', level, message, remedy },
@@ -61,7 +61,7 @@ export function inspectInventorySetting(
     `without -i, Ansible ${sharesHosts ? 'still ' : ''}uses ${describeSetting(system, setting)}, and not \`${name}\``,
     configFile === undefined
       ? `to switch, set \`${setting.origin}\` to \`${name}\``
-      : `to switch, set \`inventory = ${relativePath(dirname(configFile), path)}\` in the section \`[defaults]\` of \`${displayName(system.cwd, configFile)}\``,
+      : `to switch, set \`inventory = ${relativePath(dirname(configFile), path)}\` in the section \`[defaults]\` of \`${displayName(system, configFile)}\``,
   );
 }
 
@@ -84,7 +84,7 @@ function reportUnset(
       level: 'note',
       message:
         'no `inventory` is set, so without -i, Ansible looks for hosts only in `/etc/ansible/hosts`',
-      remedy: `pass -i, or set \`inventory = ${relativePath(dirname(own), path)}\` in the section \`[defaults]\` of \`${displayName(system.cwd, own)}\``,
+      remedy: `pass -i, or set \`inventory = ${relativePath(dirname(own), path)}\` in the section \`[defaults]\` of \`${displayName(system, own)}\``,
     },
   ];
 }

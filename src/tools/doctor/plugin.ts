@@ -75,7 +75,7 @@ export function withPluginFindings(
 }
 
 function describePluginConfig(system: System, { path }: PluginConfig, file: Source): CheckResult {
-  const name = displayName(system.cwd, path);
+  const name = displayName(system, path);
   return ok('plugin', `\`-i ${name}\` reads \`${file.name}\` through the inventory plugin`);
 }
 
@@ -87,7 +87,7 @@ export function refusePluginConfig(
   const refuse = (reason: string, remedy: string): CheckResult => ({
     subject: 'plugin',
     level: 'error',
-    message: `\`${displayName(system.cwd, path)}\` is the plugin's configuration file for \`${displayName(system.cwd, inventory)}\`, ${reason}`,
+    message: `\`${displayName(system, path)}\` is the plugin's configuration file for \`${displayName(system, inventory)}\`, ${reason}`,
     remedy,
   });
   if (system.realPath(dirname(path)) !== system.realPath(dirname(inventory)))
@@ -123,7 +123,7 @@ function findCopies(system: System, config: AnsibleConfig, file: InventoryFile):
 function inspectCollection(system: System, { used, ofPip }: Copies, file: Source): CheckResult {
   if (used === undefined) return reportMissing(system, file);
   const folder = collectionFolder(used);
-  const copy = `the collection \`${collectionName}\` in \`${displayName(system.cwd, used)}\``;
+  const copy = `the collection \`${collectionName}\` in \`${displayName(system, used)}\``;
   const warn = (problem: string, remedy: string): CheckResult => ({
     subject: 'plugin',
     level: 'warning',
@@ -137,10 +137,10 @@ function inspectCollection(system: System, { used, ofPip }: Copies, file: Source
   if (ofPip !== undefined)
     return warn(
       `${differs}, and hides the one that pip installed`,
-      `rm -r ${fileWord(displayName(system.cwd, folder))}`,
+      `rm -r ${fileWord(displayName(system, folder))}`,
     );
   const newer = findNewerVersion(system, folder);
-  const install = `\`inventory-script collection install ${shellWord(displayName(system.cwd, used))}\``;
+  const install = `\`inventory-script collection install ${shellWord(displayName(system, used))}\``;
   return newer === undefined
     ? warn(differs, `run ${install}`)
     : warn(`has the newer version ${newer}`, `update inventory-script, or run ${install}`);
@@ -151,7 +151,7 @@ function reportMissing(system: System, { path }: Source): CheckResult {
   const hint =
     beside === undefined
       ? ''
-      : `; Ansible looks in \`${displayName(system.cwd, beside)}\` only for playbooks next to that folder, which \`--playbook-dir\` names`;
+      : `; Ansible looks in \`${displayName(system, beside)}\` only for playbooks next to that folder, which \`--playbook-dir\` names`;
   return {
     subject: 'plugin',
     level: 'error',

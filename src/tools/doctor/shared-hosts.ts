@@ -23,7 +23,7 @@ export function inspectSources(
     const path = resolve(system.cwd, otherPath);
     const file = system.kindOf(path) === 'folder' ? resolve(path, 'inventory.yaml') : path;
     const otherResolution = validatePath(system, file);
-    const name = displayName(system.cwd, file);
+    const name = displayName(system, file);
     if (!otherResolution.valid)
       return [
         {

@@ -62,7 +62,7 @@ function inspectFolder(system: System, { path, namedFolder }: SourceFile): reado
       subject: 'folder',
       level: otherFiles.length === 0 ? 'note' : 'warning',
       message: `if \`-i\` is a folder, Ansible reads every file in it as an inventory${otherFiles.length === 0 ? '' : `, including ${fileList}${otherFiles.length > 5 ? ` and ${otherFiles.length - 5} more` : ''}`}`,
-      remedy: `pass the file to Ansible: -i ${fileWord(displayName(system.cwd, path))}`,
+      remedy: `pass the file to Ansible: -i ${fileWord(displayName(system, path))}`,
     },
   ];
 }
@@ -115,7 +115,7 @@ function explainNotExecutable(
   readonly remedy: string;
 } {
   const machine = system.machine();
-  const word = shellWord(displayName(system.cwd, path));
+  const word = shellWord(displayName(system, path));
   if (((machine.modeOf(path) ?? 0) & executable) === 0)
     return { kind: 'bit', reason: 'the executable bit is not set', remedy: `chmod +x ${word}` };
   const mount = noexecMount(machine.mounts(), system.realPath(path));

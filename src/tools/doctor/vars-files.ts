@@ -88,7 +88,7 @@ function withCondition(
 
 /** An unreadable file is an error, because Ansible aborts on it. */
 function inspectReadable(system: System, folder: VarsFolder): readonly CheckResult[] {
-  const name = (path: string): string => displayName(system.cwd, path);
+  const name = (path: string): string => displayName(system, path);
   const files = allVarsFiles([folder]).flatMap((path) => {
     const read = readBytes(system, path);
     return read.ok ? [] : `cannot read \`${name(path)}\`: ${read.error.detail}`;

@@ -129,7 +129,7 @@ function validateVersion(
   const resolutions = search.paths.map(validate);
   const errors = new Map(
     [...resolutions, ...search.neighbours.map(validate)].map(({ loaded, diagnostics }) => [
-      displayName(files.system.cwd, loaded.workspace.path),
+      displayName(files.system, loaded.workspace.path),
       diagnostics.filter(({ severity }) => severity === 'error'),
     ]),
   );

@@ -148,7 +148,7 @@ function reportChanges(
 ): Diagnostic {
   const [{ span, group, folder }] = changes;
   const show = (path: string): string =>
-    path === system.realPath(system.cwd) ? '.' : displayName(system.cwd, path);
+    path === system.realPath(system.cwd) ? '.' : displayName(system, path);
   const names = changes.map(({ name }) => name);
   const hosts = someNames(changes.map(({ host }) => host));
   const report = (message: string, help: string): Diagnostic =>

@@ -63,7 +63,7 @@ export function listOldFiles(proof: Proof, target: string): readonly OldFile[] {
     ...sources.varsFiles.map((file) => [file.path, statusOf(file)] as const),
     ...sources.kept.map((path) => [path, 'kept'] as const),
   ]);
-  return [...statuses].map(([path, status]) => ({ file: displayName(system.cwd, path), status }));
+  return [...statuses].map(([path, status]) => ({ file: displayName(system, path), status }));
 }
 
 /**
@@ -84,12 +84,12 @@ export function refuseUnloaded(
     (besidePlays.has(path) && (playbookDir !== undefined || !besideSources.has(path)));
   const refuse = (path: string, help: string): Diagnostic => {
     const span = fileStart(system, path);
-    const message = `\`${span.source.name}\` cannot be kept, because Ansible would not load it beside \`${displayName(system.cwd, target)}\``;
+    const message = `\`${span.source.name}\` cannot be kept, because Ansible would not load it beside \`${displayName(system, target)}\``;
     return diagnostic('import/encrypted-file', span, message, { help });
   };
   const suggestOutput = (path: string): string => {
     const folder = sources.varsParents.find((parent) => isWithin(parent, path)) ?? system.cwd;
-    return `write the inventory beside its variables folder, for example to \`${displayName(system.cwd, resolve(folder, 'inventory.yaml'))}\``;
+    return `write the inventory beside its variables folder, for example to \`${displayName(system, resolve(folder, 'inventory.yaml'))}\``;
   };
   return [
     ...sources.encrypted.map(({ span }) =>

@@ -12,6 +12,7 @@ import { openInputs, openInputsWithoutHosts } from './open-inputs.js';
 import { openLintedProject, type PlaybookChoice } from './plays/open-project.js';
 import { runRules } from './run-rules.js';
 import { readConfiguredLevels } from './settings.js';
+import { addPlaysForRoles } from './plays/lone-roles.js';
 
 interface ReadInventory {
   readonly inventory: OpenInventory;
@@ -42,6 +43,21 @@ export function lintWithoutHosts(
 ): readonly Diagnostic[] {
   const project = openLintedProject(files, [folder], choice);
   return inFileOrder(run(files, openInputsWithoutHosts(files, folder, project), []));
+}
+
+/** The same for what no play reaches of these roles. The findings may be about any file. */
+export function lintLoneRoles(
+  files: Files,
+  roles: readonly string[],
+  choice: PlaybookChoice,
+): readonly Diagnostic[] {
+  const [folder] = roles;
+  if (folder === undefined) return [];
+  const linted = openLintedProject(files, [folder], choice);
+  const project = addPlaysForRoles(linted.use.project, roles);
+  if (project === undefined) return [];
+  const own = { ...linted, use: { ...linted.use, project }, named: project };
+  return inFileOrder(run(files, openInputsWithoutHosts(files, folder, own), []));
 }
 
 function run(

@@ -69,7 +69,7 @@ export async function fetchSnapshot(
   const nullFields = findNullFields(hostSource, picked.value, answer.records).filter(
     ({ severity }) => !isLive || severity !== 'hint',
   );
-  const file = { path, name: displayName(system.cwd, path), text };
+  const file = { path, name: displayName(system, path), text };
   return {
     value: { file, isChanged, count: picked.value.length, state },
     diagnostics: [...diagnostics, ...nullFields],

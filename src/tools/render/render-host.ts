@@ -14,7 +14,7 @@ import { withVault } from '../../ansible/templates/open-vault.js';
 import type { Decrypt } from '../../ansible/templates/read-secret.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { displayName } from '../../base/source/display-name.js';
+import { displayName, type Viewpoint } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
 import { countCauses, toParts, type Part } from './show-content.js';
@@ -78,9 +78,9 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
   );
   const shown = new Map<string, ShownFile & { readonly playbooks: string[] }>();
   for (const { playbook, writes } of exact.length > 0 ? exact : files)
-    for (const one of writes.map((write) => describe(system.cwd, write, reveals))) {
+    for (const one of writes.map((write) => describe(system, write, reveals))) {
       const { playbooks } = memo(shown, JSON.stringify(one), () => ({ ...one, playbooks: [] }));
-      const name = playbook && displayName(system.cwd, playbook);
+      const name = playbook && displayName(system, playbook);
       if (name !== '' && !playbooks.includes(name)) playbooks.push(name);
     }
   const catalog = openCatalog(plays, {});
@@ -93,20 +93,24 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
     unknown,
     files: [...shown.values()].sort((left, right) => byCodePoint(left.path, right.path)),
     unread: [...listUnreadVaults(catalog, host), ...broken].map((path) =>
-      displayName(system.cwd, path),
+      displayName(system, path),
     ),
   };
 }
 
 const sensitive: Part = { kind: 'hole', written: 'sensitive', cause: 'secret' };
 
-function describe(cwd: string, write: FileWrite, reveals: boolean): Omit<ShownFile, 'playbooks'> {
+function describe(
+  from: Viewpoint,
+  write: FileWrite,
+  reveals: boolean,
+): Omit<ShownFile, 'playbooks'> {
   const { path, source, content, conditions, attributes, notifies, span } = write;
   const shown = 'segments' in content ? toParts(content.segments, reveals) : [];
   const parts = write.isSensitive === true && !reveals ? [sensitive] : shown;
   const common = {
     path,
-    source: source && displayName(cwd, source),
+    source: source && displayName(from, source),
     task: formatLocation(span),
     conditions: conditions.map(({ written }) => written),
     attributes: Object.fromEntries(Array.from(attributes, ([key, value]) => [key, nameOf(value)])),

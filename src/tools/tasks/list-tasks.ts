@@ -14,7 +14,7 @@ import { distinctGaps, type Gap } from '../../ansible/playbooks/project-files.js
 import { withVault } from '../../ansible/templates/open-vault.js';
 import type { Decrypt } from '../../ansible/templates/read-secret.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { displayName } from '../../base/source/display-name.js';
+import { displayName, type Viewpoint } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import { textAt } from '../../base/source/source.js';
 import { shorten } from '../../base/text/shorten.js';
@@ -126,14 +126,14 @@ function listEntries(catalog: Catalog, host: string): readonly PlayEntries[] {
 }
 
 interface Display {
-  readonly cwd: string;
+  readonly from: Viewpoint;
   readonly root: string;
   readonly reveals: boolean;
 }
 
 function describeAll(catalog: Catalog, { host, reveals, flags }: TasksRequest): TaskList {
   const { files, root } = catalog.plays.project;
-  const display = { cwd: files.system.cwd, root, reveals };
+  const display = { from: files.system, root, reveals };
   const plays = listEntries(catalog, host);
   const entries = plays.flatMap((play) => play.entries);
   const isFatal = (entry: Entry): boolean =>
@@ -158,7 +158,7 @@ function describeAll(catalog: Catalog, { host, reveals, flags }: TasksRequest): 
         `for ${labelOf(own[0].call)}${own.some(({ call }) => call.span !== own[0].call.span) ? ' and others' : ''}, ${note}`,
     ),
     ...describeUnread(
-      listUnreadVaults(catalog, host).map((path) => displayName(display.cwd, path)),
+      listUnreadVaults(catalog, host).map((path) => displayName(display.from, path)),
     ),
   ];
   const gaps = distinctGaps(
@@ -176,7 +176,7 @@ function describePlayOf(play: PlayEntries, display: Display): ListedPlay {
     if (before?.step === entry.step && before?.span === entry.span) tasks.at(-1)?.push(listed);
     else tasks.push([listed]);
   }
-  const path = displayName(display.cwd, playbook);
+  const path = displayName(display.from, playbook);
   if (start === undefined)
     return {
       title: playbook === '' ? `service ${name}` : path,
@@ -205,7 +205,7 @@ function statusOf(entry: Entry): TaskStatus {
 function describeEntry(entry: Entry, play: PlayEntries, display: Display): ListedTask {
   const named = entry.kind === 'unknown' ? undefined : entry;
   const listed: ListedTask = {
-    playbook: play.playbook === '' ? null : displayName(display.cwd, play.playbook),
+    playbook: play.playbook === '' ? null : displayName(display.from, play.playbook),
     play: play.name ?? null,
     role: entry.role ?? null,
     name: named?.name ? shownText(showArgument(named.name, display.reveals)) : null,
@@ -228,7 +228,7 @@ function describeEntry(entry: Entry, play: PlayEntries, display: Display): Liste
   };
 }
 
-function describeCall(call: Call, { cwd, root, reveals }: Display): Partial<ListedTask> {
+function describeCall(call: Call, { from, root, reveals }: Display): Partial<ListedTask> {
   const { args, keywords, conditions, notifies, failure, files, inputs } = call;
   const isHidden = !reveals && isOn(keywords.get('no_log')) !== 'no';
   const show = (entries: Call['args'], hides: (key: string) => boolean): ListedTask['args'] => {
@@ -251,7 +251,7 @@ function describeCall(call: Call, { cwd, root, reveals }: Display): Partial<List
     conditions: conditions.map(({ written }) => (reveals ? written : showCondition(written))),
     notifies,
     reason: failure ?? null,
-    sources: isHidden ? [] : [...new Set(paths)].map((path) => displayName(cwd, path)),
+    sources: isHidden ? [] : [...new Set(paths)].map((path) => displayName(from, path)),
   };
 }
 

@@ -26,7 +26,7 @@ export function listLonePlaybooks(
         listReachedHosts(sides[key], openPlays(project, inventory, side.resolved), play),
       );
       return {
-        file: displayName(system.cwd, path),
+        file: displayName(system, path),
         action: key === 'old' ? 'removed' : 'added',
         kind: 'playbook',
         role: undefined,

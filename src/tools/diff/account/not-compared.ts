@@ -29,7 +29,7 @@ export function listNotCompared(
       );
       const key = paths.new === undefined ? 'old' : 'new';
       const own = {
-        file: displayName(system.cwd, file[key]),
+        file: displayName(system, file[key]),
         action: actionOf(paths.old, paths.new),
       };
       if (sides[key].unreadSources.includes(file[key]))
@@ -56,7 +56,7 @@ export function listNotCompared(
       return {
         ...own,
         kind: first.kind,
-        role: first.role && displayName(system.cwd, first.role),
+        role: first.role && displayName(system, first.role),
         hosts: sortHosts(sides.new, hosts),
         isStillNamed,
         isPartlyCompared: isPartlyCovered && first.kind === 'variables',

@@ -48,7 +48,7 @@ export function accountForRest(
     const paths = mapBoth(file, (path, key) => files[key].system.kindOf(path) && path);
     const path = paths.new ?? file.old;
     const name = {
-      file: displayName(files.new.system.cwd, path),
+      file: displayName(files.new.system, path),
       action: actionOf(paths.old, paths.new),
     };
     const content = ofOtherTools.test(path) ? undefined : readContent(files, file);

@@ -22,7 +22,7 @@ export function addReorderedFiles(
   const read = reordered.flatMap((change) => {
     const hosts = listHosts(change);
     const path = change.new?.span?.source.path ?? side.inventory.path;
-    return hosts.length === 0 ? [] : { file: displayName(cwd, path), name: change.name, hosts };
+    return hosts.length === 0 ? [] : { file: displayName({ cwd }, path), name: change.name, hosts };
   });
   const files = new Map(listed.map((file) => [file.file, file]));
   for (const [file, maps] of groupedBy(read, (map) => map.file)) {

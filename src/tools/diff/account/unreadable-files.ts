@@ -43,7 +43,7 @@ export function withoutUnreadable(
     change.subject === 'file' || !(isInside(change, 'old') || isInside(change, 'new'));
   const listed = new Map((diff.notCompared ?? []).map((entry) => [entry.file, entry]));
   for (const { new: path, reason } of unreadable) {
-    const file = displayName(inventory.files.system.cwd, path);
+    const file = displayName(inventory.files.system, path);
     const entry: UncomparedFile = listed.get(file) ?? {
       file,
       action: 'changed',

@@ -89,7 +89,7 @@ function nameUnread(
     const own = mapBoth(paths, (list) =>
       list.filter((other) => basename(other) === basename(path)),
     );
-    const name = displayName(sides.new.inventory.files.system.cwd, path);
+    const name = displayName(sides.new.inventory.files.system, path);
     const aspects = mapBoth(own, ([other]) =>
       other === undefined
         ? undefined

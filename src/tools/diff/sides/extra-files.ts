@@ -43,7 +43,7 @@ export function checkExtraFiles(sides: Both<Files>): readonly Diagnostic[] {
   return listExtraFiles(sides.new).flatMap((path) => {
     const [lacking, other] = (['old', 'new'] as const).filter((key) => !sides[key].read(path).ok);
     if (lacking === undefined) return [];
-    const name = displayName(sides.new.system.cwd, path);
+    const name = displayName(sides.new.system, path);
     const message =
       other === undefined
         ? `only the ${otherOf(lacking)} side has \`${name}\`, so the ${lacking} side is read without this file of \`-e\``

@@ -1,9 +1,10 @@
 /** Gives a revision the roles and collections that are installed in the work tree, where Git ignores them. */
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, sep } from 'node:path';
 import { memo } from '../../../base/data/memo.js';
 import type { RevisionTree } from '../../../base/git/revision-tree.js';
 import type { IgnoreTest } from '../../../base/git/unignored-tree.js';
 import { overlay, type System } from '../../../base/platform/system.js';
+import { looksLikeRole } from '../../../ansible/playbooks/role-folder.js';
 
 export interface InstalledRoles {
   readonly tree: RevisionTree;
@@ -49,7 +50,5 @@ function isRoleOrCollection(disk: System, path: string): boolean {
   if (disk.kindOf(path) !== 'folder') return false;
   if (basename(dirname(dirname(path))) === 'ansible_collections') return true;
   if (basename(dirname(path)) === 'roles') return true;
-  return ['tasks', 'defaults', 'meta'].some(
-    (part) => disk.listFolder(join(path, part))?.some((name) => /^main\b/.test(name)) === true,
-  );
+  return looksLikeRole(disk, path);
 }

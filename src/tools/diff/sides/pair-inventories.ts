@@ -139,7 +139,7 @@ export async function pairInventories(
       return {
         ...pair,
         causes,
-        changed: changed.filter((path) => mayMatter(displayName(system.cwd, path))),
+        changed: changed.filter((path) => mayMatter(displayName(system, path))),
       };
     }),
   );
@@ -233,7 +233,7 @@ function openPairs(
       return { ...snapshot, target: expected.typed[0] ?? expected.sources[0] ?? '', environment };
     });
     const { path, environment } = member;
-    const file = describeEnvironment(root, path ? { sources: [path] } : environment);
+    const file = describeEnvironment({ cwd: root }, path ? { sources: [path] } : environment);
     pairs.push({ ...dropMissingSources(origins), file, member, causes: [], changed: [] });
   }
   return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));

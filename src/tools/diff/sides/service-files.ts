@@ -79,7 +79,7 @@ export function readServiceTasks(
 
 function toFile(system: System, path: string, bytes: Uint8Array): TemplateFile {
   return {
-    source: { path, name: displayName(system.cwd, path), text: decodeLeniently(bytes) },
+    source: { path, name: displayName(system, path), text: decodeLeniently(bytes) },
     bytes,
   };
 }

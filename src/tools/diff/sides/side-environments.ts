@@ -50,7 +50,7 @@ export function findOnSide(
 
 export function describeAmbiguity({ cwd }: System, folder: string): GitFailure {
   return {
-    problem: `\`${displayName(cwd, folder)}\` contains both \`${inventoryNames.join('` and `')}\``,
+    problem: `\`${displayName({ cwd }, folder)}\` contains both \`${inventoryNames.join('` and `')}\``,
     help: 'remove one of them, or specify the file',
   };
 }

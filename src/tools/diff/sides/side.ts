@@ -66,7 +66,7 @@ export async function loadSide(
 ): Promise<LoadedSide> {
   const { kind, name, commit, target, tree, environment, analysis } = origin;
   const first = environment?.typed[0] ?? environment?.sources[0] ?? target;
-  const path = describeEnvironment(system.cwd, { sources: [first] });
+  const path = describeEnvironment(system, { sources: [first] });
   const otherSources = (environment?.sources.length ?? 1) - 1;
   const describe = (
     { value, diagnostics }: Outcome<Pick<LoadedSide, 'side' | 'inventory'>>,

@@ -176,7 +176,7 @@ export function describeWrites(
     memo(changes, JSON.stringify(change), () => ({
       ...change,
       span,
-      source: source && displayName(cwd, source),
+      source: source && displayName({ cwd }, source),
       hosts: [],
     })).hosts.push(host);
   }

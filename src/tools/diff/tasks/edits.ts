@@ -190,7 +190,7 @@ function listEditedFiles(
       role: first.role,
       users: reaches.flatMap(({ users }) => users),
       paths: mapBoth(file, (path, key) => path && sides[key].inventory.files.system.realPath(path)),
-      name: displayName(sides.new.inventory.files.system.cwd, file[own]),
+      name: displayName(sides.new.inventory.files.system, file[own]),
       listHosts: once(() =>
         reaches.flatMap(({ users, key, plays }) =>
           users.flatMap((user) => listReachedHosts(sides[key], plays, user)),

@@ -117,7 +117,7 @@ function namePlaybook(
   return (
     path &&
     displayName(
-      current.inventory.files.system.cwd,
+      current.inventory.files.system,
       isOld ? resolve(current.root, old.identify(path)) : path,
     )
   );

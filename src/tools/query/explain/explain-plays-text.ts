@@ -132,7 +132,7 @@ function describeRun({ results, project }: PlaysReport, { play, playbook, index 
     );
   if (others.length === 0) return '';
   const isRepeated = others.some((other) => other.playbook === playbook);
-  const name = displayName(project.files.system.cwd, playbook);
+  const name = displayName(project.files.system, playbook);
   return isRepeated ? ` as play ${index + 1} of ${name}` : ` in a run of ${name}`;
 }
 

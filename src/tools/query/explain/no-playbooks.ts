@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { gapLead, gapsData } from '../../../ansible/playbooks/gap-messages.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { displayName } from '../../../base/source/display-name.js';
+import { displayName, runFolder } from '../../../base/source/display-name.js';
 import { someNames } from '../../../base/text/some-names.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import type { Addition } from './explain-json.js';
@@ -13,8 +13,7 @@ export function describeNoPlaybooks(project: Project, inventory: OpenInventory):
   if (plays.length + gaps.length > 0 || !expectsPlaybooks(project, inventory))
     return { text: '', data: {} };
   const { system } = files;
-  const place =
-    root === system.realPath(system.cwd) ? 'here' : `in ${displayName(system.cwd, root)}`;
+  const place = root === system.realPath(system.cwd) ? 'here' : `in ${displayName(system, root)}`;
   const text = isNamed
     ? 'no play was read: the named playbooks have none'
     : `no playbook was found ${place}; name one with --playbook FILE`;
@@ -28,7 +27,7 @@ function expectsPlaybooks(project: Project, { format }: OpenInventory): boolean 
   return (
     isNamed ||
     format === 'ansible' ||
-    [root, system.cwd].some((folder) =>
+    [root, runFolder(system)].some((folder) =>
       ['ansible.cfg', 'roles', 'playbooks', 'site.yml'].some(
         (name) => system.kindOf(join(folder, name)) !== undefined,
       ),

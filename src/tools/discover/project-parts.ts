@@ -1,0 +1,52 @@
+/** Tells the playbooks, roles and collections among the paths of a command line from the inventories. */
+import { basename, dirname, resolve } from 'node:path';
+import { findFormat, readLeniently } from '../../ansible/environments/source-format.js';
+import { findKindOfSource } from '../../ansible/files/file-kind.js';
+import { isCollection, listRolesIn, looksLikeRole } from '../../ansible/playbooks/role-folder.js';
+import type { System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { listEnvironmentsBelow } from './environments-below.js';
+
+/** A playbook, a role or a file of one, a folder of roles, or a collection. */
+export interface ProjectPart {
+  /** The real path. */
+  readonly path: string;
+  readonly isPlaybook: boolean;
+  /** The folders of the roles that it holds or belongs to. */
+  readonly roles: readonly string[];
+}
+
+/** Undefined for anything else. A folder with an inventory in it stands for that inventory. */
+export function findProjectPart(system: System, word: string): ProjectPart | undefined {
+  const path = system.realPath(resolve(system.cwd, word));
+  const kind = system.kindOf(path);
+  if (kind !== 'file' && kind !== 'folder') return undefined;
+  const role = findRoleAround(system, path);
+  if (role !== undefined) return { path, isPlaybook: false, roles: [role] };
+  if (kind === 'file')
+    return findKindOfSource(readLeniently(system, path)) === 'playbook'
+      ? { path, isPlaybook: true, roles: [] }
+      : undefined;
+  const roles = listRolesIn(system, path);
+  const isPart = (roles.length > 0 || isCollection(system, path)) && !hasInventory(system, path);
+  return isPart ? { path, isPlaybook: false, roles } : undefined;
+}
+
+/** The role in whose `tasks/`, `templates/` or the like the path lies. */
+function findRoleAround(system: System, path: string): string | undefined {
+  const part = pathAndParents(path).find(
+    (folder) =>
+      /^(?:tasks|handlers|defaults|vars|meta|templates)$/.test(basename(folder)) &&
+      looksLikeRole(system, dirname(folder)),
+  );
+  return part && dirname(part);
+}
+
+/** The inventories in the tests of a role do not count. */
+function hasInventory(system: System, folder: string): boolean {
+  if (basename(folder) === 'roles') return false;
+  const inside = ['inventory', 'hosts', 'hosts.ini'].map((name) => resolve(folder, name));
+  return (
+    listEnvironmentsBelow(system, folder).length > 0 || findFormat(system, inside) !== 'unknown'
+  );
+}
