@@ -21,6 +21,7 @@ import { terminalWidth, type CommandResult } from './terminal/output.js';
 import { outputKind, safeResult } from './terminal/safe-output.js';
 import { withProgress } from './terminal/progress.js';
 import { versionText } from '../base/platform/version.js';
+import { withReplyStore } from '../ansible/unconverted/reply-store.js';
 
 /** Like `runProgram`, but shows progress during long runs. */
 export async function runWithProgress(
@@ -108,11 +109,20 @@ async function runWithNotices(
   const system = command.name === '' ? context.system : collectNotices(context.system, notices);
   const options = readOptions(command, parsed);
   const result = await command.run(
-    { ...context, system: await addExtraVars(system, options) },
+    { ...context, system: await addExtraVars(addReplyStore(system, options), options) },
     options,
   );
   const lines = [...notices].map((notice) => `inventory-script: ${notice}\n`);
   return { ...result, stderr: lines.join('') + result.stderr };
+}
+
+/** The commands that read ordinary inventories keep Ansible's replies. */
+function addReplyStore(system: System, options: { readonly 'no-cache'?: boolean }): System {
+  if (!('run-sources' in options) || options['no-cache'] === true) return system;
+  return withReplyStore(system, async () => {
+    const { openReplies } = await import('../tools/cache/replies.js');
+    return openReplies(system);
+  });
 }
 
 async function addExtraVars(system: System, options: object): Promise<System> {

@@ -35,7 +35,7 @@ const maxRepeatedValues = 2_000_000;
 /** Reports at most one error. */
 export function checkLimits(
   system: System,
-  session: AnsibleSession,
+  session: Pick<AnsibleSession, 'settings'>,
   request: NamedSources,
 ): readonly Diagnostic[] {
   const { settings } = session;

@@ -28,7 +28,7 @@ export function startOfSources(system: System, { sources, json }: NamedSources):
 
 export function playbookFolderOf(
   system: System,
-  { settings }: AnsibleSession,
+  { settings }: Pick<AnsibleSession, 'settings'>,
   { playbookDir }: NamedSources,
 ): string {
   return resolve(system.cwd, playbookDir ?? settings.playbookDir ?? '.');
@@ -36,7 +36,7 @@ export function playbookFolderOf(
 
 export function foldersOf(
   system: System,
-  session: AnsibleSession,
+  session: Pick<AnsibleSession, 'settings'>,
   request: NamedSources,
 ): readonly string[] {
   const playbookFolder = playbookFolderOf(system, session, request);
@@ -46,7 +46,7 @@ export function foldersOf(
 /** Ansible does not always report which file it failed on, so the files are searched for the cause. */
 export function failureDiagnostics(
   system: System,
-  session: AnsibleSession,
+  session: Pick<AnsibleSession, 'settings'>,
   request: NamedSources,
   log: readonly LogEntry[],
 ): Diagnostic[] {

@@ -78,6 +78,8 @@ export interface DriverReading {
   readonly values: string;
   /** The sources whose plugin has read an encrypted file. */
   readonly secretSources: readonly string[];
+  /** The hosts about which a request would get this same reading and log, apart from their own variables. */
+  readonly spare?: readonly (readonly [name: string, json: string, names: readonly string[]])[];
 }
 
 export interface LayersRequest {
@@ -87,6 +89,8 @@ export interface LayersRequest {
   readonly only_host: string;
   /** What precedes the absolute path of each file in a copy. The answer names the originals. */
   readonly copy_root: string;
+  /** How much CPU time the driver may spend on `spare`. */
+  readonly spare_seconds?: number;
   /** By the path of the source. */
   readonly stand_ins?: Readonly<Record<string, StandIn>>;
 }
@@ -107,6 +111,9 @@ export interface StandIn {
   /** JSON with the variables of each host. They are not among the assignments. */
   readonly values?: string;
 }
+
+/** What reading an ordinary inventory needs, and a kept reply can stand in for. */
+export type LayersSession = Pick<AnsibleSession, 'settings' | 'readLayers' | 'decrypt'>;
 
 /** The first request must be one of the three that take the arguments of `ansible-inventory`. */
 export interface AnsibleSession {

@@ -13,7 +13,7 @@ import {
 import {
   temporaryFileFault,
   withAnsible,
-  type AnsibleSession,
+  type LayersSession,
   type DriverAnswer,
   type DriverReading,
   type StandIn,
@@ -43,6 +43,7 @@ import type { Files } from '../files/files.js';
 import { Positions } from './positions.js';
 import { findUnreadSources } from './unread-sources.js';
 import { runFolder } from '../../base/source/display-name.js';
+import type { AnsibleSettings } from '../ask/settings.js';
 
 export interface UnconvertedRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
@@ -58,6 +59,11 @@ export interface UnconvertedRequest {
   readonly standIns?: Readonly<Record<string, StandIn>>;
 }
 
+/** All that the driver has said in a session without a password. */
+export interface Reply extends Required<DriverAnswer<DriverReading>> {
+  readonly settings: AnsibleSettings;
+}
+
 export interface AnsibleAnswer extends UsedFiles {
   /** Those on this machine, or those of the revision. */
   readonly files: Files;
@@ -71,29 +77,37 @@ export interface AnsibleAnswer extends UsedFiles {
   readonly warnings: readonly Diagnostic[];
   /** An error for each source that Ansible did not get. After an error, they are among the diagnostics. */
   readonly unreadSources: readonly Diagnostic[];
+  /** Set if Ansible has answered, and the answer is sound. */
+  readonly reply?: Reply;
 }
 
 interface Setup {
   readonly files: Files;
   readonly request: UnconvertedRequest;
   readonly play: PlaySettings & { readonly playbookFolder: string };
+  readonly spareSeconds?: number;
 }
 
-/** Ansible is not started if it could read none of the sources. */
+/**
+ * Ansible is not started if it could read none of the sources, or if `reply` is what it would say.
+ * For `spareSeconds`, it goes on to read hosts that were not asked about.
+ */
 export async function askAnsible(
   files: Files,
   request: UnconvertedRequest,
+  { reply, spareSeconds = 0 }: { readonly reply?: Reply; readonly spareSeconds?: number } = {},
 ): Promise<Outcome<AnsibleAnswer>> {
   const { machine, revision } = files;
   const { sources, runsSources } = request;
   const config = files.config();
   const play = readSettings(files, request);
-  const setup = { files, request, play };
+  const setup = { files, request, play, spareSeconds };
   const refused = sources.length === 0 ? undefined : checkSettings(machine, config);
   if (refused !== undefined) return refuse(setup, [refused]);
   const unreadSources = findUnreadSources(files.system, sources, request);
   if (unreadSources.length === new Set(sources).size)
     return { value: { ...answerNothing(setup), unreadSources }, diagnostics: [] };
+  if (reply !== undefined) return await ask(setup, replay(reply), '');
   const answer = await withAnsible(
     machine,
     async (session) => {
@@ -114,6 +128,14 @@ export async function askAnsible(
   return refuse(setup, [
     findAnsible(machine) ? error : diagnostic(error.code, error.span, message),
   ]);
+}
+
+function replay({ settings, result, log }: Reply): LayersSession {
+  return {
+    settings,
+    readLayers: () => Promise.resolve({ result, log }),
+    decrypt: (texts) => Promise.resolve({ result: texts.map(() => null), log: [] }),
+  };
 }
 
 export function hasPassword({ runsSources, vault }: UnconvertedRequest): boolean {
@@ -164,7 +186,7 @@ function refuse(setup: Setup, diagnostics: readonly Diagnostic[]): Outcome<Ansib
 /** `prefix` precedes the absolute path of a file in the copy of a revision; otherwise it is empty. */
 async function ask(
   setup: Setup,
-  session: AnsibleSession,
+  session: LayersSession,
   prefix: string,
 ): Promise<Outcome<AnsibleAnswer>> {
   const { files, request, play } = setup;
@@ -206,13 +228,14 @@ async function ask(
     isSound: true,
     warnings: warnings.filter(isAboutSkipping),
     unreadSources,
+    reply: { settings: session.settings, result: reading, log },
   };
   return { value, diagnostics: [...messages.filter((each) => !isAboutSkipping(each)), ...ignored] };
 }
 
 function readLayers(
-  { request: { sources, runsSources, vault, host }, play }: Setup,
-  session: AnsibleSession,
+  { request: { sources, runsSources, vault, host }, play, spareSeconds = 0 }: Setup,
+  session: LayersSession,
   { prefix, standIns }: { prefix: string; standIns: ReadonlyMap<string, StandIn> },
 ): Promise<DriverAnswer<DriverReading>> {
   const playbookDir = prefix + play.playbookFolder;
@@ -226,6 +249,7 @@ function readLayers(
       playbook_dir: playbookDir,
       only_host: host ?? '',
       copy_root: prefix,
+      spare_seconds: spareSeconds,
       ...(standIns.size > 0 && { stand_ins: Object.fromEntries(standIns) }),
     },
   );

@@ -14,8 +14,11 @@ interface CopyRequest {
   readonly prefix: string;
 }
 
-/** Scripts and plugins may read the files beside them, so these count too if they may run. */
-export function listCopied(
+/**
+ * The files and folders that Ansible may read, each folder before its contents. Scripts and plugins may read the files
+ * beside them, so these count too if they may run.
+ */
+export function listReadable(
   files: System,
   { sources, runsSources, play }: Omit<CopyRequest, 'prefix'>,
 ): readonly string[] {
@@ -23,8 +26,8 @@ export function listCopied(
   const roots = runsSources
     ? parents
     : parents.flatMap((folder) => [join(folder, 'group_vars'), join(folder, 'host_vars')]);
-  return [...sources.filter((source) => isAbsolute(source)), ...roots].flatMap((root) =>
-    listBelow(files, root, []),
+  return [...new Set([...sources.filter((source) => isAbsolute(source)), ...roots])].flatMap(
+    (root) => listBelow(files, root, []),
   );
 }
 
@@ -35,7 +38,7 @@ export function copyRevision(
 ): WriteFailure | undefined {
   const { runsSources, play, prefix } = request;
   const [files, parents] = [tree.system, listParentFolders(play)];
-  const paths = listCopied(files, request);
+  const paths = listReadable(files, request).filter((path) => files.kindOf(path) === 'file');
   const contents = new Map(paths.map((path) => [path, readBytes(files, path)]));
   for (const folder of new Set([
     ...parents,
@@ -54,13 +57,12 @@ export function copyRevision(
   return undefined;
 }
 
-/** Does not follow a link back to one of `ancestors`. */
+/** Includes `path`, even if it does not exist. Does not follow a link back to one of `ancestors`. */
 function listBelow(system: System, path: string, ancestors: readonly string[]): readonly string[] {
   const kind = system.kindOf(path);
-  if (kind !== 'folder') return kind === 'file' ? [path] : [];
+  if (kind !== 'folder') return [path];
   const real = system.realPath(path);
-  if (ancestors.includes(real)) return [];
-  return (system.listFolder(path) ?? []).flatMap((name) =>
-    listBelow(system, join(path, name), [...ancestors, real]),
-  );
+  const names = ancestors.includes(real) ? [] : (system.listFolder(path) ?? []);
+  const below = names.flatMap((name) => listBelow(system, join(path, name), [...ancestors, real]));
+  return [path, ...below];
 }

@@ -9,12 +9,12 @@ import { findTarget } from '../files/unsaved-texts.js';
 import {
   askAnsible,
   hasPassword,
-  readSettings,
   type AnsibleAnswer,
   type UnconvertedRequest,
 } from './ask-ansible.js';
 import { compareVarsFiles, listInputs } from './changed-files.js';
-import { listCopied } from './copy-revision.js';
+import { askOrReplay } from './stored-replies.js';
+import { digestInputs } from './digest-inputs.js';
 
 /** By request. Analyses that differ only in unsaved texts share one map. */
 export type KeptAnswers = Map<string, KeptAnswer>;
@@ -53,19 +53,16 @@ const ofRevisions = oncePerObject(
 
 /** Revisions in which Ansible would get the same files share its answer. A script may give any. */
 function askOncePerContent(files: Files, request: UnconvertedRequest): KeptAnswer['outcome'] {
-  if (files.revision === undefined || request.runsSources) return askAnsible(files, request);
-  const paths = listCopied(files.system, { ...request, play: readSettings(files, request) });
-  const reads = paths.map((path) => files.read(path));
-  if (!reads.every((read) => read.ok)) return askAnsible(files, request);
+  const isSecret = hasPassword(request);
+  const mayShare = !request.runsSources && (!isSecret || files.revision !== undefined);
+  const inputs = mayShare ? digestInputs(files, request) : undefined;
+  if (inputs === undefined) return askAnsible(files, request);
+  const ask = (): KeptAnswer['outcome'] =>
+    isSecret ? askAnsible(files, request) : askOrReplay(files, request, inputs);
+  if (files.revision === undefined) return ask();
   const { file } = files.config();
-  const key = JSON.stringify([
-    request,
-    file?.path,
-    file && files.read(file.path),
-    paths,
-    reads.map(({ value }) => value.text),
-  ]);
-  return memo(ofRevisions(files.texts), key, () => askAnsible(files, request));
+  const key = JSON.stringify([request, inputs.digest, file && files.read(file.path)]);
+  return memo(ofRevisions(files.texts), key, ask);
 }
 
 function isOutdated(

@@ -1,6 +1,6 @@
 /** Reads the inventory files and the variables files that Ansible has used, for their positions. */
 import { fail, ok } from '../../base/data/result.js';
-import type { AnsibleSession, DriverReading } from '../ask/session.js';
+import type { LayersSession, DriverReading } from '../ask/session.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
@@ -37,7 +37,7 @@ interface FilesRequest {
 
 export async function readUsedFiles(
   files: Files,
-  session: AnsibleSession,
+  session: LayersSession,
   { reading, play, inventories, hasPassword }: FilesRequest,
 ): Promise<UsedFiles> {
   const { system } = files;

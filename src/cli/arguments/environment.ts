@@ -10,7 +10,8 @@ export const environment = [
   },
   {
     name: 'INVENTORY_SCRIPT_CACHE',
-    description: '1: use the output cache; 0: do not use it, even if the inventory enables it',
+    description:
+      "1: cache the output of --list; 0: cache neither that, even if the inventory asks for it, nor Ansible's replies",
   },
   {
     name: 'INVENTORY_SCRIPT_CACHE_DIR',

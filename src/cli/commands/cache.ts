@@ -1,6 +1,6 @@
 /**
  * `cache show` and `cache clear`: list or remove the cached output of `--list`, for one inventory
- * or for all.
+ * or for all. Ansible's replies are known only by a digest, so they are always taken together.
  */
 import { join } from 'node:path';
 import { cacheFolder, codeFolderName, entryStatus } from '../../tools/cache/cache.js';
@@ -13,7 +13,7 @@ import {
 } from '../../tools/cache/disk.js';
 import type { Header } from '../../tools/cache/layout.js';
 import { closeEntry, openEntry } from '../../tools/cache/read-entry.js';
-import { clearFolder, entriesIn, maxFolderBytes } from '../../tools/cache/tidy.js';
+import { clearFolder, entriesIn, maxFolderBytes, maxReplyBytes } from '../../tools/cache/tidy.js';
 import { findLiveFolder } from '../../inventory/host-sources/live-snapshots.js';
 import type { System } from '../../base/platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
@@ -24,16 +24,17 @@ import { defineCommand } from '../arguments/define-command.js';
 import { formatFlag, printsByFormat } from '../flags.js';
 import { escapeControls, escapeJson } from '../../base/text/terminal.js';
 import { counted } from '../../base/text/counted.js';
+import { listReplies, replyFolder } from '../../tools/cache/replies.js';
 
 export const cacheCommand = defineCommand({
   name: 'cache',
-  summary: 'show or clear the cached output of --list',
+  summary: "show or clear the cached output of --list, and Ansible's cached replies",
   operands: {
     ACTION: {
       description: 'the action',
       values: {
         show: 'print the cache folder and the source of each cached output',
-        clear: 'remove all cached output, and the snapshots of live sources',
+        clear: 'remove all cached output and replies, and the snapshots of live sources',
       },
     },
   },
@@ -77,7 +78,8 @@ function runCache(
     if (snapshots.ok) disk.removeTree(snapshots.value);
     return clear(disk, folder, files, located?.value);
   }
-  const contents: Contents = { folder, state: disk.folderStatus(folder), files };
+  const replies = located === undefined ? listReplies(disk, folder) : [];
+  const contents: Contents = { folder, state: disk.folderStatus(folder), files, replies };
   return success(request.format === 'json' ? asJson(system, contents) : asText(system, contents));
 }
 
@@ -86,6 +88,7 @@ interface Contents {
   readonly folder: string;
   readonly state: FolderStatus;
   readonly files: readonly CacheFile[];
+  readonly replies: readonly FileInFolder[];
 }
 
 function listCacheFiles(
@@ -105,22 +108,27 @@ function listCacheFiles(
     : entries.filter(({ header }) => header?.options.path === inventory);
 }
 
-function asJson(system: System, { folder, state, files }: Contents): string {
+function asJson(system: System, { folder, state, files, replies }: Contents): string {
   const document = {
     folder,
     state: stateText(state),
     entries: files.map((entry) => entryJson(system, entry)),
     total: totalSize(files),
     limit: maxFolderBytes,
+    replies: { count: replies.length, total: sumSizes(replies), limit: maxReplyBytes },
   };
   return `${escapeJson(JSON.stringify(document, undefined, 2))}\n`;
 }
 
-function asText(system: System, { folder, state, files }: Contents): string {
+function asText(system: System, { folder, state, files, replies }: Contents): string {
   const lines = files.map((entry) => `  ${escapeControls(entryText(system, entry))}\n`).join('');
   const note = state.ok && state.value === 'usable' ? '' : ` (${stateText(state)})`;
   const count = counted(files.length, 'entry', 'entries');
-  return `${escapeControls(`${folder}${note}`)}\n${lines}${count}, ${sizeText(totalSize(files))} of at most ${sizeText(maxFolderBytes)}\n`;
+  const ofAnsible =
+    replies.length === 0
+      ? ''
+      : `${counted(replies.length, 'reply', 'replies')} of Ansible, ${sizeText(sumSizes(replies))} of at most ${sizeText(maxReplyBytes)}\n`;
+  return `${escapeControls(`${folder}${note}`)}\n${lines}${count}, ${sizeText(totalSize(files))} of at most ${sizeText(maxFolderBytes)}\n${ofAnsible}`;
 }
 
 function stateText(state: FolderStatus): string {
@@ -128,7 +136,11 @@ function stateText(state: FolderStatus): string {
 }
 
 function totalSize(files: readonly CacheFile[]): number {
-  return files.reduce((sum, { file }) => sum + file.size, 0);
+  return sumSizes(files.map(({ file }) => file));
+}
+
+function sumSizes(files: readonly FileInFolder[]): number {
+  return files.reduce((sum, { size }) => sum + size, 0);
 }
 
 function clear(
@@ -141,7 +153,7 @@ function clear(
     inventory === undefined
       ? clearAll(disk, folder)
       : files.map(({ file }) => file).filter(({ path }) => disk.remove(path));
-  const total = removed.reduce((sum, { size }) => sum + size, 0);
+  const total = sumSizes(removed);
   return success(
     `removed ${counted(removed.length, 'entry', 'entries')}, ${sizeText(total)}, from ${escapeControls(folder)}\n`,
   );
@@ -151,7 +163,10 @@ function clear(
 function clearAll(disk: Disk, folder: string): readonly FileInFolder[] {
   if (!isUsableFolder(disk, folder)) return [];
   disk.removeTree(join(folder, codeFolderName));
-  return clearFolder(disk, folder);
+  const replies = isUsableFolder(disk, replyFolder(folder))
+    ? clearFolder(disk, replyFolder(folder))
+    : [];
+  return [...clearFolder(disk, folder), ...replies];
 }
 
 function entryJson(system: System, { file, header }: CacheFile): object {

@@ -88,7 +88,7 @@ export function explainNotFound(
   if (error.help !== undefined || located.cause !== 'missing' || located.namedBy !== undefined)
     return error;
   const { scriptPath, takesUnconverted = false, takesHosts = false, commandLine = '' } = request;
-  const mayBeHost = takesHosts && !/\/|\.ya?ml$/.test(located.argument);
+  const mayBeHost = takesHosts && !/\/|\.(?:ya?ml|ini)$/.test(located.argument);
   const help = /(?:^| )(?:-i|--inventory)/.test(commandLine)
     ? suggestEnvironments(system, system.cwd, { scriptPath, takesUnconverted })
     : mayBeHost && suggestHost(system, located.argument, request);

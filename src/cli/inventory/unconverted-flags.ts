@@ -20,6 +20,10 @@ export const unconvertedFlags = {
     kind: 'switch',
     description: 'for an ordinary inventory: run its scripts, plugins and password scripts',
   },
+  'no-cache': {
+    kind: 'switch',
+    description: "for an ordinary inventory: neither use nor store Ansible's reply in the cache",
+  },
 } as const satisfies Flags;
 
 export interface UnconvertedFlagValues {

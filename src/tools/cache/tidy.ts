@@ -7,6 +7,9 @@ export const maxFolderBytes = 1024 ** 3;
 /** The maximum size of an entry; larger output is not cached. */
 export const maxEntryBytes = maxFolderBytes / 2;
 
+/** The maximum size of Ansible's replies together, which have a folder of their own. */
+export const maxReplyBytes = 128 * 1024 ** 2;
+
 const entryEnding = '.entry';
 const partEnding = '.part';
 

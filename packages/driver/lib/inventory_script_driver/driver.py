@@ -8,6 +8,7 @@ import hmac
 import json
 import os
 import sys
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from itertools import chain
@@ -28,6 +29,9 @@ from ansible.vars import manager as variable_manager
 from . import log
 from .patch import wraps
 from .stand_ins import install_stand_ins
+
+# In a larger inventory, the next question is unlikely to be about one of the first few hosts.
+MAX_SPARE_HOSTS = 100
 
 # To clean the facts of a host, Ansible searches the disk for plugins, even if there are no facts.
 if hasattr(variable_manager, "clean_facts"):
@@ -174,7 +178,11 @@ class Driver(InventoryCLI):
         }
 
     def read_layers(
-        self, playbook_dir: str, only_host: str, stand_ins: dict[str, Any] | None = None
+        self,
+        playbook_dir: str,
+        only_host: str,
+        stand_ins: dict[str, Any] | None = None,
+        spare_seconds: float = 0,
     ) -> object:
         from . import tracking
 
@@ -182,14 +190,10 @@ class Driver(InventoryCLI):
             install_stand_ins(stand_ins, self.copy_root)
         self.load_sources()
         self.loader.set_basedir(playbook_dir)
-        hosts = []
-        names: set[str] = set()
-        for name, host in list(self.inventory.hosts.items()):
-            is_needed = name == only_host or only_host not in self.inventory.hosts
-            with exporting(False):
-                variables = self._get_host_variables(host) if is_needed else {}
-            names.update(variables)
-            hosts.append([str(name), self.to_json(variables) if is_needed else None])
+        printed = log.measure()
+        needed = [only_host] if only_host in self.inventory.hosts else list(self.inventory.hosts)
+        finals = {name: self.read_final(name) for name in needed}
+        hosts = [[str(name), finals.get(name, (None,))[0]] for name in self.inventory.hosts]
         groups = [
             {
                 "name": str(name),
@@ -200,14 +204,37 @@ class Driver(InventoryCLI):
             }
             for name, group in self.inventory.groups.items()
         ]
-        return {
+        reading = {
             "groups": groups,
             "hosts": hosts,
-            "names": list(map(str, names)),
+            "names": list({name for _, names in finals.values() for name in names}),
             "assignments": tracking.assignments,
             "values": self.to_json({"values": tracking.values}),
             "secretSources": list(tracking.secret_sources),
         }
+        # A message about one host must not appear in the answer about another.
+        if spare_seconds > 0 and len(hosts) <= MAX_SPARE_HOSTS and log.measure() == printed:
+            self.add_finals(finals, time.process_time() + spare_seconds)
+            reading["spare"] = [[str(name), *final] for name, final in finals.items()]
+        return reading
+
+    def read_final(self, name: str) -> tuple[str, list[str]]:
+        """The JSON of a host's variables, and their names."""
+        with exporting(False):
+            variables = self._get_host_variables(self.inventory.hosts[name])
+        return self.to_json(variables), list(map(str, variables))
+
+    def add_finals(self, finals: dict[str, tuple[str, list[str]]], deadline: float) -> None:
+        """Reads more hosts until the deadline, or until Ansible has anything to say about one."""
+        printed = log.measure()
+        for name in [name for name in self.inventory.hosts if name not in finals]:
+            final = None
+            if time.process_time() < deadline:
+                with suppress(Exception):
+                    final = self.read_final(name)
+            if log.forget_since(printed) or final is None:
+                return
+            finals[name] = final
 
     def read_records(self) -> str:
         # The project may enable only the plugin that reads the outer inventory.

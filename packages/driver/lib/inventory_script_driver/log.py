@@ -33,6 +33,22 @@ def take(stream: IO[str], file: IO[bytes]) -> str:
     return text
 
 
+def measure() -> tuple[int, int]:
+    """How much has been printed since the last record."""
+    sys.stdout.flush()
+    sys.stderr.flush()
+    return stdout.tell(), stderr.tell()
+
+
+def forget_since(sizes: tuple[int, int]) -> bool:
+    """Drops what was printed after `measure` gave these sizes. Returns whether there was any."""
+    has_grown = measure() != sizes
+    for file, size in zip((stdout, stderr), sizes):
+        file.seek(size)
+        file.truncate()
+    return has_grown
+
+
 def record(**facts: object) -> None:
     entries.append(dict(facts, stdout=take(sys.stdout, stdout), stderr=take(sys.stderr, stderr)))
 

@@ -1,0 +1,27 @@
+/** Carries the place where Ansible's replies outlive a command, from the command line to where Ansible is asked. */
+import { overlay, type System } from '../../base/platform/system.js';
+
+/** Never throws: what cannot be read is missing, and what cannot be written is lost. */
+export interface ReplyStore {
+  /** This machine, without the files that an analysis remembers. */
+  readonly system: System;
+  read(key: string): string | undefined;
+  write(key: string, text: string): void;
+}
+
+type Opener = () => Promise<ReplyStore | undefined>;
+
+const opener = Symbol('reply store');
+
+type Storing = System & { readonly [opener]?: Opener };
+
+/** `open` is called only if Ansible would have to be started. */
+export function withReplyStore(system: System, open: Opener): System {
+  const changes: Partial<Storing> = { [opener]: open };
+  return overlay(system, changes);
+}
+
+/** Undefined if the cache is off, as it is for the library and the editor. */
+export async function openReplyStore(system: Storing): Promise<ReplyStore | undefined> {
+  return await system[opener]?.();
+}

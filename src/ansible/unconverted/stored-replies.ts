@@ -1,0 +1,100 @@
+/**
+ * Saves starting Ansible if it has answered about the same inputs: for the other side of a `diff`, or for an earlier
+ * command. Only the driver's reply is reused. All our own checks run again on it.
+ */
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import { mayBeIgnored } from '../../base/git/may-be-ignored.js';
+import type { System } from '../../base/platform/system.js';
+import { openFiles, type Files } from '../files/files.js';
+import {
+  askAnsible,
+  type AnsibleAnswer,
+  type Reply,
+  type UnconvertedRequest,
+} from './ask-ansible.js';
+import { digestInputs, digestInstallation, type Inputs } from './digest-inputs.js';
+import { openReplyStore, type ReplyStore } from './reply-store.js';
+
+type Asked = Promise<Outcome<AnsibleAnswer>>;
+
+/** Enough for all hosts of a small project, and a tenth of what it takes to start Ansible. */
+const spareSeconds = 0.05;
+
+/** The last question about each list of sources. */
+const latest = oncePerObject(
+  (_texts: Files['texts']) => new Map<string, { digest: string; asked: Asked }>(),
+);
+
+/** `request` must have no password, and run no sources. */
+export function askOrReplay(files: Files, request: UnconvertedRequest, inputs: Inputs): Asked {
+  const key = JSON.stringify([request.sources, request.host]);
+  const earlier = latest(files.texts).get(key);
+  const asked =
+    earlier?.digest === inputs.digest
+      ? earlier.asked.then(({ value: { reply } }) => askAnsible(files, request, reply && { reply }))
+      : askUnlessStored(files, request, inputs);
+  latest(files.texts).set(key, { digest: inputs.digest, asked });
+  return asked;
+}
+
+async function askUnlessStored(files: Files, request: UnconvertedRequest, inputs: Inputs): Asked {
+  const store = await openReplyStore(files.machine);
+  const installation = store && digestInstallation(store.system);
+  if (store === undefined || installation === undefined) return await askAnsible(files, request);
+  const { host = '' } = request;
+  const keyOf = (own: string): string => JSON.stringify([installation, inputs.digest, own]);
+  for (const key of new Set([keyOf(''), keyOf(host)])) {
+    const text = store.read(key);
+    const reply = text === undefined ? undefined : narrow(JSON.parse(text) as Reply, host);
+    if (reply !== undefined) return await askAnsible(files, request, { reply });
+  }
+  const answer = await askAnsible(files, request, { spareSeconds });
+  const { reply } = answer.value;
+  if (reply !== undefined && (await mayStore(store, files, request, inputs))) {
+    const { spare, hosts } = reply.result;
+    const servesOthers = spare !== undefined || hosts.every(([, json]) => json !== null);
+    store.write(keyOf(servesOthers ? '' : host), JSON.stringify(reply));
+  }
+  return answer;
+}
+
+/** The reply to a question about `host`, if this one holds it. A name that is no host stands for all. */
+function narrow(reply: Reply, host: string): Reply | undefined {
+  const { hosts, spare = [] } = reply.result;
+  const isListed = hosts.some(([name]) => name === host);
+  const isNeeded = (name: string): boolean => !isListed || name === host;
+  if (hosts.every(([name, json]) => isNeeded(name) === (json !== null))) return reply;
+  const finals = spare.filter(([name]) => isNeeded(name));
+  if (finals.length < (isListed ? 1 : hosts.length)) return undefined;
+  const jsonOf = new Map(finals.map(([name, json]) => [name, json]));
+  const result = {
+    ...reply.result,
+    hosts: hosts.map(([name]) => [name, jsonOf.get(name) ?? null] as const),
+    names: [...new Set(finals.flatMap(([, , names]) => names))],
+  };
+  return { ...reply, result };
+}
+
+/** What its owner keeps from Git or from other users must not be copied elsewhere. */
+async function mayStore(
+  { system }: ReplyStore,
+  files: Files,
+  request: UnconvertedRequest,
+  { digest, paths }: Inputs,
+): Promise<boolean> {
+  if (Object.values(request.standIns ?? {}).some(({ values }) => values !== undefined))
+    return false;
+  if (paths.some((path) => isForOwnerOnly(system, path))) return false;
+  if (await mayBeIgnored(system, paths)) return false;
+  if (files.revision !== undefined) return true;
+  // A file may have changed while Ansible was reading.
+  const now = openFiles(system);
+  const config = files.config().file?.path;
+  return digestInputs(config ? now.withConfig(config) : now, request)?.digest === digest;
+}
+
+function isForOwnerOnly(system: System, path: string): boolean {
+  const mode = system.machine().modeOf(path);
+  return mode !== undefined && (mode & 0o044) === 0;
+}

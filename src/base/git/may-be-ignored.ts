@@ -1,0 +1,22 @@
+/** Asks Git whether it ignores any of some paths, which may lie in several repositories. */
+import { basename, dirname, join } from 'node:path';
+import { groupedBy } from '../data/grouped-by.js';
+import type { System } from '../platform/system.js';
+import { runGit } from './run-git.js';
+import { workTreeOf } from './work-tree.js';
+
+/** Also true if Git cannot say. A link counts as itself and as its target, and a repository as a folder of the one around it. */
+export async function mayBeIgnored(system: System, paths: readonly string[]): Promise<boolean> {
+  const places = paths.flatMap((path) => [
+    system.realPath(path),
+    join(system.realPath(dirname(path)), basename(path)),
+  ]);
+  const byTree = groupedBy([...new Set(places)], (path) => workTreeOf(system, dirname(path)));
+  for (const [tree, own] of byTree) {
+    if (tree === undefined) continue;
+    const input = own.map((path) => `${path}\0`).join('');
+    const run = await runGit(system, tree, ['check-ignore', '-z', '--stdin'], { input });
+    if (run.ok || run.error.exitCode !== 1 || (await mayBeIgnored(system, [tree]))) return true;
+  }
+  return false;
+}
