@@ -1,11 +1,11 @@
 /** The files and roles that one iteration of an include leads to. */
-import { relative, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Entry } from '../../../formats/yaml/node.js';
 import { textOf } from '../../playbooks/fields.js';
 import { locate } from '../../playbooks/locate-files.js';
 import type { RoleUse } from '../../playbooks/model.js';
-import { isTemplated } from '../../playbooks/name-pattern.js';
+import { hasFixedText, isTemplated, toPattern } from '../../playbooks/name-pattern.js';
 import { textAt } from '../../playbooks/nodes.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { resolveName, resolveOne } from '../../playbooks/resolve-name.js';
@@ -39,12 +39,26 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
   const { paths, isKnown, gap } = findNamed(step, variables, name);
   const targets = paths
     .filter((path) => (isKnown || /\.ya?ml$/.test(path)) && files.system.kindOf(path) === 'file')
+    .filter((path) => isKnown || gap === undefined || !leadsBack(step, path, name))
     .map((path) => ({ key: path, path }));
   const missing =
     isKnown && targets.length < paths.length
       ? files.note('missing-file', name, step.node, `the task file \`${name}\` does not exist`)
       : gap;
   return { iteration, targets, isKnown, gaps: missing ? [missing] : [] };
+}
+
+/**
+ * Whether a candidate would come to the same open name again, as in a role that offers a hook in each of its files.
+ * Such candidates would multiply each other, so the gap of the name stands for them.
+ */
+function leadsBack({ use, run }: TaskStep, path: string, name: string): boolean {
+  if (hasFixedText(toPattern(name))) return false;
+  const isMain = use !== undefined && path === join(use.role.path, 'tasks', 'main.yml');
+  return (
+    isMain ||
+    run.interpreter.project.files.readIf(path, (text) => text.includes(name)) !== undefined
+  );
 }
 
 function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteration'> {
