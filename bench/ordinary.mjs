@@ -1,11 +1,12 @@
 /** `explain` of an ordinary inventory, beside `ansible-inventory --list`. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
 import { measureInTurn, table } from './measure.mjs';
 
 const sizes = [10, 2500, 10_000];
-const limits = { ratio: 2, growth: 4.6 };
+const limits = { ratio: 2, growth: 4.6, repeated: 0.5 };
 
 /** Sets the exit code if a limit is missed. */
 export async function measureOrdinary(bench, rounds) {
@@ -30,15 +31,40 @@ export async function measureOrdinary(bench, rounds) {
     const cells = times.map(
       ({ seconds, ratio }) => `${seconds.toFixed(2)} s${ratio ? ` (${ratio.toFixed(2)}×)` : ''}`,
     );
-    return [ansible.version, ...cells, growth.toFixed(2)];
+    return [
+      ansible.version,
+      ...cells,
+      growth.toFixed(2),
+      measureRepeated(bench, ansible, sources[0], rounds),
+    ];
   });
   const headings = sizes.map((count) => `${count.toLocaleString('en')} hosts`);
   return `## Ordinary inventories
 
 \`explain\` of an INI file with \`group_vars\` and \`host_vars\`, and its ratio to \`ansible-inventory --list\` (limit: ${limits.ratio}).
-Growth is the ratio of the two large sizes (limit: ${limits.growth}).
+Growth is the ratio of the two large sizes (limit: ${limits.growth}). The last column compares a second question about the smallest inventory, and about another host, with the first (limit: ${limits.repeated}).
 
-${table(['ansible-core', ...headings, 'growth'], rows)}`;
+${table(['ansible-core', ...headings, 'growth', 'from the cache'], rows)}`;
+}
+
+/** The wrapper of `provideCore` would turn the cache off, so this takes the program as it is installed. */
+function measureRepeated(bench, ansible, source, rounds) {
+  if (ansible.kind !== 'venv') return 'not measured';
+  const PATH = [join(ansible.folder, 'bin'), bench.env.PATH].join(delimiter);
+  const env = bench.ansibleEnv({ ...bench.warm, PATH });
+  // Nothing is stored about files that Git ignores, such as those in the folder of the benchmark.
+  const folder = mkdtempSync(join(tmpdir(), 'inventory-script-bench-'));
+  cpSync(dirname(source), folder, { recursive: true });
+  const explain = (host) => {
+    const command = [bench.tool, '-i', join(folder, 'hosts.ini'), 'explain', host, 'http_port'];
+    return { command, env, expected: 'wins' };
+  };
+  const clear = { command: [bench.tool, 'cache', 'clear'], env };
+  const [, first, second] = measureInTurn([clear, explain('host5'), explain('host9')], rounds);
+  rmSync(folder, { recursive: true });
+  const ratio = second.seconds / first.seconds;
+  if (ratio > limits.repeated) process.exitCode = 1;
+  return `${second.seconds.toFixed(2)} s (${ratio.toFixed(2)}×)`;
 }
 
 /** Returns an environment whose `ansible-inventory` is that of this core. */

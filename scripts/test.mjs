@@ -44,6 +44,7 @@ const lawCases = {
     SERVICE_PROJECTS: 8,
     DOCTOR_PROJECTS: 60,
     EDITOR_PROJECTS: 30,
+    CACHE_RUNS: 20,
   },
 };
 const testFiles = [

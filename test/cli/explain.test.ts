@@ -185,7 +185,7 @@ describe('given a name instead of an inventory,', () => {
     it(`${command} suggests --host`, async () => {
       const { exitCode, stderr } = await runCommandLine(system, [command, 'gena']);
       expect(exitCode).to.equal(1);
-      expect(stderr).to.include('(for a host, use `--host gena`)');
+      expect(stderr).to.include(`(for a host, run \`inventory-script ${command} --host gena\`)`);
     });
   }
 

@@ -10,6 +10,7 @@ import { listInstallationFolders } from '../plugin-setup/python-packages.js';
 import { readSettings, type UnconvertedRequest } from './ask-ansible.js';
 import { confineEnvironment, describeSettings } from './confine.js';
 import { listReadable } from './copy-revision.js';
+import { byCodePoint } from '../../base/data/order.js';
 
 export interface Inputs {
   /** Covers the files, the settings and the request, except its host and passwords. */
@@ -29,9 +30,11 @@ export function digestInputs(files: Files, request: UnconvertedRequest): Inputs 
   const variables = Object.entries({
     ...confineEnvironment(machine, config, ''),
     ...describeSettings(config, play),
-  }).filter(([name]) => /^(?:ANSIBLE_|PYTHON|PYENV_|LANG|LC_|HOME$|PATH$)/.test(name));
+  })
+    .filter(([name]) => /^(?:ANSIBLE_|PYTHON|PYENV_|LANG|LC_|HOME$|PATH$)/.test(name))
+    .sort(([left], [right]) => byCodePoint(left, right));
   const { sources, standIns = {} } = request;
-  const all = [sources, standIns, play.playbookFolder, machine.cwd, variables.sort(), entries];
+  const all = [sources, standIns, play.playbookFolder, machine.cwd, variables, entries];
   const existing = paths.filter((path) => system.kindOf(path) !== undefined);
   return {
     digest: machine.machine().sha256(JSON.stringify(all)),

@@ -11,9 +11,9 @@ export async function mayBeIgnored(system: System, paths: readonly string[]): Pr
     system.realPath(path),
     join(system.realPath(dirname(path)), basename(path)),
   ]);
+  // The paths outside any repository are left out.
   const byTree = groupedBy([...new Set(places)], (path) => workTreeOf(system, dirname(path)));
   for (const [tree, own] of byTree) {
-    if (tree === undefined) continue;
     const input = own.map((path) => `${path}\0`).join('');
     const run = await runGit(system, tree, ['check-ignore', '-z', '--stdin'], { input });
     if (run.ok || run.error.exitCode !== 1 || (await mayBeIgnored(system, [tree]))) return true;

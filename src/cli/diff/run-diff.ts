@@ -106,9 +106,7 @@ async function runSingle(
     return located.ok ? located.value : explainNotFound(system, located.error, own);
   };
   const paths = listPaths(comparison);
-  const pathErrors = (paths.length === 2 && files.length === 0 ? paths : [])
-    .map((path) => locate([path]))
-    .filter((located) => 'code' in located);
+  const pathErrors = files.length === 0 ? checkBothPaths(paths, locate) : [];
   if (pathErrors.length > 0) return errorResult(system, pathErrors, request);
   const located = files.length + paths.length === 0 ? locate([]) : undefined;
   const onDisk = located && 'sources' in located ? located : undefined;
@@ -122,7 +120,7 @@ async function runSingle(
   ]);
   if (compared === undefined)
     return (
-      (located && !onDisk ? await runOnOnlyInventory(system, request, options) : undefined) ??
+      (await runOnOnlyInventory(system, request, options, located)) ??
       notFoundResult(system, request, located ?? locate([...files, ...paths]), origins.value)
     );
   if (!compared.ok) return failureResult(compared.error);
@@ -155,13 +153,21 @@ async function runOnOnlyInventory(
   system: System,
   request: CommandRequest,
   options: DiffOptions,
+  located: Environment | Diagnostic | undefined,
 ): Promise<CommandResult | undefined> {
-  if (options.open.runsSources || listNamed(system, []).length > 0) return undefined;
+  const isOpen = located !== undefined && 'code' in located && listNamed(system, []).length === 0;
+  if (!isOpen || options.open.runsSources) return undefined;
   const guessed = guessInventory({ ...request, system, files: options.files }, 'below');
   return guessed && (await runDiff(guessed.system, guessed, { ...options, files: guessed.files }));
 }
 
 type Locate = (words: readonly string[]) => Environment | Diagnostic;
+
+/** Without Git, each side must exist. */
+function checkBothPaths(paths: readonly string[], locate: Locate): readonly Diagnostic[] {
+  if (paths.length < 2) return [];
+  return paths.map((path) => locate([path])).filter((located) => 'code' in located);
+}
 
 function listPaths({ old, new: current }: Comparison): readonly string[] {
   return [old, current].flatMap((side) => (side.kind === 'path' ? side.argument : []));

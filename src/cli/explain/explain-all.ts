@@ -2,7 +2,7 @@
  * The forms of `explain` that cover all hosts: `PATH --all` and `--group NAME`. If the inventory
  * has errors, they explain what could be resolved, print the errors and exit with 1.
  */
-import { findOrigins } from '../../ansible/layers/open-inventory.js';
+import { findOrigins, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { readBack } from '../../ansible/output/read-back.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
@@ -79,13 +79,19 @@ export function runExplainAll(
     }
     const above = hasHosts
       ? (verbose ? alikeHostsText : alikeHostsBrief)(sets, keys, origins)
-      : describeNoHosts(`${pathText(keys)} ${inProject?.answer ?? ''}`, play);
+      : describeNoHosts(`${pathText(keys)} ${inProject?.answer ?? ''}`, inventory, play);
     const text = [above, below].filter(Boolean).join(verbose ? '\n' : '');
     return conclude(context, resolution, unread, json ? toJson() : text);
   });
 }
 
-function describeNoHosts(answer: string, { playbooks }: PlaybookOptions): string {
+function describeNoHosts(
+  answer: string,
+  { unreadSources }: OpenInventory,
+  { playbooks }: PlaybookOptions,
+): string {
+  if (unreadSources.length > 0)
+    return `${escapeControls(answer)}; which hosts have it is not known\n`;
   const where = playbooks.length > 0 ? 'outside the roles of these plays' : 'in the inventory';
   return `${escapeControls(answer)}; no host has it ${where}\n`;
 }

@@ -29,7 +29,7 @@ export function guessInventory<Request extends Naming>(
   guess: Guess,
 ): Request | undefined {
   const { system } = request;
-  if (readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST) !== undefined) return undefined;
+  if (hasSetting(system)) return undefined;
   const only = findOnlyEnvironment(system, system.cwd);
   if (only !== undefined) return use(request, only, ', the only inventory here');
   if (guess === 'below' || listEnvironmentsBelow(system, system.cwd).length > 0) return undefined;
@@ -54,10 +54,16 @@ function use<Request extends Naming>(
   const { system } = request;
   const isOwn = config === undefined || dirname(config) === runFolder(system);
   if (!isOwn && system.env.ANSIBLE_CONFIG !== undefined) return undefined;
+  const own = isOwn ? system : overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: config } });
+  // Other settings may be in use, or Ansible may distrust the folder of these.
+  if (origin === 'configured' && !hasSetting(own)) return undefined;
   const name = describeEnvironment(system, { sources: sources.slice(0, 1) });
   const more = sources.length > 1 ? ` with ${counted(sources.length - 1, 'more source')}` : '';
   notify(system, `using \`${name}\`${more}${reason}`);
   const files = origin === 'configured' ? [] : sources.map((path) => displayName(system, path));
-  const own = isOwn ? system : overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: config } });
   return { ...request, system: own, files, file: files[0] };
+}
+
+function hasSetting(system: System): boolean {
+  return readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST) !== undefined;
 }

@@ -101,7 +101,7 @@ function suggestHost(system: System, host: string, request: FindRequest): string
   const word = shellWord(host);
   const fits = takesUnconverted === true || 'path' in findTypedInventory(system, { scriptPath });
   const words = fits ? commandLine.replace(` ${word}`, ` --host ${word}`) : `explain ${word}`;
-  return `for a host, run \`inventory-script ${words}\``;
+  return `for a host, run \`${commandFor(undefined)(words)}\``;
 }
 
 function refuseCycle(system: System, path: string): Result<string, Diagnostic> {
@@ -254,11 +254,9 @@ function suggestAbove(system: System, request: FindRequest): string | undefined 
 
 /** In the repository of a role or a collection, `init` would be bad advice. */
 function suggestLint(system: System): string | undefined {
-  const part = findProjectPart(system, '.');
-  return (
-    part &&
-    'a role or collection has none of its own: run `inventory-script lint`, or specify one with `-i FILE`'
-  );
+  if (findProjectPart(system, '.') === undefined) return undefined;
+  const command = commandFor(undefined)('lint');
+  return `a role or collection has none of its own: run \`${command}\`, or specify one with \`-i FILE\``;
 }
 
 /** Returns a span at the start of a file, without reading the file. */

@@ -10,6 +10,7 @@ import { suggestEnvironments } from '../../tools/discover/environments-below.js'
 import { findEnvironment } from '../../tools/discover/find-environment.js';
 import type { CommandUsage } from '../arguments/define-command.js';
 import { flagsOf, knownFlags } from '../arguments/known-flags.js';
+import { commandFor } from '../../base/text/own-command.js';
 
 interface Words {
   /** The last value of a flag, or true for a switch. */
@@ -26,12 +27,16 @@ export function suggestOwnCommand(
   args: readonly string[],
   commands: readonly CommandUsage[],
 ): string | undefined {
+  // `-list` is a misspelled `--list`, and not `-l ist`.
+  if (args.some((word) => /^-[^-]/.test(word) && flagsOf(command).has(word.slice(1))))
+    return undefined;
   const words = readWords(command, args, commands);
   if (command.name === 'import') return suggestImport(system, words, args);
   const own = translate(system, command, words);
   if (own === undefined) return undefined;
-  const inventories = words.inventories.flatMap((source) => ['-i', source]);
-  return `run \`inventory-script ${[...own, ...inventories].map(shellWord).join(' ')}\``;
+  const [file, ...others] = words.inventories;
+  const all = [...own, ...others.flatMap((source) => ['-i', source])];
+  return `run \`${commandFor(file)(all.map(shellWord).join(' '))}\``;
 }
 
 function readWords(
@@ -64,17 +69,23 @@ function translate(system: System, command: CommandUsage, words: Words): string[
   if (isForeign('graph') || (command.name === 'graph' && isForeign('limit')))
     return ['graph', ...present(first ?? limit), ...(flags.vars ? ['--vars'] : [])];
   if (isForeign('list-hosts')) return ['hosts', ...present(first), ...copy(words, 'limit')];
-  if (isForeign('list-tasks') || isForeign('tags') || isForeign('skip-tags')) {
+  if (['list-tasks', 'tags', 'skip-tags'].some(isForeign)) {
     const host = command.name === '' || 'HOST' in command.operands ? first : undefined;
     const playbooks = operands.filter(isPlaybook).flatMap((path) => ['--playbook', path]);
     const rest = copy(words, 'playbook', 'tags', 'skip-tags');
     return ['tasks', host ?? limit ?? 'HOST', ...playbooks, ...rest];
   }
-  if (isForeign('yaml') || isForeign('y')) return listAsYaml(system, words);
-  if (!isForeign('limit') || limit === undefined) return undefined;
-  if (command.name === 'explain' && first !== undefined && operands.length === 1)
-    return ['hosts', limit, '--columns', `host,vars.${first}`];
-  return ['hosts', limit, ...(/^(?:show|)$/.test(command.name) ? ['--vars'] : [])];
+  if (['yaml', 'y'].some(isForeign)) return listAsYaml(system, words);
+  return isForeign('limit') && limit !== undefined
+    ? listHosts(command, limit, operands)
+    : undefined;
+}
+
+/** `hosts` is the command that takes a pattern, and it can show values too. */
+function listHosts({ name }: CommandUsage, pattern: string, operands: Words['operands']): string[] {
+  const [variable] = name === 'explain' && operands.length === 1 ? operands : [];
+  if (variable !== undefined) return ['hosts', pattern, '--columns', `host,vars.${variable}`];
+  return ['hosts', pattern, ...(name === '' || name === 'show' ? ['--vars'] : [])];
 }
 
 /** Only `show` prints YAML, and it needs a typed inventory. JSON is YAML too. */
@@ -96,8 +107,9 @@ function suggestImport(
   if (word === undefined || system.kindOf(path) === undefined) return undefined;
   const commandLine = args.toSpliced(args.lastIndexOf(word), 1).map(shellWord).join(' ');
   const request = { scriptPath: '', takesUnconverted: true, commandLine };
-  const below = system.kindOf(path) === 'folder' && suggestEnvironments(system, path, request);
-  return below || `run \`inventory-script ${commandLine} -i ${shellWord(word)}\``;
+  const below =
+    system.kindOf(path) === 'folder' ? suggestEnvironments(system, path, request) : undefined;
+  return below ?? `run \`${commandFor(word)(commandLine)}\``;
 }
 
 function isPlaybook(word: string): boolean {

@@ -13,6 +13,7 @@ import { openLintedProject, type PlaybookChoice } from './plays/open-project.js'
 import { runRules } from './run-rules.js';
 import { readConfiguredLevels } from './settings.js';
 import { addPlaysForRoles } from './plays/lone-roles.js';
+import { asHint } from './seriousness.js';
 
 interface ReadInventory {
   readonly inventory: OpenInventory;
@@ -45,6 +46,9 @@ export function lintWithoutHosts(
   return inFileOrder(run(files, openInputsWithoutHosts(files, folder, project), []));
 }
 
+/** Whoever calls the role may have the handler, or set the variable. */
+const dependOnCaller: ReadonlySet<string> = new Set(['lint/missing-handler', 'lint/never-set']);
+
 /** The same for what no play reaches of these roles. The findings may be about any file. */
 export function lintLoneRoles(
   files: Files,
@@ -57,7 +61,9 @@ export function lintLoneRoles(
   const project = addPlaysForRoles(linted.use.project, roles);
   if (project === undefined) return [];
   const own = { ...linted, use: { ...linted.use, project }, named: project };
-  return inFileOrder(run(files, openInputsWithoutHosts(files, folder, own), []));
+  return inFileOrder(run(files, openInputsWithoutHosts(files, folder, own), [])).map((finding) =>
+    dependOnCaller.has(finding.code) && finding.severity === 'warning' ? asHint(finding) : finding,
+  );
 }
 
 function run(

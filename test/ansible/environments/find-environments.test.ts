@@ -187,7 +187,7 @@ describe('among the environments of a project,', () => {
       const files = openFiles(memorySystem(Object.fromEntries(entries), { cwd: '/p' }));
       const environments = findEnvironments(files, '/p', files.walk(['/p']).files);
       expect(
-        environments.map((each) => `${each.origin} ${describeEnvironment('/p', each)}`),
+        environments.map((each) => `${each.origin} ${describeEnvironment({ cwd: '/p' }, each)}`),
       ).to.deep.equal(expected);
     });
 });
@@ -203,7 +203,8 @@ describe('a search', () => {
   const search = (root: string, env: Record<string, string> = {}): readonly string[] => {
     const files = openFiles(memorySystem(project, { cwd: '/p', env }));
     return findEnvironments(files, root, files.walk([root]).files).map(
-      (each) => `${each.origin} ${describeEnvironment(root, each)} with ${each.config ?? 'any'}`,
+      (each) =>
+        `${each.origin} ${describeEnvironment({ cwd: root }, each)} with ${each.config ?? 'any'}`,
     );
   };
 

@@ -34,7 +34,7 @@ describe('a source that is not read', function () {
       ['explain --group web -i inventory', /^web: 1 host/, plugin],
       ['explain port --all -i inventory', /83/, plugin],
       ['explain web2 -i inventory', /^$/, /^(?![^]*unknown host).*needs the plugin/],
-      ['explain port -i inventory', /^$/, plugin],
+      ['explain port -i inventory', /^port = 83/, plugin],
       ['get web1 port -i inventory', /^$/, plugin],
       ['hosts -i inventory', /^$/, plugin],
       ['graph -i inventory', /^$/, plugin],

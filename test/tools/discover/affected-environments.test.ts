@@ -61,7 +61,7 @@ describe('the environments that are affected by', () => {
       const environments = findEnvironments(files, '/p', files.walk(['/p']).files);
       const affected = affectedEnvironments(files, environments, [`/p/${changed}`], { playbooks });
       const roles = [...affected].map(([environment, causes]) => [
-        describeEnvironment('/p', environment),
+        describeEnvironment({ cwd: '/p' }, environment),
         causes.map(({ role }) => role).join(),
       ]);
       expect(Object.fromEntries(roles)).to.deep.equal(expected);

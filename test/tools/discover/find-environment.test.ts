@@ -31,7 +31,7 @@ function choose(project: Project): string {
   });
   if (!located.ok) return located.error.cause;
   const { origin, typed: own } = located.value;
-  return `${origin}${own.length > 0 ? ' typed' : ''} ${describeEnvironment('/p', located.value)}`;
+  return `${origin}${own.length > 0 ? ' typed' : ''} ${describeEnvironment({ cwd: '/p' }, located.value)}`;
 }
 
 function search(project: Project): readonly string[] {

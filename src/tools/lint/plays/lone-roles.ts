@@ -5,22 +5,18 @@
 import { basename, dirname, join } from 'node:path';
 import type { Project, ServicePlay } from '../../../ansible/playbooks/model.js';
 import { withServices } from '../../../ansible/playbooks/project.js';
-import { listTasks, keyOfFiles } from '../../../ansible/playbooks/scope-files.js';
-import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
+import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
 
 /** Undefined if the plays of the project already reach all of it. */
 export function addPlaysForRoles(project: Project, roles: readonly string[]): Project | undefined {
   const { system } = project.files;
-  const listUnreached = (own: Project, accepts: (name: string) => boolean): readonly string[] => {
-    const reached = listReached(own);
-    return roles
+  const listUnreached = (own: Project, accepts: (name: string) => boolean): readonly string[] =>
+    roles
       .map((role) => join(role, 'tasks'))
       .flatMap((folder) =>
         (system.listFolder(folder) ?? []).filter(accepts).map((name) => join(folder, name)),
       )
-      .filter((path) => /\.ya?ml$/.test(path) && !reached.has(system.realPath(path)));
-  };
+      .filter((path) => /\.ya?ml$/.test(path) && listReaching(own, path).length === 0);
   const add = (own: Project, accepts: (name: string) => boolean): Project =>
     withServices(
       own,
@@ -33,22 +29,12 @@ export function addPlaysForRoles(project: Project, roles: readonly string[]): Pr
   return whole === project ? undefined : whole;
 }
 
-/** The real paths of the files whose tasks a play may run. */
-function listReached(project: Project): ReadonlySet<string> {
-  const scopes = project.plays.flatMap((play) => contentsOf(project, play).scopes);
-  const tasks = [...groupedBy(scopes, keyOfFiles).values()].flatMap(([scope]) =>
-    listTasks(project, scope, () => true),
-  );
-  const paths = new Set(tasks.map(({ place }) => place.file));
-  return new Set([...paths].map((path) => project.files.system.realPath(path)));
-}
-
 function describePlay({ files }: Project, tasksFile: string): ServicePlay | undefined {
   const role = dirname(dirname(tasksFile));
   const task = { import_role: { name: role, tasks_from: basename(tasksFile) } };
   const text = JSON.stringify({ hosts: 'all', tasks: [task] });
   const parsed = files.all.parse({ path: `${role}.yml`, name: basename(role), text });
-  return parsed.ok && parsed.value?.kind === 'map'
+  return parsed.ok && parsed.value.kind === 'map'
     ? { name: basename(role), node: parsed.value, folder: role, importVars: [] }
     : undefined;
 }

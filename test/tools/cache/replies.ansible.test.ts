@@ -1,0 +1,117 @@
+/** When Ansible's reply is taken from the cache, and when it is never stored. */
+import {
+  chmodSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  existsSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { importServers } from '../../support/import.js';
+import { cachedProject, releaseFile } from '../../support/reply-cache.js';
+import { writeFiles, type Files } from '../../support/repository.js';
+
+const [server] = await importServers(1);
+
+const question = 'get web1 size';
+const create = (more: Files = {}) =>
+  cachedProject((cwd) => server.systemIn(cwd), {
+    'ansible.cfg': '[defaults]\ninventory = hosts.ini\n',
+    'hosts.ini': '[web]\nweb1\nweb2 size=2\n',
+    'group_vars/web.yml': 'size: 1\n',
+    'site.yml': '- hosts: all\n',
+    ...more,
+  });
+type Project = ReturnType<typeof create>;
+
+function listEntries({ cache }: Project): readonly string[] {
+  const folder = join(cache, 'ansible');
+  return existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
+}
+
+describe("Ansible's reply", () => {
+  it('serves later questions, also about other hosts and about all', async () => {
+    const project = create();
+    expect((await project.run(question)).starts).to.equal(1);
+    for (const line of [question, 'explain web2 size', 'explain size', 'lint', 'diff']) {
+      const { output } = await project.run(`${line} --no-cache`);
+      expect(await project.run(line), line).to.deep.equal({ output, starts: 0 });
+    }
+  });
+
+  it('serves both sides of a diff, even without the cache', async () => {
+    const project = create();
+    project.write({ 'site.yml': '- hosts: web\n' });
+    expect((await project.run('diff --no-cache')).starts).to.equal(1);
+  });
+
+  it('does not hide that Ansible fails on another host', async () => {
+    const project = create({ 'host_vars/web2.yml': '[1]\n' });
+    expect((await project.run(question)).output.stdout).to.equal('1\n');
+    const { output } = await project.run('get web2 size --no-cache');
+    expect(output.exitCode).to.equal(1);
+    expect(await project.run('get web2 size')).to.deep.equal({ output, starts: 1 });
+  });
+
+  const changes: Record<string, (project: Project) => object | undefined> = {
+    'a source changes': (project) => void project.write({ 'hosts.ini': '[web]\nweb1\n' }),
+    'a file is added': (project) => void project.write({ 'host_vars/web2.yml': 'a: 1\n' }),
+    'an empty folder is added': ({ root }) => void mkdirSync(join(root, 'group_vars/all')),
+    'a setting changes': () => ({ env: { ANSIBLE_HASH_BEHAVIOUR: 'merge' } }),
+    'Ansible is upgraded': ({ installation }) =>
+      void writeFiles(installation, { [releaseFile]: '# new' }),
+    'a week has passed': () => ({ now: () => Date.now() + 7.1 * 86_400_000 }),
+    'the cache is off': () => ({ env: { INVENTORY_SCRIPT_CACHE: '0' } }),
+    'others can read the cache': ({ cache }) => void chmodSync(cache, 0o755),
+    'the entry is damaged'(project) {
+      for (const path of listEntries(project))
+        writeFileSync(path, readFileSync(path, 'utf8').replaceAll('size\\": 1', 'size\\": 7'));
+      return undefined;
+    },
+  };
+  for (const [title, change] of Object.entries(changes))
+    it(`is not used if ${title}`, async () => {
+      const project = create();
+      const { output } = await project.run(question);
+      expect(listEntries(project)).to.have.length(1);
+      expect(await project.run(question, change(project))).to.deep.equal({ output, starts: 1 });
+    });
+
+  const secrets: readonly (readonly [string, Files, string, string?])[] = [
+    ['--no-cache', {}, ' --no-cache'],
+    ['a password', { password: 'a\n' }, ' --vault-password-file password'],
+    ['--run-sources', {}, ' --run-sources'],
+    ['a failure', { 'hosts.ini': '[web\n' }, ''],
+    ['an ignored file', { '.gitignore': 'host_vars\n', 'host_vars/web2.yml': 'a: 1\n' }, ''],
+    [
+      'a link to an ignored file',
+      { '.gitignore': 'own\n', own: 'a: 1\n', 'host_vars/web2.yml': { linkTo: '../own' } },
+      '',
+    ],
+    ['a private file', {}, '', 'group_vars/web.yml'],
+    ['a private folder', {}, '', 'group_vars'],
+  ];
+  for (const [title, files, flags, closed] of secrets)
+    it(`is not stored with ${title}`, async () => {
+      const project = create(files);
+      if (closed !== undefined) chmodSync(join(project.root, closed), 0o700);
+      expect((await project.run(question + flags)).starts).to.equal(1);
+      expect(listEntries(project)).to.deep.equal([]);
+    });
+
+  it('changes nothing if the cache cannot be written', async () => {
+    const project = create();
+    const env = { INVENTORY_SCRIPT_CACHE_DIR: join(project.root, 'site.yml/cache') };
+    expect(await project.run(question, { env })).to.deep.equal(await project.run(question));
+  });
+
+  it('is shown and cleared by `cache`', async () => {
+    const project = create();
+    await project.run(question);
+    expect((await project.run('cache show')).output.stdout).to.include('1 reply of Ansible');
+    expect((await project.run('cache clear')).output.stdout).to.include('removed 1 entry');
+    expect(listEntries(project)).to.deep.equal([]);
+  });
+});
