@@ -170,6 +170,7 @@ describe('a command that looks upward', () => {
 describe("Ansible's spellings", () => {
   for (const [kind, line, answer] of [
     ['INI', '--graph web', /^@web:/],
+    ['a folder', 'inventory --graph', /--web1/],
     ['INI', '--list --yaml', /"app_port": 8080/],
     ['typed', '--host web1 --yaml', /name: web1/],
     ['INI', '--list-tasks site.yml -l web1', /app : Configure/],

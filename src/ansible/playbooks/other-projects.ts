@@ -6,10 +6,11 @@ import { basename, join } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { findFormat } from '../environments/source-format.js';
+import { findFormat, readLeniently } from '../environments/source-format.js';
 import type { Files } from '../files/files.js';
 import { maxLength } from './project-files.js';
 import { walkProject } from './project-walk.js';
+import { findKind } from '../files/file-kind.js';
 
 /**
  * Returns a test for the path of a playbook. `home` is the real folder of `ansible.cfg`, and
@@ -34,10 +35,14 @@ export function otherProjectTest(
 }
 
 function hasInventory({ system }: Files, folder: string): boolean {
-  const sources = (system.listFolder(folder) ?? [])
-    .filter((name) => /^(?:hosts|inventor|environments$)|\.ini$/.test(name))
-    .map((name) => join(folder, name));
-  return findFormat(system, sources) !== 'unknown';
+  const isInventory = (path: string): boolean =>
+    system.kindOf(path) === 'folder'
+      ? findFormat(system, [path]) !== 'unknown'
+      : /^(?:typed|static|dynamic)$/.test(findKind(readLeniently(system, path)));
+  return (system.listFolder(folder) ?? []).some(
+    (name) =>
+      /^(?:hosts|inventor|environments$)|\.ini$/.test(name) && isInventory(join(folder, name)),
+  );
 }
 
 /** By a link, or by a path such as `../builders/roles` in any file, such as a playbook or a Makefile. */

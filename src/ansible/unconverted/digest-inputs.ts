@@ -11,6 +11,7 @@ import { readSettings, type UnconvertedRequest } from './ask-ansible.js';
 import { confineEnvironment, describeSettings } from './confine.js';
 import { listReadable } from './copy-revision.js';
 import { byCodePoint } from '../../base/data/order.js';
+import { isWithin } from '../../base/source/relative-path.js';
 
 export interface Inputs {
   /** Covers the files, the settings and the request, except its host and passwords. */
@@ -73,8 +74,12 @@ export function digestInstallation(system: System): string | undefined {
   if (program === undefined || read?.ok !== true) return undefined;
   const start = decodeLeniently(read.value.subarray(0, 1024));
   const python = /^(?:#!|'''exec').*?(\S*python[\d.]*)/m.exec(start)?.[1];
-  if (python === undefined && basename(dirname(program)) !== 'shims') return undefined;
+  const isShim = basename(dirname(program)) === 'shims';
+  if (python === undefined && !isShim) return undefined;
   const folders = listInstallationFolders(system);
+  // Otherwise, the shim chooses among several versions of Python.
+  const hasOwn = folders.some((folder) => isWithin(dirname(dirname(program)), folder));
+  if (isShim && !hasOwn) return undefined;
   const stamps = folders.map((folder) => system.stampOf(join(folder, 'ansible/release.py')));
   if (!stamps.some((stamp) => 'id' in stamp)) return undefined;
   const programs = [program, python ?? program].map((path) => system.stampOf(path));

@@ -15,6 +15,9 @@ import {
 } from './ask-ansible.js';
 import { digestInputs, digestInstallation, type Inputs } from './digest-inputs.js';
 import { openReplyStore, type ReplyStore } from './reply-store.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
 
 type Asked = Promise<Outcome<AnsibleAnswer>>;
 
@@ -85,7 +88,12 @@ async function mayStore(
 ): Promise<boolean> {
   if (Object.values(request.standIns ?? {}).some(({ values }) => values !== undefined))
     return false;
-  if (paths.some((path) => isForOwnerOnly(system, path))) return false;
+  const root = workTreeOf(system, system.cwd) ?? system.cwd;
+  const parents = paths
+    .flatMap((path) => pathAndParents(system.realPath(path)))
+    .filter((path) => path !== root && isWithin(root, path));
+  if ([...new Set([...paths, ...parents])].some((path) => isForOwnerOnly(system, path)))
+    return false;
   if (await mayBeIgnored(system, paths)) return false;
   if (files.revision !== undefined) return true;
   // A file may have changed while Ansible was reading.

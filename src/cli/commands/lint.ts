@@ -63,13 +63,12 @@ export const lintCommand = defineCommand({
   ],
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   run(given, options) {
-    const { context, targets, parts } = findLinted(given, options);
+    const { context, ...linted } = findLinted(given, options);
     const { playbooks, playbookDir, openKeyring } = readPlayFlags(context.system, options);
     const reading = readOpenOptions(context.system, options);
     const request: LintRequest = {
       ...context,
-      targets,
-      parts,
+      ...linted,
       reading,
       keyring: reading.vault.length === 0 ? undefined : openKeyring(),
       playbooks,

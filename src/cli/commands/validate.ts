@@ -68,15 +68,14 @@ export const validateCommand = defineCommand({
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   run(given, options) {
     const targets = targetsOf(given, options);
-    const context =
-      targets === undefined && !options.fix ? detectUnconverted(given, options) : given;
+    const context = targets === undefined ? detectUnconverted(given, options) : given;
     if (targets === undefined && options.together)
       throw new Misuse('--together requires several inventories, or --recursive');
     const hasSelection = [...options.host, ...options.tag, ...options.service].length > 0;
     if (targets !== undefined && hasSelection)
       throw new Misuse('--host, --tag and --service only work for a single inventory');
-    if (context.unconverted !== undefined && hasSelection)
-      throw new Misuse('--host, --tag and --service only work for a typed inventory');
+    if (context.unconverted !== undefined && (hasSelection || options.fix))
+      throw new Misuse('--fix, --host, --tag and --service only work for a typed inventory');
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');
     if (options.fix && (options.watch || hasSelection))
       throw new Misuse('--fix cannot be used with --watch, --host, --tag or --service');

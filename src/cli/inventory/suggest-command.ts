@@ -11,6 +11,7 @@ import { findEnvironment } from '../../tools/discover/find-environment.js';
 import type { CommandUsage } from '../arguments/define-command.js';
 import { flagsOf, knownFlags } from '../arguments/known-flags.js';
 import { commandFor } from '../../base/text/own-command.js';
+import { findFormat } from '../../ansible/environments/source-format.js';
 
 interface Words {
   /** The last value of a flag, or true for a switch. */
@@ -30,7 +31,7 @@ export function suggestOwnCommand(
   // `-list` is a misspelled `--list`, and not `-l ist`.
   if (args.some((word) => /^-[^-]/.test(word) && flagsOf(command).has(word.slice(1))))
     return undefined;
-  const words = readWords(command, args, commands);
+  const words = readWords(system, command, args, commands);
   if (command.name === 'import') return suggestImport(system, words, args);
   const own = translate(system, command, words);
   if (own === undefined) return undefined;
@@ -40,6 +41,7 @@ export function suggestOwnCommand(
 }
 
 function readWords(
+  system: System,
   { name }: CommandUsage,
   args: readonly string[],
   commands: readonly CommandUsage[],
@@ -51,12 +53,15 @@ function readWords(
     }),
   );
   const parsed = parseArgs({ args: [...args], options, strict: false, tokens: true });
+  const operands = parsed.positionals.slice(name === '' ? 0 : 1);
+  const files = operands.filter((word) => name === '' && findFormat(system, [word]) !== 'unknown');
+  const flagged = parsed.tokens.flatMap((token) =>
+    token.kind === 'option' && token.name === 'inventory' ? (token.value ?? []) : [],
+  );
   return {
     flags: parsed.values,
-    operands: parsed.positionals.slice(name === '' ? 0 : 1),
-    inventories: parsed.tokens.flatMap((token) =>
-      token.kind === 'option' && token.name === 'inventory' ? (token.value ?? []) : [],
-    ),
+    operands: operands.filter((word) => !files.includes(word)),
+    inventories: [...flagged, ...files],
   };
 }
 

@@ -8,12 +8,16 @@ import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { detectUnconverted, type UnconvertedFlagValues } from '../inventory/unconverted-flags.js';
 import { targetsOf, type TargetOptions } from '../several/targets.js';
+import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 
 export interface Linted {
   readonly context: Context;
   /** Undefined for a single inventory, or for none. */
   readonly targets: Targets | undefined;
+  /** The playbooks and roles among the operands. If there are any, only their findings are shown. */
   readonly parts: readonly ProjectPart[];
+  /** True if there are parts, and their project neither has an inventory nor names one. */
+  readonly lacksInventory?: boolean;
 }
 
 type Options = TargetOptions & UnconvertedFlagValues & { readonly fix: boolean };
@@ -38,17 +42,18 @@ export function findLinted(given: Context, options: Options): Linted {
     ...options,
     guesses: options.fix ? undefined : guess,
   });
-  return parts.length > 0 && context.isSearched === true
-    ? { ...findAll(context), parts }
+  return parts.length > 0 && context.isSearched === true && !findMissingSource(context.system)
+    ? { ...findAll(context, options), parts }
     : { context, targets, parts };
 }
 
-/** A playbook or role serves every environment of its project. */
-function findAll(context: Context): Omit<Linted, 'parts'> {
+/** A playbook or role serves every environment of its project. Sources that would run are never guessed. */
+function findAll(context: Context, options: Options): Omit<Linted, 'parts'> {
   const { cwd } = context.system;
   const hasBelow = listEnvironmentsBelow(context.system, cwd).length > 0;
   const system = hasBelow ? context.system : findProjectAbove(context.system)?.system;
-  if (system === undefined) return { context, targets: undefined };
+  if (system === undefined || options['run-sources'])
+    return { context, targets: undefined, lacksInventory: system === undefined };
   const operands = [displayName(system, runFolder(system))];
   return { context: { ...context, system }, targets: { operands, isRecursive: true } };
 }

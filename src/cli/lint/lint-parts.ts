@@ -3,7 +3,8 @@
  * findings in their files.
  * Loads late: `lint` of an inventory does not need it.
  */
-import { openFiles } from '../../ansible/files/files.js';
+import { join } from 'node:path';
+import { openFiles, type Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
@@ -15,6 +16,10 @@ import { lintLoneRoles, lintWithoutHosts } from '../../tools/lint/lint-project.j
 import type { PlaybookChoice } from '../../tools/lint/plays/open-project.js';
 import type { CheckReport } from '../terminal/check-result.js';
 import { applyStrict, summarize } from './lint-report.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { readSource } from '../../inventory/load/read-source.js';
+
+const yamlFolders = ['tasks', 'handlers', 'defaults', 'vars', 'meta'];
 
 interface Settings extends PlaybookChoice {
   readonly strict: boolean;
@@ -28,12 +33,18 @@ export function reportOnParts(
   settings: Settings,
 ): CheckReport {
   const files = openFiles(system);
-  const isIn = ({ path }: ProjectPart, { span }: Diagnostic): boolean =>
-    span.source.path !== '' && isWithin(path, system.realPath(span.source.path));
+  // Similar findings of several files are folded into one, which has the others as related places.
+  const isIn = ({ path }: ProjectPart, { span, related }: Diagnostic): boolean =>
+    [span, ...related.map((other) => other.span)].some(
+      ({ source }) => source.path !== '' && isWithin(path, system.realPath(source.path)),
+    );
   const isShown = (finding: Diagnostic): boolean => parts.some((part) => isIn(part, finding));
   const all = ofProject ?? lintWithoutHosts(files, runFolder(system), settings);
   const roles = [...new Set(parts.flatMap((part) => part.roles))];
-  const inParts = distinct([...all, ...lintLoneRoles(files, roles, settings)].filter(isShown));
+  const broken = parts.flatMap((part) => findSyntaxErrors(files, part));
+  const inParts = distinct(
+    [...broken, ...all, ...lintLoneRoles(files, roles, settings)].filter(isShown),
+  );
   const shown = applyStrict(inParts, settings.strict);
   // These have kept the rules from seeing everything.
   const obstacles = all.filter(
@@ -52,6 +63,22 @@ export function reportOnParts(
       ...(ofProject ? [] : ['there is no inventory, so the rules that need hosts did not run']),
     ],
   };
+}
+
+/** In a whole project, a file that cannot be parsed is only a hint. A file that the user has named must not pass. */
+function findSyntaxErrors(
+  files: Files,
+  { path, isPlaybook, roles }: ProjectPart,
+): readonly Diagnostic[] {
+  const folders = roles.flatMap((role) => yamlFolders.map((name) => join(role, name)));
+  const inRoles = files.walk(folders.filter((folder) => files.system.kindOf(folder) === 'folder'));
+  const paths = inRoles.files.filter((file) => /\.ya?ml$/.test(file) && isWithin(path, file));
+  return (isPlaybook ? [path] : paths).flatMap((file) => {
+    const read = files.read(file);
+    if (!read.ok) return readSource(files.system, file).diagnostics;
+    const parsed = isVaultText(read.value.text) ? undefined : files.parse(read.value);
+    return parsed?.ok === false ? parsed.error : [];
+  });
 }
 
 function distinct(findings: readonly Diagnostic[]): readonly Diagnostic[] {

@@ -31,18 +31,16 @@ import {
 import { finishReport, type LintReport } from './lint-report.js';
 import { lintAllTyped, lintTyped, type TypedSettings } from './lint-typed.js';
 import { reconcileReports } from '../../tools/lint/reconcile-reports.js';
-import { type ProjectPart, findProjectPart } from '../../tools/discover/project-parts.js';
+import { findProjectPart } from '../../tools/discover/project-parts.js';
 import type { Files } from '../../ansible/files/files.js';
 import { findProjectAbove } from '../../tools/discover/project-above.js';
 import { reportOnParts } from './lint-parts.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
+import type { Linted } from './find-linted.js';
+import { listNamed } from '../../tools/discover/find-environment.js';
 
-export interface LintRequest extends CommandRequest, TypedSettings {
+export interface LintRequest extends CommandRequest, TypedSettings, Omit<Linted, 'context'> {
   readonly format: 'text' | 'json' | 'sarif' | 'github';
-  /** Undefined for a single inventory. */
-  readonly targets: Targets | undefined;
-  /** The playbooks and roles among the operands. If there are any, only their findings are shown. */
-  readonly parts: readonly ProjectPart[];
 }
 
 /** The maximum number of findings printed in one run. */
@@ -66,11 +64,10 @@ function lintAll(system: System, request: LintRequest): Promise<CheckReport> {
 }
 
 async function lintParts(system: System, request: LintRequest): Promise<CheckReport> {
-  const { parts, environment, targets, file } = request;
+  const { parts, lacksInventory = false } = request;
   const playbooks = parts.flatMap(({ isPlaybook, path }) => (isPlaybook ? path : []));
   const own = { ...request, playbooks: [...request.playbooks, ...playbooks] };
-  const hasInventory = (environment ?? targets ?? file) !== undefined;
-  const report = hasInventory ? await lintAll(system, { ...own, strict: false }) : undefined;
+  const report = lacksInventory ? undefined : await lintAll(system, { ...own, strict: false });
   return reportOnParts(system, parts, report?.diagnostics, own);
 }
 
@@ -128,7 +125,8 @@ function lintWithoutInventory(
   const { system } = files;
   const parts = folders.flatMap((folder) => findProjectPart(system, folder) ?? []);
   const isAll = parts.length > 0 && parts.length === failure.diagnostics.length;
-  return isAll && !request.fix && !findMissingSource(system) && !findProjectAbove(system)
+  const isNamed = listNamed(system, []).length > 0 || findMissingSource(system) !== undefined;
+  return isAll && !request.fix && !isNamed && !findProjectAbove(system)
     ? reportOnParts(system, parts, undefined, request)
     : addFindingsWithoutHosts(files, folders, failure, request);
 }

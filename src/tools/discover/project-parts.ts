@@ -6,6 +6,7 @@ import { isCollection, listRolesIn, looksLikeRole } from '../../ansible/playbook
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { listEnvironmentsBelow } from './environments-below.js';
+import { relativePath } from '../../base/source/relative-path.js';
 
 /** A playbook, a role or a file of one, a folder of roles, or a collection. */
 export interface ProjectPart {
@@ -22,7 +23,8 @@ export function findProjectPart(system: System, word: string): ProjectPart | und
   const kind = system.kindOf(path);
   if (kind !== 'file' && kind !== 'folder') return undefined;
   const role = findRoleAround(system, path);
-  if (role !== undefined) return { path, isPlaybook: false, roles: [role] };
+  if (role !== undefined && !isInventoryIn(system, role, path))
+    return { path, isPlaybook: false, roles: [role] };
   if (kind === 'file')
     return findKindOfSource(readLeniently(system, path)) === 'playbook'
       ? { path, isPlaybook: true, roles: [] }
@@ -40,6 +42,14 @@ function findRoleAround(system: System, path: string): string | undefined {
       looksLikeRole(system, dirname(folder)),
   );
   return part && dirname(part);
+}
+
+/** A project can look like a role, and keep its inventory in `vars/`. */
+function isInventoryIn(system: System, role: string, path: string): boolean {
+  const isOfRole = /^(?:tasks|handlers|templates)\b|^\w+(?:\/main\b|$)/.test(
+    relativePath(role, path),
+  );
+  return !isOfRole && findFormat(system, [path]) !== 'unknown';
 }
 
 /** The inventories in the tests of a role do not count. */

@@ -14,6 +14,7 @@ import { runRules } from './run-rules.js';
 import { readConfiguredLevels } from './settings.js';
 import { addPlaysForRoles } from './plays/lone-roles.js';
 import { asHint } from './seriousness.js';
+import { runFolder } from '../../base/source/display-name.js';
 
 interface ReadInventory {
   readonly inventory: OpenInventory;
@@ -49,7 +50,7 @@ export function lintWithoutHosts(
 /** Whoever calls the role may have the handler, or set the variable. */
 const dependOnCaller: ReadonlySet<string> = new Set(['lint/missing-handler', 'lint/never-set']);
 
-/** The same for what no play reaches of these roles. The findings may be about any file. */
+/** The same for these roles, unless the plays of this project reach all of them. The findings may be about any file. */
 export function lintLoneRoles(
   files: Files,
   roles: readonly string[],
@@ -57,9 +58,11 @@ export function lintLoneRoles(
 ): readonly Diagnostic[] {
   const [folder] = roles;
   if (folder === undefined) return [];
+  const here = openLintedProject(files, [runFolder(files.system)], choice).use.project;
+  if (addPlaysForRoles(here, roles) === here) return [];
+  // The roles may belong to another project than the working directory.
   const linted = openLintedProject(files, [folder], choice);
   const project = addPlaysForRoles(linted.use.project, roles);
-  if (project === undefined) return [];
   const own = { ...linted, use: { ...linted.use, project }, named: project };
   return inFileOrder(run(files, openInputsWithoutHosts(files, folder, own), [])).map((finding) =>
     dependOnCaller.has(finding.code) && finding.severity === 'warning' ? asHint(finding) : finding,

@@ -92,6 +92,7 @@ describe("Ansible's reply", () => {
     ],
     ['a private file', {}, '', 'group_vars/web.yml'],
     ['a private folder', {}, '', 'group_vars'],
+    ['a private folder around a source', { 'own/hosts': 'web1\n' }, ' -i own/hosts', 'own'],
   ];
   for (const [title, files, flags, closed] of secrets)
     it(`is not stored with ${title}`, async () => {

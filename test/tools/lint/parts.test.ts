@@ -31,6 +31,12 @@ const several = {
 };
 const role = { 'tasks/main.yml': broken, 'tests/inventory': 'localhost\n' };
 const collection = { 'galaxy.yml': 'namespace: a\nname: b\n', 'roles/app/tasks/main.yml': broken };
+const [deep, ofNeighbour] = ['roles/app/tasks/sub/a.yml', 'sub/roles/a/tasks/main.yml'];
+const neighbour = {
+  'sub/ansible.cfg': '',
+  'sub/site.yml': '- {hosts: all, roles: [a]}\n',
+  [ofNeighbour]: broken,
+};
 const inApp = ['roles/app/tasks/extra.yml', 'roles/app/tasks/main.yml'];
 
 describe('lint with the path of a playbook or role', () => {
@@ -43,6 +49,8 @@ describe('lint with the path of a playbook or role', () => {
     ['a playbook of several environments', several, 'site.yml', ['site.yml']],
     ['a playbook and its inventory', several, 'a site.yml', ['site.yml']],
     ['a playbook without an inventory', withoutInventory, 'site.yml', ['site.yml']],
+    ['a file below tasks/', { ...project, [deep]: broken }, deep, [deep]],
+    ['a role of another project', { ...project, ...neighbour }, 'sub/roles/a', [ofNeighbour]],
     ['the repository of a role', role, '.', ['tasks/main.yml']],
     ['the same with -r', role, '-r', ['tasks/main.yml']],
     ['the same in the hook', role, '--changed tasks/main.yml', ['tasks/main.yml']],
@@ -69,6 +77,26 @@ describe('lint with the path of a playbook or role', () => {
     expect(stdout).to.include('site.yml: not checked whole');
   });
 
+  for (const [title, files, line] of [
+    ['it cannot be parsed', { ...project, 'site.yml': '- hosts: all\n  tasks: [\n' }, 'site.yml'],
+    ['a file of the role cannot be parsed', { 'defaults/main.yml': 'a: [\n' }, '.'],
+    [
+      'the settings name a missing inventory',
+      { ...withoutInventory, 'ansible.cfg': '[defaults]\ninventory = typo.ini\n' },
+      'site.yml',
+    ],
+    ['the inventory is ambiguous', { ...project, 'inventory.yml': inventory }, 'site.yml'],
+    ['it would have to guess which sources to run', several, 'site.yml --run-sources'],
+  ] as const)
+    it(`fails if ${title}`, async () => {
+      expect((await run(files, `lint ${line}`)).exitCode).to.equal(1);
+    });
+
+  it('takes an inventory in vars/ for an inventory', async () => {
+    const files = { 'tasks/main.yml': '- ping:\n', 'vars/inventory.yaml': inventory };
+    expect((await run(files, 'lint --fix vars/inventory.yaml')).exitCode).to.equal(0);
+  });
+
   for (const line of ['docs', 'docs/a.md', 'gone.yml', '-r docs', 'site.yml docs'])
     it(`fails for ${line}, which has nothing of Ansible`, async () => {
       expect((await run(project, `lint ${line}`)).exitCode).to.equal(1);
@@ -86,6 +114,7 @@ describe('a playbook outside the folder of ansible.cfg', () => {
   for (const [title, files, counts] of [
     ['beside an inventory of its own', other, false],
     ['without an inventory', { 'builders/build.yml': writes }, true],
+    ['beside other settings', { 'app/tox.ini': '[tox]\na = b\n', 'app/a.yml': writes }, true],
     ['in a shared playbooks/', { 'playbooks/hosts': '[b]\n', 'playbooks/a.yml': writes }, true],
     ['in a folder that a file names', { ...other, 'shop/Makefile': 'x ../builders/plays' }, true],
     ['in a folder that a link leads to', { ...other, 'shop/b': { linkTo: '../builders' } }, true],

@@ -37,9 +37,10 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
   const { files } = step.run.interpreter.project;
   const name = nameOfFile(step.task);
   const { paths, isKnown, gap } = findNamed(step, variables, name);
+  const isWild = !isKnown && gap !== undefined && !hasFixedText(toPattern(name));
   const targets = paths
     .filter((path) => (isKnown || /\.ya?ml$/.test(path)) && files.system.kindOf(path) === 'file')
-    .filter((path) => isKnown || gap === undefined || !leadsBack(step, path, name))
+    .filter((path) => !isWild || !leadsBack(step, path, name))
     .map((path) => ({ key: path, path }));
   const missing =
     isKnown && targets.length < paths.length
@@ -53,7 +54,6 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
  * Such candidates would multiply each other, so the gap of the name stands for them.
  */
 function leadsBack({ use, run }: TaskStep, path: string, name: string): boolean {
-  if (hasFixedText(toPattern(name))) return false;
   const isMain = use !== undefined && path === join(use.role.path, 'tasks', 'main.yml');
   return (
     isMain ||

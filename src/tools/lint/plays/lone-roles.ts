@@ -2,36 +2,38 @@
  * The rules follow plays, so they would not see a role that no playbook uses. This makes up a play
  * for each such role, and one for each of its files of tasks that nothing includes.
  */
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
+import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
 import type { Project, ServicePlay } from '../../../ansible/playbooks/model.js';
 import { withServices } from '../../../ansible/playbooks/project.js';
-import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
+import { relativePath } from '../../../base/source/relative-path.js';
 
-/** Undefined if the plays of the project already reach all of it. */
-export function addPlaysForRoles(project: Project, roles: readonly string[]): Project | undefined {
-  const { system } = project.files;
-  const listUnreached = (own: Project, accepts: (name: string) => boolean): readonly string[] =>
-    roles
-      .map((role) => join(role, 'tasks'))
-      .flatMap((folder) =>
-        (system.listFolder(folder) ?? []).filter(accepts).map((name) => join(folder, name)),
-      )
-      .filter((path) => /\.ya?ml$/.test(path) && listReaching(own, path).length === 0);
-  const add = (own: Project, accepts: (name: string) => boolean): Project =>
+/** Returns the same project if its plays already reach all tasks of these roles. */
+export function addPlaysForRoles(project: Project, roles: readonly string[]): Project {
+  const add = (own: Project, names: RegExp): Project =>
     withServices(
       own,
-      listUnreached(own, accepts).flatMap((path) => describePlay(own, path) ?? []),
+      roles.flatMap((role) =>
+        listUnreached(own, role)
+          .filter((name) => names.test(name))
+          .flatMap((name) => describePlay(own, role, name) ?? []),
+      ),
     );
-  const whole = add(
-    add(project, (name) => name.startsWith('main.')),
-    () => true,
-  );
-  return whole === project ? undefined : whole;
+  return add(add(project, /^main\.ya?ml$/), /\.ya?ml$/);
 }
 
-function describePlay({ files }: Project, tasksFile: string): ServicePlay | undefined {
-  const role = dirname(dirname(tasksFile));
-  const task = { import_role: { name: role, tasks_from: basename(tasksFile) } };
+/** The paths start in `tasks/`. */
+function listUnreached(project: Project, role: string): readonly string[] {
+  const { all, system } = project.files;
+  const folder = join(role, 'tasks');
+  const paths = system.kindOf(folder) === 'folder' ? all.walk([folder]).files : [];
+  return paths
+    .filter((path) => listReaching(project, path).length === 0)
+    .map((path) => relativePath(folder, path));
+}
+
+function describePlay({ files }: Project, role: string, from: string): ServicePlay | undefined {
+  const task = { import_role: { name: role, tasks_from: from } };
   const text = JSON.stringify({ hosts: 'all', tasks: [task] });
   const parsed = files.all.parse({ path: `${role}.yml`, name: basename(role), text });
   return parsed.ok && parsed.value.kind === 'map'
