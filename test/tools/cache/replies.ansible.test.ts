@@ -55,28 +55,39 @@ describe("Ansible's reply", () => {
     expect(await project.run('get web2 size')).to.deep.equal({ output, starts: 1 });
   });
 
-  const changes: Record<string, (project: Project) => object | undefined> = {
-    'a source changes': (project) => void project.write({ 'hosts.ini': '[web]\nweb1\n' }),
-    'a file is added': (project) => void project.write({ 'host_vars/web2.yml': 'a: 1\n' }),
-    'an empty folder is added': ({ root }) => void mkdirSync(join(root, 'group_vars/all')),
-    'a setting changes': () => ({ env: { ANSIBLE_HASH_BEHAVIOUR: 'merge' } }),
-    'Ansible is upgraded': ({ installation }) =>
-      void writeFiles(installation, { [releaseFile]: '# new' }),
-    'a week has passed': () => ({ now: () => Date.now() + 7.1 * 86_400_000 }),
-    'the cache is off': () => ({ env: { INVENTORY_SCRIPT_CACHE: '0' } }),
-    'others can read the cache': ({ cache }) => void chmodSync(cache, 0o755),
+  const edits: Record<string, (project: Project) => void> = {
+    'a source changes'(project) {
+      project.write({ 'hosts.ini': '[web]\nweb1\n' });
+    },
+    'a file is added'(project) {
+      project.write({ 'host_vars/web2.yml': 'a: 1\n' });
+    },
+    'an empty folder is added'({ root }) {
+      mkdirSync(join(root, 'group_vars/all'));
+    },
+    'Ansible is upgraded'({ installation }) {
+      writeFiles(installation, { [releaseFile]: '# new' });
+    },
+    'others can read the cache'({ cache }) {
+      chmodSync(cache, 0o755);
+    },
     'the entry is damaged'(project) {
       for (const path of listEntries(project))
         writeFileSync(path, readFileSync(path, 'utf8').replaceAll('size\\": 1', 'size\\": 7'));
-      return undefined;
     },
   };
-  for (const [title, change] of Object.entries(changes))
+  const systems: Record<string, object> = {
+    'a setting changes': { env: { ANSIBLE_HASH_BEHAVIOUR: 'merge' } },
+    'a week has passed': { now: () => Date.now() + 7.1 * 86_400_000 },
+    'the cache is off': { env: { INVENTORY_SCRIPT_CACHE: '0' } },
+  };
+  for (const title of Object.keys({ ...edits, ...systems }))
     it(`is not used if ${title}`, async () => {
       const project = create();
       const { output } = await project.run(question);
       expect(listEntries(project)).to.have.length(1);
-      expect(await project.run(question, change(project))).to.deep.equal({ output, starts: 1 });
+      edits[title]?.(project);
+      expect(await project.run(question, systems[title])).to.deep.equal({ output, starts: 1 });
     });
 
   const secrets: readonly (readonly [string, Files, string, string?])[] = [
