@@ -184,7 +184,7 @@ describe('completion SHELL', () => {
       status: 0,
       stderr: '',
       stdout:
-        'lanst\nfe80::1\n--host=fe80::1\n--tag=home,office\nclear\tremove all cached output, and the snapshots of live sources\n',
+        'lanst\nfe80::1\n--host=fe80::1\n--tag=home,office\nclear\tremove all cached output and replies, and the snapshots of live sources\n',
     });
   });
 

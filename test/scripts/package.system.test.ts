@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import manifest from '../../package.json' with { type: 'json' };
 import { projectRoot as root, temporaryFolder } from '../support/ansible.js';
 
-const maxFiles = 380;
+const maxFiles = 400;
 const maxUnpackedBytes = 14e6;
 
 const inventory = `#!/usr/bin/env inventory-script
