@@ -167,6 +167,12 @@ describe('a command that looks upward', () => {
   });
 });
 
+it('`validate --fix` refuses an ordinary inventory, and does not call it broken', async () => {
+  const { exitCode, stderr } = await run(systemIn(create('INI')), 'validate --fix hosts.ini');
+  expect(exitCode).to.equal(2);
+  expect(stderr).to.include('only work for a typed inventory');
+});
+
 describe("Ansible's spellings", () => {
   for (const [kind, line, answer] of [
     ['INI', '--graph web', /^@web:/],

@@ -2,6 +2,7 @@
  * Saves starting Ansible if it has answered about the same inputs: for the other side of a `diff`, or for an earlier
  * command. Only the driver's reply is reused. All our own checks run again on it.
  */
+import { dirname } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { mayBeIgnored } from '../../base/git/may-be-ignored.js';
@@ -88,12 +89,7 @@ async function mayStore(
 ): Promise<boolean> {
   if (Object.values(request.standIns ?? {}).some(({ values }) => values !== undefined))
     return false;
-  const root = workTreeOf(system, system.cwd) ?? system.cwd;
-  const parents = paths
-    .flatMap((path) => pathAndParents(system.realPath(path)))
-    .filter((path) => path !== root && isWithin(root, path));
-  if ([...new Set([...paths, ...parents])].some((path) => isForOwnerOnly(system, path)))
-    return false;
+  if (hasPrivate(system, paths)) return false;
   if (await mayBeIgnored(system, paths)) return false;
   if (files.revision !== undefined) return true;
   // A file may have changed while Ansible was reading.
@@ -102,7 +98,15 @@ async function mayStore(
   return digestInputs(config ? now.withConfig(config) : now, request)?.digest === digest;
 }
 
-function isForOwnerOnly(system: System, path: string): boolean {
-  const mode = system.machine().modeOf(path);
-  return mode !== undefined && (mode & 0o044) === 0;
+/** Whether only its owner can read one of the paths, or a folder of the project that holds one. */
+function hasPrivate(system: System, paths: readonly string[]): boolean {
+  const root = workTreeOf(system, system.cwd) ?? system.cwd;
+  const folders = new Set(paths.map((path) => dirname(system.realPath(path))));
+  const parents = [...folders]
+    .flatMap(pathAndParents)
+    .filter((path) => path !== root && isWithin(root, path));
+  const machine = system.machine();
+  return [...paths, ...new Set(parents)].some(
+    (path) => ((machine.modeOf(path) ?? 0o044) & 0o044) === 0,
+  );
 }
