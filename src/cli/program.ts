@@ -52,7 +52,8 @@ export async function runProgram(
   commands: readonly Command[] = allCommands,
 ): Promise<CommandResult> {
   const takesValue = valueFlags(commands);
-  const ordered = commandFirst(markDashedFiles(system, withOwnSpellings(args)), commands);
+  const spelled = withOwnSpellings(args);
+  const ordered = commandFirst(markDashedFiles(system, spelled), commands);
   const selectedCommand = commandOf(ordered, commands);
   if (selectedCommand === undefined) throw new Error('the command without a name is missing');
   if (asksForHelp(ordered, takesValue))
@@ -86,7 +87,7 @@ export async function runProgram(
     if (!(error instanceof Misuse)) throw error;
     const { suggestOwnCommand } = await import('./inventory/suggest-command.js');
     const help = suggestOwnCommand(system, selectedCommand, ordered, commands);
-    return misuse(error, selectedCommand, withOwnSpellings(args), { commands, help });
+    return misuse(error, selectedCommand, spelled, { commands, help });
   }
 }
 

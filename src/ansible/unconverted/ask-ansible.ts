@@ -85,7 +85,7 @@ interface Setup {
   readonly files: Files;
   readonly request: UnconvertedRequest;
   readonly play: PlaySettings & { readonly playbookFolder: string };
-  readonly spareSeconds?: number;
+  readonly spareSeconds: number;
 }
 
 /**
@@ -234,7 +234,7 @@ async function ask(
 }
 
 function readLayers(
-  { request: { sources, runsSources, vault, host }, play, spareSeconds = 0 }: Setup,
+  { request: { sources, runsSources, vault, host }, play, spareSeconds }: Setup,
   session: LayersSession,
   { prefix, standIns }: { prefix: string; standIns: ReadonlyMap<string, StandIn> },
 ): Promise<DriverAnswer<DriverReading>> {

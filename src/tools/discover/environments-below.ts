@@ -13,7 +13,7 @@ import { isVerbose } from '../../base/platform/verbosity.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { isWorldWritable, readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import type { FindRequest } from './find-inventory.js';
@@ -39,8 +39,9 @@ export function findOnlyEnvironment(system: System, folder: string): Environment
 /** False if anyone else could have planted settings or an inventory in the folder. */
 export function isTrusted(system: System, folder: string): boolean {
   const machine = system.machine();
-  const { mode = 0, owner } = machine.metadataOf(folder) ?? {};
-  return (mode & 0o002) === 0 && (machine.userId === undefined || owner === machine.userId);
+  const isOwn =
+    machine.userId === undefined || machine.metadataOf(folder)?.owner === machine.userId;
+  return isOwn && !isWorldWritable(system, folder);
 }
 
 function exists(system: System, { sources }: Environment): boolean {
