@@ -4,6 +4,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { nodeFor } from '../scripts/release/artefacts/binary.mjs';
 import { root } from '../scripts/release/artefacts/common.mjs';
 import { measureInTurn, table } from './measure.mjs';
+import { judge } from './verdict.mjs';
 
 const rounds = 21;
 const limit = 1.3;
@@ -28,7 +29,7 @@ export async function measureBinary({ work, tool, env }) {
       })),
       rounds,
     ).map(({ processorSeconds }) => processorSeconds * 1000);
-    if (binary > npm * limit) process.exitCode = 1;
+    judge(`binary: ${title}`, binary / npm, limit);
     return [
       title,
       ...[npm, binary].map((time) => `${Math.round(time)} ms`),

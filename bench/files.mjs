@@ -4,6 +4,7 @@ import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { cost, measureInTurn, table } from './measure.mjs';
 import { generateRoles } from './playbooks.mjs';
+import { judge } from './verdict.mjs';
 
 const roleCount = 300;
 
@@ -33,7 +34,7 @@ export function measureFiles({ work, tool, env }, rounds) {
     const [before, after] = measureInTurn([plain, rendering].map(toCommand), rounds).map(
       ({ processorSeconds }) => processorSeconds,
     );
-    if (after > before * limit) process.exitCode = 1;
+    judge(`files: \`${rendering[0]}\``, after / before, limit);
     return [
       `\`${rendering[0]}\``,
       `${after.toFixed(2)} s (${(after / before).toFixed(2)}×)`,
@@ -66,7 +67,8 @@ function measureHostsFile({ work, tool, env }, rounds) {
       rounds,
     );
     const ratio = many.processorSeconds / few.processorSeconds;
-    if (ratio > 10 || many.megabytes > 400) process.exitCode = 1;
+    judge(`files: growth of \`${line}\``, ratio, 10);
+    judge(`files: megabytes of \`${line}\``, many.megabytes, 400);
     return [`\`${line}\``, cost(few), cost(many), `${ratio.toFixed(1)}×`, '10×, 400 MB'];
   });
   return `Each host gets an \`/etc/hosts\` with its own name and the addresses of all hosts. One address is edited.

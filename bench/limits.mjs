@@ -3,6 +3,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cost, measure, measureInTurn, table } from './measure.mjs';
+import { judge } from './verdict.mjs';
 
 /** Differences of a few milliseconds need many rounds. */
 const startUpRounds = 41;
@@ -53,7 +54,8 @@ export function measureStartUp({ work, tool, env, warm }) {
     ],
     startUpRounds,
   ).map(({ seconds }) => seconds);
-  if (rows.some(([, , , limit], index) => times[index] / empty > limit)) process.exitCode = 1;
+  for (const [index, [title, , , limit]] of rows.entries())
+    if (limit !== undefined) judge(`start-up: ${title}`, times[index] / empty, limit);
   const cell = (time) => `${Math.round(time * 1000)} ms (${(time / empty).toFixed(2)}×)`;
   return `## Start-up
 

@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { measureInTurn, table } from './measure.mjs';
+import { judge } from './verdict.mjs';
 
 const sizes = [90, 360];
 const [hostsPerGroup, filesPerPlay, rolesPerPlay, valuesPerFile, sharedFiles] = [4, 12, 4, 25, 40];
@@ -36,7 +37,8 @@ export function measureLint({ work, tool, env }, rounds) {
   const rows = results.map(([parsing, lint], index) => {
     const ratio = lint.processorSeconds / parsing.processorSeconds;
     const growth = lint.processorSeconds / results[0][1].processorSeconds;
-    if (ratio > limits.ratio || growth > limits.growth) process.exitCode = 1;
+    judge(`lint: ${sizes[index]} playbooks`, ratio, limits.ratio);
+    if (index > 0) judge('lint: growth', growth, limits.growth);
     return [
       `${sizes[index]} playbooks, ${sizes[index] * hostsPerGroup} hosts`,
       `${parsing.processorSeconds.toFixed(2)} s`,

@@ -8,6 +8,7 @@ import { findNetbox } from '../scripts/tools/netbox-tools.mjs';
 import { run } from '../scripts/tools/pip-install.mjs';
 import { findEc2Tools } from '../scripts/tools/source-tools.mjs';
 import { maxRepeatedSeconds, table } from './measure.mjs';
+import { judge } from './verdict.mjs';
 
 const limit = 0.25;
 
@@ -27,7 +28,7 @@ export async function measureNetbox(bench, rounds) {
       ([, ...counted]) => counted.sort((a, b) => a.seconds - b.seconds)[counted.length >> 1],
     );
     const ratio = medians[0].seconds / medians[1].seconds;
-    if (ratio > limit) process.exitCode = 1;
+    judge('netbox: `refresh`', ratio, limit);
     const rows = medians.map(({ seconds, requests, bytes }, index) => [
       contenders[index].label,
       `${seconds.toFixed(2)} s`,

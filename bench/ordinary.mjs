@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
 import { measureInTurn, table } from './measure.mjs';
+import { judge } from './verdict.mjs';
 
 const sizes = [10, 2500, 10_000];
 const limits = { ratio: 2, growth: 4.6, repeated: 0.5 };
@@ -26,8 +27,10 @@ export async function measureOrdinary(bench, rounds) {
       return { seconds: own.seconds, ratio: rival && own.seconds / rival.seconds };
     });
     const growth = times[2].seconds / times[1].seconds;
-    if (growth > limits.growth || times.some(({ ratio = 0 }) => ratio > limits.ratio))
-      process.exitCode = 1;
+    judge(`ordinary: growth on ${ansible.version}`, growth, limits.growth);
+    for (const [index, { ratio }] of times.entries())
+      if (ratio !== undefined)
+        judge(`ordinary: ${sizes[index]} hosts on ${ansible.version}`, ratio, limits.ratio);
     const cells = times.map(
       ({ seconds, ratio }) => `${seconds.toFixed(2)} s${ratio ? ` (${ratio.toFixed(2)}×)` : ''}`,
     );
@@ -63,7 +66,7 @@ function measureRepeated(bench, ansible, source, rounds) {
   const [, first, second] = measureInTurn([clear, explain('host5'), explain('host9')], rounds);
   rmSync(folder, { recursive: true });
   const ratio = second.seconds / first.seconds;
-  if (ratio > limits.repeated) process.exitCode = 1;
+  judge(`ordinary: from the cache on ${ansible.version}`, ratio, limits.repeated);
   return `${second.seconds.toFixed(2)} s (${ratio.toFixed(2)}×)`;
 }
 

@@ -2,10 +2,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { measureInTurn, table } from './measure.mjs';
+import { judge } from './verdict.mjs';
 
 const sizes = [300, 3000];
 const filesPerRole = 10;
 const rolesPerPlay = 10;
+const questions = ['one role reads it', 'every role reads it', 'with `--playbook`'];
 /** As multiples of the time to walk and read, for each of the three questions. Parsing alone takes five times that. */
 const limits = [8, 24, 8];
 
@@ -39,9 +41,11 @@ export function measurePlaybooks({ work, tool, env }, rounds) {
   const empty = measureProject(0);
   const added = sizes.map((size) => measureProject(size).map((time, index) => time - empty[index]));
   const rows = added.map(([reading, ...explains], index) => {
-    const isSlow = (time, column) =>
-      time > reading * limits[column] || time > added[0][column + 1] * 10;
-    if (explains.some(isSlow)) process.exitCode = 1;
+    for (const [column, time] of explains.entries()) {
+      const title = `playbooks: ${questions[column]}`;
+      judge(`${title}, ${sizes[index]} roles`, time / reading, limits[column]);
+      if (index > 0) judge(`${title}, growth`, time / added[0][column + 1], 10);
+    }
     const milliseconds = (time) => `${Math.round(time * 1000)} ms`;
     return [
       `${sizes[index]} roles, ${(sizes[index] * filesPerRole).toLocaleString('en')} files`,
@@ -54,7 +58,7 @@ export function measurePlaybooks({ work, tool, env }, rounds) {
 The processor time that playbooks and roles add to \`explain HOST VARIABLE\`. All plays apply to the host, and each has ${rolesPerPlay} roles. The limits
 are ${limits.join(', ')} times what a script needs to walk and read the files, and ten times as long for ten times the files.
 
-${table(['project', 'walk and read', 'one role reads it', 'every role reads it', 'with `--playbook`'], rows)}`;
+${table(['project', 'walk and read', ...questions], rows)}`;
 }
 
 export function generateRoles(folder, roleCount) {

@@ -8,6 +8,7 @@ import { startServer } from './language-client.mjs';
 import { measureInTurn, table } from './measure.mjs';
 import { provideCore } from './ordinary.mjs';
 import { generateRoles } from './playbooks.mjs';
+import { judge } from './verdict.mjs';
 
 const [roleCount, editCount, editsPerPause] = [300, 1000, 20];
 const limits = { hover: 0.1, megabytes: 500, growth: 1.25 };
@@ -62,9 +63,10 @@ export async function measureProjectEditor(bench, rounds) {
   );
   const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
   const ratios = times.map((own) => median(own) / 1000 / cold);
-  const isLevel =
-    memory.at(-1) <= memory[0] * limits.growth && Math.max(...memory) < limits.megabytes;
-  if (Math.max(...ratios) > limits.hover || startsPrograms || !isLevel) process.exitCode = 1;
+  judge('project-editor: hover', Math.max(...ratios), limits.hover);
+  judge('project-editor: other programs', Number(startsPrograms), 0);
+  judge('project-editor: megabytes', Math.max(...memory), limits.megabytes);
+  judge('project-editor: growth of memory', memory.at(-1) / memory[0], limits.growth);
   const rows = kinds.map(({ title }, index) => [
     title,
     `${Math.round(median(times[index]))} ms`,

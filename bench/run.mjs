@@ -27,6 +27,7 @@ import { measureServices } from './services.mjs';
 import { measureSources } from './sources.mjs';
 import { measureTemplates } from './templates.mjs';
 import { measurePlugin, measureScript } from './until-play.mjs';
+import { describeVerdict, judge } from './verdict.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const tool = join(root, 'bin', 'inventory-script');
@@ -92,11 +93,11 @@ console.log(
 );
 for (const name of positionals.length === 0 ? Object.keys(parts) : positionals)
   console.log(await parts[name]());
+console.log(describeVerdict());
 
 /** The run fails if the plugin misses one of its limits. */
 async function playsTable() {
-  const { section, rows, holds } = await measurePlugin(bench, { shapes, rounds });
-  if (!holds) process.exitCode = 1;
+  const { section, rows } = await measurePlugin(bench, { shapes, rounds });
   if (options.chart && rows.length > 0)
     writeFileSync(join(root, 'docs', 'performance.svg'), drawPlays(rows));
   return section;
@@ -150,7 +151,7 @@ function growth() {
     [tool, large, '--list'],
   ]);
   const ratio = (eight - empty) / (two - empty);
-  if (ratio > 4.6) process.exitCode = 1;
+  judge('scaling', ratio, 4.6);
   return `## Scaling\n\n8,000 hosts take ${ratio.toFixed(2)} times as long as 2,000 hosts, not counting start-up (limit: 4.6).\n`;
 }
 
@@ -163,7 +164,7 @@ function reportTable(count) {
       [tool, 'report', inventoryFile(shape, count), '-o', page],
     ]);
     const megabytes = statSync(page).size / 1e6;
-    if (megabytes > 15) process.exitCode = 1;
+    judge(`report: megabytes of \`${shape}\``, megabytes, 15);
     return `| ${shape} | ${ms(empty)} | ${ms(report)} (${(report / empty).toFixed(2)}×) | ${megabytes.toFixed(1)} MB |`;
   });
   return `## \`report\` of ${count.toLocaleString('en')} hosts\n\n| shape | empty Node.js script | \`report\` | size of the page |\n|---|---|---|---|\n${rows.join('\n')}\n`;
@@ -201,8 +202,11 @@ function editorTable() {
       typingWorst,
       held,
     } = JSON.parse(stdout.split('\n').find((line) => line.startsWith('{')) ?? '{}');
-    if (Math.max(first, second, later) > 240 || held.at(-1) > held[0] * 1.25) process.exitCode = 1;
-    if (typingMedian > 60 || typingWorst > 200) process.exitCode = 1;
+    const title = `editor, ${hosts} hosts`;
+    judge(`${title}: milliseconds for an edit`, Math.max(first, second, later), 240);
+    judge(`${title}: growth of memory`, held.at(-1) / held[0], 1.25);
+    judge(`${title}: milliseconds while typing, median`, typingMedian, 60);
+    judge(`${title}: milliseconds while typing, worst`, typingWorst, 200);
     return `| ${hosts} | ${edits} | ${[first, second, later, broken, completion, typingMedian, typingWorst].map((each) => ms(each / 1000)).join(' | ')} | ${held.map((each) => each.toFixed(0)).join(', ')} MB |`;
   });
   return `## Language server, shape \`fleet\`\n\nTime from an edit to all diagnostics, and heap size after the first edit and after each fifth of the edits. "While typing" is the time from a key to its completion, with a key every 60 ms.\n\n| hosts | edits | first edit | second edit | later edits, median | broken text | completion | while typing, median | while typing, worst | heap |\n|---|---|---|---|---|---|---|---|---|---|\n${rows.join('\n')}\n`;
@@ -218,7 +222,7 @@ function diffTable() {
     const file = twoRevisions(shape, count);
     const diff = { command: [tool, 'diff', '--git', 'HEAD~1', 'HEAD', '-i', file], env, status: 1 };
     const [list, time] = interleaved([[tool, file, '--list'], diff]);
-    if (time > list * 3) process.exitCode = 1;
+    judge(`diff: \`${shape}\``, time / list, 3);
     return `| \`${shape}\` | ${ms(list)} | ${ms(time)} (${(time / list).toFixed(2)}×) | ${peakMegabytes(diff.command)} |`;
   });
   return `## \`diff\`\n\nTwo Git revisions of ${count.toLocaleString('en')} hosts that differ in one tag (limit: 3 times a \`--list\`).\n\n| shape | \`--list\`, cold | \`diff HEAD~1 HEAD\` | peak memory |\n|---|---|---|---|\n${rows.join('\n')}\n`;
@@ -256,7 +260,7 @@ function faultsTable() {
     const commands = sizesOfFaults.map((count) => faultyCommand(shape, count));
     const [empty, small, large] = best([[process.execPath, join(work, 'empty.cjs')], ...commands]);
     const ratio = (large - empty) / (small - empty);
-    if (ratio > 6) process.exitCode = 1;
+    judge(`errors: ${shape}`, ratio, 6);
     return `| ${shape} | ${ms(small)} | ${ms(large)} | ${ratio.toFixed(2)} |`;
   });
   const [few, many] = sizesOfFaults.map((count) => count.toLocaleString('en'));

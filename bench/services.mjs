@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
 import { startHost } from '../scripts/tools/throw-away-host.mjs';
 import { measure, measureInTurn, table } from './measure.mjs';
+import { judge } from './verdict.mjs';
 
 const limit = 0.4;
 
@@ -28,7 +29,7 @@ export async function measureServices(bench, rounds) {
       }));
       measure(plays[1].command, plays[1].env);
       const [plain, role] = measureInTurn(plays, rounds).map(({ seconds }) => seconds);
-      if (role > plain * limit) process.exitCode = 1;
+      judge(`services: ${ansible.version}`, role / plain, limit);
       const ratio = (role / plain).toFixed(2);
       return [ansible.version, `${plain.toFixed(1)} s`, `${role.toFixed(1)} s (${ratio}×)`];
     });

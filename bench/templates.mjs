@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { measureInTurn, table } from './measure.mjs';
+import { judge } from './verdict.mjs';
 
 const hostCount = 10_000;
 const limit = 2;
@@ -48,7 +49,7 @@ export function measureTemplates({ work, tool, env }, rounds) {
       return { command: ['sh', '-c', script, tool, ...sides], env, expected };
     });
     const [plain, evaluated] = measureInTurn(commands, rounds).map(({ seconds }) => seconds);
-    if (evaluated > plain * limit) process.exitCode = 1;
+    judge(`templates: \`${edited}\``, evaluated / plain, limit);
     const ratio = (evaluated / plain).toFixed(2);
     return [
       `\`${edited}\``,

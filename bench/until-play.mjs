@@ -5,10 +5,11 @@
  */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
 import { cost, measureInTurn, table } from './measure.mjs';
 import { writeStaticJson, writeStaticYaml } from './peers.mjs';
+import { judge } from './verdict.mjs';
 
 const count = 10_000;
 const pluginName = 'inventory_script.core.inventory';
@@ -23,19 +24,12 @@ const limits = {
 };
 
 /**
- * The plugin against static inventories and the script. Returns the section, the rows of the newest
- * core for the chart, and whether all limits hold. Static YAML is slow, and measured once.
+ * The plugin against static inventories and the script. Returns the section, and the rows of the newest
+ * core for the chart. Static YAML is slow, and measured once.
  */
 export async function measurePlugin(bench, { shapes, rounds }) {
   const { cores, missing, play } = await preparePlays(bench);
-  const misses = [];
-  const judge = (value, limit, digits = 2) => {
-    const text = value.toFixed(digits);
-    if (limit === undefined || value <= limit) return text;
-    misses.push(value);
-    return `**${text}** (limit: ${limit})`;
-  };
-  const tools = { bench, cores, play, rounds, judge };
+  const tools = { bench, cores, play, rounds };
   const rows = compareWithStatic(
     tools,
     shapes.filter((shape) => shape !== 'vars'),
@@ -56,10 +50,17 @@ ${table(
   rows.map(({ cells }) => cells),
 )}
 ${lines.map((line) => `- ${line}\n`).join('')}`;
-  return { section, rows: rows.filter(({ isNewest }) => isNewest), holds: misses.length === 0 };
+  return { section, rows: rows.filter(({ isNewest }) => isNewest) };
 }
 
-function compareWithStatic({ bench, cores, play, rounds, judge }, shapes) {
+/** Judges a figure if it has a limit, and returns its text, which is bold if it misses the limit. */
+function describeFigure(title, figure, limit, digits = 2) {
+  const text = figure.toFixed(digits);
+  if (limit === undefined || judge(`plays: ${title}`, figure, limit)) return text;
+  return `**${text}** (limit: ${limit})`;
+}
+
+function compareWithStatic({ bench, cores, play, rounds }, shapes) {
   for (const shape of shapes) {
     writeStaticYaml(join(bench.work, `static-${shape}.yaml`), shape, count);
     writeStaticJson(join(bench.work, `static-${shape}.json`), shape, count);
@@ -74,13 +75,14 @@ function compareWithStatic({ bench, cores, play, rounds, judge }, shapes) {
         [playStatic('json'), play(ansible, bench.inventoryFile(shape, count), 'plugin')],
         rounds,
       );
+      const title = `\`${shape}\` on ${ansible.version}`;
       const cells = [
         ansible.version,
         `\`${shape}\``,
         ...[yaml, json, plugin].map(cost),
-        judge(plugin.seconds / yaml.seconds, limit.yaml),
-        judge(plugin.seconds / json.seconds, limit.json),
-        judge(plugin.megabytes / yaml.megabytes, limit.memory),
+        describeFigure(`${title}, time / YAML`, plugin.seconds / yaml.seconds, limit.yaml),
+        describeFigure(`${title}, time / JSON`, plugin.seconds / json.seconds, limit.json),
+        describeFigure(`${title}, memory / YAML`, plugin.megabytes / yaml.megabytes, limit.memory),
       ];
       process.stderr.write(`${cells.join(' | ')}\n`);
       return { version: ansible.version, isNewest, shape, count, yaml, json, plugin, cells };
@@ -89,7 +91,7 @@ function compareWithStatic({ bench, cores, play, rounds, judge }, shapes) {
 }
 
 /** The cases in which the plugin has nothing to share. Short runs vary most, so they get more rounds. */
-function compareWithScript({ bench, cores, play, rounds, judge }) {
+function compareWithScript({ bench, cores, play, rounds }) {
   const [large, small] = [
     [bench.inventoryFile('vars', count), 1],
     [bench.inventoryFile('fleet', 2), 2 * rounds + 1],
@@ -98,18 +100,19 @@ function compareWithScript({ bench, cores, play, rounds, judge }) {
       .map((ansible) => {
         const plays = ['script', 'plugin'].map((route) => play(ansible, file, route));
         const [script, plugin] = measureInTurn(plays, repeats);
-        return `${judge(plugin.seconds / script.seconds, limits.script)} on ${ansible.version}`;
+        const title = `${basename(file)} on ${ansible.version}, plugin / script`;
+        return `${describeFigure(title, plugin.seconds / script.seconds, limits.script)} on ${ansible.version}`;
       })
       .join(' and '),
   );
   return `The plugin's time over that of the script is ${large} for \`vars\`, and ${small} for two hosts.`;
 }
 
-function describeGrowth({ bench, cores, play, judge }, rows) {
+function describeGrowth({ bench, cores, play }, rows) {
   const { version, plugin } = rows.findLast(({ shape }) => shape === 'fleet');
   const file = bench.inventoryFile('fleet', 10 * count);
   const [{ seconds, megabytes }] = measureInTurn([play(cores.at(-1), file, 'plugin')], 1);
-  return `\`fleet\` with ten times the hosts takes ${judge(seconds / plugin.seconds, limits.tenTimesTheHosts, 1)} times as long, and ${judge(megabytes, limits.megabytes, 0)} MB, on ${version}.`;
+  return `\`fleet\` with ten times the hosts takes ${describeFigure('growth', seconds / plugin.seconds, limits.tenTimesTheHosts, 1)} times as long, and ${describeFigure('megabytes', megabytes, limits.megabytes, 0)} MB, on ${version}.`;
 }
 
 /** The script with each value of `ansible.variables`. Returns the section. */
