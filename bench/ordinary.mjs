@@ -1,5 +1,13 @@
 /** `explain` of an ordinary inventory, beside `ansible-inventory --list`. */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
@@ -50,10 +58,9 @@ Growth is the ratio of the two large sizes (limit: ${limits.growth}). The last c
 ${table(['ansible-core', ...headings, 'growth', 'from the cache'], rows)}`;
 }
 
-/** The wrapper of `provideCore` would turn the cache off, so this takes the program as it is installed. */
 function measureRepeated(bench, ansible, source, rounds) {
   if (ansible.kind !== 'venv') return 'not measured';
-  const PATH = [join(ansible.folder, 'bin'), bench.env.PATH].join(delimiter);
+  const PATH = [mirrorEnvironment(bench, ansible), bench.env.PATH].join(delimiter);
   const env = bench.ansibleEnv({ ...bench.warm, PATH });
   // Nothing is stored about files that Git ignores, such as those in the folder of the benchmark.
   const folder = mkdtempSync(join(tmpdir(), 'inventory-script-bench-'));
@@ -68,6 +75,21 @@ function measureRepeated(bench, ansible, source, rounds) {
   const ratio = second.seconds / first.seconds;
   judge(`ordinary: from the cache on ${ansible.version}`, ratio, limits.repeated);
   return `${second.seconds.toFixed(2)} s (${ratio.toFixed(2)}×)`;
+}
+
+/**
+ * Returns the `bin` of a virtual environment like that of this core. The wrapper of `provideCore` would turn the cache off,
+ * and the core's own script names the folder in which it was installed, which was then renamed.
+ */
+function mirrorEnvironment({ work }, ansible) {
+  const { command, args } = commandOf(ansible, 'ansible-inventory');
+  const folder = join(work, `venv-${ansible.version}`);
+  mkdirSync(join(folder, 'bin'), { recursive: true });
+  for (const name of ['lib', 'pyvenv.cfg'])
+    symlinkSync(join(ansible.folder, name), join(folder, name));
+  const script = readFileSync(args[0], 'utf8').replace(/^.*/, () => `#!${command}`);
+  writeFileSync(join(folder, 'bin', 'ansible-inventory'), script, { mode: 0o755 });
+  return join(folder, 'bin');
 }
 
 /** Returns an environment whose `ansible-inventory` is that of this core. */
