@@ -9,6 +9,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
+import { temporaryFolder } from '../../support/ansible.js';
 import { importServers } from '../../support/import.js';
 import { cachedProject, releaseFile } from '../../support/reply-cache.js';
 import { writeFiles, type Files } from '../../support/repository.js';
@@ -111,6 +112,27 @@ describe("Ansible's reply", () => {
       if (closed !== undefined) chmodSync(join(project.root, closed), 0o700);
       expect((await project.run(question + flags)).starts).to.equal(1);
       expect(listEntries(project)).to.deep.equal([]);
+    });
+
+  for (const [versions, starts] of [
+    [['3.12'], 0],
+    [['3.12', '3.13'], 1],
+  ] as const)
+    it(`is ${starts === 0 ? '' : 'not '}stored behind a shim of pyenv if Ansible is in ${versions.join(' and ')}`, async () => {
+      const [project, pyenv] = [create(), temporaryFolder('pyenv')];
+      writeFiles(pyenv, { 'shims/ansible-inventory': '#!/usr/bin/env bash\n' });
+      for (const version of versions)
+        writeFiles(join(pyenv, 'versions', version), {
+          'bin/ansible-inventory': '#!/usr/bin/python3\n',
+          [releaseFile]: '',
+        });
+      // This installation is not the one that the shim runs.
+      const HOME = temporaryFolder('home');
+      writeFiles(join(HOME, '.local'), { [releaseFile]: '' });
+      const env = { PATH: `${join(pyenv, 'shims')}:${process.env.PATH}`, HOME };
+      const { output } = await project.run(question, { env });
+      expect(output.stdout).to.equal('1\n');
+      expect(await project.run(question, { env })).to.deep.equal({ output, starts });
     });
 
   it('changes nothing if the cache cannot be written', async () => {
