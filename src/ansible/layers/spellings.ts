@@ -14,7 +14,10 @@ export interface Spellings {
   readonly respell: (layer: Layer) => Layer;
 }
 
-export function findSpellings({ vars, tags, hosts, ansible }: Inventory): Spellings {
+/** Found once for each inventory, because it takes all hosts, and `lint` asks for each variable in each play. */
+export const findSpellings = /* @__PURE__ */ oncePerObject(collectSpellings);
+
+function collectSpellings({ vars, tags, hosts, ansible }: Inventory): Spellings {
   const inAnsible = new Map<string, string>();
   const owners = [...tags.values(), ...new Set(hosts.map(({ definition }) => definition))];
   for (const layer of [...vars, ...owners.map((owner) => owner.vars)])

@@ -12,6 +12,7 @@ import type { Gap, ProjectFiles } from './project-files.js';
 import type { ResolvedName } from './resolve-name.js';
 import type { Span } from '../../base/source/source.js';
 import { pushAll } from '../../base/data/arrays.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 
 /** Where a name is written. */
 export interface Place {
@@ -184,8 +185,15 @@ export function listSpellings(name: string, task: Task): readonly string[] {
   return inputs.length === 0 ? [name] : inputs;
 }
 
+/** Many plays name the same `vars/{{ stage }}.yml`, in a folder that grows with the project. */
+const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, readonly string[]>());
+
 /** The existing paths below `base` that fit a path with wildcards. */
 export function expandPattern(files: ProjectFiles, base: string, path: string): readonly string[] {
+  return memo(expansions(files), `${base}\n${path}`, () => listFitting(files, base, path));
+}
+
+function listFitting(files: ProjectFiles, base: string, path: string): readonly string[] {
   let paths = [base];
   for (const segment of path.split('/')) {
     const pattern = segment.split(wildcard);

@@ -162,11 +162,11 @@ export function listUnreadPlaybooks({ interpreter }: Catalog): readonly Unknown[
 
 /** The encrypted files of variables that a host loads. They are assumed to override no visible value. */
 export function listUnreadVaults(catalog: Catalog, host: string): readonly string[] {
-  const steps = listRuns(catalog, host).flatMap((run) =>
-    run.steps.filter((step) => findEntryDoubts(step, host)),
-  );
-  const gaps = steps.flatMap((step) => listVarsGaps(step, host));
-  return [
-    ...new Set(gaps.flatMap(({ kind, span }) => (kind === 'encrypted' ? span.source.path : []))),
-  ];
+  const listVaults = (step: Step): readonly Gap[] => {
+    const vaults = listVarsGaps(step, host).filter(({ kind }) => kind === 'encrypted');
+    // Asked last, since deciding whether a role has run before takes the tasks of that role.
+    return vaults.length > 0 && findEntryDoubts(step, host) !== undefined ? vaults : [];
+  };
+  const gaps = listRuns(catalog, host).flatMap((run) => run.steps.flatMap(listVaults));
+  return [...new Set(gaps.map(({ span }) => span.source.path))];
 }
