@@ -50,6 +50,10 @@ export const tasksCommand = defineCommand({
         'show secrets and the arguments of no_log, and with a vault password the encrypted values',
     },
     ...playbooksFlag,
+    playbook: {
+      ...playbooksFlag.playbook,
+      description: 'list the run of this playbook, and exit with 1 if a task certainly fails',
+    },
     ...unconvertedFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,

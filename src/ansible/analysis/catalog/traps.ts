@@ -7,14 +7,14 @@ import { readsOfTemplate } from '../../../inventory/expr/read-variables.js';
 import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
 import { itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
 import { findLoop } from '../../playbooks/tasks.js';
-import { findEntryDoubts } from '../../plays/conditions.js';
+import { findEntryDoubts, hasFlag } from '../../plays/conditions.js';
 import { noHost } from '../../plays/hosts.js';
-import { listSteps } from '../../plays/list-steps.js';
+import { listSteps, type FileTest } from '../../plays/list-steps.js';
 import { listChain } from '../../plays/open-conditions.js';
 import { findRefusal, isSelected, listTags, readTags } from '../../plays/tags.js';
 import type { RunFlags, Step } from '../../plays/trace.js';
 import { isFact } from '../../templates/run-time-names.js';
-import { listLeaves } from '../host-files/arguments.js';
+import { listLeaves, textOfArgument } from '../host-files/arguments.js';
 import type { Input } from '../host-files/model.js';
 import { listRuns, type Catalog } from './catalog.js';
 import { findGathering } from './implicit-calls.js';
@@ -71,7 +71,7 @@ export function listTraps(
       ? [...findSkippedSetters(flags, steps, entries), ...findSkippedGathering(plays)]
       : []),
     ...calls.flatMap((call) => findNever(flags, call)),
-    ...calls.flatMap((call) => findOutsideLimit(flags, call)),
+    ...calls.flatMap((call) => findOutsideLimit(catalog, call)),
     ...(hasHandlers ? [{ kind: 'suppressed handlers' } as const] : []),
   ];
 }
@@ -225,14 +225,47 @@ function findNever(flags: RunFlags, reader: Call): readonly Trap[] {
   return isMeant || tag === undefined ? [] : [{ kind: 'never', reader, tag }];
 }
 
-function findOutsideLimit({ limit }: RunFlags, reader: Call): readonly Trap[] {
+function findOutsideLimit(catalog: Catalog, reader: Call): readonly Trap[] {
+  const limit = catalog.interpreter.flags?.limit;
+  if (limit === undefined) return [];
+  const { run, time } = reader.step;
   const isOfRun = (name: string): boolean =>
-    isFact(name) || reader.step.run.state.facts.find([name]).length > 0;
-  const missed =
-    limit &&
-    inputsOfCall(reader).find(
-      ({ kind, name, text }) =>
-        kind === 'unset' && text !== '' && !limit.hosts.has(text) && isOfRun(name),
+    isFact(name) || run.state.facts.find([name]).length > 0;
+  const mayBeGiven = (host: string): boolean => {
+    const byTarget = indexDelegatedFacts(catalog);
+    return [host, anyHost].some((target) =>
+      byTarget.get(target)?.some(({ step }) => step.run.state === run.state && step.time < time),
     );
+  };
+  const missed = inputsOfCall(reader).find(
+    ({ kind, name, text }) =>
+      kind === 'unset' &&
+      text !== '' &&
+      !limit.hosts.has(text) &&
+      isOfRun(name) &&
+      !mayBeGiven(text),
+  );
   return missed ? [{ kind: 'outside limit', reader, name: missed.name, host: missed.text }] : [];
 }
+
+/** The target of a delegation that only a run knows. */
+const anyHost = '';
+
+/** The calls with `delegate_facts`, which reach past the limit, by their target. */
+const indexDelegatedFacts = oncePerObject(({ planned, callsOf }: Catalog) => {
+  // The keyword is inherited, also by the tasks of other files.
+  const isWanted: FileTest = ({ text }, step) =>
+    text.includes('delegate_facts') || hasFlag(step, 'delegate_facts');
+  const calls = planned
+    .flatMap((one) => listSteps(one.run().steps, isWanted))
+    .filter((step) => step.task !== undefined && hasFlag(step, 'delegate_facts'))
+    .flatMap((step) =>
+      [...(step.scope.hosts ?? step.run.listHosts())].flatMap((host) => callsOf(step)(host)),
+    )
+    .filter((entry) => entry.kind === 'call')
+    .filter(({ keywords }) => keywords.has('delegate_to'));
+  return groupedBy(
+    new Set(calls),
+    ({ keywords }) => textOfArgument(keywords.get('delegate_to')) ?? anyHost,
+  );
+});
