@@ -7,7 +7,7 @@ import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { canCreate, listCreated } from '../../../ansible/playbooks/run-time.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { once, oncePerObject } from '../../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { regexMatcher } from '../../../inventory/expr/expressions.js';
 import type { Resolution } from '../../../pipeline.js';
@@ -25,17 +25,18 @@ export function findTargets({ project, text }: FileUse): (group: string) => Span
         .map((part) => ({ span: node, matches: compilePart(part) })),
     ),
   );
-  const reads = once(() => text.findLines(/\bgroups *[[.]|\bin +group(?:s|_names)\b/));
+  const firstReads = once(() => {
+    const byWord = new Map<string, Span>();
+    for (const line of text.findLines(/\bgroups *[[.]|\bin +group(?:s|_names)\b/))
+      for (const word of textAt(line).split(/[^\p{L}\w-]+/u)) memo(byWord, word, () => line);
+    return byWord;
+  });
   return (group) => {
     if (project.plays.length === 0) return undefined;
     return (
       patterns().find(({ matches }) => matches(group))?.span ??
       listCreated(project).find((task) => task.kind === 'group' && canCreate(task, group))?.span ??
-      reads().find((line) =>
-        textAt(line)
-          .split(/[^\p{L}\w-]+/u)
-          .includes(group),
-      )
+      firstReads().get(group)
     );
   };
 }
