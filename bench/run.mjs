@@ -261,6 +261,7 @@ function faultsTable() {
     const [empty, small, large] = best([[process.execPath, join(work, 'empty.cjs')], ...commands]);
     const ratio = (large - empty) / (small - empty);
     judge(`errors: ${shape}`, ratio, 6);
+    judge(`errors: seconds for ${shape}`, large, 60);
     return `| ${shape} | ${ms(small)} | ${ms(large)} | ${ratio.toFixed(2)} |`;
   });
   const [few, many] = sizesOfFaults.map((count) => count.toLocaleString('en'));
@@ -272,7 +273,8 @@ function faultyCommand(shape, count) {
   const { command, status = 1, other } = faultyShapes[shape];
   const folder = join(work, `faulty-${shape.replaceAll(/\W+/g, '-')}-${count}`);
   const file = join(folder, 'inventory.yaml');
-  mkdirSync(join(folder, 'other'), { recursive: true });
+  // Without `.git`, `lint` would take this repository for the project.
+  for (const name of ['other', '.git']) mkdirSync(join(folder, name), { recursive: true });
   writeFileSync(file, faultyText(shape, count).replaceAll('OTHER', 'other'));
   if (other !== undefined)
     writeFileSync(join(folder, 'other', 'inventory.yaml'), faultyText(shape, count, 'other'));
@@ -328,6 +330,7 @@ function once([program, ...args], environment, expected = 0) {
   const { status, stderr, error } = spawnSync(program, args, {
     env: environment,
     stdio: ['ignore', nothing, 'pipe'],
+    timeout: 300_000,
   });
   if (status !== expected)
     throw new Error(
