@@ -13,6 +13,7 @@ import { listSteps, type FileTest } from '../../plays/list-steps.js';
 import { listChain } from '../../plays/open-conditions.js';
 import { findRefusal, isSelected, listTags, readTags } from '../../plays/tags.js';
 import type { RunFlags, Step } from '../../plays/trace.js';
+import { listArriving } from '../../plays/writes.js';
 import { isFact } from '../../templates/run-time-names.js';
 import { listLeaves, textOfArgument } from '../host-files/arguments.js';
 import type { Input } from '../host-files/model.js';
@@ -259,9 +260,7 @@ const indexDelegatedFacts = oncePerObject(({ planned, callsOf }: Catalog) => {
   const calls = planned
     .flatMap((one) => listSteps(one.run().steps, isWanted))
     .filter((step) => step.task !== undefined && hasFlag(step, 'delegate_facts'))
-    .flatMap((step) =>
-      [...(step.scope.hosts ?? step.run.listHosts())].flatMap((host) => callsOf(step)(host)),
-    )
+    .flatMap((step) => listArriving(step).flatMap((host) => callsOf(step)(host)))
     .filter((entry) => entry.kind === 'call')
     .filter(({ keywords }) => keywords.has('delegate_to'));
   return groupedBy(
