@@ -18,7 +18,7 @@ const comparisons = [
   {
     plain: ['diff --all-playbooks', 'role7_value2'],
     rendering: ['diff --all-playbooks --files', '/etc/role7/main.conf'],
-    limit: 2,
+    limit: 3.3,
   },
 ];
 

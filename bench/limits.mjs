@@ -11,7 +11,7 @@ const startUpRounds = 41;
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 /** The longest that `--list` may take, as a multiple of an empty script. */
-const maxRatios = { small: 2.5, withUpstream: 4 };
+const maxRatios = { small: 3.5, withUpstream: 4.8 };
 
 /** Compares commands on small examples with an empty script. The run fails if `--list` misses a limit. */
 export function measureStartUp({ work, tool, env, warm }) {

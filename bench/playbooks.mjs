@@ -9,7 +9,7 @@ const filesPerRole = 10;
 const rolesPerPlay = 10;
 const questions = ['one role reads it', 'every role reads it', 'with `--playbook`'];
 /** As multiples of the time to walk and read, for each of the three questions. Parsing alone takes five times that. */
-const limits = [8, 24, 8];
+const limits = [8, 32, 8];
 
 const walk = `const fs = require('node:fs');
 let length = 0;

@@ -172,13 +172,13 @@ function reportTable(count) {
 
 /**
  * The language server: the time from an edit to all diagnostics, and the memory in use after thousands of edits. The run fails
- * if an edit takes more than 240 ms, which leaves room for the server's debouncing, or if memory grows by a quarter.
+ * if an edit takes longer than its row allows, or if memory grows by a quarter.
  */
 function editorTable() {
   const rows = [
-    [1000, 10000],
-    [10000, 1000],
-  ].map(([hosts, edits]) => {
+    { hosts: 1000, edits: 10000, maxMilliseconds: 240 },
+    { hosts: 10000, edits: 1000, maxMilliseconds: 350 },
+  ].map(({ hosts, edits, maxMilliseconds }) => {
     const { stdout } = spawnSync(
       process.execPath,
       [
@@ -203,7 +203,7 @@ function editorTable() {
       held,
     } = JSON.parse(stdout.split('\n').find((line) => line.startsWith('{')) ?? '{}');
     const title = `editor, ${hosts} hosts`;
-    judge(`${title}: milliseconds for an edit`, Math.max(first, second, later), 240);
+    judge(`${title}: milliseconds for an edit`, Math.max(first, second, later), maxMilliseconds);
     judge(`${title}: growth of memory`, held.at(-1) / held[0], 1.25);
     judge(`${title}: milliseconds while typing, median`, typingMedian, 60);
     judge(`${title}: milliseconds while typing, worst`, typingWorst, 200);

@@ -5,7 +5,6 @@ import { measureInTurn, table } from './measure.mjs';
 import { judge } from './verdict.mjs';
 
 const hostCount = 10_000;
-const limit = 2;
 
 /** Five templates give the same result on all hosts, five one for each role, and ten one for each host. */
 const templates = {
@@ -25,18 +24,21 @@ const templates = {
 
 const values = { domain: 'example.org', release: 'stable', port: 8443, data: '/srv', owner: 'ops' };
 
-/** The edited variable, how many templates of each host read it, and the last name that `diff` lists. */
+/**
+ * The edited variable, how many templates of each host read it, and the last name that `diff` lists.
+ * `port` and `domain` reach results that must be hidden host by host, so their limit is higher.
+ */
 const edits = [
-  { edited: 'owner', reached: 0, last: 'owner' },
-  { edited: 'release', reached: 5, last: 'mirror5' },
-  { edited: 'port', reached: 3, last: 'url' },
-  { edited: 'data', reached: 2, last: 'logs' },
-  { edited: 'domain', reached: 15, last: 'url' },
+  { edited: 'owner', reached: 0, last: 'owner', limit: 2 },
+  { edited: 'release', reached: 5, last: 'mirror5', limit: 2 },
+  { edited: 'port', reached: 3, last: 'url', limit: 3 },
+  { edited: 'data', reached: 2, last: 'logs', limit: 2 },
+  { edited: 'domain', reached: 15, last: 'url', limit: 3 },
 ];
 
-/** Sets the exit code if the limit is missed. */
+/** Sets the exit code if a limit is missed. */
 export function measureTemplates({ work, tool, env }, rounds) {
-  const rows = edits.map(({ edited, reached, last }) => {
+  const rows = edits.map(({ edited, reached, last, limit }) => {
     const commands = [false, true].map((isEvaluated) => {
       const sides = [undefined, edited].map((name) => {
         const folder = join(work, `templates-${edited}-${isEvaluated}-${name ?? 'old'}`);
@@ -56,14 +58,15 @@ export function measureTemplates({ work, tool, env }, rounds) {
       reached,
       `${plain.toFixed(2)} s`,
       `${evaluated.toFixed(2)} s (${ratio}×)`,
+      `${limit}×`,
     ];
   });
   return `## Templates in \`diff\`
 
 ${hostCount.toLocaleString('en')} hosts with ${Object.keys(templates).length} templates each, and one edited value that all hosts have. For comparison, the templates are
-replaced by plain text of the same length (limit: ${limit} times as long).
+replaced by plain text of the same length.
 
-${table(['edited', 'templates reached on each host', 'plain text', 'templates'], rows)}`;
+${table(['edited', 'templates reached on each host', 'plain text', 'templates', 'limit'], rows)}`;
 }
 
 function repeat(prefix, template) {
