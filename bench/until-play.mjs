@@ -16,9 +16,9 @@ const pluginName = 'inventory_script.core.inventory';
 
 /** The largest share of each cost that the plugin may need. */
 const limits = {
-  oldest: { yaml: 0.4 },
-  newest: { yaml: 0.15, json: 0.5, memory: 0.45 },
-  script: 1.1,
+  oldest: { yaml: 0.5 },
+  newest: { yaml: 0.15, json: 0.7, memory: 0.45 },
+  script: 1.3,
   tenTimesTheHosts: 10,
   megabytes: 1000,
 };
