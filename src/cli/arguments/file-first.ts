@@ -2,18 +2,20 @@
  * Converts a FILE before the command to `-i FILE`. A shebang produces this order, as in
  * `./inventory.yaml show --host gena`.
  */
+import { oncePerObject } from '../../base/data/memo.js';
 import type { CommandUsage } from './define-command.js';
 import { knownFlags } from './known-flags.js';
 
 /** Flags, with dashes, whose value is the next argument. */
-export function valueFlags(commands: readonly CommandUsage[]): ReadonlySet<string> {
-  return new Set(
-    [...knownFlags(commands)].flatMap(([name, flag]) => {
-      if (flag.kind === 'switch') return [];
-      return flag.short === undefined ? [`--${name}`] : [`--${name}`, `-${flag.short}`];
-    }),
-  );
-}
+export const valueFlags = oncePerObject(
+  (commands: readonly CommandUsage[]): ReadonlySet<string> =>
+    new Set(
+      [...knownFlags(commands)].flatMap(([name, flag]) => {
+        if (flag.kind === 'switch') return [];
+        return flag.short === undefined ? [`--${name}`] : [`--${name}`, `-${flag.short}`];
+      }),
+    ),
+);
 
 /**
  * Reorders the arguments so that the command comes first. A FILE before the command becomes

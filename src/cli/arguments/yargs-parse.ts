@@ -42,6 +42,8 @@ function describeProgram(commands: readonly CommandUsage[]): Argv {
     .exitProcess(false)
     .version(false)
     .help(false)
+    // Yargs lays out its own help for each line that it parses, although it is never shown.
+    .wrap(null)
     .strict()
     .fail((message: string | null, error: Error | undefined) => {
       if (error instanceof Misuse || (error !== undefined && message === null)) throw error;

@@ -1,11 +1,15 @@
 /** Which inventories count in the editor, and how a hover names them. */
 import { execFileSync } from 'node:child_process';
 import { expect } from 'chai';
+import { overlay } from '../../../src/base/platform/system.js';
+import { startAnsible } from '../../support/ansible-server.js';
 import { ansibleVersions } from '../../support/ansible.js';
 import { createDisk, useProjectEditors, type ProjectEditor } from '../../support/project-editor.js';
 import type { Files } from '../../support/protocol-editor.js';
 
 const ansible = (await ansibleVersions()).at(-1);
+if (ansible === undefined) throw new Error('no Ansible');
+const server = await startAnsible(ansible);
 
 const template = 'roles/agent/templates/agent.conf.j2';
 const project = {
@@ -20,14 +24,19 @@ const typed = 'hosts: [{name: node1, vars: {slots: 250}}]\n';
 describe('the inventories of the editor', function () {
   this.timeout(60_000);
   const start = useProjectEditors();
+  after(() => {
+    server.stop();
+  });
   const hover = (editor: ProjectEditor) => editor.hover(template, '{{ s|>lots');
   const environmentsIn = (editor: ProjectEditor) =>
     editor.request<string[]>('inventoryScript/environments');
 
   function startInRepository(files: Files, settings?: object): Promise<ProjectEditor> {
     const disk = createDisk({ ...project, ...files }, ansible);
-    execFileSync('git', ['init', '--quiet'], { cwd: disk.system.cwd });
-    return start(disk, settings);
+    const { cwd } = disk.system;
+    execFileSync('git', ['init', '--quiet'], { cwd });
+    const system = overlay(disk.system, { run: (...args) => server.systemIn(cwd).run(...args) });
+    return start({ ...disk, system }, settings);
   }
 
   describe('if Git ignores some', () => {

@@ -1,37 +1,42 @@
 /** A variable that a template uses as a secret is hidden in all parts of the text and Markdown of `diff`. */
 import { expect } from 'chai';
-import { runCommandLine } from '../../support/command-line.js';
-import { testRepository, type Files } from '../../support/repository.js';
+import { diffFolders, diffWorkingTree, type DiffEdit } from '../../support/diff-edits.js';
+import type { Files } from '../../support/repository.js';
 
 const [template, tasks] = ['roles/vpn/templates/a.j2', 'roles/vpn/tasks/main.yml'];
 const write = '- template: {src: a.j2, dest: /etc/a}\n';
 const labelled = 'PrivateKey = {{ link }}\n';
 
 /** Changes `VALUE` in the variables, and returns a function that runs `diff`. */
-function prepare(vars: string, files: Files, edit: Files = {}): (flags: string) => Promise<string> {
+function prepare(
+  vars: string,
+  files: Files,
+  edit: Files = {},
+  diff: DiffEdit = diffFolders,
+): (flags: string) => Promise<string> {
   const withValue = (value: string): Files => ({
     'group_vars/all.yml': `${vars.replaceAll('VALUE', value)}\n`,
   });
-  const repository = testRepository({
+  const project = {
     'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: web1}]\n',
     'site.yml': '- {hosts: all, roles: [vpn]}\n',
     [tasks]: write,
     [template]: '',
     ...files,
     ...withValue('zebra1'),
-  });
-  repository.write({ ...withValue('zebra2'), ...edit });
+  };
   return async (flags) => {
-    const { stdout, stderr, exitCode } = await runCommandLine(
-      repository.system(),
-      `diff ${flags}`.trim().split(' '),
+    const { stdout, stderr, exitCode } = await diff(
+      project,
+      { ...withValue('zebra2'), ...edit },
+      flags.match(/\S+/g) ?? [],
     );
     expect(exitCode, stderr).to.equal(1);
     return stdout;
   };
 }
 
-describe('a variable that a template writes after the label of a secret, with Git', () => {
+describe('a variable that a template writes after the label of a secret', () => {
   const [scalar, list] = ['link: VALUE', 'link: [{id: a, half: VALUE}]'];
   const rows: readonly (readonly [title: string, vars: string, files: Files, edit?: Files])[] = [
     ['a line of INI', scalar, { [template]: labelled }],
@@ -98,9 +103,18 @@ describe('a variable that a template writes after the label of a secret, with Gi
       { [template]: labelled, [tasks]: '- template: {src: a.j2, dest: "/etc/{{ link }}"}\n' },
     ],
   ];
-  for (const [title, vars, files, edit] of rows)
-    it(`is hidden with ${title}`, async () => {
-      const diff = prepare(vars, files, edit);
+  // Git only supplies the old side and the list of edited files.
+  const runs = rows.flatMap((row, index) => [
+    { row, way: '', compare: diffFolders },
+    ...(index === 0 || row[3] ? [{ row, way: ', with Git', compare: diffWorkingTree }] : []),
+  ]);
+  for (const {
+    row: [title, vars, files, edit],
+    way,
+    compare,
+  } of runs)
+    it(`is hidden with ${title}${way}`, async () => {
+      const diff = prepare(vars, files, edit, compare);
       for (const flags of ['', '--files', '-r --all-playbooks --markdown']) {
         const text = await diff(flags);
         expect(text, text)

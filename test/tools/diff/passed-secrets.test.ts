@@ -1,8 +1,7 @@
 /** `diff` shows no part of an untouched secret, whichever tasks pass it on to a file. */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { runCommandLine } from '../../support/command-line.js';
-import { testRepository } from '../../support/repository.js';
+import { diffFolders } from '../../support/diff-edits.js';
 
 const secrets = [
   'db_password',
@@ -74,17 +73,12 @@ it('diff shows nothing of a secret that passes through set_fact, vars or a loop'
           ) ?? [],
         [{ copy: { dest: '/etc/a', content: `a {{ v${chain.length} }}\n` } }],
       );
-      const repository = testRepository({
-        ...files,
-        ...variables(1),
-        'site.yml': `- hosts: all\n  tasks: ${JSON.stringify(tasks)}\n`,
-      });
-      repository.write(variables(2));
-      const { stdout, stderr } = await runCommandLine(repository.system(), [
-        'diff',
-        '--files',
-        '--all-playbooks',
-      ]);
+      const site = { 'site.yml': `- hosts: all\n  tasks: ${JSON.stringify(tasks)}\n` };
+      const { stdout, stderr } = await diffFolders(
+        { ...files, ...variables(1), ...site },
+        variables(2),
+        ['--files', '--all-playbooks'],
+      );
       expect(stdout).to.match(/^[~?] \/etc\/a /m);
       expect(stdout + stderr).not.to.match(/ebra/i);
     }),

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
-import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
+import { ansibleVersions, exampleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { useProjectEditors } from '../../support/project-editor.js';
 import { writeFiles } from '../../support/repository.js';
@@ -42,6 +42,8 @@ const loop = (name: string, keys: object) => ({
 });
 
 const versions = await ansibleVersions();
+/** `render` gives all values at once. Asking for each of them again takes much longer. */
+const versionsAskedByName = await exampleVersions();
 
 const files = {
   'inventory.yaml': 'tags: {db: {}}\nhosts: [{name: web1}, {name: db1, tags: [db]}]',
@@ -94,7 +96,7 @@ const files = {
 describe('an expression', () => {
   const start = useProjectEditors();
   for (const ansible of versions)
-    it(`get, explain, the hover and render give what a play of ${ansible.label} writes`, async function () {
+    it(`${versionsAskedByName.includes(ansible) ? 'get, explain, the hover and render give' : 'render gives'} what a play of ${ansible.label} writes`, async function () {
       this.timeout(120_000);
       const cwd = temporaryFolder('one-meaning');
       writeFiles(cwd, files);
@@ -123,6 +125,7 @@ describe('an expression', () => {
       expect(names).to.have.length(6);
       for (const name of names)
         expect(await ask('render', 'web1', `${cwd}/out/${name}`), name).to.equal(written(name));
+      if (!versionsAskedByName.includes(ansible)) return;
       const editor = await start(
         { system, write: () => undefined },
         { extraVars: flags.slice(-1) },
