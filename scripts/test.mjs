@@ -67,7 +67,7 @@ if (options.includes('--quick')) {
   await runAll(options.includes('--release'));
 } else {
   const lint = runLinter();
-  await findAnsibles();
+  await shareAnsibles();
   await runMocha(process.execPath, listFiles('ansible', 'program', 'quick'));
   console.log('`npm test -- --all` also runs slow tests, and those that need other tools.');
   process.stdout.write(await lint);
@@ -83,6 +83,7 @@ async function runAll(isRelease) {
   if (process.env.SEED !== undefined) console.log(`SEED=${process.env.SEED}`);
   const lint = runLinter();
   await import('./tools/test-tools.mjs');
+  await shareAnsibles();
   const onHost = runHostTests();
   await runMocha(process.execPath, listFiles('system', 'slow', 'ansible', 'program', 'quick'));
   process.stdout.write(await onHost);
@@ -102,8 +103,13 @@ async function renewRecords() {
   Object.assign(process.env, lawCases.all, { UPDATE_GOLDEN: '1' });
   const keepsRecords = (path) =>
     /support\/(?:recorded|confirmed)\.js/.test(readFileSync(join(root, path), 'utf8'));
-  await findAnsibles();
+  await shareAnsibles();
   await runMocha(process.execPath, listFiles('slow').filter(keepsRecords));
+}
+
+/** Finding a core starts it once, to see that it runs. The test processes need not repeat that. */
+async function shareAnsibles() {
+  process.env.FOUND_ANSIBLES = JSON.stringify(await findAnsibles());
 }
 
 /** Returns what the linter has printed, if it has failed. */

@@ -103,12 +103,18 @@ export async function quietly(
   return stdout;
 }
 
+type FoundCores = Awaited<ReturnType<typeof core.findAnsibles>>;
+
+/** `scripts/test.mjs` has found them already, unless mocha runs alone. */
 async function findVersions(): Promise<Ansible[]> {
-  return isolated(await core.findAnsibles());
+  const found = process.env.FOUND_ANSIBLES;
+  return isolated(
+    found === undefined ? await core.findAnsibles() : (JSON.parse(found) as FoundCores),
+  );
 }
 
 /** The cores, isolated from user and system settings; missing ones are reported on stderr. */
-function isolated({ cores, missing }: Awaited<ReturnType<typeof core.findAnsibles>>): Ansible[] {
+function isolated({ cores, missing }: FoundCores): Ansible[] {
   for (const line of missing) process.stderr.write(`ansible-core: not tested with ${line}\n`);
   const home = temporaryFolder('home');
   writeFileSync(join(home, noConfig), '');

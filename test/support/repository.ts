@@ -3,8 +3,9 @@
  * settings.
  */
 import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { once } from '../../src/base/data/memo.js';
 import { nodeSystem, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder } from './ansible.js';
 
@@ -36,6 +37,16 @@ const environment = {
 /** Maintenance would start another process after each commit. */
 const settings = ['-c', 'protocol.file.allow=always', '-c', 'maintenance.auto=false'];
 
+/** Copying its few files is cheaper than starting Git for each repository. */
+const emptyRepository = once(() => {
+  const cwd = temporaryFolder('repository');
+  execFileSync('git', ['init', '--quiet', '--initial-branch=main', '--template='], {
+    cwd,
+    env: environment,
+  });
+  return cwd;
+});
+
 /** A new repository whose branch is `main`, with one commit of `files`, if there are any. */
 export function testRepository(files?: Files): TestRepository {
   const root = temporaryFolder('repository');
@@ -49,7 +60,7 @@ export function testRepository(files?: Files): TestRepository {
   const write = (changed: Files): void => {
     writeFiles(root, changed);
   };
-  git('init', '--quiet', '--initial-branch=main', '--template=');
+  cpSync(emptyRepository(), root, { recursive: true });
   const repository: TestRepository = {
     root,
     git,

@@ -16,14 +16,19 @@ import { runCommandLine } from '../../support/command-line.js';
 import { fixtureFolder, systemIn } from '../../support/golden.js';
 import { memorySystem } from '../../support/memory-system.js';
 
+/** One instance compiles the meta-schema only once. Optimizing takes longer than the few checks that follow. */
+const ajv = new Ajv({
+  strict: true,
+  strictTypes: false,
+  strictRequired: false,
+  allErrors: true,
+  allowUnionTypes: true,
+  addUsedSchema: false,
+  code: { optimize: false },
+});
+
 function compile(schema: object): ValidateFunction {
-  return new Ajv({
-    strict: true,
-    strictTypes: false,
-    strictRequired: false,
-    allErrors: true,
-    allowUnionTypes: true,
-  }).compile(schema);
+  return ajv.compile(schema);
 }
 
 function plain(text: string): unknown {

@@ -141,7 +141,8 @@ describe('patterns', () => {
 
   it('take bounded memory, however many there are', () => {
     const before = process.memoryUsage().heapUsed;
-    for (let number = 0; number < 2_000; number++)
+    // Each of these takes about a megabyte while it is kept.
+    for (let number = 0; number < 600; number++)
       expect(compilePattern(`(a{1,90}){1,90}|${number}$`).test('b')).to.equal(false);
     expect(process.memoryUsage().heapUsed - before).to.be.lessThan(400_000_000);
   });

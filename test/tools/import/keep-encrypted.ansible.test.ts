@@ -2,8 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
+import { startAnsible, type AnsibleServer } from '../../support/ansible-server.js';
+import { exampleVersions } from '../../support/ansible.js';
 import type { CommandOutput } from '../../support/command-line.js';
-import { importIn, importServers } from '../../support/import.js';
+import { importIn } from '../../support/import.js';
 import { writeFolder } from '../../support/plugin.js';
 import { writeFiles } from '../../support/repository.js';
 import { vaultText } from '../../support/vault.js';
@@ -94,9 +96,16 @@ const refused: readonly Row[] = [
   ],
 ];
 
-for (const [index, server] of (await importServers()).entries())
-  describe(`an import with the ${index === 0 ? 'oldest' : 'newest'} ansible-core`, function () {
+for (const ansible of await exampleVersions())
+  describe(`an import with ${ansible.label}`, function () {
     this.timeout(60_000);
+    let server: AnsibleServer;
+    before(async () => {
+      server = await startAnsible(ansible);
+    });
+    after(() => {
+      server.stop();
+    });
     const run = (cwd: string, line: string): Promise<CommandOutput> =>
       importIn(
         existsSync(join(cwd, 'ansible.cfg')) ? server.realSystemIn(cwd) : server.systemIn(cwd),
