@@ -107,9 +107,9 @@ type FoundCores = Awaited<ReturnType<typeof core.findAnsibles>>;
 
 /** `scripts/test.mjs` has found them already, unless mocha runs alone. */
 async function findVersions(): Promise<Ansible[]> {
-  const found = process.env.FOUND_ANSIBLES;
+  const shared = process.env.FOUND_ANSIBLES;
   return isolated(
-    found === undefined ? await core.findAnsibles() : (JSON.parse(found) as FoundCores),
+    shared === undefined ? await core.findAnsibles() : (JSON.parse(shared) as FoundCores),
   );
 }
 
