@@ -15,20 +15,28 @@ export const describeEntry = /* @__PURE__ */ oncePerObject(({ role, node }: Role
 
 const dependentsByPlay = new WeakMap<Links, ReadonlyMap<string, readonly RoleUse[]>>();
 
-/** Of the `roles` of a play and their dependencies, those that depend on this entry, in the order in which they are loaded. */
+/** The roles of a play that depend on this entry, in the order in which they are loaded. Included roles come last. */
 export function listDependents(project: Project, play: Play, use: RoleUse): readonly RoleUse[] {
-  const index = memo(dependentsByPlay, linksOf(project, play, undefined), ({ entries }) => {
+  const index = memo(dependentsByPlay, linksOf(project, play, undefined), (ofPlay) => {
     const dependents = new Map<string, RoleUse[]>();
     const loaded = new Set<string>();
+    const included = new Set<RoleUse>();
+    const follow = ({ entries, calls }: Links, user?: RoleUse): void => {
+      for (const entry of entries) {
+        if (user) memo(dependents, describeEntry(entry), () => []).push(user);
+        load(entry);
+      }
+      for (const call of calls)
+        if (call.isStatic) load(call.use);
+        else included.add(call.use);
+    };
     const load = (user: RoleUse): void => {
       if (loaded.has(describeEntry(user))) return;
       loaded.add(describeEntry(user));
-      for (const dependency of linksOf(project, play, user).entries) {
-        memo(dependents, describeEntry(dependency), () => []).push(user);
-        load(dependency);
-      }
+      follow(linksOf(project, play, user), user);
     };
-    entries.forEach(load);
+    follow(ofPlay);
+    for (const user of included) load(user);
     return dependents;
   });
   return index.get(describeEntry(use)) ?? [];

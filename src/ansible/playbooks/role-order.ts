@@ -100,7 +100,7 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
   const inherited = dependencySources(project, play, use, 0);
   const above = listAbove(project, play, chain);
   const handDown = (read: (user: RoleUse) => readonly VarsSource[]): readonly VarsSource[] =>
-    above.flatMap(({ user, condition }) => onCondition(read(user), condition));
+    above.flatMap(({ user, mark }) => mark(read(user)));
   return {
     defaults: [
       ...inherited.defaults,
@@ -121,7 +121,8 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
 
 interface RoleAbove {
   readonly user: RoleUse;
-  readonly condition?: string;
+  /** Says of its sources when they apply. */
+  readonly mark: (sources: readonly VarsSource[]) => readonly VarsSource[];
 }
 
 /**
@@ -129,8 +130,12 @@ interface RoleAbove {
  * of the two roles above it. The oldest add those of all other roles in the play that depend on the calling one.
  */
 function listAbove(project: Project, play: Play, chain: readonly RoleUse[]): readonly RoleAbove[] {
-  const certain = (user: RoleUse): RoleAbove => ({ user });
-  const possible = (user: RoleUse): RoleAbove => ({ user, condition: byVersion });
+  const certain = (user: RoleUse): RoleAbove => ({ user, mark: (sources) => sources });
+  const possible = (user: RoleUse): RoleAbove => ({
+    user,
+    mark: (sources) => onCondition(sources, byVersion),
+  });
+  const dependent = (user: RoleUse): RoleAbove => ({ user, mark: onlyMayInOldest });
   const index = chain.findLastIndex(isCall) - 1;
   const [parent, caller] = [chain[index - 1], chain[index]];
   if (caller === undefined) return chain.slice(0, -1).map(certain);
@@ -139,9 +144,10 @@ function listAbove(project: Project, play: Play, chain: readonly RoleUse[]): rea
   const [earlier, later] =
     place < 0 ? [dependents, []] : [dependents.slice(0, place), dependents.slice(place + 1)];
   return [
-    ...[...chain.slice(0, Math.max(index - 1, 0)), ...earlier].map(possible),
+    ...chain.slice(0, Math.max(index - 1, 0)).map(possible),
+    ...earlier.map(dependent),
     ...(parent ? [certain(parent)] : []),
-    ...later.map(possible),
+    ...later.map(dependent),
     ...chain.slice(index, -1).map(certain),
   ];
 }
@@ -303,6 +309,19 @@ export function onCondition(
 function inVersions(sources: readonly VarsSource[], onlyIn: Versions): readonly VarsSource[] {
   const neverIn = onlyIn === 'from 2.15' ? 'up to 2.14' : 'from 2.15';
   return sources.map((source) => ({ ...source, condition: byVersion, onlyIn, neverIn }));
+}
+
+function onlyMayInOldest(sources: readonly VarsSource[]): readonly VarsSource[] {
+  return onCondition(sources, byVersion).map((source) => ({ ...source, neverIn: 'from 2.15' }));
+}
+
+/** For sources that newer versions apply, and the oldest may skip. */
+export function maySkipInOldest(sources: readonly VarsSource[]): readonly VarsSource[] {
+  return sources.map((source) => ({
+    ...source,
+    condition: source.condition ?? byVersion,
+    onlyIn: source.condition === undefined ? 'from 2.15' : undefined,
+  }));
 }
 
 /** Drops each source that is applied again later, unless that only may happen. */

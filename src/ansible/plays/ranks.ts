@@ -4,7 +4,12 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { lineOf } from '../playbooks/model.js';
 import { mayBe } from '../playbooks/name-pattern.js';
 import { mapAt, undecidedAt } from '../playbooks/nodes.js';
-import { onCondition, type RoleSources, type VarsSource } from '../playbooks/role-order.js';
+import {
+  maySkipInOldest,
+  onCondition,
+  type RoleSources,
+  type VarsSource,
+} from '../playbooks/role-order.js';
 import { isInclude, listLoopVariables } from '../playbooks/tasks.js';
 import type { Value } from '../playbooks/value.js';
 import { chooseValue, type Rank } from './choose-value.js';
@@ -111,19 +116,31 @@ const itemSources = oncePerObject((task: NonNullable<Step['task']>): readonly Va
   })),
 );
 
-/** The roles that are added while the play runs come after those that are loaded with it. */
+/**
+ * The roles that are added while the play runs come after those that are loaded with it. A repeated import
+ * only may come that late, but it applies in any case, so it is also the lowest layer.
+ */
 function listExposed(question: Question, part: keyof RoleSources): readonly PlayLayer[] {
   const { run } = question.step;
   const loaded = run.exposed()[part](question.names);
   if (run.exposures.length === 0 || question.host === noHost) return loaded;
+  const load = (sources: readonly VarsSource[]): readonly PlayLayer[] =>
+    run.interpreter.layers.load(sources, question.names).toReversed();
   const added: PlayLayer[] = [];
+  const repeated = new Set<PlayLayer>();
   visitChanges(findExposures(run, question.names), question, (exposure, isCertain) => {
     const sources = isCertain ? exposure[part] : asUnexposed(exposure)[part];
-    const layers = run.interpreter.layers.load(sources, question.names);
-    pushAll(added, layers.toReversed());
+    const isRepeated = isCertain && exposure.isRepeated === true;
+    if (isRepeated) for (const layer of load(sources)) repeated.add(layer);
+    const layers = load(isRepeated ? maySkipInOldest(sources) : sources);
+    pushAll(added, layers);
     return question.wants === 'value' && layers.some(isWinner);
   });
-  return added.length === 0 ? loaded : [...loaded, ...added.reverse()];
+  if (added.length === 0) return loaded;
+  const layers = [...loaded, ...added.reverse()];
+  if (repeated.size === 0) return layers;
+  for (const layer of layers) repeated.delete(layer);
+  return [...[...repeated].reverse(), ...layers];
 }
 
 const asUnexposed = oncePerObject(({ use, defaults, vars }: Exposure): RoleSources => {

@@ -193,6 +193,10 @@ export interface Effect<Change> {
 
 export interface Exposure extends RoleSources {
   readonly use: RoleUse;
+  /** True if a role imports it. */
+  readonly isNested: boolean;
+  /** True if that role was loaded before. The oldest versions then leave the import at its earlier place. */
+  readonly isRepeated?: boolean;
 }
 
 export interface JoinWrite extends Write<Join> {

@@ -6,6 +6,7 @@ const include = (name: string, keys = ''): string =>
 const [a, b] = [include('a'), include('b')];
 const [importA, includeFile] = ['{import_role: {name: a}}', '{include_tasks: t.yml}'];
 const [importB, importC] = ['{import_role: {name: b}}', '{import_role: {name: c}}'];
+const includeC = '{include_role: {name: c}}';
 const reader = '{include_role: {name: r}}';
 
 const inPlay = (title: string, answer: string, keys: string, ...parts: Part[]): PrecedenceRow[] =>
@@ -107,6 +108,26 @@ export const exposureRows: readonly PrecedenceRow[] = [
       tasks('d', importC),
       { 't.yml': `[${list}]` },
     ),
+  ),
+  inPlay(
+    'the oldest core skips the imports of a role that is included again',
+    'b/PART or a/PART: b/PART, a/PART',
+    `tasks: [${includeC}, ${b}, ${includeC}, ${reader}]`,
+    tasks('c', importA),
+  ),
+  inPlay(
+    'the oldest core skips the imports of an included role that the play has imported',
+    'b/PART or a/PART: b/PART, a/PART',
+    `tasks: [${importC}, ${importB}, ${includeC}, ${reader}]`,
+    tasks('c', importA),
+  ),
+  forBoth(
+    'the imports of a role apply for certain, although it may have been included before',
+    'a/PART',
+    'a',
+    tasks('r'),
+    tasks('c', importA),
+    play(`tasks: [{include_role: {name: c}, ${mayFail}}, ${includeC}, ${reader}]`),
   ),
   inPlay(
     'an included role includes after it is added',

@@ -244,6 +244,16 @@ const handedDown = [
     tasks('d'),
     play('tasks: [{include_role: {name: a}}, {include_role: {name: b}}]'),
   ),
+  row(
+    'the oldest core hands down from a role that an import loads, if it depends on the calling one',
+    'd/defaults or parameter: parameter, d/defaults',
+    defaults('d'),
+    needs('a', '{role: b, x: parameter}'),
+    needs('b', 'c'),
+    tasks('c', '{debug: {}}, {include_role: {name: d}}'),
+    tasks('d'),
+    play('roles: [c], tasks: [{import_role: {name: a}}]'),
+  ),
   ...['defaults', 'vars'].map((part) =>
     row(
       `a role inherits the file of ${part}_from`,

@@ -2,6 +2,7 @@
  * The roles that an include adds to its play: a public role, and those that the included file or role
  * imports. Whichever host adds one exposes its defaults and `vars/` to all hosts.
  */
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { textOf } from '../../playbooks/fields.js';
 import type { RoleUse } from '../../playbooks/model.js';
@@ -10,7 +11,7 @@ import { exposeRole, listImports } from '../../playbooks/role-order.js';
 import { linksOf, linksOfFile } from '../../playbooks/scopes.js';
 import { findEntryDoubts, ownDoubt } from '../conditions.js';
 import { placeOf } from '../find-files.js';
-import type { Exposure, Scope, TaskStep } from '../trace.js';
+import type { Exposure, PlayRun, Scope, TaskStep } from '../trace.js';
 import { countWrite, listArriving } from '../writes.js';
 import type { Target } from './find-targets.js';
 
@@ -26,9 +27,10 @@ export function exposeTarget(task: TaskStep, time: number, scope: Scope, target:
   if (exposures.length === 0) return;
   const step = { ...task, scope, time: time - 0.5 };
   const isAddedByAny = sharing.once(() => listArriving(step).length > 0);
+  const listMarked = sharing.once(noteLoads(run, exposures, isAddedByAny));
   const effects = sharing.share((host) => {
     const doubts = findEntryDoubts(step, host) ?? (isAddedByAny() ? [ownDoubt] : undefined);
-    return doubts ? exposures.map((change) => ({ change, doubts })) : [];
+    return doubts ? listMarked().map((change) => ({ change, doubts })) : [];
   });
   run.exposures.push(countWrite({ step, effects, guesses: () => exposures, isShared: true }));
 }
@@ -47,11 +49,44 @@ function listExposures(
   const ofFile = mayImport ? linksOfFile(placeOf(step), search, path) : undefined;
   const links = use ? linksOf(project, play, use) : ofFile;
   const imported = links ? listImports(project, play, links).map((one) => one.use) : [];
-  const expose = (one: RoleUse): Exposure => ({ use: one, ...exposeRole(project, play, one) });
+  const direct = new Set(use ? [use] : ofFile?.calls.map((call) => call.use));
+  const expose = (one: RoleUse): Exposure => ({
+    use: one,
+    isNested: !direct.has(one),
+    ...exposeRole(project, play, one),
+  });
   return [...imported, ...(use ? [use] : [])]
     .map(expose)
     .filter(({ defaults, vars }) => defaults.length + vars.length > 0);
 }
+
+/** Says whether any host reaches a task that loads a role. */
+type IsLoaded = () => boolean;
+
+/** Remembers the roles that a task loads. The result gives them with a mark on the imports that were loaded before. */
+function noteLoads(
+  run: PlayRun,
+  exposures: readonly Exposure[],
+  isLoaded: IsLoaded,
+): () => readonly Exposure[] {
+  const { project, keep } = run.interpreter;
+  const loadsByUse = keep(run.exposures, noteLoads, () => {
+    const imports = listImports(project, run.play, linksOf(project, run.play, undefined));
+    return new Map(imports.map(({ use }): [RoleUse, IsLoaded[]] => [use, [() => true]]));
+  });
+  const noted = exposures.map((exposure) => {
+    const loads = memo(loadsByUse, exposure.use, () => []);
+    return { exposure, loads, place: loads.push(isLoaded) - 1 };
+  });
+  return () =>
+    noted.map(({ exposure, loads, place }) =>
+      exposure.isNested && loads.findIndex((isTrue, index) => index === place || isTrue()) < place
+        ? asRepeated(exposure)
+        : exposure,
+    );
+}
+
+const asRepeated = oncePerObject((one: Exposure): Exposure => ({ ...one, isRepeated: true }));
 
 /** Whether an import has a name that was not known when the play was loaded. */
 function hasLateName({ task, scope, node }: TaskStep): boolean {
