@@ -46,6 +46,13 @@ function fits(ours: unknown, real: unknown): boolean {
   return new RegExp(`^${parts.join('[^]*')}$`).test(typeof real === 'string' ? real : show(real));
 }
 
+/** Older cores rename `cmd` when they load a task. */
+function asFreeForm(args: unknown): unknown {
+  if (!isMap(args) || !('cmd' in args)) return args;
+  const { cmd, ...others } = args;
+  return { ...others, _raw_params: cmd };
+}
+
 /** Undefined if the calls fit. */
 export function findMisfit(
   listed: readonly ListedTask[],
@@ -57,7 +64,8 @@ export function findMisfit(
     const next = new Set(status === 'runs' ? [] : counts);
     const isNext = (count: number): boolean =>
       calls[count]?.module === module &&
-      (module === 'validate_argument_spec' || fits(args, calls[count].args));
+      (module === 'validate_argument_spec' ||
+        fits(asFreeForm(args), asFreeForm(calls[count].args)));
     for (const count of conditions.includes('its loop has items') ? next : counts)
       if (isNext(count)) next.add(count + 1);
     if (next.size === 0)

@@ -36,13 +36,13 @@ function openDiff(ansible: Ansible, [old = {}, current]: Sides): Diff {
   write({ ...Object.fromEntries(Object.keys(old).map((path) => [path, undefined])), ...current });
   return async (flags, more) => {
     const env = { ...ansible.environment, ANSIBLE_CONFIG: undefined, PATH, ...more };
-    const { stdout, stderr } = await runCommandLine({ ...system(), env }, [
+    const { exitCode, stdout, stderr } = await runCommandLine({ ...system(), env }, [
       'diff',
       '--playbook',
       'site.yml',
       ...flags,
     ]);
-    if (stdout === '') throw new Error(stderr);
+    if (stdout === '') throw new Error(`exit code ${exitCode}: ${stderr}`);
     return stdout;
   };
 }
@@ -82,13 +82,22 @@ async function judgeReview(
   }
 }
 
+/** Ansible rejects an ordinary inventory whose own variables are broken. `diff` then names the file, and stops. */
+const rejection =
+  /^Error: exit code 2: [^]*(?:group|host)_vars\/\S+ error: Ansible reports: .*YAML/;
+
 async function judgeVeiled(
   diff: Diff,
   what: string,
   runs: readonly RealCalls[],
   verdict: Verdict,
 ): Promise<void> {
-  const review = JSON.parse(await diff(['--tasks', '--json'])) as Review;
+  const json = await diff(['--tasks', '--json']).catch((error: unknown) => {
+    if (what.endsWith('variables are broken') && rejection.test(String(error))) return undefined;
+    throw error;
+  });
+  if (json === undefined) return verdict.count('edits in which Ansible rejects the inventory');
+  const review = JSON.parse(json) as Review;
   const named = hostsOf(review, [...review.tasks, ...review.host_files, ...review.not_compared]);
   const touched = hostsOf(
     review,
