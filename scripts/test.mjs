@@ -85,7 +85,8 @@ async function runAll(isRelease) {
   await import('./tools/test-tools.mjs');
   await shareAnsibles();
   const onHost = runHostTests();
-  await runMocha(process.execPath, listFiles('system', 'slow', 'ansible', 'program', 'quick'));
+  const files = listFiles('system', 'slow', 'ansible', 'program', 'quick');
+  await runMocha(process.execPath, isRelease ? putLawsFirst(files) : files);
   process.stdout.write(await onHost);
   const repeated = isRelease
     ? listFiles('program', 'quick')
@@ -131,6 +132,11 @@ function listFiles(...wanted) {
   const findTier = (path) =>
     tiers.find((tier) => path.split('.').slice(1).includes(tier)) ?? 'quick';
   return wanted.flatMap((tier) => testFiles.filter((path) => findTier(path) === tier));
+}
+
+/** In a release, a law can take a third of the whole time. */
+function putLawsFirst(files) {
+  return [...new Set([...files.filter((path) => path.includes('/law.')), ...files])];
 }
 
 /** One file at a time, because these tests wait for real units. Returns their output. */

@@ -4,11 +4,11 @@ import { runCommandLine } from '../../support/command-line.js';
 import { testRepository } from '../../support/repository.js';
 import { vaultText } from '../../support/vault.js';
 
-/** Each template, and its result with the secret `hunter2`. */
+/** Each template, and its result with the secret `hunter2`. A short number could be part of a commit's hash. */
 const readers = {
   direct: ['{{ secret }}', 'hunter2'],
   filtered: ['{{ secret | b64encode }}', 'aHVudGVyMg=='],
-  length: ['{{ secret | length + 7000 }}', '7007'],
+  length: ['{{ secret | length + 700000000000 }}', '700000000007'],
   chained: ['{{ filtered | lower }}', 'ahvudgvymg=='],
   branch: ["{{ when_equal if secret[0] == 'h' else otherwise }}", 'EQUAL'],
   as_key: ['{{ by_secret[secret[:2]] | upper }}', 'CHOSEN'],
