@@ -60,6 +60,31 @@ it('a missing role puts the results of later plays in doubt, but not those of ea
   expect(await describeLeaves(plays.toReversed())).to.include('`absent` is not installed');
 });
 
+describe('`module_defaults` reach a task with `action` only from ansible-core 2.16.8 and 2.17.1', () => {
+  const owners = {
+    '2.14.18': undefined,
+    '2.16.7': undefined,
+    '2.16.14': 'app',
+    '2.17.0': undefined,
+    '2.17.1': 'app',
+  };
+  for (const [version, owner] of Object.entries(owners))
+    it(version, async () => {
+      const { stdout } = await run(
+        {
+          'python/ansible/release.py': `__version__ = '${version}'\n`,
+          'site.yml': `- hosts: all
+  gather_facts: false
+  module_defaults: {file: {owner: app}}
+  tasks: [{action: file path=/a}, {file: path=/b}]\n`,
+        },
+        'tasks h --json --playbook site.yml',
+      );
+      const { tasks } = JSON.parse(stdout) as { tasks: { args: { owner?: string } }[] };
+      expect(tasks.map(({ args }) => args.owner)).to.deep.equal([owner, 'app']);
+    });
+});
+
 describe('a variable named `omit`', () => {
   const ask = (version: string, line: string) =>
     run(

@@ -61,11 +61,15 @@ export function readArguments(
     add(key, read(value, [key]));
   addAll('_raw_params', freeForm);
   addAll('_variable_params', nodeAt(step.node, 'args'));
-  addAll(
-    'module_defaults',
-    listDefaults(step).findLast(({ key }) => lastWord(key) === lastWord(module))?.value,
-  );
+  const defaults = listDefaults(step).findLast(({ key }) => lastWord(key) === lastWord(module));
+  if (defaults && !missesDefaults(step)) addAll('module_defaults', defaults.value);
   return args;
+}
+
+/** Before 2.16.8 and 2.17.1, ansible-core gives no defaults to a module that `action` or `local_action` names. */
+function missesDefaults({ node, run }: TaskStep): boolean {
+  const version = run.interpreter.controller?.version ?? '';
+  return /^2\.(?:1[0-5]|16\.[0-7]|17\.0)(?!\d)/.test(version) && findModule(node) === undefined;
 }
 
 function lastWord(module: string): string | undefined {
