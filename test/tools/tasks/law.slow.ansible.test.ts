@@ -28,6 +28,18 @@ function isJustified(condition: string, files: ReturnType<typeof renderProject>)
   return String(files['roles/shared/tasks/main.yml']).includes('run_once');
 }
 
+/** The programs are wrappers, which hide the version. Python passes over a folder that only has its file. */
+function describeMachine({ version, programs, environment }: Ansible) {
+  const folder = temporaryFolder('version');
+  writeFiles(folder, { 'ansible/release.py': `__version__ = '${version}'\n` });
+  return {
+    ...environment,
+    ANSIBLE_CONFIG: undefined,
+    PATH: [programs, environment.PATH].join(delimiter),
+    PYTHONPATH: [environment.PYTHONPATH, folder].join(delimiter),
+  };
+}
+
 async function judgeBatch(
   seeds: readonly number[],
   ansible: Ansible,
@@ -42,7 +54,7 @@ async function judgeBatch(
     ansible,
     cases.map(({ project, world, flags }) => jobOf(project, world, flags)),
   );
-  const PATH = [ansible.programs, ansible.environment.PATH].join(delimiter);
+  const env = describeMachine(ansible);
   for (const [index, { project, world, flags }] of cases.entries()) {
     const { calls = {}, error } = runs[index] ?? {};
     const verdict = verdicts.about(project.seed);
@@ -50,7 +62,7 @@ async function judgeBatch(
     const system = {
       ...nodeSystem,
       cwd: temporaryFolder('tasks'),
-      env: { ...ansible.environment, ANSIBLE_CONFIG: undefined, PATH },
+      env,
     };
     writeFiles(system.cwd, files);
     if (error !== undefined) verdict.fail('Ansible fails', error);
