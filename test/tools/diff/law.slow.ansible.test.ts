@@ -96,7 +96,10 @@ async function judgeVeiled(
     if (what.endsWith('variables are broken') && rejection.test(String(error))) return undefined;
     throw error;
   });
-  if (json === undefined) return verdict.count('edits in which Ansible rejects the inventory');
+  if (json === undefined) {
+    verdict.count('edits in which Ansible rejects the inventory');
+    return;
+  }
   const review = JSON.parse(json) as Review;
   const named = hostsOf(review, [...review.tasks, ...review.host_files, ...review.not_compared]);
   const touched = hostsOf(

@@ -67,9 +67,9 @@ export function readArguments(
 }
 
 /** Before 2.16.8 and 2.17.1, ansible-core gives no defaults to a module that `action` or `local_action` names. */
-function missesDefaults({ node, run }: TaskStep): boolean {
+function missesDefaults({ task, run }: TaskStep): boolean {
   const version = run.interpreter.controller?.version ?? '';
-  return /^2\.(?:1[0-5]|16\.[0-7]|17\.0)(?!\d)/.test(version) && findModule(node) === undefined;
+  return /^2\.(?:1[0-5]|16\.[0-7]|17\.0)(?!\d)/.test(version) && !findModule(task.node);
 }
 
 function lastWord(module: string): string | undefined {
