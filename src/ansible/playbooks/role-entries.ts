@@ -2,6 +2,7 @@
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Play, Project, RoleUse } from './model.js';
 import { keyOfValue } from './nodes.js';
+import { maxDepth } from './read-playbooks.js';
 import { linksOf, type Links } from './scopes.js';
 
 /** The same for the entries that name one role with the same parameters and keywords. */
@@ -21,22 +22,22 @@ export function listDependents(project: Project, play: Play, use: RoleUse): read
     const dependents = new Map<string, RoleUse[]>();
     const loaded = new Set<string>();
     const included = new Set<RoleUse>();
-    const follow = ({ entries, calls }: Links, user?: RoleUse): void => {
+    const follow = ({ entries, calls }: Links, depth: number, user?: RoleUse): void => {
       for (const entry of entries) {
         if (user) memo(dependents, describeEntry(entry), () => []).push(user);
-        load(entry);
+        load(entry, depth);
       }
       for (const call of calls)
-        if (call.isStatic) load(call.use);
+        if (call.isStatic) load(call.use, depth);
         else included.add(call.use);
     };
-    const load = (user: RoleUse): void => {
-      if (loaded.has(describeEntry(user))) return;
+    const load = (user: RoleUse, depth: number): void => {
+      if (depth > maxDepth || loaded.has(describeEntry(user))) return;
       loaded.add(describeEntry(user));
-      follow(linksOf(project, play, user), user);
+      follow(linksOf(project, play, user), depth + 1, user);
     };
-    follow(ofPlay);
-    for (const user of included) load(user);
+    follow(ofPlay, 0);
+    for (const user of included) load(user, 0);
     return dependents;
   });
   return index.get(describeEntry(use)) ?? [];

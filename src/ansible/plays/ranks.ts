@@ -1,7 +1,7 @@
 /** The layers that a play puts below and above those of the inventory, in Ansible's order of precedence. */
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { lineOf } from '../playbooks/model.js';
+import { lineOf, type RoleUse } from '../playbooks/model.js';
 import { mayBe } from '../playbooks/name-pattern.js';
 import { mapAt, undecidedAt } from '../playbooks/nodes.js';
 import {
@@ -128,7 +128,11 @@ function listExposed(question: Question, part: keyof RoleSources): readonly Play
     run.interpreter.layers.load(sources, question.names).toReversed();
   const added: PlayLayer[] = [];
   const repeated = new Set<PlayLayer>();
+  const later = new Set<RoleUse>();
   visitChanges(findExposures(run, question.names), question, (exposure, isCertain) => {
+    // Of the repeats of one import, only the last counts.
+    if (exposure.isRepeated === true && later.has(exposure.use)) return false;
+    if (isCertain) later.add(exposure.use);
     const sources = isCertain ? exposure[part] : asUnexposed(exposure)[part];
     const isRepeated = isCertain && exposure.isRepeated === true;
     if (isRepeated) for (const layer of load(sources)) repeated.add(layer);
