@@ -12,7 +12,7 @@ import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { maxEntries } from '../../../ansible/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
 import { changedFiles } from '../../../base/git/changed-files.js';
-import { findRepository, type GitFailure } from '../../../base/git/repository.js';
+import type { GitFailure } from '../../../base/git/repository.js';
 import { ok, type Result } from '../../../base/data/result.js';
 import type { System } from '../../../base/platform/system.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
@@ -30,10 +30,9 @@ export async function askGitForChanges(
   system: System,
   origins: Both<SideOrigin>,
 ): Promise<Result<readonly string[], GitFailure>> {
-  const [from, to] = [origins.old, origins.new].flatMap(({ commit }) => commit ?? []);
-  if (from === undefined) return ok([]);
-  const lookup = await findRepository(system, origins.new.target);
-  return lookup.ok ? await changedFiles(system, lookup.value.repository, from, to) : lookup;
+  const [from, to] = [origins.old, origins.new].filter(({ commit }) => commit !== undefined);
+  if (from?.commit === undefined || from.repository === undefined) return ok([]);
+  return await changedFiles(system, from.repository, from.commit, to?.commit);
 }
 
 /** It may list equal files too. Of two copies of a project, it lists all. */

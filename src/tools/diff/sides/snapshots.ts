@@ -13,6 +13,8 @@ import { listUntrackedExtraFiles, withFilesOfDisk } from './extra-files.js';
 import { listExtraFiles } from '../../../ansible/vars-files/extra-vars.js';
 
 export interface Snapshot extends Pick<SideName, 'kind' | 'name' | 'commit'> {
+  /** Where `commit` is, if the side has one. */
+  readonly repository?: Repository;
   /** Undefined to read all files on this machine. */
   readonly tree: RevisionTree | undefined;
   /** Whether a path is in a role or collection that is read from the disk, because Git ignores it. */
@@ -68,7 +70,8 @@ export async function openSnapshots(
       : { tree: own, isInstalled: never };
     const kind = commit ? 'revision' : 'working tree';
     const analysis = createAnalysis(system, machine.analysis.files.atRevision(tree));
-    return { kind, name: commit?.revision ?? '', commit: commit?.id, tree, isInstalled, analysis };
+    const name = commit?.revision ?? '';
+    return { kind, name, commit: commit?.id, repository, tree, isInstalled, analysis };
   };
   return ok({
     old: present(before?.value, commits.old),
