@@ -2,13 +2,14 @@
  * `diff --tasks`, with real plays as the judge, on random projects before and after one edit.
  * `DIFF_PROJECTS` sets their number, and `SEED` the seed of the first. A project that fails is written to `build/failures/review-law/SEED/`.
  */
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import { exampleVersions, projectRoot, type Ansible } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { callEdits, veil } from '../../support/file-law/call-edits.js';
 import { buildProjectWithCalls } from '../../support/file-law/calls.js';
 import { editProject } from '../../support/file-law/edits.js';
+import { describeMachine } from '../../support/file-law/machine.js';
 import { hostNames, renderProject } from '../../support/file-law/project.js';
 import { jobOf, recordCalls, type RealCalls } from '../../support/file-law/real-calls.js';
 import { secretPattern } from '../../support/file-law/templates.js';
@@ -32,10 +33,10 @@ interface Review extends Record<
 
 function openDiff(ansible: Ansible, [old = {}, current]: Sides): Diff {
   const { write, system } = testRepository(old);
-  const PATH = [ansible.programs, ansible.environment.PATH].join(delimiter);
+  const machine = describeMachine(ansible);
   write({ ...Object.fromEntries(Object.keys(old).map((path) => [path, undefined])), ...current });
   return async (flags, more) => {
-    const env = { ...ansible.environment, ANSIBLE_CONFIG: undefined, PATH, ...more };
+    const env = { ...machine, ...more };
     const { exitCode, stdout, stderr } = await runCommandLine({ ...system(), env }, [
       'diff',
       '--playbook',

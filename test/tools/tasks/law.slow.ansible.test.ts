@@ -2,7 +2,7 @@
  * `tasks`, with real plays as the judge, on random projects. Each runs with two sets of facts, and with other tags and limits for each.
  * `TASK_PROJECTS` sets their number, and `SEED` the seed of the first. A project that fails is written to `build/failures/task-law/SEED/`.
  */
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import {
@@ -11,6 +11,7 @@ import {
   temporaryFolder,
   type Ansible,
 } from '../../support/ansible.js';
+import { describeMachine } from '../../support/file-law/machine.js';
 import { buildFlags, buildProjectWithCalls } from '../../support/file-law/calls.js';
 import { findMisfit, listCalls } from '../../support/file-law/judge-tasks.js';
 import { hostNames, renderProject, worlds } from '../../support/file-law/project.js';
@@ -26,18 +27,6 @@ function isJustified(condition: string, files: ReturnType<typeof renderProject>)
   if (condition !== 'its role has not run yet')
     return /handler|block fails|first host/.test(condition);
   return String(files['roles/shared/tasks/main.yml']).includes('run_once');
-}
-
-/** The programs are wrappers, which hide the version. Python passes over a folder that only has its file. */
-function describeMachine({ version, programs, environment }: Ansible) {
-  const folder = temporaryFolder('version');
-  writeFiles(folder, { 'ansible/release.py': `__version__ = '${version}'\n` });
-  return {
-    ...environment,
-    ANSIBLE_CONFIG: undefined,
-    PATH: [programs, environment.PATH].join(delimiter),
-    PYTHONPATH: [environment.PYTHONPATH, folder].join(delimiter),
-  };
 }
 
 async function judgeBatch(
