@@ -86,7 +86,9 @@ async function runAll(isRelease) {
   await shareAnsibles();
   const onHost = runHostTests();
   const files = listFiles('system', 'slow', 'ansible', 'program', 'quick');
-  await runMocha(process.execPath, isRelease ? putLawsFirst(files) : files);
+  // In a release, a law can take a third of the whole time.
+  const startsEarly = (path) => isRelease && path.includes('/law.');
+  await runMocha(process.execPath, putFirst(files, startsEarly));
   process.stdout.write(await onHost);
   const repeated = isRelease
     ? listFiles('program', 'quick')
@@ -102,8 +104,7 @@ async function runAll(isRelease) {
 /** With as many random cases as `--all` tries. */
 async function renewRecords() {
   Object.assign(process.env, lawCases.all, { UPDATE_GOLDEN: '1' });
-  const keepsRecords = (path) =>
-    /support\/(?:recorded|confirmed)\.js/.test(readFileSync(join(root, path), 'utf8'));
+  const keepsRecords = (path) => mentions(path, /support\/(?:recorded|confirmed)\.js/);
   await shareAnsibles();
   await runMocha(process.execPath, listFiles('slow').filter(keepsRecords));
 }
@@ -131,12 +132,21 @@ function deriveReleaseSeed() {
 function listFiles(...wanted) {
   const findTier = (path) =>
     tiers.find((tier) => path.split('.').slice(1).includes(tier)) ?? 'quick';
-  return wanted.flatMap((tier) => testFiles.filter((path) => findTier(path) === tier));
+  const files = putFirst(testFiles, usesGit);
+  return wanted.flatMap((tier) => files.filter((path) => findTier(path) === tier));
 }
 
-/** In a release, a law can take a third of the whole time. */
-function putLawsFirst(files) {
-  return [...new Set([...files.filter((path) => path.includes('/law.')), ...files])];
+/** A test process grows with each file, and the larger it is, the longer it takes to start another program. */
+function usesGit(path) {
+  return mentions(path, /testRepository|support\/diff-edits\.js/);
+}
+
+function mentions(path, pattern) {
+  return pattern.test(readFileSync(join(root, path), 'utf8'));
+}
+
+function putFirst(files, isFirst) {
+  return [...new Set([...files.filter(isFirst), ...files])];
 }
 
 /** One file at a time, because these tests wait for real units. Returns their output. */
