@@ -97,7 +97,7 @@ async function runAll(isRelease) {
     console.log(`Node.js ${version}: repeating tests that need no other tools`);
     await runMocha(path, ['--reporter=dot', ...repeated]);
   }
-  if (isRelease) await runMocha(process.execPath, ['--no-parallel', ...listFiles('release')]);
+  if (isRelease) await runReleaseTests();
   process.stdout.write(await lint);
 }
 
@@ -161,6 +161,18 @@ async function runHostTests() {
     { isQuiet: true, omitted: ['--forbid-pending'] },
   );
   return `Skipping the tests on a throw-away host, which needs ${obstacle}\n${skipped}`;
+}
+
+/** Each of these files keeps about one core busy, so those of services run beside the others. */
+async function runReleaseTests() {
+  const runInTurn = (isOfServices) => {
+    const files = listFiles('release').filter(
+      (path) => path.startsWith('test/ansible/services/') === isOfServices,
+    );
+    return runMocha(process.execPath, ['--no-parallel', ...files], { isQuiet: isOfServices });
+  };
+  const outputs = await Promise.all([runInTurn(true), runInTurn(false)]);
+  process.stdout.write(outputs.join(''));
 }
 
 async function runMocha(node, args, { isQuiet = false, omitted = [] } = {}) {
