@@ -53,9 +53,30 @@ function extend(before: Membership, viewpoint: Viewpoint): Membership {
     joins.push(isCertain || !join.isCertain ? join : asPossible(join));
     return false;
   });
-  return joins.length === 0
+  const own = [...before.joins, ...joins.reverse()];
+  const all = [...own, ...listSharedLinks(own, viewpoint.step)];
+  return all.length === before.joins.length
     ? before
-    : toMembership(run.interpreter, [...before.joins, ...joins.reverse()], before.joined.groups);
+    : toMembership(run.interpreter, all, before.joined.groups);
+}
+
+/** A parent belongs to the group, so a host may get the parents that other hosts have given to its groups. */
+function listSharedLinks(own: readonly Join[], { run, until }: Step): readonly Join[] {
+  if (own.length === 0) return [];
+  const writes = run.state.joins.slice(0, countWrites(run.state.joins, until));
+  const links = writes.flatMap(({ listLinks }) => listLinks?.() ?? []);
+  if (links.length === 0) return [];
+  const { fits } = run.interpreter.hosts.matcher();
+  const leadsTo = (join: Join, link: Join): boolean => {
+    if (link.group !== undefined) return fits(join, link.group);
+    return join.group === undefined
+      ? keyOfJoin({ ...join, parents: link.parents }) === keyOf(link)
+      : fits({ ...link, parents: [] }, join.group);
+  };
+  const keys = new Set(own.map(keyOf));
+  const others = links.filter((link) => !keys.has(keyOf(link)));
+  const reached = reachableFrom(own, (join) => others.filter((link) => leadsTo(join, link)));
+  return others.filter((link) => reached.has(link)).map(asPossible);
 }
 
 const keyOf = oncePerObject(keyOfJoin);

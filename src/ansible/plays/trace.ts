@@ -203,6 +203,8 @@ export interface JoinWrite extends Write<Join> {
   /** The groups and hosts that it may create, as they are written, and with the names that any host gives them. */
   readonly written: readonly Created[];
   readonly listCreated: () => readonly Created[];
+  /** Set if the task names parents: the joins of any host that give a group a parent. */
+  readonly listLinks?: (() => readonly Join[]) | undefined;
 }
 
 /** Something that could not be read. */

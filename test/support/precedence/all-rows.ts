@@ -19,6 +19,7 @@ import { patternRows } from './patterns.js';
 import { playRows } from './plays.js';
 import { roleLinkRows } from './role-links.js';
 import { roleRows } from './roles.js';
+import { sharedParentRows } from './shared-parents.js';
 import { spellingRows } from './spellings.js';
 
 export const typedRows = [
@@ -39,6 +40,7 @@ export const typedRows = [
   ...firstFoundRows,
   ...nameRows,
   ...groupRows,
+  ...sharedParentRows,
   ...addedHostRows,
   ...patternRows,
   ...limitRows,

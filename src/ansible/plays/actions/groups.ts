@@ -43,11 +43,13 @@ export function groupBy(step: TaskStep): void {
   const all = sharing.once(() => [
     ...new Set([...new Set(listArriving(step).map(own))].flat().map(({ change }) => change)),
   ]);
+  const hasParents = nodeAt(step.task.args, 'parents') !== undefined;
+  const listLinks = (): readonly Join[] => all().filter(({ parents }) => parents.length > 0);
   // A group that gets a parent brings the hosts along that it has in the inventory.
   const withMembers: Effects<Join> = (host) => [
     ...own(host),
-    ...all()
-      .filter(({ group = '', parents }) => parents.length > 0 && hosts.read().groups.has(group))
+    ...listLinks()
+      .filter(({ group = '' }) => hosts.read().groups.has(group))
       .filter(({ group = '' }) => sharing.ask((one) => hosts.listGroups(one).includes(group), host))
       .map((change) => ({ change, doubts: [ownDoubt] })),
   ];
@@ -55,7 +57,8 @@ export function groupBy(step: TaskStep): void {
   const guesses = written.map(asGuess);
   appendJoins({
     step,
-    effects: nodeAt(step.task.args, 'parents') ? sharing.share(withMembers) : own,
+    effects: hasParents ? sharing.share(withMembers) : own,
+    listLinks: hasParents ? listLinks : undefined,
     guesses: () => guesses,
     isShared: false,
     written,
