@@ -1,4 +1,5 @@
 /** The groups of a host at a step, and the hosts of a group. */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import { nowhere } from '../../base/source/source.js';
@@ -64,8 +65,8 @@ function extend(before: Membership, viewpoint: Viewpoint): Membership {
 function listSharedLinks(own: readonly Join[], { run, until }: Step): readonly Join[] {
   if (own.length === 0) return [];
   const writes = run.state.joins.slice(0, countWrites(run.state.joins, until));
-  const links = writes.flatMap(({ listLinks }) => listLinks?.() ?? []);
-  if (links.length === 0) return [];
+  const finders = writes.flatMap(({ listLinks }) => (listLinks ? finderIn(listLinks()) : []));
+  if (finders.length === 0) return [];
   const { fits } = run.interpreter.hosts.matcher();
   const leadsTo = (join: Join, link: Join): boolean => {
     if (link.group !== undefined) return fits(join, link.group);
@@ -74,10 +75,22 @@ function listSharedLinks(own: readonly Join[], { run, until }: Step): readonly J
       : fits({ ...link, parents: [] }, join.group);
   };
   const keys = new Set(own.map(keyOf));
-  const others = links.filter((link) => !keys.has(keyOf(link)));
-  const reached = reachableFrom(own, (join) => others.filter((link) => leadsTo(join, link)));
-  return others.filter((link) => reached.has(link)).map(asPossible);
+  const isNew = (link: Join): boolean => !keys.has(keyOf(link));
+  const reached = reachableFrom(own, (join) =>
+    finders.flatMap((find) => find(join)).filter((link) => isNew(link) && leadsTo(join, link)),
+  );
+  return [...reached].filter(isNew).map(asPossible);
 }
+
+/** Returns a function that gives the links which a join may lead to. A task can have a link for each host. */
+const finderIn = oncePerObject((links: readonly Join[]): ((join: Join) => readonly Join[]) => {
+  const named = groupedBy(links, ({ group }) => group);
+  const unnamed = links.filter(({ group }) => group === undefined);
+  return ({ group, parents }) =>
+    group === undefined
+      ? links
+      : [...[group, ...parents].flatMap((name) => named.get(name) ?? []), ...unnamed];
+});
 
 const keyOf = oncePerObject(keyOfJoin);
 

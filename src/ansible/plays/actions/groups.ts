@@ -44,12 +44,14 @@ export function groupBy(step: TaskStep): void {
     ...new Set([...new Set(listArriving(step).map(own))].flat().map(({ change }) => change)),
   ]);
   const hasParents = nodeAt(step.task.args, 'parents') !== undefined;
-  const listLinks = (): readonly Join[] => all().filter(({ parents }) => parents.length > 0);
+  const listLinks = sharing.once(() => all().filter(({ parents }) => parents.length > 0));
+  const listInventoryLinks = sharing.once(() =>
+    listLinks().filter(({ group = '' }) => hosts.read().groups.has(group)),
+  );
   // A group that gets a parent brings the hosts along that it has in the inventory.
   const withMembers: Effects<Join> = (host) => [
     ...own(host),
-    ...listLinks()
-      .filter(({ group = '' }) => hosts.read().groups.has(group))
+    ...listInventoryLinks()
       .filter(({ group = '' }) => sharing.ask((one) => hosts.listGroups(one).includes(group), host))
       .map((change) => ({ change, doubts: [ownDoubt] })),
   ];
