@@ -31,7 +31,8 @@ export async function askGitForChanges(
   origins: Both<SideOrigin>,
 ): Promise<Result<readonly string[], GitFailure>> {
   const [from, to] = [origins.old, origins.new].filter(({ commit }) => commit !== undefined);
-  if (from?.commit === undefined || from.repository === undefined) return ok([]);
+  if (from?.commit === undefined) return ok([]);
+  if (from.repository === undefined) throw new Error('a revision has no repository');
   return await changedFiles(system, from.repository, from.commit, to?.commit);
 }
 

@@ -13,7 +13,7 @@ import { listUntrackedExtraFiles, withFilesOfDisk } from './extra-files.js';
 import { listExtraFiles } from '../../../ansible/vars-files/extra-vars.js';
 
 export interface Snapshot extends Pick<SideName, 'kind' | 'name' | 'commit'> {
-  /** Where `commit` is, if the side has one. */
+  /** Set for a revision and for the working tree. */
   readonly repository?: Repository;
   /** Undefined to read all files on this machine. */
   readonly tree: RevisionTree | undefined;
