@@ -57,6 +57,7 @@ const testFiles = [
   )
   .filter((path) => path.endsWith('.test.ts'))
   .sort();
+const orderedFiles = putFirst(testFiles, usesGit);
 
 // Slow files start first, so that none of them runs alone at the end.
 if (options.includes('--quick')) {
@@ -132,8 +133,7 @@ function deriveReleaseSeed() {
 function listFiles(...wanted) {
   const findTier = (path) =>
     tiers.find((tier) => path.split('.').slice(1).includes(tier)) ?? 'quick';
-  const files = putFirst(testFiles, usesGit);
-  return wanted.flatMap((tier) => files.filter((path) => findTier(path) === tier));
+  return wanted.flatMap((tier) => orderedFiles.filter((path) => findTier(path) === tier));
 }
 
 /** A test process grows with each file, and the larger it is, the longer it takes to start another program. */
