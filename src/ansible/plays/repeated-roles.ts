@@ -2,7 +2,7 @@
 import { oncePerObject } from '../../base/data/memo.js';
 import { listSteps } from './list-steps.js';
 import type { ByHost } from './by-host.js';
-import { hasFlag, toVerdict, withCondition, noDoubts } from './conditions.js';
+import { findEntryDoubts, hasFlag, toVerdict, withCondition, noDoubts } from './conditions.js';
 import { listIterations, findDoubtsIn } from './loops.js';
 import { variablesAt } from './read.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -66,12 +66,32 @@ function importsRoles({ run, play }: Pick<Step, 'run' | 'play'>, use: RoleUse): 
   return linksOf(run.interpreter.project, play, use).calls.some(({ isStatic }) => isStatic);
 }
 
+/** For each entry of a role, whether a host has certainly got to it so far in a play. */
+const earlierEntries = oncePerObject((_run: PlayRun) => new Map<string, ByHost<boolean>>());
+
+/** Takes the start of a role that only includes guard. Unlike `noteRun`, it evaluates none of its tasks. */
+export function noteEntry(step: Step, use: RoleUse): void {
+  const [entries, key] = [earlierEntries(step.run), describeEntry(use)];
+  const before = entries.get(key);
+  // Every later entry shares the doubt whether the host is in the play.
+  const hasEntered = (host: string): boolean =>
+    before?.(host) === true ||
+    findEntryDoubts(step, host)?.every(({ depth }) => depth === 0) === true;
+  entries.set(key, step.run.interpreter.sharing.share(hasEntered));
+}
+
+/** The scope of a role without the hosts that have certainly run it at an entry which `noteEntry` has seen. */
+export function unlessEntered(parent: Step, outer: Scope, use: RoleUse): Scope {
+  const hasEntered = earlierEntries(parent.run).get(describeEntry(use));
+  if (hasEntered === undefined || !countsAsRun(parent, use)) return outer;
+  return withCondition(outer, { enters: (host) => (hasEntered(host) ? undefined : noDoubts) });
+}
+
 /** For each entry of a role, whether a host has run it so far in a play. */
 const earlierRuns = oncePerObject((_run: PlayRun) => new Map<string, ByHost<Verdict>>());
 
 /** Takes the start of a role whose steps are complete. */
 export function noteRun({ run, time, until }: Step, use: RoleUse): void {
-  if (!run.interpreter.takesVisible) return;
   const before = earlierRuns(run).get(describeEntry(use));
   const first = run.steps[0]?.time ?? 0;
   const hasRun = (host: string): Verdict => {

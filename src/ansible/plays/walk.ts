@@ -17,7 +17,14 @@ import { runStretch } from './decide-now.js';
 import { openHandlers, type Handlers } from './handlers.js';
 import { maxSteps } from './list-steps.js';
 import { listQuietFiles } from './quiet-files.js';
-import { createRepeatTest, unlessRun, noteRun, type RepeatTest } from './repeated-roles.js';
+import {
+  createRepeatTest,
+  noteEntry,
+  noteRun,
+  unlessEntered,
+  unlessRun,
+  type RepeatTest,
+} from './repeated-roles.js';
 import { roleScope } from './role-scope.js';
 import type { Scope, Step, TaskStep, Walker, GapWrite, PlayRun } from './trace.js';
 import { isOutOfStep } from './writes.js';
@@ -231,11 +238,8 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const gap = checkChain(project, parents, use);
   if (gap !== undefined) noteGap(parent, gap);
   const inherited = use.args === undefined ? withKeywords(outer, use.node) : outer;
-  const isPlain =
-    inherited.conditions.slice(1).every(({ isForAll }) => isForAll) &&
-    !run.mayHaveLeftRole &&
-    selectsAll(run) &&
-    !inherited.keywords.slice(1).some((node) => nodeAt(node, 'tags') ?? nodeAt(node, 'run_once'));
+  const isBare = hasOnlyIncludes(run, inherited);
+  const isPlain = isBare && inherited.conditions.slice(1).every(({ isForAll }) => isForAll);
   const runs =
     gap === undefined && !walk.isFull() ? walk.runsAgain(parent, use, isPlain) : undefined;
   if (runs === undefined) {
@@ -257,12 +261,26 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const step = walk.addStep(parent, scope, fields);
   walk.handlers().add(step);
   const { mayHaveLeftRole } = run;
-  const inner = runs === 'may' ? unlessRun(parent, scope, use) : scope;
+  const inner =
+    runs === 'may'
+      ? unlessRun(parent, isBare ? unlessEntered(parent, scope, use) : scope, use)
+      : scope;
   for (const path of findRoleFiles(project.files, use.role, 'tasks', use.args))
     enterFile(walk, step, inner, path);
   run.mayHaveLeftRole = mayHaveLeftRole;
   step.until = walk.now();
-  noteRun(step, use);
+  if (run.interpreter.takesVisible) noteRun(step, use);
+  else if (isBare) noteEntry(step, use);
+}
+
+/** Whether nothing but the includes around a role can keep a host of the play from its tasks. */
+function hasOnlyIncludes(run: PlayRun, { conditions, keywords }: Scope): boolean {
+  return (
+    conditions.slice(1).every(({ isOnlyWay }) => isOnlyWay !== undefined) &&
+    !run.mayHaveLeftRole &&
+    selectsAll(run) &&
+    !keywords.slice(1).some((node) => nodeAt(node, 'tags') ?? nodeAt(node, 'run_once'))
+  );
 }
 
 function noteGap(step: Step, gap: Gap): GapWrite {

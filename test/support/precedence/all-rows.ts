@@ -17,6 +17,7 @@ import { orderRows } from './order.js';
 import { otherHostRows } from './other-hosts.js';
 import { patternRows } from './patterns.js';
 import { playRows } from './plays.js';
+import { repeatedRoleRows } from './repeated-roles.js';
 import { roleLinkRows } from './role-links.js';
 import { roleRows } from './roles.js';
 import { sharedParentRows } from './shared-parents.js';
@@ -33,6 +34,7 @@ export const typedRows = [
   ...conditionRows,
   ...otherHostRows,
   ...orderRows,
+  ...repeatedRoleRows,
   ...includeRows,
   ...loopRows,
   ...loadRows,
