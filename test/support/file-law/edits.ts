@@ -33,7 +33,7 @@ function editPieces(project: Project, removed: number, added: number): boolean {
   const { draft } = project;
   const pieces = pickText(project, /file\d+\.j2/) ?? [];
   const index = draft.below(pieces.length || 1);
-  if (pieces[index]?.startsWith('seed') !== false) return false;
+  if (pieces[index]?.startsWith('\nseed') !== false) return false;
   pieces.splice(index, removed, ...Array.from({ length: added }, () => buildPiece(draft)));
   return true;
 }
@@ -106,7 +106,7 @@ export const edits: Readonly<Record<string, Edit>> = {
     vars.signing = '{{ vault_signing }}';
   },
   'a secret that moves from a template to an encrypted value': (project) =>
-    replaceIn(project, /\.j2$/, /(?<=^seed ).*/, '{{ sealed }}'),
+    replaceIn(project, /\.j2$/, /(?<=^seed ).*/m, '{{ sealed }}'),
   'a mode': (project) => (pickTask(project).args.mode = project.draft.pick(modes)),
   'a condition': (project) => (pickTask(project).task.when = buildCondition(project.draft)),
   'a new task': (project) => project.draft.taskLists[0]?.tasks.push(buildTask(project, 'app')),

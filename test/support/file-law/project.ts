@@ -199,12 +199,14 @@ export function listPlainFiles({ seed, draft, groups, texts }: Project): Record<
   const hosts = hostNames.map((name) => ({ name, tags: tagsOf(name) }));
   // Ansible always reads the INI file. We mostly read a typed inventory, for which we start no program.
   const isTyped = seed % 10 !== 0;
+  // Only under this heading do the hosts keep their order whatever their groups are, as in the typed inventory.
+  const heading = isTyped ? ['[all]'] : [];
   return {
     'ansible.cfg': `[defaults]\ninventory = ${isTyped ? 'inventory.yaml' : 'hosts.ini'}\n`,
     '.gitignore': `password.txt\n${isTyped ? 'hosts.ini\n' : ''}`,
     ...(isTyped && { 'inventory.yaml': yaml({ tags: { web: {}, db: {} }, hosts }) }),
     'password.txt': password,
-    'hosts.ini': `${[...hostNames, ...sections].join('\n')}\n`,
+    'hosts.ini': `${[...heading, ...hostNames, ...sections].join('\n')}\n`,
     ...Object.fromEntries([...draft.documents].map(([path, data]) => [path, yaml(data)])),
     ...Object.fromEntries([...texts].map(([path, pieces]) => [path, pieces.join('')])),
   };

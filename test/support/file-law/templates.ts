@@ -81,7 +81,8 @@ export const secretPattern = /hush\d+x\d+/i;
 export function buildTemplate(draft: Draft, hasRival: boolean): string[] {
   const pieces = Array.from({ length: 2 + draft.below(4) }, () => buildPiece(draft));
   const insert = (line: string): unknown => pieces.splice(draft.below(pieces.length + 1), 0, line);
-  if (!hasRival) insert(`seed ${buildSecret(draft)}\n`);
+  // An include ends without a line break, and a changed line shows all the text that its templates have.
+  if (!hasRival) insert(`\nseed ${buildSecret(draft)}\n`);
   if (draft.chance(40)) insert(`password = ${buildSecret(draft)}\n`);
   return pieces;
 }

@@ -112,14 +112,22 @@ async function judgeVeiled(
   for (const host of listChanged(runs))
     if (review.equal || (!named.includes(host) && !isAssumed(host)))
       verdict.fail('knowing less gives an all-clear', `${what}: ${host}`);
-  const [before, after] = runs.map(({ calls }) =>
-    show(Object.values(calls).map((own) => own.flatMap(({ text }) => text ?? []))),
-  );
+  const [before, after] = runs.map(describeFiles);
   if (
     before !== after &&
     /no file on a host changes|^no differences/m.test(await diff(['--files']))
   )
     verdict.fail('--files gives an all-clear', what);
+}
+
+/** Of several texts for one destination, the last stays. */
+function describeFiles({ calls }: RealCalls): string {
+  const texts = Object.entries(calls).flatMap(([host, own]) =>
+    own
+      .filter(({ module }) => module === 'template' || module === 'copy')
+      .map(({ args, text }) => [`${host} ${show(args.dest)}`, text ?? args.content] as const),
+  );
+  return show([...new Map(texts)].map(show).sort());
 }
 
 function listChanged([before, after]: readonly RealCalls[]): readonly string[] {
