@@ -18,7 +18,8 @@ export const commonFlags = {
   verbose: {
     kind: 'switch',
     short: 'v',
-    description: 'show the details of an answer, such as all readers and the names of unread files',
+    description:
+      'show the details of an answer, such as more readers and the names of unread files',
   },
   color: { kind: 'switch', description: 'colour messages even without a terminal' },
   'no-color': { kind: 'switch', description: 'never colour messages' },

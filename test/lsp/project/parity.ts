@@ -99,9 +99,10 @@ async function compareValues(
       if (column < 0) continue;
       const offset = lines.slice(0, Number(line) - 1).join('\n').length + column + 7;
       const shown = valuesOf((await editor.hover(file, offset)) ?? '', host);
-      // A block lists only its first reads in a file.
-      const inFile = blocks.filter(({ reads }) =>
-        reads.some((read) => read.startsWith(`${file}:`)),
+      // A block lists only its first reads in a file, and only its first files.
+      const inFile = blocks.filter(
+        ({ reads, hasMoreReads }) =>
+          hasMoreReads || reads.some((read) => read.startsWith(`${file}:`)),
       );
       const title = `${name} of ${host} at ${place}`;
       expect(inFile.flatMap(listChoices), title).to.include.members(shown);

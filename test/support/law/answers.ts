@@ -34,6 +34,7 @@ interface Explanation {
     readonly leaves: readonly Leaf[];
     readonly possible_values: readonly { kind: string; value?: unknown }[];
     readonly reads: readonly { place: { file: string; line: number } }[];
+    readonly more_reads: boolean;
   }[];
 }
 
@@ -45,6 +46,7 @@ export interface Block {
   readonly possible: readonly { kind: string; value?: unknown }[];
   /** Each as `PATH:LINE`. */
   readonly reads: readonly string[];
+  readonly hasMoreReads: boolean;
 }
 
 /** All that is said about one variable of one host in one playbook. */
@@ -134,6 +136,7 @@ export function readExplanation({ stdout, stderr }: CommandOutput, name: string,
     evaluations: evaluationsOf(block.leaves),
     possible: block.possible_values,
     reads: block.reads.map(({ place }) => `${relative(folder, place.file)}:${place.line}`),
+    hasMoreReads: block.more_reads,
   }));
   const messages = unread.map(({ message }) => message);
   return { blocks, evaluations: evaluationsOf(leaves), unread: messages };
