@@ -63,7 +63,6 @@ async function play(ansible: Ansible, rows: readonly PrecedenceRow[]) {
 
 for (const [core, ansible] of (await ansibleVersions()).entries())
   describe(`the table of precedence on ${ansible.label}`, function () {
-    this.timeout(1_200_000);
     const records = openRecords(`precedence-${core === 0 ? 'oldest' : 'newest'}`, ansible.version);
     let held = 0;
     after(() => {
@@ -71,7 +70,8 @@ for (const [core, ansible] of (await ansibleVersions()).entries())
     });
 
     for (const [title, rows] of batches)
-      it(`holds with ${title}`, async () => {
+      it(`holds with ${title}`, async function () {
+        this.timeout(300_000 + rows.length * 10_000);
         const open = rows.filter((row) => records.find(toQuestion(row)) === undefined);
         const played = await play(ansible, open);
         const refuted = rows.flatMap((row) => {

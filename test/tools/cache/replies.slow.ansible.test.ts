@@ -5,6 +5,7 @@ import { importServers } from '../../support/import.js';
 import { cachedProject } from '../../support/reply-cache.js';
 
 const [server] = await importServers(1);
+const runs = Number(process.env.CACHE_RUNS ?? 4);
 
 const config = (line: string): string => `[defaults]\ninventory = inventory\n${line}\n`;
 const start = {
@@ -48,7 +49,7 @@ const step = fc.tuple(fc.option(edit, { freq: 3 }), question);
 
 describe("the cache of Ansible's replies", () => {
   it('changes no answer', async function () {
-    this.timeout(600_000);
+    this.timeout(120_000 + runs * 60_000);
     let hits = 0;
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 6 }), async (steps) => {
@@ -64,7 +65,7 @@ describe("the cache of Ansible's replies", () => {
           hits += fresh.starts - cached.starts;
         }
       }),
-      { numRuns: Number(process.env.CACHE_RUNS ?? 4), endOnFailure: true },
+      { numRuns: runs, endOnFailure: true },
     );
     expect(hits).to.be.greaterThan(0);
   });

@@ -18,6 +18,7 @@ import { importServers } from '../../support/import.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const [server] = await importServers(1);
+const runs = 50 * Number(process.env.IMPORT_RUNS ?? 3);
 
 /**
  * The text after `→` identifies the output line that must receive the comments of this line. Lines
@@ -155,7 +156,8 @@ async function verifiedImport(session: AnsibleSession): Promise<string> {
 }
 
 describe('comments of imported sources', () => {
-  it('are imported exactly once, next to their line', async () => {
+  it('are imported exactly once, next to their line', async function () {
+    this.timeout(120_000 + runs * 500);
     writeSources([], '\n');
     // Comments do not change what Ansible reads, so its first answer serves all runs.
     const replay = await withAnsible(system, async (session) => {
@@ -181,6 +183,6 @@ describe('comments of imported sources', () => {
         }
       },
     );
-    await fc.assert(property, { numRuns: 50 * Number(process.env.IMPORT_RUNS ?? 3) });
+    await fc.assert(property, { numRuns: runs });
   });
 });
