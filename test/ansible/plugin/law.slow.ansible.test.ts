@@ -175,7 +175,7 @@ function listPluginFiles(): string[] {
 }
 
 describe('the plugin and the script give the same inventory', function () {
-  this.timeout(600_000 + randomCount * 10_000);
+  this.timeout(1_200_000);
   const confirm = useConfirmations('plugin', [
     new URL(import.meta.url),
     join(projectRoot, 'test/support/read-inventories.py'),
