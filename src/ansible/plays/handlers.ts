@@ -55,9 +55,13 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
     },
     flush(flush) {
       if (isFlushing) return;
+      const stepsBefore = run.steps.length;
       isFlushing = true;
       runHandlers(flush);
       isFlushing = false;
+      const hasHandlers = run.steps.length > stepsBefore;
+      if (hasHandlers && flush.meta && !isForEveryHost(flush.meta))
+        run.conditionalFlushes.push(flush.meta);
       // A host that has skipped this flush still has its notifications at the next one.
       if (!run.interpreter.takesVisible || (flush.meta && isForEveryHost(flush.meta)))
         flushed = run.steps.length;

@@ -112,6 +112,7 @@ type Progress =
   | 'namesRead'
   | 'steps'
   | 'hasEnded'
+  | 'conditionalFlushes'
   | 'mayHaveLeftRole';
 
 function startProgress(): Pick<PlayRun, Progress> {
@@ -123,6 +124,7 @@ function startProgress(): Pick<PlayRun, Progress> {
     namesRead: new Set(),
     steps: [],
     hasEnded: undefined,
+    conditionalFlushes: [],
     mayHaveLeftRole: false,
   };
 }

@@ -71,6 +71,8 @@ export interface PlayRun {
   readonly namesRead: Set<string>;
   /** The trace. */
   readonly steps: Step[];
+  /** Each `meta: flush_handlers` so far that may run a handler, and that a host may skip. */
+  readonly conditionalFlushes: Step[];
   /** Whether a `meta` task so far has ended the play for a host. */
   hasEnded: ByHost<Verdict> | undefined;
   /** True between `meta: end_role` and the end of that role. */

@@ -17,6 +17,7 @@ import {
   toVerdict,
 } from './conditions.js';
 import type { Condition, Effect, Step, Write } from './trace.js';
+import { followsUnevenFlush } from './uneven-flush.js';
 
 /** What a task does when it runs for a host. Equal changes should be one object. */
 export type Effects<Change> = ByHost<readonly Effect<Change>[]>;
@@ -108,7 +109,7 @@ export function findFirstHosts(step: Step): { hosts: readonly string[]; isCertai
   // Hosts with different items include a file one after the other, and each group has a first host.
   const hasOwnItems = scope.params.some((param) => 'sourceOf' in param);
   const hosts: string[] = [];
-  for (const host of hasOwnItems ? [] : run.listFirstHosts()) {
+  for (const host of hasOwnItems || followsUnevenFlush(step) ? [] : run.listFirstHosts()) {
     if (findEntryDoubts(step, host) !== undefined) hosts.push(host);
     if (arrives(host)) return { hosts, isCertain: true };
   }

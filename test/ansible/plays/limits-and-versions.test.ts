@@ -85,6 +85,39 @@ describe('`module_defaults` reach a task with `action` only from ansible-core 2.
     });
 });
 
+describe('an older ansible-core may repeat `run_once` after a flush that only some hosts take:', () => {
+  const flush = '{meta: flush_handlers, when: inventory_hostname == "first"}';
+  const rows = [
+    ...['2.14.18', '2.16.9', '2.17.2'].map((version) => [version, flush, 'may_run']),
+    ...['2.16.10', '2.17.3', '2.22.0'].map((version) => [version, flush, 'skipped']),
+    ['2.14.18', flush, 'may_run', 'serial: 2'],
+    ['2.14.18', '{include_tasks: flush.yml, when: inventory_hostname == "first"}', 'may_run'],
+    ['2.14.18', '{meta: flush_handlers, when: ansible_memtotal_mb > 1}', 'may_run'],
+    ['2.14.18', '{meta: flush_handlers, when: inventory_hostname != "other"}', 'skipped'],
+    ['2.14.18', '{meta: flush_handlers}', 'skipped'],
+    ['2.14.18', `{meta: flush_handlers}, ${flush}`, 'skipped'],
+  ];
+  for (const [version, task, expected, keyword = ''] of rows)
+    it(`${version} ${task} ${keyword}`, async () => {
+      const { stdout } = await run(
+        {
+          'python/ansible/release.py': `__version__ = '${version}'\n`,
+          'inventory.yaml': 'hosts: [{name: first}, {name: h}]\n',
+          'flush.yml': '- meta: flush_handlers\n',
+          'site.yml': `- hosts: all
+  handlers: [{name: restart, ping: {}}]
+  tasks: [{command: before, run_once: true, notify: restart}, ${task}, {command: after, run_once: true}]
+  ${keyword}\n`,
+        },
+        'tasks h --json --playbook site.yml',
+      );
+      const { tasks } = JSON.parse(stdout) as { tasks: { module: string; status: string }[] };
+      expect(
+        tasks.filter(({ module }) => module === 'command').map(({ status }) => status),
+      ).to.deep.equal(['skipped', expected]);
+    });
+});
+
 describe('a variable named `omit`', () => {
   const ask = (version: string, line: string) =>
     run(

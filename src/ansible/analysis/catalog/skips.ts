@@ -13,6 +13,7 @@ import { fromWhen } from '../../plays/open-conditions.js';
 import { variablesAt } from '../../plays/read.js';
 import { findRefusal, isSelected, listTags } from '../../plays/tags.js';
 import type { TaskStep } from '../../plays/trace.js';
+import { followsUnevenFlush } from '../../plays/uneven-flush.js';
 import { findFirstHosts, findBatchSize } from '../../plays/writes.js';
 import { globalNames, type TemplateScope } from '../../templates/scopes.js';
 import { openArguments } from '../host-files/arguments.js';
@@ -84,8 +85,9 @@ function createFirstTest(step: TaskStep): (host: string) => Verdict {
     inOrder.every((host) => toVerdict(findEntryDoubts(step, host)) === 'yes');
   if (size === 1) return () => 'yes';
   if (size > 1 && allArrive()) {
+    const forOthers = followsUnevenFlush(step) ? 'may' : 'no';
     const firsts = new Set(inOrder.filter((_host, index) => index % size === 0));
-    return (host) => verdictOf(firsts.has(host));
+    return (host) => (firsts.has(host) ? 'yes' : forOthers);
   }
   const candidates = new Set(findFirstHosts(step).hosts);
   const isAlone = candidates.size === 1 && run.interpreter.hosts.isComplete;

@@ -1,0 +1,26 @@
+/**
+ * From 2.14, and before 2.16.10 and 2.17.3, ansible-core can let a host that skips `meta: flush_handlers` start its next task while
+ * the others run their handlers. A task with `run_once` then runs twice. How far the host gets ahead is left open.
+ */
+import { findDoubts, toVerdict } from './conditions.js';
+import type { Step } from './trace.js';
+
+const affectedVersions = /^2\.(?:1[45]|16\.\d|17\.[0-2])(?!\d)/;
+
+/** Whether an earlier flush of the play may have let some hosts get ahead. An unknown version counts as a new one. */
+export function followsUnevenFlush({ run, time }: Step): boolean {
+  return (
+    affectedVersions.test(run.interpreter.controller?.version ?? '') &&
+    run.conditionalFlushes.some((flush) => flush.time < time && isUneven(flush))
+  );
+}
+
+function isUneven(flush: Step): boolean {
+  const { keep, sharing } = flush.run.interpreter;
+  const judge = (): boolean => {
+    const hosts = [...flush.run.listHosts()];
+    const verdicts = new Set(hosts.map((host) => toVerdict(findDoubts(flush, host))));
+    return verdicts.size > 1 || verdicts.has('may');
+  };
+  return keep(flush, isUneven, () => sharing.once(judge))();
+}
