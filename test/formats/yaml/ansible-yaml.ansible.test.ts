@@ -29,6 +29,9 @@ const accepted: readonly (readonly [text: string, value: unknown])[] = [
 ];
 
 const refused = [
+  'a: 1\nb\n  : 2\n',
+  'a: 1\r\n"b" # c\r\n  :\r\n  - x\r\n',
+  'a:\n  x: 1\n  b\n    : 2\n',
   'a: {{ b }}\n',
   'a: [1\n',
   'a: "open\nb: 1\n',

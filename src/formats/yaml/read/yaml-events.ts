@@ -38,6 +38,8 @@ interface EventWalk {
   readonly text: string;
   readonly events: Event[];
   depth: number;
+  /** The first error that `yaml` overlooks. */
+  refusal?: YamlRefusal;
 }
 
 /** Thrown inside this file when a tree is deeper than the walk may recurse. */
@@ -49,7 +51,7 @@ export function readYamlEvents(text: string, yaml: YamlLibrary): readonly Event[
     const tokens = [...new yaml.Parser().parse(text.replace(loneCarriageReturn, '\n'))];
     const walk: EventWalk = { text, events: [], depth: 0 };
     addDirectives(walk, tokens);
-    return findRefusal(tokens, yaml) ?? walk.events;
+    return findRefusal(tokens, yaml) ?? walk.refusal ?? walk.events;
   } catch (error) {
     return {
       reason: error === depthExceeded ? tooDeep : String(error),
@@ -158,10 +160,21 @@ function addBlockMap(walk: EventWalk, map: CST.BlockMap, properties: Properties)
       sep === undefined
     )
       continue;
+    if (!explicit && key && breaksBeforeColon(sep ?? []))
+      walk.refusal ??= {
+        reason: 'a key and its colon must be on one line',
+        offset: key.offset,
+        code: 'MULTILINE_IMPLICIT_KEY',
+      };
     addNode(walk, key, keyProperties);
     addNode(walk, value, propertiesOf(sep ?? []));
   }
   addPop(walk);
+}
+
+function breaksBeforeColon(afterKey: readonly CST.SourceToken[]): boolean {
+  const first = afterKey.find(({ type }) => type === 'newline' || type === 'map-value-ind');
+  return first?.type === 'newline';
 }
 
 function addBlockList(walk: EventWalk, list: CST.BlockSequence, properties: Properties): void {
