@@ -160,7 +160,7 @@ function addBlockMap(walk: EventWalk, map: CST.BlockMap, properties: Properties)
       sep === undefined
     )
       continue;
-    if (!explicit && key && breaksBeforeColon(sep ?? []))
+    if (!explicit && key && breaksBeforeColon(sep))
       walk.refusal ??= {
         reason: 'a key and its colon must be on one line',
         offset: key.offset,
