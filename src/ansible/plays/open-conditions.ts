@@ -11,7 +11,7 @@ import type { Condition, Step, Viewpoint } from './trace.js';
 export interface Doubt {
   readonly written: string;
   /** Tells those apart that a caller words in its own way. */
-  readonly kind?: 'play' | 'handler' | 'never' | 'meta';
+  readonly kind?: 'play' | 'handler' | 'never' | 'meta' | 'repeat';
   /** A `when`, and the step whose variables it reads. */
   readonly when?: { readonly node: Node; readonly step: Step };
   /** An include that may lead elsewhere. */
@@ -37,7 +37,7 @@ export function describeDoubts(
   return [
     ...listDoubtsOfPlay(step, host),
     ...(doubts.some(({ reason }) => reason === 'repeated role')
-      ? [{ written: 'its role has not run yet' }]
+      ? [{ kind: 'repeat', written: 'its role has not run yet' } as const]
       : []),
     ...around,
     ...[...doubts.flatMap(({ when = [] }) => when), ...own].map((node) => fromWhen(node, step)),

@@ -169,3 +169,8 @@ export function typeOfLeaf([only, second]: readonly Segment[]):
   if (typeof value === 'boolean') return 'boolean';
   return typeof value === 'bigint' || typeof value === 'number' ? 'number' : 'text';
 }
+
+/** Whether the tag `never` keeps the call out of a run without `--tags`. */
+export function hasNeverTag({ conditions }: Call): boolean {
+  return conditions.some(({ kind }) => kind === 'never');
+}

@@ -13,7 +13,7 @@ import type { Publicity } from '../files/publish-lines.js';
 import { pairBy } from '../plays/pair-plays.js';
 import { publishPath } from '../files/rendered-secrets.js';
 import { writtenName } from './align-stops.js';
-import { listChangedParts, haveSameModule, type PartChange } from './call-parts.js';
+import { listChangedParts, hasNeverTag, haveSameModule, type PartChange } from './call-parts.js';
 import { listSome, line, contrast } from '../change-line.js';
 import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
@@ -54,7 +54,7 @@ export function describeDifference(
         ? []
         : showCondition(written),
     ),
-    onlyWith: conditions.some(({ kind }) => kind === 'never')
+    onlyWith: hasNeverTag(call)
       ? tags.filter((tag) => tag !== 'never' || tags.length === 1)
       : undefined,
     notifies: step.task ? listNotified(step) : call.notifies,
@@ -96,6 +96,12 @@ function describeLone(
       status: 'may change',
       lines: [],
       reason: (calls.new ? '' : 'before the change, ') + call.gap.message,
+    };
+  if (difference.hasOtherEntry)
+    return {
+      status: 'may change',
+      lines: [],
+      reason: 'the play has its role several times, and the tags of a run decide which entry runs',
     };
   const isEdited = call.step.task ? comparer.isEdited(call.step, key) : call.module === 'meta';
   const lines = isPrivate(call.keywords) ? [] : publishCall(call, key, isEdited, publicity);
@@ -245,7 +251,7 @@ function listOtherChanges(
     calls,
     (call) => (call.step.task ? listNotified(call.step) : call.notifies).join(', ') || 'nothing',
   );
-  const never = mapBoth(calls, ({ conditions }) => conditions.some(({ kind }) => kind === 'never'));
+  const never = mapBoth(calls, hasNeverTag);
   const files = mapBoth(
     calls,
     ({ inputs }) =>

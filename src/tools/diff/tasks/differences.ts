@@ -24,6 +24,8 @@ export interface Difference {
   readonly hiddenBy?: string | undefined;
   /** True if the other side does not take the host to its role, or outside roles to its play. */
   readonly isOfRole?: boolean;
+  /** True for a call with the tag `never`, if both sides also get to its task through another entry of its role. */
+  readonly hasOtherEntry?: boolean;
 }
 
 export interface CatalogDiff {

@@ -2,7 +2,10 @@
 import { getsTo, type Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
+import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, otherOf } from '../both.js';
+import type { SideKey } from '../model.js';
+import { hasNeverTag } from './call-parts.js';
 import type { Difference } from './differences.js';
 import type { CallPair } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
@@ -12,7 +15,7 @@ export function openLoneCalls(
   { stops, catalogs }: PlaybookPair,
   host: string,
   pairs: readonly CallPair[],
-): (calls: Difference['calls']) => Pick<Difference, 'isOfRole' | 'hiddenBy'> {
+): (calls: Difference['calls']) => Pick<Difference, 'isOfRole' | 'hiddenBy' | 'hasOtherEntry'> {
   const lone = mapBoth(stops, (_own, key) =>
     pairs
       .flatMap((pair) => (pair[otherOf(key)] === undefined ? (pair[key]?.call ?? []) : []))
@@ -30,9 +33,12 @@ export function openLoneCalls(
         ),
     ),
   );
+  const repeated = mapBoth(stops, (_own, key) => once(() => findRepeatedTasks(pairs, key)));
   return (calls) => {
     const key = calls.new ? 'new' : 'old';
-    const step = calls[key]?.step;
+    const call = calls[key];
+    if (call === undefined) return {};
+    const { step } = call;
     const isInside = (gap: Gap, inner: Step | undefined): boolean =>
       inner !== undefined &&
       (gap.kind === 'limit' ||
@@ -41,13 +47,22 @@ export function openLoneCalls(
         (gap.span.source.text === '' && inner.path === gap.span.source.path) ||
         isInside(gap, inner.parent));
     const hiddenBy = lone[otherOf(key)].find(({ gap }) => gap && isInside(gap, step))?.gap?.name;
-    const role = calls[key]?.gap?.name ?? step?.use?.role.name;
-    const isOfPlay = lone[key].some(
-      (call) => call.module === 'play' && call.step.run === step?.run,
-    );
+    const role = call.gap?.name ?? step.use?.role.name;
+    const isOfPlay = lone[key].some((one) => one.module === 'play' && one.step.run === step.run);
     return {
       isOfRole: isOfPlay || (role !== undefined && !roles[otherOf(key)]().has(role)),
+      hasOtherEntry: hasNeverTag(call) && repeated[key]().has(step.node),
       ...(hiddenBy && { hiddenBy }),
     };
   };
+}
+
+/** The tasks that both sides call, and this one only if their role has not run yet. */
+function findRepeatedTasks(pairs: readonly CallPair[], key: SideKey): ReadonlySet<Node> {
+  return new Set(
+    pairs.flatMap((pair) => {
+      const call = pair[otherOf(key)] && pair[key]?.call;
+      return call?.conditions.some(({ kind }) => kind === 'repeat') ? call.step.node : [];
+    }),
+  );
 }

@@ -15,6 +15,7 @@ import {
   moduleOf,
   partsOfCall,
   digestArgument,
+  hasNeverTag,
   haveSameModule,
   listChangedParts,
 } from './call-parts.js';
@@ -114,14 +115,17 @@ export function pairCalls(
       ];
       return parts.includes(undefined) ? key : parts.join('\n');
     };
+  const byTask = ({ call }: PlacedCall, key: SideKey): string =>
+    call.step.task
+      ? `${keyOfValue(call.step.node)} ${moduleOf(call)} ${subjectOf(call) ?? ''}`
+      : key;
   return pairBy(calls, [
     ({ call, row }) => `${row} ${digestOf(call)}`,
     ({ call }) => digestOf(call),
     ({ call, row }) => `${row} ${moduleOf(call)} ${nameOf(call)} ${subjectOf(call) ?? ''}`,
-    ({ call }, key) =>
-      call.step.task
-        ? `${keyOfValue(call.step.node)} ${moduleOf(call)} ${subjectOf(call) ?? ''}`
-        : key,
+    // A play can enter one role both with and without the tag `never`.
+    (placed, key) => `${byTask(placed, key)} ${hasNeverTag(placed.call)}`,
+    byTask,
     by((call) => [moduleOf(call), nameOf(call), subjectOf(call)]),
     by((call) => [moduleOf(call), subjectOf(call)]),
     by((call) => [
