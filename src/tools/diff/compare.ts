@@ -14,7 +14,7 @@ import { matchHosts, movedHosts, type HostMatches } from './inventory/match-host
 import { findTagRenames, type TagRenames } from './inventory/match-tags.js';
 import { compareMemberOrder } from './inventory/member-order.js';
 import { compareMemberships, compareMergedGroups } from './inventory/memberships.js';
-import type { Change, Diff, Side, SideKey } from './model.js';
+import type { Change, Diff, Side } from './model.js';
 import { compareSecretSources, compareServices } from './inventory/services.js';
 import { displayText } from './inventory/display.js';
 import { compareTags } from './inventory/tags.js';
@@ -62,18 +62,14 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   ];
   const split = splitReorders(addDerivedValues(changes, { old, new: current, pairs }));
   changes = split.changes;
-  const hiddenSides: SideKey[] = [];
   const exposed = changes.length === 0 ? [] : exposedSides(old, current, variables.differences);
-  for (const key of exposed) {
-    const hidden = hidePlainText(changes, key === 'old' ? old : current, key);
-    if (changes.some((change, index) => change !== hidden[index])) hiddenSides.push(key);
-    changes = hidden;
-  }
+  const hidden = hidePlainText(changes, { old, new: current }, exposed);
+  changes = hidden.changes;
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
     changes: withRecordPlaces(changes, old, current),
     ...(split.reordered.length > 0 && { reordered: split.reordered }),
-    hiddenSides,
+    hiddenSides: hidden.hiddenSides,
     ...(isUnconverted && { isUnconverted }),
     hosts: {
       touched: touched.size,

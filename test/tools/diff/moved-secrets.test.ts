@@ -176,6 +176,17 @@ describe('diff next to secrets', () => {
       .and.include('; some new values are hidden because a secret was removed');
   });
 
+  it('hides the same values in both directions if each side lacks a secret', async () => {
+    const short = withVars(`port: 80, login: hunter2, p: ${vault}`);
+    const long = withVars(`port: 81, login: hunter2@db, q: ${otherVault}`);
+    expect(await diffText(short, long))
+      .to.include('80 → 81')
+      .and.not.include('hunter');
+    expect(await diffText(long, short))
+      .to.include('81 → 80')
+      .and.not.include('hunter');
+  });
+
   it('shows both sides if a new host gets a secret from `host_defaults`', async () => {
     const options = `options: {ansible_password: ${vault}}`;
     const defaults = `host_defaults: {transport: {type: plugin, connection: winrm, ${options}}}`;

@@ -7,13 +7,31 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../../../inventory/model/safe-name.js';
 import { redacted } from '../../../base/secrecy/secrecy.js';
 import { redactedDisplay } from './display.js';
+import { otherOf, type Both } from '../both.js';
 import type { Change, DisplayValue, Side, SideKey, DerivedValue } from '../model.js';
 
-/** A change with nothing to hide is returned as the same object. */
+/** `hiddenSides` are those of the `exposed` sides that had something to hide. */
 export function hidePlainText(
+  changes: readonly Change[],
+  sides: Both<Side>,
+  exposed: readonly SideKey[],
+): { changes: readonly Change[]; hiddenSides: readonly SideKey[] } {
+  const hiddenSides: SideKey[] = [];
+  let shown = changes;
+  for (const key of exposed) {
+    const hidden = hideSide(shown, sides[key], key, exposed);
+    if (shown.some((change, index) => change !== hidden[index])) hiddenSides.push(key);
+    shown = hidden;
+  }
+  return { changes: shown, hiddenSides };
+}
+
+/** A change with nothing to hide is returned as the same object. */
+function hideSide(
   changes: readonly Change[],
   side: Side,
   key: SideKey,
+  exposed: readonly SideKey[],
 ): readonly Change[] {
   const computed = computedNames(side);
   const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));
@@ -21,9 +39,11 @@ export function hidePlainText(
     const change = hideResults(original, key);
     const { subject, name, keys, cause, [key]: aspect } = change;
     if (aspect === undefined) return change;
-    const counterpart = key === 'old' ? change.new : change.old;
+    // If both sides are exposed, showing one value would give away a part of the other.
+    const isOrdinaryOn = (one: SideKey): boolean =>
+      isOrdinaryEdit(change[one]?.value, change[otherOf(one)]?.value);
     const isEditedInPlace = change.isSameLayer === true && !composed.has(keys[0] ?? '');
-    if (isEditedInPlace && isOrdinaryEdit(aspect.value, counterpart?.value)) return change;
+    if (isEditedInPlace && exposed.every(isOrdinaryOn)) return change;
     let shown = change;
     if (aspect.value?.holdsPlainText === true)
       shown = { ...shown, [key]: { ...aspect, value: redactedDisplay } };

@@ -57,12 +57,11 @@ function addChanges(
     ]),
   ]);
   const hiddenSides = new Set(diff.hiddenSides);
-  const hide = (changes: readonly Change[]): readonly Change[] =>
-    [...exposed].reduce((shown, key) => {
-      const hidden = hidePlainText(shown, sides[key], key);
-      if (shown.some((change, index) => change !== hidden[index])) hiddenSides.add(key);
-      return hidden;
-    }, changes);
+  const hide = (changes: readonly Change[]): readonly Change[] => {
+    const hidden = hidePlainText(changes, sides, [...exposed]);
+    for (const key of hidden.hiddenSides) hiddenSides.add(key);
+    return hidden.changes;
+  };
   const parts =
     hostsInPlays.size === 0
       ? { remaining: diff.changes, seen }
