@@ -22,8 +22,12 @@ function expectSameShape(scanned: Node | undefined, parsed: Node): void {
       ({ start, end }) =>
         !/^<<$|^\*/.test(text.slice(start, end)) && !text.endsWith('!!merge ', start),
     );
+    // The sketch leaves out a key without text, such as a tag alone.
+    const writtenKeys = parsed.entries.filter(
+      ({ key, start, end }) => key !== '' || /^[^!&]/.test(text.slice(start, end)),
+    );
     if (ownEntries.length === scanned.entries.length)
-      expect(ownEntries).to.have.length(parsed.entries.length);
+      expect(ownEntries).to.have.length(writtenKeys.length);
     for (const { start, end, key, value } of ownEntries) {
       const entry: Entry | undefined = parsed.entries.find((entry) => entry.start === start);
       if (entry?.end !== end)
@@ -73,6 +77,12 @@ describe('the scanner', () => {
       }),
       runs,
     );
+  });
+
+  it('leaves out a key without text, but not an empty one in quotes', () => {
+    const text = 'a: {? !!str : b, c: d}\ne: {"": f}\n';
+    expect(compareWithParser(text)).to.equal(true);
+    expect(outline(sketchOf(sourceOf(text)))).to.equal('{a={c=d} e={=f}}');
   });
 
   it('finds the same keys in single lines as in whole documents', () => {

@@ -2,6 +2,7 @@
  * Builds a tree from the scanner's tokens, for a file that does not parse. Never fails and does not
  * validate: tokens that fit nowhere are skipped. Keys and spans are those of the parser, but values
  * are approximate: aliases are null, merge keys are ordinary keys, and lines are not folded.
+ * An entry whose key has no text is left out.
  */
 import type { Source } from '../../../base/source/source.js';
 import { withMarker } from '../markers.js';
