@@ -30,6 +30,8 @@ const accepted: readonly (readonly [text: string, value: unknown])[] = [
 
 const refused = [
   'a: 1\nb\n  : 2\n',
+  "a: 'x''",
+  'a: "x\\"',
   'a: 1\r\n"b" # c\r\n  :\r\n  - x\r\n',
   'a:\n  x: 1\n  b\n    : 2\n',
   'a: {{ b }}\n',

@@ -109,6 +109,16 @@ function isAbsent({ start, value }: CST.Document): boolean {
   );
 }
 
+/** At the very end of a file, `yaml` takes an escaped quote for the closing one. */
+function isLeftOpen(token: CST.Token): boolean {
+  if (token.type === 'single-quoted-scalar')
+    return !token.source.slice(1).replaceAll("''", '').endsWith("'");
+  return (
+    token.type === 'double-quoted-scalar' &&
+    !token.source.slice(1).replaceAll(/\\./g, '').endsWith('"')
+  );
+}
+
 function addPop(walk: EventWalk): void {
   walk.events.push({ type: EVENT_ID.POP });
 }
@@ -138,6 +148,12 @@ function addNode(
       addFlow(walk, token, properties);
       break;
     default:
+      if (token && isLeftOpen(token))
+        walk.refusal ??= {
+          reason: 'Missing closing quote',
+          offset: walk.text.length,
+          code: 'MISSING_CHAR',
+        };
       walk.events.push(scalarEvent(walk.text, token, properties));
   }
   walk.depth--;
