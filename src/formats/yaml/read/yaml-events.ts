@@ -15,6 +15,7 @@ import {
 } from './events.js';
 import type { YamlLibrary } from '../lazy-yaml.js';
 import { scalarEvent, type Properties } from './yaml-scalars.js';
+import { quotedEnd } from '../../../base/yaml-tokens/scalars.js';
 
 /** A parse error with the `yaml` package's error code. */
 export interface YamlRefusal extends Refusal {
@@ -111,12 +112,8 @@ function isAbsent({ start, value }: CST.Document): boolean {
 
 /** At the very end of a file, `yaml` takes an escaped quote for the closing one. */
 function isLeftOpen(token: CST.Token): boolean {
-  if (token.type === 'single-quoted-scalar')
-    return !token.source.slice(1).replaceAll("''", '').endsWith("'");
-  return (
-    token.type === 'double-quoted-scalar' &&
-    !token.source.slice(1).replaceAll(/\\./g, '').endsWith('"')
-  );
+  const isQuoted = token.type === 'single-quoted-scalar' || token.type === 'double-quoted-scalar';
+  return isQuoted && quotedEnd(token.source, 0) === -1;
 }
 
 function addPop(walk: EventWalk): void {
