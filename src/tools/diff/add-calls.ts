@@ -2,10 +2,17 @@
  * Adds to a diff what the comparison of the catalogs finds: the tasks, the files on hosts, and their shorter views.
  * Loads late: only `--tasks`, `--files`, and a change that other hosts may read, need it.
  */
+import {
+  assumesUndefined,
+  isAssumedSkipped,
+} from '../../ansible/analysis/catalog/assumed-undefined.js';
+import type { Call } from '../../ansible/analysis/catalog/model.js';
 import { anyGroup } from '../../ansible/analysis/catalog/words.js';
 import { isPlay } from '../../ansible/analysis/file-users.js';
 import { listVaultsAt } from '../../ansible/analysis/host-files/unread.js';
+import { otherHost } from '../../ansible/analysis/plays/steps.js';
 import { listMissing } from '../../ansible/analysis/project-gaps.js';
+import { lineOf } from '../../ansible/playbooks/model.js';
 import { listFilesOfPlays } from '../../ansible/playbooks/reads.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -13,7 +20,7 @@ import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { ChangedFile } from './plays/changed-files.js';
 import { withoutCovered } from './account/covered-files.js';
-import type { Both } from './both.js';
+import { mapBoth, type Both } from './both.js';
 import {
   pairChangedWrites,
   listSecretsOfFiles,
@@ -29,6 +36,7 @@ import { compareCatalogs } from './tasks/compare-catalogs.js';
 import { findEdits, type EditRequest, type Edits } from './tasks/edits.js';
 import { listCallChanges, listUnreadChanges, listTaskNotices } from './tasks/list-changes.js';
 import { listSecretsOfCall } from './tasks/publish-arguments.js';
+import { describeSkippedTasks, identifyTask } from './tasks/skipped-tasks.js';
 import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
 import { createPathPrinter } from './files/rendered-secrets.js';
 import { listWrites, type CatalogDiff } from './tasks/differences.js';
@@ -103,9 +111,11 @@ function addFilesAndTasks(
     unreadReaders: listUnreadReaders(sides.new, edits),
     missingCode: listMissing(sides.new.plays().project).map(({ name }) => name),
   };
-  if (!isWhole) return withFiles;
+  if (!isWhole) return { ...withFiles, assumingUndefined: listAssumingTasks(sides, compared, []) };
+  const skipped = describeSkippedTasks(sides, compared);
   const tasks = [
     ...listCallChanges(sides, compared, { publicity, isInFiles }),
+    ...skipped.changes,
     ...listUnreadChanges(sides, edits, compared),
   ];
   const named = new Set(tasks.flatMap(({ hosts }) => hosts));
@@ -114,7 +124,8 @@ function addFilesAndTasks(
     ...withFiles,
     ...(namesAll && { unreadReaders: [] }),
     tasks,
-    taskNotices: listTaskNotices(sides, compared),
+    taskNotices: [...listTaskNotices(compared), ...skipped.notices],
+    assumingUndefined: listAssumingTasks(sides, compared, named),
     unreadVaults: listAssumedVaults(sides.new, compared),
   };
 }
@@ -135,6 +146,28 @@ function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): rea
       ...unread.map((path) => displayName(project.files.system, path)),
     ]),
   ];
+}
+
+/** The tasks that an edit reaches on a host without differences, and that take a name for undefined there. */
+function listAssumingTasks(
+  sides: Both<PlaySide>,
+  { reached, catalogs, differences }: CatalogDiff,
+  named: Iterable<string>,
+): readonly string[] {
+  const ignored = new Set([otherHost, ...named, ...differences.map(({ host }) => host)]);
+  const places = mapBoth(reached, (byStep, key) =>
+    [...byStep].flatMap(([step, byHost]) => {
+      const assumes = ([host, calls]: readonly [string, readonly Call[]]): boolean =>
+        !ignored.has(host) &&
+        (calls.length === 0
+          ? isAssumedSkipped(catalogs[key], step, host)
+          : calls.some((call) => assumesUndefined(call, host)));
+      return [...byHost].some(assumes)
+        ? [[identifyTask(sides[key], step), lineOf(step.node)] as const]
+        : [];
+    }),
+  );
+  return [...new Map([...places.old, ...places.new]).values()].sort(byCodePoint);
 }
 
 /** The encrypted files of variables, if any call was compared. */

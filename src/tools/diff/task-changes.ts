@@ -51,6 +51,8 @@ export interface TaskChanges {
   readonly missingCode?: readonly string[];
   /** The encrypted files of variables, which are taken to override no visible value. */
   readonly unreadVaults?: readonly string[];
+  /** The places of the tasks that seem unchanged, and take a name for undefined that something unread may set. */
+  readonly assumingUndefined?: readonly string[];
   /** True if text and Markdown are to list each task. */
   readonly isUnfolded?: boolean | undefined;
 }

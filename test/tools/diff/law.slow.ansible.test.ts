@@ -87,9 +87,23 @@ async function judgeReview(
 const rejection =
   /^Error: exit code 2: [^]*(?:group|host)_vars\/\S+ error: Ansible reports: .*YAML/;
 
+/** Whether a file that the veil has removed sets a name which the rest reads with `is defined` or `default`. */
+function hidesGuardedName(sides: Sides, veiled: Sides): boolean {
+  return sides.some((files, index) => {
+    const rest = veiled[index] ?? {};
+    const guarded = Object.values(rest)
+      .join('\n')
+      .match(/\w+(?= is (?:not )?defined| \| default)/g);
+    return Object.entries(files).some(
+      ([path, text]) =>
+        !(path in rest) && guarded?.some((name) => new RegExp(`^ *${name}:`, 'm').test(text)),
+    );
+  });
+}
+
 async function judgeVeiled(
   diff: Diff,
-  what: string,
+  { what, hidesName }: { what: string; hidesName: boolean },
   runs: readonly RealCalls[],
   verdict: Verdict,
 ): Promise<void> {
@@ -102,6 +116,10 @@ async function judgeVeiled(
     return;
   }
   const review = JSON.parse(json) as Review;
+  if (hidesName && review.assumptions.some((text) => text.includes('undefined variables'))) {
+    verdict.count('edits in which a missing role breaks a stated assumption');
+    return;
+  }
   const named = hostsOf(review, [...review.tasks, ...review.host_files, ...review.not_compared]);
   const touched = hostsOf(
     review,
@@ -163,7 +181,7 @@ async function judgeBatch(
       if (veiled)
         await judgeVeiled(
           openDiff(ansible, veiled.sides),
-          `${edit}, and ${veiled.name}`,
+          { what: `${edit}, and ${veiled.name}`, hidesName: hidesGuardedName(sides, veiled.sides) },
           runs,
           verdict,
         );

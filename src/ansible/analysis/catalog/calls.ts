@@ -257,6 +257,7 @@ function makeCall(
     ...named,
     kind: 'call',
     used: renderer.sources.used,
+    unset: renderer.scopes.unsetAt(step),
     module,
     args,
     keywords,

@@ -38,6 +38,8 @@ export interface Call extends Named {
   readonly item?: Argument | undefined;
   /** The real paths of the files that it has read. */
   readonly used: ReadonlySet<string>;
+  /** The names that its task has read, and that nothing visible sets. */
+  readonly unset?: ReadonlySet<string>;
   /** Set if it stands for something that could not be read. Its arguments are then the parameters of that. */
   readonly gap?: Gap;
   /** Why Ansible fails before it calls the module. */

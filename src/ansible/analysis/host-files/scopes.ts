@@ -26,6 +26,8 @@ import { listUnread } from './unread.js';
 export interface Scopes extends Tracer {
   /** `locals` beat all variables. */
   readonly open: (viewpoint: Viewpoint, locals?: ReadonlyMap<string, Raw>) => TemplateScope;
+  /** The names that a step has read so far, and that nothing sets. */
+  readonly unsetAt: (step: Step) => Set<string>;
 }
 
 /** `finderOf` gives the files that the lookups of a step read. */
@@ -39,7 +41,13 @@ export function createScopes(engine: Engine, finderOf: Context['finderOf']): Sco
           () => openTask(context, viewpoint, new Map()),
         )
       : openTask(context, viewpoint, locals);
-  const context: Context = { engine, finderOf, scopes: { ...createTracer(engine, open), open } };
+  const unset = new Map<Step, Set<string>>();
+  const unsetAt: Scopes['unsetAt'] = (step) => memo(unset, step, () => new Set());
+  const context: Context = {
+    engine,
+    finderOf,
+    scopes: { ...createTracer(engine, open), open, unsetAt },
+  };
   return context.scopes;
 }
 
@@ -76,11 +84,10 @@ function openTask(
     openFinder: context.finderOf(viewpoint.step),
     getRaw(name) {
       const raw = locals.has(name) ? locals.get(name) : memo(raws, name, findRaw);
-      if (raw === undefined && nodeOf(valueOf(name)) === undefined)
-        engine.noteUnset({ kind: 'unset', name, text: '' }, () =>
-          listUnread(viewpoint, name, true),
-        );
-      return raw;
+      if (raw !== undefined || nodeOf(valueOf(name)) !== undefined) return raw;
+      scopes.unsetAt(viewpoint.step).add(name);
+      engine.noteUnset({ kind: 'unset', name, text: '' }, () => listUnread(viewpoint, name, true));
+      return undefined;
     },
   });
 }

@@ -22,8 +22,15 @@ import type { Inputs } from './model.js';
 const unseen: Input = { kind: 'unread', name: '', text: '' };
 
 export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean): Inputs {
+  const { step } = viewpoint;
+  const isAllSeen = step.run.interpreter.hosts.isComplete && !mayBeSetUnseen(step, name);
+  return [...listUnreadFiles(viewpoint, isTask), ...(isAllSeen ? [] : [unseen])];
+}
+
+/** The missing roles and unread files of a host, which may set any name. */
+export function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
   const { step, host } = viewpoint;
-  const { project, hosts } = step.run.interpreter;
+  const { project } = step.run.interpreter;
   const { files } = project;
   const gaps = listGapsUpTo(step.run);
   const ofPlays = [
@@ -46,7 +53,6 @@ export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean):
     ...ofPlays.map(({ kind, span }) =>
       kind === 'encrypted' ? describe(span.source.path) : unseen,
     ),
-    ...(hosts.isComplete && !mayBeSetUnseen(step, name) ? [] : [unseen]),
   ];
 }
 

@@ -66,8 +66,13 @@ export function hasUnclaimedContent({ otherFiles = [], notCompared = [] }: Uncla
   return files.some(({ file }) => !documentation.test(file));
 }
 
-/** Whether there is such a file, and a role that is not installed. */
-export function assumesUnreadFiles(diff: TaskChanges & Unclaimed): boolean {
+/** Whether "no differences" would only hold for what could be read. */
+export function restsOnUnread(diff: TaskChanges & Unclaimed): boolean {
+  return assumesUnreadFiles(diff) || (diff.assumingUndefined ?? []).length > 0;
+}
+
+/** Whether a changed file is unclaimed, and a role is not installed. */
+function assumesUnreadFiles(diff: TaskChanges & Unclaimed): boolean {
   return (diff.missingCode ?? []).length > 0 && hasUnclaimedContent(diff);
 }
 
@@ -76,7 +81,7 @@ export function listAssumptions(
   diff: TaskChanges & Unclaimed,
   quote: (name: string) => string,
 ): readonly string[] {
-  const { unreadReaders = [], unreadVaults = [], missingCode = [] } = diff;
+  const { unreadReaders = [], unreadVaults = [], missingCode = [], assumingUndefined = [] } = diff;
   return [
     ...(assumesUnreadFiles(diff)
       ? [
@@ -87,6 +92,11 @@ export function listAssumptions(
       ? []
       : [
           `What is missing or could not be read might also read the changed values or groups of other hosts: ${listSome(unreadReaders.map(quote))}`,
+        ]),
+    ...(assumingUndefined.length === 0
+      ? []
+      : [
+          `What is missing or could not be read is assumed not to set the undefined variables of these tasks: ${listSome(assumingUndefined.map(quote))}`,
         ]),
     ...(unreadVaults.length === 0
       ? []

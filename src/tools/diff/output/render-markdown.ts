@@ -7,7 +7,7 @@
 import { maxOf } from '../../../base/data/arrays.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { shorten } from '../../../base/text/shorten.js';
-import { assumesUnreadFiles, listClosingLines } from './account-lines.js';
+import { restsOnUnread, listClosingLines } from './account-lines.js';
 import { line } from '../change-line.js';
 import { sectionsOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
 import { hasNews, noDifferences, summaryOf } from './summary.js';
@@ -49,7 +49,7 @@ export function renderDiffMarkdown(
   const without = leftOut.map(({ file }) => quote(file)).join(', ');
   const caveat = without === '' ? '' : ` Not compared: ${without}.`;
   const ofChanges = sectionsOf(diff);
-  const isWhole = leftOut.length + unread.length === 0 && !assumesUnreadFiles(diff);
+  const isWhole = leftOut.length + unread.length === 0 && !restsOnUnread(diff);
   const equal = isWhole ? 'No changes for Ansible' : noDifferences(diff).replace('no', 'No');
   const head = `${title}\n\n${hasNews(diff) ? summaryOf(diff, ofChanges) : equal}.${caveat}\n`;
   const sections = [...ofChanges, ...listUnreadSections(unread)];

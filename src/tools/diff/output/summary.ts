@@ -8,7 +8,7 @@ import { summarizeFiles } from './file-sections.js';
 import { hasDifferences, type Change, type Diff } from '../model.js';
 import { isCertain } from './task-sections.js';
 import type { CallChange } from '../task-changes.js';
-import { assumesUnreadFiles } from './account-lines.js';
+import { restsOnUnread } from './account-lines.js';
 
 /**
  * The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that
@@ -34,7 +34,7 @@ export function summaryOf(diff: Diff, sections: readonly DiffSection[]): string 
 
 /** The verdict on a diff without news. */
 export function noDifferences(diff: Diff): string {
-  return assumesUnreadFiles(diff) ? 'no differences in what could be read' : 'no differences';
+  return restsOnUnread(diff) ? 'no differences in what could be read' : 'no differences';
 }
 
 /**
@@ -60,10 +60,13 @@ export function mayChangeMore(diff: Diff): boolean {
     otherTasks = [],
     ownLookups = [],
     unreadReaders = [],
+    assumingUndefined = [],
   } = diff;
   return (
     diff.hasUnread === true ||
-    [notices, notCompared, otherTasks, ownLookups, unreadReaders].some(({ length }) => length > 0)
+    [notices, notCompared, otherTasks, ownLookups, unreadReaders, assumingUndefined].some(
+      ({ length }) => length > 0,
+    )
   );
 }
 
@@ -83,7 +86,7 @@ function summarizeTasks(diff: Diff, isAllCompared: boolean): readonly string[] {
   if (all.length === 0) {
     if (!isAllCompared) return [];
     return [
-      unreadReaders.length + ownLookups.length === 0 && !assumesUnreadFiles(diff)
+      unreadReaders.length + ownLookups.length === 0 && !restsOnUnread(diff)
         ? 'no task or file changes'
         : 'the tasks and files that could be read are the same',
     ];

@@ -1,28 +1,20 @@
 /** Turns the differences of single hosts into one entry for each task and result, and into notices. */
 import { listUnreadPlaybooks } from '../../../ansible/analysis/catalog/catalog.js';
 import { listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
-import { mayRunTask } from '../../../ansible/analysis/catalog/stops.js';
 import { wordsOfHosts, ofOtherHost } from '../../../ansible/analysis/catalog/words.js';
 import { isPlay } from '../../../ansible/analysis/file-users.js';
 import { listProducers } from '../../../ansible/analysis/host-files/trace-writers.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { displayName } from '../../../base/source/display-name.js';
-import { formatLocation, positionAt } from '../../../base/source/position.js';
+import { formatLocation } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
-import {
-  otherHost,
-  isWork,
-  type PlayRun,
-  type Step,
-} from '../../../ansible/analysis/plays/steps.js';
-import { showCode } from '../../render/show-content.js';
+import { otherHost, type PlayRun, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { mapBoth, type Both } from '../both.js';
 import { listExposedSides } from '../files/publicity.js';
 import type { Publicity } from '../files/publish-lines.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
-import { writtenName } from './align-stops.js';
 import type { Edits } from './edits.js';
 import { startOf, type Span } from '../../../base/source/source.js';
 import { listReachedHosts } from '../plays/side-users.js';
@@ -108,7 +100,7 @@ export function listCallChanges(
 }
 
 /** Of two copies of a project, the newer one gives the name. Empty for a service. */
-function namePlaybook(
+export function namePlaybook(
   { old, new: current }: Both<PlaySide>,
   { playbook, play, interpreter }: PlayRun,
 ): string {
@@ -241,12 +233,9 @@ const listHostvarsReaders = oncePerObject((side: PlaySide): readonly string[] =>
         .flatMap((play) => listReachedHosts(side, plays, play));
 });
 
-/** New names, other tags, and the edited tasks that no host runs. */
-export function listTaskNotices(
-  sides: Both<PlaySide>,
-  { rewritten, reached, catalogs, isEdited }: CatalogDiff,
-): readonly TaskNotice[] {
-  const ofEqual = [...rewritten.values()].flatMap((calls) => {
+/** New names and other tags. */
+export function listTaskNotices({ rewritten }: CatalogDiff): readonly TaskNotice[] {
+  return [...rewritten.values()].flatMap((calls) => {
     const [names, tags] = [
       mapBoth(calls, nameOfCall),
       mapBoth(calls, (call) => call.tags.toSorted().join(', ') || 'none'),
@@ -261,34 +250,4 @@ export function listTaskNotices(
       reason,
     }));
   });
-  const edited = (['old', 'new'] as const).flatMap((key) =>
-    [...reached[key]]
-      .filter(([step]) => step.task && isEdited(step, key))
-      .map(([step, byHost]) => ({
-        step,
-        id: identify(sides[key], step),
-        runs: [...byHost].some(
-          ([host, calls]) =>
-            calls.length > 0 || (!isWork(step) && mayRunTask(catalogs[key], step, host)),
-        ),
-      })),
-  );
-  const called = new Set(edited.flatMap(({ id, runs }) => (runs ? id : [])));
-  const distinct = new Map(
-    edited.flatMap(({ id, step }) => (called.has(id) ? [] : [[id, step] as const])),
-  );
-  return [
-    ...ofEqual,
-    ...Array.from(distinct.values(), (step) => ({
-      name: showCode(writtenName(step), false) || 'a task',
-      span: step.node,
-      reason: 'edited, but every host skips it',
-    })),
-  ];
-}
-
-/** Equal for a task before and after most edits. */
-function identify(side: PlaySide, step: Step): string {
-  const { source, start } = step.node;
-  return `${side.identify(source.path)} ${writtenName(step) || positionAt(source, start).line}`;
 }

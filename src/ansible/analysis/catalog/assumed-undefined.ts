@@ -1,0 +1,77 @@
+/**
+ * A name that nothing visible sets counts as undefined in `is defined` and `default`. That is only an assumption if the host
+ * also has a missing role or an unread file, which may set it. This file finds the tasks that rest on that assumption.
+ */
+import { oncePerObject } from '../../../base/data/memo.js';
+import { listInputs } from '../../../inventory/expr/template-files.js';
+import { findLoop, isInclude } from '../../playbooks/tasks.js';
+import { notSet, unknownValue } from '../../playbooks/value.js';
+import { findDoubts, findEntryDoubts, type Overlay } from '../../plays/conditions.js';
+import { findTaskDoubts, withAnyItem } from '../../plays/loops.js';
+import { listChain } from '../../plays/open-conditions.js';
+import { read, variablesAt } from '../../plays/read.js';
+import type { Step, TaskStep } from '../../plays/trace.js';
+import { findRunTimeObstacle } from '../../templates/run-time-names.js';
+import { globalNames } from '../../templates/scopes.js';
+import { listUnreadFiles } from '../host-files/unread.js';
+import type { Catalog } from './catalog.js';
+import { listOpenInputs } from './compared-calls.js';
+import type { Call } from './model.js';
+
+/** Whether a host skips a task, or an include around it, only because of such a name. */
+export function isAssumedSkipped(catalog: Catalog, step: Step, host: string): boolean {
+  if (step.task === undefined || !catalog.hasHost(host)) return false;
+  const last = listChain(step).findLast((one) => findEntryDoubts(one, host) !== undefined);
+  if (last?.task === undefined || (last !== step && !isInclude(last.task))) return false;
+  const { keep, sharing } = step.run.interpreter;
+  return keep(last, isAssumedSkipped, () =>
+    sharing.share((one) => hasUnread(last, one) && mayRunIfSet(catalog, last as TaskStep, one)),
+  )(host);
+}
+
+function mayRunIfSet({ callsOf }: Catalog, step: TaskStep, host: string): boolean {
+  const unset = new Set<string>();
+  const withAnyValue: Overlay = (name) => {
+    if (!isUsersName(name) || read({ step, host }, name) !== notSet) return undefined;
+    unset.add(name);
+    return unknownValue('input', step.node);
+  };
+  if (findTaskDoubts(step, host) === undefined)
+    return (
+      findDoubts(step, host, (name) => withAnyItem(step)(name) ?? withAnyValue(name)) !== undefined
+    );
+  const [loop, entry] = [findLoop(step.task), callsOf(step)(host)[0]];
+  if (loop && entry?.kind === 'skipped' && entry.reason.kind === 'empty loop')
+    variablesAt({ step, host }).overlay(withAnyValue).compute(loop.value);
+  return unset.size > 0;
+}
+
+/** Whether a call has read such a name, in an argument or in a template. */
+export function assumesUndefined(call: Call, host: string): boolean {
+  return readsUndefined(call) && hasUnread(call.step, host);
+}
+
+/** A name that is read without a guard is a hole, so nothing is assumed about it. */
+const readsUndefined = oncePerObject((call: Call): boolean => {
+  const names = new Set([...(call.unset ?? [])].filter(isUsersName));
+  if (names.size === 0) return false;
+  for (const { kind, name } of listInputs(listOpenInputs(call)))
+    if (kind === 'unset') names.delete(name);
+  return names.size > 0;
+});
+
+function hasUnread(step: Step, host: string): boolean {
+  const { keep, sharing } = step.run.interpreter;
+  return keep(step, hasUnread, () =>
+    sharing.share((one) => listUnreadFiles({ step, host: one }, true).length > 0),
+  )(host);
+}
+
+/** False for facts, and for the other names that Ansible or Jinja gives. */
+function isUsersName(name: string): boolean {
+  return (
+    !name.startsWith('ansible_') &&
+    !globalNames.has(name) &&
+    findRunTimeObstacle(name, undefined) === undefined
+  );
+}
