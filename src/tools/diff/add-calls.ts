@@ -36,7 +36,8 @@ import { compareCatalogs } from './tasks/compare-catalogs.js';
 import { findEdits, type EditRequest, type Edits } from './tasks/edits.js';
 import { listCallChanges, listUnreadChanges, listTaskNotices } from './tasks/list-changes.js';
 import { listSecretsOfCall } from './tasks/publish-arguments.js';
-import { describeSkippedTasks, identifyTask } from './tasks/skipped-tasks.js';
+import { findRespelled, identifyTask } from './tasks/edited-tasks.js';
+import { describeSkippedTasks } from './tasks/skipped-tasks.js';
 import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
 import { createPathPrinter } from './files/rendered-secrets.js';
 import { listWrites, type CatalogDiff } from './tasks/differences.js';
@@ -148,15 +149,17 @@ function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): rea
   ];
 }
 
-/** The tasks that an edit reaches on a host without differences, and that take a name for undefined there. */
+/** The tasks with an edited text or file that take a name for undefined, on a host without differences. */
 function listAssumingTasks(
   sides: Both<PlaySide>,
-  { reached, catalogs, differences }: CatalogDiff,
+  compared: CatalogDiff,
   named: Iterable<string>,
 ): readonly string[] {
+  const { reached, touched, catalogs, differences } = compared;
   const ignored = new Set([otherHost, ...named, ...differences.map(({ host }) => host)]);
   const places = mapBoth(reached, (byStep, key) =>
     [...byStep].flatMap(([step, byHost]) => {
+      if (!touched.has(step) || findRespelled(compared).has(step)) return [];
       const assumes = ([host, calls]: readonly [string, readonly Call[]]): boolean =>
         !ignored.has(host) &&
         (calls.length === 0

@@ -58,6 +58,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     differences: [],
     rewritten: new Map(),
     reached: mapBoth(sides, () => new Map()),
+    touched: new Set(),
     playbooks: [],
     leftOut: new Map(),
   };
@@ -82,6 +83,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
         ? openReaderSearch(job)
         : (host: string, own: readonly number[]) => compareHost(job, host, own);
     result.playbooks.push(pair);
+    noteTouched(job);
     for (const host of pair.hosts) {
       const own = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
       if (own.length > 0 && work > maxWork)
@@ -91,6 +93,13 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
   }
 
   return result;
+}
+
+function noteTouched({ rows, byRow, edits, result }: Job): void {
+  const files = edits.origins.select(({ kind }) => kind === 'file');
+  for (const [index, row] of rows.entries())
+    if (!row.old || !row.new || ((byRow[index] ?? 0n) & files) !== 0n)
+      for (const stop of [row.old, row.new]) if (stop) result.touched.add(stop.step);
 }
 
 function sizeOf({ files }: Call): number {

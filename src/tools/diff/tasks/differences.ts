@@ -36,6 +36,8 @@ export interface CatalogDiff {
   readonly rewritten: Map<Node, Both<Call>>;
   /** The calls at each step that an edit reaches. */
   readonly reached: Both<Map<Step, Map<string, readonly Call[]>>>;
+  /** Those of them that are written differently, or that a changed file reaches. */
+  readonly touched: Set<Step>;
   readonly playbooks: PlaybookPair[];
   readonly isEdited: CallComparer['isEdited'];
   /** The hosts that were left out when the work reached its limit, each with a step of their playbook. */

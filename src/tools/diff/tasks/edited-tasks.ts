@@ -1,11 +1,18 @@
 /** Tells the tasks whose own text a change has edited from those that it only reaches. */
+import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
+import { needsTags } from '../../../ansible/playbooks/tasks.js';
+import { findModule } from '../../../ansible/playbooks/written-call.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { once, oncePerObject } from '../../../base/data/memo.js';
+import { positionAt } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import { type Both, mapBoth, otherOf } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { writtenName } from './align-stops.js';
+import type { CatalogDiff } from './differences.js';
 import type { Edits } from './edits.js';
 import type { CallComparer } from './pair-calls.js';
 
@@ -37,4 +44,42 @@ export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallCom
   return ({ node }, key) =>
     paths[key].has(sides[key].inventory.files.system.realPath(node.source.path)) &&
     tests[key](node);
+}
+
+/** Equal for a task before and after most edits. */
+export function identifyTask(side: PlaySide, step: Step): string {
+  const { source, start } = step.node;
+  return `${side.identify(source.path)} ${writtenName(step) || positionAt(source, start).line}`;
+}
+
+/** The edited steps whose task the other side has as often, in other words. */
+export const findRespelled = oncePerObject(
+  ({ reached, isEdited }: CatalogDiff): ReadonlySet<Step> => {
+    const byTask = mapBoth(reached, (byStep, key) =>
+      groupedBy(
+        [...byStep.keys()].filter((step) => step.task && isEdited(step, key)),
+        keyOfTask,
+      ),
+    );
+    return new Set(
+      [...byTask.old].flatMap(([task, old]) => {
+        const current = byTask.new.get(task) ?? [];
+        return current.length === old.length ? [...old, ...current] : [];
+      }),
+    );
+  },
+);
+
+/** Equal for tasks that differ only in names and tags, in the spelling of the module, or in `key=value` against YAML. */
+function keyOfTask({ task }: Step): string {
+  if (task === undefined) return '';
+  const { module, entries, freeForm } = callOf(task);
+  const own = findModule(task.node);
+  const keywords = task.node.entries.filter(
+    (entry) => entry !== own && !/^(?:name|tags)$/.test(entry.key),
+  );
+  const parts = [entries, keywords].map((list) =>
+    list.map(({ key, value }) => `${key} ${keyOfValue(value)}`).sort(),
+  );
+  return JSON.stringify([module, needsTags(task.node), freeForm && keyOfValue(freeForm), parts]);
 }

@@ -3,11 +3,7 @@ import { isAssumedSkipped } from '../../../ansible/analysis/catalog/assumed-unde
 import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import { mayRunTask } from '../../../ansible/analysis/catalog/stops.js';
 import { isWork, otherHost, type Step } from '../../../ansible/analysis/plays/steps.js';
-import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
-import { needsTags } from '../../../ansible/playbooks/tasks.js';
-import { findModule } from '../../../ansible/playbooks/written-call.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { positionAt } from '../../../base/source/position.js';
 import { showCode } from '../../render/show-content.js';
 import type { Both } from '../both.js';
 import type { SideKey } from '../model.js';
@@ -15,6 +11,7 @@ import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { toUnreadChange, type CallChange, type TaskNotice } from '../task-changes.js';
 import { writtenName } from './align-stops.js';
 import type { CatalogDiff } from './differences.js';
+import { findRespelled, identifyTask } from './edited-tasks.js';
 import { namePlaybook } from './list-changes.js';
 
 export interface SkippedTasks {
@@ -38,13 +35,13 @@ export function describeSkippedTasks(sides: Both<PlaySide>, compared: CatalogDif
     identifyTask(sides[key], step),
   );
   const skipped = [...byTask.values()].filter((steps) => !steps.some(({ runs }) => runs));
-  const respelled = findRespelled(skipped.flat());
+  const respelled = findRespelled(compared);
   for (const steps of skipped) {
     const { step } = steps.at(-1) ?? steps[0];
     const [name, span] = [showCode(writtenName(step), false) || undefined, step.node];
     const doubtful = keepAssumedSkips(
       compared,
-      steps.filter((one) => !respelled.has(one)),
+      steps.filter((one) => !respelled.has(one.step)),
     );
     const hosts = inHostOrder(
       sides.new,
@@ -83,12 +80,6 @@ function listEditedSteps({ reached, catalogs, isEdited }: CatalogDiff): readonly
   );
 }
 
-/** Equal for a task before and after most edits. */
-export function identifyTask(side: PlaySide, step: Step): string {
-  const { source, start } = step.node;
-  return `${side.identify(source.path)} ${writtenName(step) || positionAt(source, start).line}`;
-}
-
 function keepAssumedSkips(
   { catalogs }: CatalogDiff,
   steps: readonly EditedStep[],
@@ -99,26 +90,4 @@ function keepAssumedSkips(
     );
     return hosts.length === 0 ? [] : { ...one, hosts };
   });
-}
-
-/** The steps whose task the other side has as often, in other words. */
-function findRespelled(steps: readonly EditedStep[]): ReadonlySet<EditedStep> {
-  const groups = [...groupedBy(steps, ({ step }) => keyOfTask(step)).values()];
-  return new Set(
-    groups.filter((own) => own.filter(({ key }) => key === 'old').length * 2 === own.length).flat(),
-  );
-}
-
-/** Equal for tasks that differ only in names and tags, in the spelling of the module, or in `key=value` against YAML. */
-function keyOfTask({ task }: Step): string {
-  if (task === undefined) return '';
-  const { module, entries, freeForm } = callOf(task);
-  const own = findModule(task.node);
-  const keywords = task.node.entries.filter(
-    (entry) => entry !== own && !/^(?:name|tags)$/.test(entry.key),
-  );
-  const parts = [entries, keywords].map((list) =>
-    list.map(({ key, value }) => `${key} ${keyOfValue(value)}`).sort(),
-  );
-  return JSON.stringify([module, needsTags(task.node), freeForm && keyOfValue(freeForm), parts]);
 }
