@@ -52,23 +52,27 @@ export function identifyTask(side: PlaySide, step: Step): string {
   return `${side.identify(source.path)} ${writtenName(step) || positionAt(source, start).line}`;
 }
 
-/** The edited steps whose task the other side has as often, in other words. */
-export const findRespelled = oncePerObject(
-  ({ reached, isEdited }: CatalogDiff): ReadonlySet<Step> => {
-    const byTask = mapBoth(reached, (byStep, key) =>
-      groupedBy(
-        [...byStep.keys()].filter((step) => step.task && isEdited(step, key)),
-        keyOfTask,
-      ),
-    );
-    return new Set(
-      [...byTask.old].flatMap(([task, old]) => {
-        const current = byTask.new.get(task) ?? [];
-        return current.length === old.length ? [...old, ...current] : [];
-      }),
-    );
-  },
+/** The steps of the edited tasks, each with the calls of the hosts that the edit reaches. */
+export const findEdited = oncePerObject(
+  ({ reached, isEdited }: CatalogDiff): CatalogDiff['reached'] =>
+    mapBoth(
+      reached,
+      (byStep, key) => new Map([...byStep].filter(([step]) => step.task && isEdited(step, key))),
+    ),
 );
+
+/** The edited steps whose task the other side has as often, in other words. */
+export const findRespelled = oncePerObject((compared: CatalogDiff): ReadonlySet<Step> => {
+  const byTask = mapBoth(findEdited(compared), (byStep) =>
+    groupedBy([...byStep.keys()], keyOfTask),
+  );
+  return new Set(
+    [...byTask.old].flatMap(([task, old]) => {
+      const current = byTask.new.get(task) ?? [];
+      return current.length === old.length ? [...old, ...current] : [];
+    }),
+  );
+});
 
 /** Equal for tasks that differ only in names and tags, in the spelling of the module, or in `key=value` against YAML. */
 function keyOfTask({ task }: Step): string {

@@ -11,7 +11,7 @@ import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { toUnreadChange, type CallChange, type TaskNotice } from '../task-changes.js';
 import { writtenName } from './align-stops.js';
 import type { CatalogDiff } from './differences.js';
-import { findRespelled, identifyTask } from './edited-tasks.js';
+import { findEdited, findRespelled, identifyTask } from './edited-tasks.js';
 import { namePlaybook } from './list-changes.js';
 
 export interface SkippedTasks {
@@ -64,19 +64,18 @@ export function describeSkippedTasks(sides: Both<PlaySide>, compared: CatalogDif
   return result;
 }
 
-function listEditedSteps({ reached, catalogs, isEdited }: CatalogDiff): readonly EditedStep[] {
+function listEditedSteps(compared: CatalogDiff): readonly EditedStep[] {
+  const { catalogs } = compared;
   return (['old', 'new'] as const).flatMap((key) =>
-    [...reached[key]]
-      .filter(([step]) => step.task && isEdited(step, key))
-      .map(([step, byHost]) => ({
-        step,
-        key,
-        hosts: [...byHost.keys()],
-        runs: [...byHost].some(
-          ([host, calls]) =>
-            calls.length > 0 || (!isWork(step) && mayRunTask(catalogs[key], step, host)),
-        ),
-      })),
+    [...findEdited(compared)[key]].map(([step, byHost]) => ({
+      step,
+      key,
+      hosts: [...byHost.keys()],
+      runs: [...byHost].some(
+        ([host, calls]) =>
+          calls.length > 0 || (!isWork(step) && mayRunTask(catalogs[key], step, host)),
+      ),
+    })),
   );
 }
 
