@@ -3,9 +3,10 @@
  * find too many, but never too few.
  */
 import { dirname, join } from 'node:path';
-import { memo, once } from '../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Play, Project } from '../playbooks/model.js';
+import { isUnreadCode, listFilesOfScope } from '../playbooks/reads.js';
 import { contentsOf } from '../playbooks/scopes.js';
 import {
   indexNamers,
@@ -128,7 +129,7 @@ function openOrigins(
   return (file) => memo(origins, file, findOrigins);
 }
 
-/** A role that is not installed may read the `files` and `templates` beside the playbook that nothing names. */
+/** Code that was not read may use the `files` and `templates` beside the playbook that nothing names. */
 function listUnseenReaders(
   project: Project,
   path: string,
@@ -138,9 +139,23 @@ function listUnseenReaders(
   return project.plays.filter(
     (play) =>
       ['files', 'templates'].some((name) => isWithin(join(play.folder.path, name), path)) &&
-      contentsOf(project, play).gaps.some(({ kind, isRole }) => isRole && kind !== 'templated'),
+      hasUnreadCode(project)(play),
   );
 }
+
+/** Whether a play has a role that is not installed, or a template or tasks that are encrypted. */
+const hasUnreadCode = oncePerObject((project: Project) =>
+  oncePerObject((play: Play): boolean => {
+    const { gaps, scopes } = contentsOf(project, play);
+    const isUnread = (path: string): boolean => isUnreadCode(project, path);
+    return (
+      gaps.some(({ kind, isRole }) => isRole && kind !== 'templated') ||
+      scopes.some((scope) => listFilesOfScope(project, scope).some(isUnread)) ||
+      // A role also finds the templates beside the playbook.
+      project.files.listFiles(join(play.folder.path, 'templates')).some(isUnread)
+    );
+  }),
+);
 
 /** A name in a play is not one of the other plays of its playbook. */
 function narrowToPlay(users: readonly FileUser[], { file, range }: Namer): readonly FileUser[] {

@@ -4,6 +4,7 @@
  */
 import { basename, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { readsIn, readsInTemplate, type Reads } from './file-reads.js';
 import type { Project, TaskScope } from './model.js';
@@ -50,6 +51,14 @@ export function isTemplateFile(path: string, root: string): boolean {
   return (
     /(?<![/\\]roles)[/\\]templates[/\\]/.test(own) ||
     !/\.(?:ya?ml|json)(?:\.sample)?$|[/\\][^./\\]+$/.test(path)
+  );
+}
+
+/** Whether a path is that of a template or a file of tasks that is encrypted, or cannot be opened. */
+export function isUnreadCode({ files }: Project, path: string): boolean {
+  return (
+    /\.j2$|[/\\](?:templates|tasks|handlers)[/\\]/.test(path) &&
+    !files.readIf(path, (text) => !isVaultText(text))
   );
 }
 

@@ -13,10 +13,9 @@ import { listVaultsAt } from '../../ansible/analysis/host-files/unread.js';
 import { otherHost } from '../../ansible/analysis/plays/steps.js';
 import { listMissing } from '../../ansible/analysis/project-gaps.js';
 import { lineOf } from '../../ansible/playbooks/model.js';
-import { listFilesOfPlays } from '../../ansible/playbooks/reads.js';
+import { isUnreadCode, listFilesOfPlays } from '../../ansible/playbooks/reads.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { ChangedFile } from './plays/changed-files.js';
 import { withoutCovered } from './account/covered-files.js';
@@ -136,11 +135,7 @@ function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): rea
   const hasHiddenValues = files.some(({ hidden, users }) => hidden && !users.every(isPlay));
   if (hosts.size === 0 && !spread.byWord.has(anyGroup) && !hasHiddenValues) return [];
   const { project } = side.plays();
-  const unread = listFilesOfPlays(project).filter(
-    (path) =>
-      /\.j2$|[/\\](?:templates|tasks|handlers)[/\\]/.test(path) &&
-      !project.files.readIf(path, (text) => !isVaultText(text)),
-  );
+  const unread = listFilesOfPlays(project).filter((path) => isUnreadCode(project, path));
   return [
     ...new Set([
       ...listMissing(project).map(({ name }) => name),

@@ -166,7 +166,27 @@ const changes: Record<string, Row> = {
   'the condition that ends a host': ['- {meta: end_host, when: ansible_memtotal_mb > «1→2»}'],
 };
 
+/** Each changes a file beside the playbook that nothing visible names. */
+const encryptedReaders: Record<string, Row> = {
+  'an encrypted template of a role': [
+    '- template: src=a.j2 dest=/a',
+    '',
+    { ...inRole({ 'templates/a.j2': vault }), 'files/key.txt': '«a→b»' },
+  ],
+  'an encrypted template beside the playbook': [
+    '- template: src=a.j2 dest=/a',
+    '',
+    { 'templates/a.j2': vault, 'templates/key.txt': '«a→b»' },
+  ],
+  'encrypted tasks': [vault, '', { 'files/key.txt': '«a→b»' }],
+};
+
 const refactorings: Record<string, Row> = {
+  'a file that nothing names, if only variables are encrypted': [
+    '- template: src=a.j2 dest=/a',
+    vault,
+    { 'templates/a.j2': 'a', 'files/key.txt': '«a→b»' },
+  ],
   'full names': ['«- ufw: port=80 log=yes→- community.general.ufw: {log: true, port: 80}»'],
   'a quoted mode': ['- file: {path: /a, mode: «0644→"0644"»}'],
   'a quoted mode with a reader': [
@@ -265,6 +285,15 @@ describe('diff --tasks', () => {
       expect(stdout)
         .to.match(/^(?:@@|[~?] \/a +on) 1 host: web1/m)
         .and.not.include('Not compared');
+      expect(exitCode).to.equal(1);
+    });
+
+  for (const [title, row] of Object.entries(encryptedReaders))
+    it(`names the host for a file that ${title} may read`, async () => {
+      const { exitCode, stdout } = await compare(row);
+      expect(stdout)
+        .to.match(/^(?:@@|\? \/a +on) 1 host: web1/m)
+        .and.match(/Not compared[^]*key\.txt +reaches 1 host: web1/);
       expect(exitCode).to.equal(1);
     });
 
