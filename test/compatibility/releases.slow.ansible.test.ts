@@ -35,6 +35,7 @@ const digests = {
   '636b1fe3': '3d3909aaee5aa0b641ed1c0d02f7af08',
   '42e0bf04': '51b5144b887c7bc0a7b4704938180d01',
   bc254e18: 'd2eb961046c67a28c05f81a8828a239e',
+  '5ed37c89': '11413bc7675cdb1147254c7a769382c9',
 };
 
 const newest = Object.keys(digests).at(-1);
