@@ -40,6 +40,12 @@ const main = `
   console.log(describe());
 `;
 
+it('`npx tsc` is the native compiler', () => {
+  expect(run(join(projectRoot, 'node_modules/.bin/tsc'), '--version').stdout).to.match(
+    /^Version 7\./,
+  );
+});
+
 describe('scripts/build/build.mjs', () => {
   before(() => {
     for (const name of ['package.json', 'tsconfig.json', 'tsconfig.build.json'])

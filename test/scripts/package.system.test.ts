@@ -183,7 +183,6 @@ describe('the package', function () {
       loadInventory(nodeSystem, 5);
       export { inventory };`,
     );
-    const compiler = join(root, 'node_modules/typescript/bin/tsc');
     const options = [
       '--noEmit',
       '--strict',
@@ -193,6 +192,9 @@ describe('the package', function () {
       '--module',
       'nodenext',
     ];
-    expect(run('node', [compiler, ...options, 'lib/use.mts'])).to.equal('');
+    for (const name of ['typescript', '@typescript/native']) {
+      const compiler = join(root, 'node_modules', name, 'bin/tsc');
+      expect(run('node', [compiler, ...options, 'lib/use.mts']), name).to.equal('');
+    }
   });
 });
