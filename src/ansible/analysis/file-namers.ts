@@ -95,13 +95,16 @@ export function listNames(root: string, source: Source): readonly FileName[] {
 /** `root` is the folder of the project. */
 export function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
   const [literal, templated] = [new Map<string, Written[]>(), new Map<string, Written[]>()];
+  const specific = new Map<string, boolean>();
   for (const file of readers) {
     const source = all.read(file, maxLength);
     if (!source.ok) continue;
-    for (const name of listNames(root, source.value)) {
-      const last = basename(name.path);
-      if (name.folders === undefined && !isSpecific(name.path)) continue;
-      memo(last.includes(wildcard) ? templated : literal, last, () => []).push({ ...name, file });
+    // Most words recur in many files, and a large project has hundreds of thousands.
+    for (const { path, folders, range } of listNames(root, source.value)) {
+      if (folders === undefined && !memo(specific, path, isSpecific)) continue;
+      const last = path.includes('/') ? basename(path) : path;
+      const index = last.includes(wildcard) ? templated : literal;
+      memo(index, last, () => []).push({ path, folders, range, file });
     }
   }
   const candidates = new Map<string, readonly Written[]>();

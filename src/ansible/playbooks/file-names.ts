@@ -38,7 +38,9 @@ export const listNamesInYaml = oncePerObject(({ text }: Source): readonly FileNa
     const range = { start: end, end: (end += part.length) };
     const names = listInYaml(part.replaceAll(/^[ \t]*#.*/gm, ''));
     // An alias can repeat the text in another item.
-    return /\s&[\w-]/.test(part) ? names : names.map((name) => ({ ...name, range }));
+    return /\s&[\w-]/.test(part)
+      ? names
+      : names.map(({ path, folders }) => ({ path, folders, range }));
   });
 });
 
@@ -61,7 +63,9 @@ function listInYaml(code: string): readonly FileName[] {
     if (column < 0) continue;
     if (block !== undefined && column <= block.column) block = undefined;
     let [key, folders] = ['', block?.folders];
-    for (const { 1: word = '', 2: sign, index } of line.matchAll(wordOrKey)) {
+    // `matchAll` would copy the pattern for each line.
+    for (let match; (match = wordOrKey.exec(line)) !== null;) {
+      const { 1: word = '', 2: sign, index } = match;
       if (sign !== undefined) {
         key = word.slice(word.lastIndexOf('.') + 1);
         folders = findFolders(key, operand) ?? block?.folders;
@@ -91,6 +95,7 @@ export const listNamesInTemplate = oncePerObject(({ text }: Source): readonly Fi
 const expression = /\{\{[^]{0,1000}?\}\}|\{%[^]{0,1000}?%\}/g;
 /** Stands for the item of a loop whose items are written down, and are therefore words of the file. */
 const item = '\x02';
+const anyWildcard = new RegExp(`[*?${item}]`, 'g');
 const wordOrKey = new RegExp(
   String.raw`([\p{L}\w@+./*?${wildcard}${inRole}${item}-]+)(["']? *:(?=\s|$)|=)?`,
   'gu',
@@ -103,7 +108,7 @@ const scalar = /"([^"]+)"|'([^']+)'|(?<=: |- |\[|, )(?!\S+:\s)([^\s"'{[&!][^,"'\
 
 /** The values with a space or a parenthesis that look like the name of a file, as in `src: my file.conf`. */
 function listPhrases(line: string): readonly string[] {
-  if (line.length > maxLine) return [];
+  if (line.length > maxLine || !/\.\w|src/.test(line)) return [];
   return [...line.matchAll(scalar)].flatMap(({ 1: double, 2: single, 3: plain = '', index }) => {
     const text = double ?? single ?? plain.trim();
     const isName = /\.\w{1,10}$/.test(text) || /\bsrc[:=] *$/.test(line.slice(0, index));
@@ -121,7 +126,7 @@ function mask(code: string): string {
 }
 
 function toPath(word: string): string {
-  return word.replaceAll(item, wildcard).replaceAll(/[*?]/g, wildcard);
+  return word.replace(anyWildcard, wildcard);
 }
 
 /** The arguments of a module are not all names, but the items of a loop and a folded text are. */

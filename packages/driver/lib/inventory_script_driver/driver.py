@@ -28,6 +28,7 @@ from ansible.vars import manager as variable_manager
 
 from . import log
 from .patch import wraps
+from .shared_json import SharedJson
 from .stand_ins import install_stand_ins
 
 # In a larger inventory, the next question is unlikely to be about one of the first few hosts.
@@ -139,6 +140,7 @@ class Driver(InventoryCLI):
 
     def run(self) -> None:
         super(InventoryCLI, self).run()
+        self.shared_json = SharedJson(self.to_json)
         for request in self.requests:
             self.answer(result=getattr(self, request.pop("method"))(**request))
 
@@ -222,7 +224,7 @@ class Driver(InventoryCLI):
         """The JSON of a host's variables, and their names."""
         with exporting(False):
             variables = self._get_host_variables(self.inventory.hosts[name])
-        return self.to_json(variables), list(map(str, variables))
+        return self.shared_json.encode(variables), list(map(str, variables))
 
     def add_finals(self, finals: dict[str, tuple[str, list[str]]], deadline: float) -> None:
         """Reads more hosts until the deadline, or until Ansible has anything to say about one."""

@@ -27,7 +27,7 @@ export interface Looker extends VariableViewer {
   readonly lookAt: (step: Step, hosts: readonly ResolvedHost[]) => readonly Look[];
 }
 
-const certain: Uncertainty = { values: [], gaps: [] };
+export const certain: Uncertainty = { values: [], gaps: [] };
 
 /** `shown` has the hosts with their variables files. */
 export function lookInInventory(shown: ResolvedInventory, keys: Keys): readonly Look[] {

@@ -202,7 +202,7 @@ export function withLayers(plays: Plays, list: Plays['listLayers']): Plays {
   };
 }
 
-/** These plays are right only for one variable. They parse only the files that can set it. */
-export function narrowTo(plays: Plays, name: string): Plays {
-  return withLayers(plays, (step, host) => listLayers(step, host, [name]));
+/** These plays are right only for these variables. They parse only the files that can set them. */
+export function narrowTo(plays: Plays, names: readonly string[]): Plays {
+  return withLayers(plays, (step, host) => listLayers(step, host, names));
 }

@@ -91,7 +91,7 @@ const narrowed = oncePerObject((_plays: Plays) => new Map<string, Plays>());
 
 function playsOf({ plays, readsFew }: WholePlay, name: string): Plays {
   return memo(narrowed(plays), readsFew ? name : '', () =>
-    forTemplates(readsFew ? narrowTo(plays, name) : plays),
+    forTemplates(readsFew ? narrowTo(plays, [name]) : plays),
   );
 }
 

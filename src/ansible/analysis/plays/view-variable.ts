@@ -1,6 +1,6 @@
 /**
- * The layers that hosts have at the steps of plays, as far as one variable needs them. Only the files that can
- * set it are parsed, so a view is right for no other variable.
+ * The layers that hosts have at the steps of plays, as far as some variables need them. Only the files that can
+ * set these are parsed, so a view is right for no other variable.
  */
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -42,12 +42,22 @@ export function viewVariable(
   adapt: (plays: Plays) => Plays = (plays) => plays,
 ): VariableViewer {
   const name = whole.nameInAnsible(key);
-  const plays = adapt(narrowTo(whole, name));
+  const plays = adapt(narrowTo(whole, [name]));
+  return { name, plays, view: openView(plays, isOwnName(name) ? name : undefined) };
+}
+
+/** One view for several variables, as Ansible spells them. It is not right for a name that Ansible sets itself. */
+export function viewVariables(whole: Plays, names: readonly string[]): VariableViewer['view'] {
+  return openView(narrowTo(whole, names), undefined);
+}
+
+/** `ansibleName` is the variable of Ansible's own that the view is about, if it is about one. */
+function openView(plays: Plays, ansibleName: string | undefined): VariableViewer['view'] {
   const viewsWith = oncePerObject((_layers: ScopeLayers) => new Map<string, VariableView>());
-  const view: VariableViewer['view'] = (step, hosts) => {
+  return (step, hosts) => {
     const ofStep = [
       step.play.folder.path,
-      isOwnName(name) && step.use !== undefined,
+      ansibleName !== undefined && step.use !== undefined,
       step.isLoading,
     ].join();
     const slots = hosts.map((host) => {
@@ -64,10 +74,14 @@ export function viewVariable(
       );
       for (const [index, { host: listed, layers, id }] of missing.entries()) {
         const host = resolved.hosts[index] ?? listed;
+        const written = layersAt(plays, step, host);
         viewsWith(layers).set(id, {
           host,
           resolved,
-          layers: withOwnLayer(plays.inventory, layersAt(plays, step, host), name, step),
+          layers:
+            ansibleName === undefined
+              ? written
+              : withOwnLayer(plays.inventory, written, ansibleName, step),
           playLayers: listCertain(layers),
           warnings,
         });
@@ -75,7 +89,6 @@ export function viewVariable(
     }
     return slots.flatMap(({ layers, id }) => viewsWith(layers).get(id) ?? []);
   };
-  return { name, plays, view };
 }
 
 const describeJoined = oncePerObject((joined: object) => JSON.stringify(joined));

@@ -14,8 +14,7 @@ import type { LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { identifyEntry, type Variable } from './inventory-variables.js';
 import { scopeViewer, type ScopeView } from './scope-views.js';
-import type { Answer } from '../../../ansible/analysis/answers/model.js';
-import { askReadsInPlay } from '../../../ansible/analysis/answers/confirm-reads.js';
+import { askWinnersInPlay } from '../../../ansible/analysis/answers/confirm-reads.js';
 import { keyOfSpan } from '../../../ansible/analysis/answers/join-answers.js';
 import { openPlays } from '../../../ansible/analysis/plays/open-plays.js';
 
@@ -42,7 +41,7 @@ export function findLosses(
   const listViews = scopeViewer(project, linted);
   const findRead = readFinder(project);
   const groupByValue = valueGrouper(byName);
-  const confirmLoss = lossConfirmer(project, linted);
+  const confirmerIn = lossConfirmer(project, linted);
   const listNames = oncePerObject(({ entries }: MapNode) => {
     const names = entries.map(({ key }) => nameInAnsible(key));
     return new Set(names.filter((name) => byName.has(name)));
@@ -54,8 +53,10 @@ export function findLosses(
   const listContested = ({ above, certain }: ScopeView): readonly string[] =>
     listBrought(certain).filter((name) => above.some(({ vars }) => listNames(vars).has(name)));
   const losses = new Map<Variable, Loss>();
-  for (const view of listViews())
-    for (const name of listContested(view))
+  for (const view of listViews()) {
+    const contested = listContested(view);
+    const confirmLoss = confirmerIn(view.scope, contested);
+    for (const name of contested)
       for (const [variable, hosts] of groupByValue(view.certain, name)) {
         const { scope, above } = view;
         const { play } = scope;
@@ -63,7 +64,7 @@ export function findLosses(
         const read = findRead(scope, name);
         const rival = read && findRival(above, variable, combines);
         if (read === undefined || rival === undefined) continue;
-        const losing = confirmLoss(scope, variable, hosts);
+        const losing = confirmLoss(variable, hosts);
         const start = (): Loss => ({
           ...rival,
           play,
@@ -73,6 +74,7 @@ export function findLosses(
         });
         for (const host of losing) memo(losses, variable, start).hosts.add(host);
       }
+  }
   const lostNames = new Set([...losses.keys()].map(({ name }) => name));
   for (const { scope, above, hosts } of lostNames.size === 0 ? [] : listViews())
     for (const name of listBrought(hosts).filter((one) => lostNames.has(one)))
@@ -85,24 +87,31 @@ export function findLosses(
 }
 
 /**
- * Returns a function that keeps the hosts which get to a reader in a scope, and see another value there. The
- * written files do not show that a host skips a role.
+ * Keeps the hosts that get to a reader in a scope, and see another value there. The written files do not
+ * show that a host skips a role.
  */
+type LossConfirmer = (variable: Variable, hosts: readonly HostLayers[]) => readonly string[];
+
+/** Returns a function that gives the confirmer for the contested variables of a scope. */
 function lossConfirmer(
   project: Project,
   { inventory, resolved }: LintedHosts,
-): (scope: TaskScope, variable: Variable, hosts: readonly HostLayers[]) => readonly string[] {
+): (scope: TaskScope, contested: readonly string[]) => LossConfirmer {
   const byName = once(() => new Map(resolved.hosts.map((host) => [host.host.name, host])));
-  return ({ play, use }, { entry }, candidates) => {
-    const hosts = candidates.flatMap(({ name }) => byName().get(name) ?? []);
-    const answers = askReadsInPlay(openPlays(project, inventory, resolved), play, hosts, [
-      entry.key,
-    ]);
-    const isLost = ({ places, winners }: Answer): boolean =>
-      places.some(({ role }) => role?.path === use?.role.path) &&
-      winners.every(({ span }) => keyOfSpan(span) !== keyOfSpan(entry.value));
-    const losing = new Set(answers.filter(isLost).flatMap((answer) => answer.hosts));
-    return candidates.flatMap(({ name }) => (losing.has(name) ? name : []));
+  return ({ play, use }, contested) => {
+    const asker = once(() =>
+      askWinnersInPlay(openPlays(project, inventory, resolved), play, contested),
+    );
+    return ({ entry }, candidates) => {
+      const hosts = candidates.flatMap(({ name }) => byName().get(name) ?? []);
+      const lost = asker()(entry.key, hosts).filter(
+        ({ places, winners }) =>
+          places.some(({ role }) => role?.path === use?.role.path) &&
+          winners.every(({ span }) => keyOfSpan(span) !== keyOfSpan(entry.value)),
+      );
+      const losing = new Set(lost.flatMap((answer) => answer.hosts));
+      return candidates.flatMap(({ name }) => (losing.has(name) ? name : []));
+    };
   };
 }
 
