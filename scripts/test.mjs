@@ -1,5 +1,5 @@
 /**
- * `node scripts/test.mjs [--quick | --all | --release | --records] [OPTION…]`: runs test files in parallel, and
+ * `node scripts/test.mjs [--quick | --all | --release [PART…] | --records] [OPTION…]`: runs test files in parallel, and
  * passes other options on to mocha. The suffix of a file says what it needs:
  *
  *   NAME.test.ts           nothing, not even a fresh `dist/`           --quick
@@ -11,24 +11,23 @@
  *
  * Each mode includes those above it. A file with `.slow` before its suffix waits for `--all`. On other versions of
  * Node.js, `--all` repeats the tests of start-up and of the golden files, and `--release` the first two kinds.
+ * `--release --list` prints the parts of a release, and `--release PART…` runs only those.
  * `--records` only runs the files that keep what Ansible has answered, and renews their records.
  * Otherwise, except with `--quick`, the linter runs beside the tests, and so do the tests on the throw-away host.
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { findPart, findTier, mentions, releaseParts, root, testFiles } from './test-files.mjs';
 import { findAnsibles } from './tools/ansible-core.mjs';
 import { findHostObstacle } from './tools/host-support.mjs';
 import { findOtherNodes } from './tools/other-nodes.mjs';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
-
-const options = process.argv.slice(2);
+const { options, parts } = readArguments(process.argv.slice(2));
 const modes = ['--quick', '--all', '--release', '--records'];
-const tiers = ['release', 'host', 'system', 'slow', 'ansible', 'program'];
 /** How many random cases the laws try against real Ansible. Run alone, a file tries fewer. */
 const lawCases = {
   all: { ORDINARY_PROJECTS: 30, PLUGIN_CASES: 60, IMPORT_RUNS: 6, LAW_PROJECTS: 8 },
@@ -47,21 +46,13 @@ const lawCases = {
     CACHE_RUNS: 20,
   },
 };
-const testFiles = [
-  'test',
-  ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/test`),
-]
-  .filter((folder) => existsSync(join(root, folder)))
-  .flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true }).map((name) => `${folder}/${name}`),
-  )
-  .filter((path) => path.endsWith('.test.ts'))
-  .sort();
 const orderedFiles = putFirst(testFiles, usesGit);
 
 // Slow files start first, so that none of them runs alone at the end.
 if (options.includes('--quick')) {
   await runMocha(process.execPath, listFiles('quick'));
+} else if (options.includes('--release') && options.includes('--list')) {
+  listParts();
 } else if (options.includes('--records')) {
   await renewRecords();
 } else if (options.includes('--all') || options.includes('--release')) {
@@ -74,6 +65,34 @@ if (options.includes('--quick')) {
   process.stdout.write(await lint);
 }
 
+/** The words between `--release` and the next option name parts. Without any, all parts run. */
+function readArguments(words) {
+  const names = releaseParts.map(({ name }) => name);
+  const start = words.indexOf('--release') + 1;
+  const end =
+    start === 0
+      ? 0
+      : [...words, '-'].findIndex((word, index) => index >= start && word.startsWith('-'));
+  const named = words.slice(start, end);
+  const unknown = named.find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    console.error(`There is no part \`${unknown}\`. The parts are: ${names.join(', ')}`);
+    process.exit(2);
+  }
+  return { options: words.toSpliced(start, named.length), parts: named.length > 0 ? named : names };
+}
+
+function listParts() {
+  for (const { name, files, summary } of releaseParts) {
+    const { length } = files
+      ? testFiles.filter((path) => findPart(path) === name)
+      : listFiles('program', 'quick');
+    console.log(
+      `${name.padEnd(13)}${String(length).padStart(4)} ${length === 1 ? 'file ' : 'files'}  ${summary}`,
+    );
+  }
+}
+
 async function runAll(isRelease) {
   for (const [name, count] of Object.entries(lawCases[isRelease ? 'release' : 'all']))
     process.env[name] ??= String(count);
@@ -82,15 +101,25 @@ async function runAll(isRelease) {
     process.env.ALL_RECORDS = '1';
   }
   if (process.env.SEED !== undefined) console.log(`SEED=${process.env.SEED}`);
-  const lint = runLinter();
+  const lint = parts.includes('basic') ? runLinter() : '';
   await import('./tools/test-tools.mjs');
   await shareAnsibles();
-  const onHost = runHostTests();
-  const files = listFiles('system', 'slow', 'ansible', 'program', 'quick');
+  const onHost = parts.includes('host') ? runHostTests() : '';
+  const files = listFiles('system', 'slow', 'ansible', 'program', 'quick').filter(isInParts);
   // In a release, a law can take a third of the whole time.
   const startsEarly = (path) => isRelease && path.includes('/law.');
-  await runMocha(process.execPath, putFirst(files, startsEarly));
+  if (files.length > 0) await runMocha(process.execPath, putFirst(files, startsEarly));
   process.stdout.write(await onHost);
+  if (parts.includes('other-nodes')) await runOnOtherNodes(isRelease);
+  if (isRelease) await runReleaseTests();
+  process.stdout.write(await lint);
+}
+
+function isInParts(path) {
+  return parts.includes(findPart(path));
+}
+
+async function runOnOtherNodes(isRelease) {
   const repeated = isRelease
     ? listFiles('program', 'quick')
     : ['test/tools/cache/process.program.test.ts', 'test/golden.test.ts'];
@@ -98,8 +127,6 @@ async function runAll(isRelease) {
     console.log(`Node.js ${version}: repeating tests that need no other tools`);
     await runMocha(path, ['--reporter=dot', ...repeated]);
   }
-  if (isRelease) await runReleaseTests();
-  process.stdout.write(await lint);
 }
 
 /** With as many random cases as `--all` tries. */
@@ -131,18 +158,12 @@ function deriveReleaseSeed() {
 
 /** The files of these tiers, in this order. Mocha would run a file once for each glob that matches it. */
 function listFiles(...wanted) {
-  const findTier = (path) =>
-    tiers.find((tier) => path.split('.').slice(1).includes(tier)) ?? 'quick';
   return wanted.flatMap((tier) => orderedFiles.filter((path) => findTier(path) === tier));
 }
 
 /** A test process grows with each file, and the larger it is, the longer it takes to start another program. */
 function usesGit(path) {
   return mentions(path, /testRepository|support\/diff-edits\.js/);
-}
-
-function mentions(path, pattern) {
-  return pattern.test(readFileSync(join(root, path), 'utf8'));
 }
 
 function putFirst(files, isFirst) {
@@ -165,13 +186,14 @@ async function runHostTests() {
 
 /** Each of these files keeps about one core busy, so those of services run beside the others. */
 async function runReleaseTests() {
-  const runInTurn = (isOfServices) => {
-    const files = listFiles('release').filter(
-      (path) => path.startsWith('test/ansible/services/') === isOfServices,
-    );
-    return runMocha(process.execPath, ['--no-parallel', ...files], { isQuiet: isOfServices });
-  };
-  const outputs = await Promise.all([runInTurn(true), runInTurn(false)]);
+  const byPart = ['artefacts', 'deployments']
+    .filter((part) => parts.includes(part))
+    .map((part) => listFiles('release').filter((path) => findPart(path) === part));
+  const outputs = await Promise.all(
+    byPart.map((files, index) =>
+      runMocha(process.execPath, ['--no-parallel', ...files], { isQuiet: index > 0 }),
+    ),
+  );
   process.stdout.write(outputs.join(''));
 }
 
