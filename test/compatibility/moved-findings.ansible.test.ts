@@ -32,6 +32,8 @@ const newChecks: readonly Code[] = [
   'lint/not-executable',
   'source/null-field',
   'source/newer-state',
+  'source/split-at-spaces',
+  'load/left-out-source',
 ];
 
 type Texts = Readonly<Record<string, string>>;

@@ -23,6 +23,7 @@ export const codes = {
   'load/include-no-match': warning,
   'load/url': error,
   'load/ambiguous-folder': error,
+  'load/left-out-source': hint,
 
   'syntax/invalid': error,
   'syntax/invalid-space': error,
@@ -98,6 +99,7 @@ export const codes = {
   'source/no-effect': warning,
   'source/numeric-name': warning,
   'source/null-field': warning,
+  'source/split-at-spaces': warning,
   'source/newer-state': warning,
   'source/invalid-record': error,
   'source/duplicate-name': error,

@@ -272,6 +272,14 @@ source/null-field:
   fix: >-
     Write such a key in brackets: `tags["on-call"]`.
 
+source/split-at-spaces:
+  cause: >-
+    A list field of a CSV source has no separator, so a cell is also split at its spaces.
+  situation: >-
+    The cell `Non Production` gives the items `Non` and `Production`.
+  fix: >-
+    Say how the list is separated.
+
 source/newer-state:
   cause: >-
     The Terraform state in a source's `file` has a higher serial than the snapshot, and gives other records. Plays go on with the
