@@ -8,7 +8,7 @@ import { judge } from './verdict.mjs';
 const sizes = [90, 360];
 const [hostsPerGroup, filesPerPlay, rolesPerPlay, valuesPerFile, sharedFiles] = [4, 12, 4, 25, 40];
 /** The ratios belong to the sizes. The larger project has a higher one, because start-up weighs less in its time for parsing. */
-const limits = { ratios: [18, 38], growth: 6 };
+const limits = { ratios: [15, 30], growth: 5 };
 
 const parser = fileURLToPath(import.meta.resolve('js-yaml'));
 const parseAll = `import fs from 'node:fs';
