@@ -5,7 +5,9 @@ import { chmodSync, mkdirSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInitWithLink } from '../../src/cli/commands/init.js';
 import { ansibleVersions, quietly, temporaryFolder, toolPath } from '../support/ansible.js';
+import { runCommandLine } from '../support/command-line.js';
 import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
+import { writeFiles } from '../support/repository.js';
 
 const program = '/usr/local/bin/inventory-script';
 
@@ -79,9 +81,57 @@ describe('init --link', () => {
   });
 });
 
+describe('init --link in a project with its inventory in a subfolder', () => {
+  const typed =
+    '#!/usr/bin/env inventory-script\nplugin: inventory-script\nhosts: [{name: stage7}]\n';
+  const config = { '/fleet/ansible.cfg': '[defaults]\ninventory = staging/inventory.yaml\n' };
+  const other = { '/fleet/other.yaml': typed, '/fleet/hosts.ini': '[web]\nweb1\n' };
+
+  for (const [line, more, created, advice] of [
+    ['init --link', config, ['/fleet/inventory-script'], /^$/],
+    ['init --link -i staging', config, ['/fleet/inventory-script'], /^$/],
+    ['init --link staging', {}, ['/fleet/staging/inventory-script'], /^$/],
+    ['init --link', {}, [], /run `inventory-script init --link staging`/],
+    ['init --link -i staging/inventory.yaml', {}, [], /run `inventory-script init --link staging`/],
+    [
+      'init --link --plugin -i other.yaml',
+      { ...config, ...other },
+      [],
+      /set `inventory = other.yaml`/,
+    ],
+    ['init --link -i hosts.ini', other, [], /`hosts.ini` is no typed inventory/],
+    ['init --link -i gone', config, [], /`gone` is no typed inventory/],
+  ] as const)
+    it(`${line} with [${Object.keys(more).join(', ')}] creates [${created.join()}]`, async () => {
+      const system = memorySystem(
+        { '/fleet/staging/inventory.yaml': typed, ...more },
+        { cwd: '/fleet' },
+      );
+      const before = new Set(system.files.keys());
+      const { exitCode, stderr } = await runCommandLine(system, line.split(' '));
+      expect(stderr).to.match(advice);
+      expect(exitCode).to.equal(created.length > 0 ? 0 : 1);
+      expect([...system.files.keys()].filter((path) => !before.has(path))).to.deep.equal(created);
+    });
+});
+
 for (const ansible of await ansibleVersions())
   describe(`init --link with ${ansible.label}`, function () {
     this.timeout(60_000);
+
+    it('serves the inventory that ansible.cfg names', async () => {
+      const cwd = temporaryFolder('project');
+      writeFiles(cwd, {
+        'ansible.cfg': '[defaults]\ninventory = staging/inventory.yaml\n',
+        'staging/inventory.yaml': 'plugin: inventory-script\nhosts: [{name: stage7}]\n',
+      });
+      execFileSync('inventory-script', ['init', '--link'], {
+        cwd,
+        env: { ...process.env, PATH: toolPath() },
+      });
+      const args = ['-i', 'inventory-script', 'all', '--list-hosts'];
+      expect(await quietly(ansible, 'ansible', args, { cwd })).to.match(/\(1\):\s+stage7\s*$/);
+    });
 
     it('lets plays read the inventory next to the link, from any folder', async () => {
       const folder = temporaryFolder('project');

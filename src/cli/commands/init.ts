@@ -18,6 +18,7 @@ import { escapeControls } from '../../base/text/terminal.js';
 import type { TextResult } from '../terminal/output.js';
 import { starterConfig, starterIgnore, starterInventory, stateIgnore } from '../init/starter.js';
 import { linkProgram } from '../init/link-program.js';
+import { planLink } from '../init/plan-link.js';
 import { setUpPlugin } from '../init/set-up-plugin.js';
 import { excludeFromLint } from '../init/exclude-from-lint.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -61,10 +62,16 @@ export const initCommand = defineCommand({
   prints: 'text',
   isAboutInventory: false,
   isQuick: true,
-  async run({ system, scriptPath }, { DIR: directory = '.', link, plugin }) {
-    const init = (): Promise<TextResult> =>
-      link ? runInitWithLink(system, scriptPath, directory) : runInit(system, directory);
+  async run({ system, scriptPath, file }, { DIR: directory = '.', link, plugin }) {
     const folder = resolve(system.cwd, directory);
+    const plan = link ? planLink(system, folder, file) : 'sample';
+    if (typeof plan === 'object') return plan.refusal;
+    const init = async (): Promise<TextResult> => {
+      if (plan === 'link') return linkProgram(system, folder, scriptPath);
+      return await (link
+        ? runInitWithLink(system, scriptPath, directory)
+        : runInit(system, directory));
+    };
     if (!plugin || system.makeFolder(folder) !== undefined) return await init();
     const existing = findExistingInventories(system, folder);
     const setUp = await setUpPlugin(

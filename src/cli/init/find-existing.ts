@@ -1,4 +1,4 @@
-/** The inventories that a project already has, so that `init --plugin` does not add another. */
+/** The inventories that a project already has, so that `init --plugin` and `init --link` do not add another. */
 import { join } from 'node:path';
 import { overlay, type System } from '../../base/platform/system.js';
 import { listEnvironmentsBelow } from '../../tools/discover/environments-below.js';
@@ -9,6 +9,8 @@ export interface Existing {
   readonly paths: readonly string[];
   /** True if they are ordinary. */
   readonly areUnconverted: boolean;
+  /** True if a command in the folder reads them without `-i`. */
+  readonly isDefault: boolean;
 }
 
 /** Looks as commands in `folder` do, and then below it. An empty folder is a new project. */
@@ -20,11 +22,11 @@ export function findExistingInventories(system: System, folder: string): Existin
   if (located.ok) {
     const { sources, typed } = located.value;
     const areUnconverted = typed.length === 0;
-    return { paths: areUnconverted ? sources : typed.slice(0, 1), areUnconverted };
+    return { paths: areUnconverted ? sources : typed.slice(0, 1), areUnconverted, isDefault: true };
   }
   const paths =
     located.error.cause === 'several-configured'
       ? located.error.paths
       : listEnvironmentsBelow(system, folder).flatMap(({ typed }) => typed);
-  return paths.length === 0 ? undefined : { paths, areUnconverted: false };
+  return paths.length === 0 ? undefined : { paths, areUnconverted: false, isDefault: false };
 }
