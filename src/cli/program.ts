@@ -9,7 +9,12 @@ import { shellWord } from '../base/text/shell-word.js';
 import type { Context } from './arguments/context.js';
 import type { Command, CommandUsage } from './arguments/define-command.js';
 import { markDashedFiles } from './arguments/dashed-files.js';
-import { commandFirst, commandOf, valueFlags } from './arguments/file-first.js';
+import {
+  commandFirst,
+  commandOf,
+  valueFlags,
+  withoutInventoryWord,
+} from './arguments/file-first.js';
 import { helpText } from './arguments/help.js';
 import { checkCommand, Misuse, misuse } from './arguments/misuse.js';
 import { quickParse } from './arguments/quick-parse.js';
@@ -52,7 +57,7 @@ export async function runProgram(
   commands: readonly Command[] = allCommands,
 ): Promise<CommandResult> {
   const takesValue = valueFlags(commands);
-  const spelled = withOwnSpellings(args);
+  const spelled = withoutInventoryWord(system, withOwnSpellings(args), commands);
   const ordered = commandFirst(markDashedFiles(system, spelled), commands);
   const selectedCommand = commandOf(ordered, commands);
   if (selectedCommand === undefined) throw new Error('the command without a name is missing');

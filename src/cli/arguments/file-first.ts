@@ -2,7 +2,9 @@
  * Converts a FILE before the command to `-i FILE`. A shebang produces this order, as in
  * `./inventory.yaml show --host gena`.
  */
+import { join } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
+import type { System } from '../../base/platform/system.js';
 import type { CommandUsage } from './define-command.js';
 import { knownFlags } from './known-flags.js';
 
@@ -41,6 +43,24 @@ export function commandFirst(
     return args;
   const rest = args.filter((_, index) => index !== fileIndex && index !== commandIndex);
   return [command, ...rest, '--inventory', file];
+}
+
+/**
+ * Drops the word `inventory` in `inventory validate -i FILE` and `inventory show -i FILE`. Without `-i`, or if
+ * such a path exists, the word is a FILE.
+ */
+export function withoutInventoryWord(
+  system: System,
+  args: readonly string[],
+  commands: readonly CommandUsage[],
+): readonly string[] {
+  const [word = -1, command = -1] = operandIndexes(args, commands);
+  const isPrefix =
+    args[word] === 'inventory' &&
+    ['validate', 'show'].includes(args[command] ?? '') &&
+    args.some((argument) => /^(?:-i|--inventory(?:=|$))/.test(argument)) &&
+    system.kindOf(join(system.cwd, 'inventory')) === undefined;
+  return isPrefix ? args.toSpliced(word, 1) : args;
 }
 
 /**
