@@ -83,11 +83,12 @@ runs:
         INPUT_SARIF: ${{ inputs.sarif }}
         INPUT_REPORT: ${{ inputs.report }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}
-      # Only this step sees the Ansible that it installs.
+      # Only this step sees the Ansible that it installs. The program wraps private functions of Ansible, so the
+      # version stops at the newest that its tests have passed.
       run: |
         if ! command -v ansible-inventory > /dev/null && node "$FOLDER/scripts/action/needs-ansible.mjs"; then
           ansible="$RUNNER_TEMP/inventory-script-ansible"
-          python3 -m venv "$ansible" && "$ansible/bin/pip" install --quiet --no-cache-dir ansible-core ||
+          python3 -m venv "$ansible" && "$ansible/bin/pip" install --quiet --no-cache-dir 'ansible-core<2.23' ||
             echo "::warning::ansible-core could not be installed"
           PATH="$PATH:$ansible/bin"
         fi

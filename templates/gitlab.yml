@@ -6,7 +6,7 @@ spec:
     repository:
       description: the Git URL of inventory-script
     version:
-      description: a tag of that repository
+      description: a tag, branch or commit of that repository
     stage:
       default: test
     image:
@@ -63,7 +63,16 @@ inventory-script:
     when: always
   script:
     - sources=$(mktemp -d)
-    - git -c advice.detachedHead=false clone --quiet --depth 1 --branch "$INPUT_VERSION" -- "$INPUT_REPOSITORY" "$sources"
+    - git init --quiet "$sources"
+    # A server finds a commit only by its whole name, so a shortened one needs the history.
+    - |
+      if git -C "$sources" fetch --quiet --depth 1 -- "$INPUT_REPOSITORY" "$INPUT_VERSION" 2> /dev/null; then
+        commit=FETCH_HEAD
+      else
+        git -C "$sources" fetch --quiet --tags -- "$INPUT_REPOSITORY" '+refs/heads/*:refs/remotes/origin/*'
+        commit=$INPUT_VERSION
+      fi
+    - git -C "$sources" switch --quiet --detach -- "$commit"
     - folder=$(node "$sources/scripts/action/install.mjs" install .inventory-script)
     - |
       if ! command -v ansible-inventory > /dev/null && node "$folder/scripts/action/needs-ansible.mjs"; then

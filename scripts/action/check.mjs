@@ -121,6 +121,13 @@ function rangeOfChange() {
     : env.CI_MERGE_REQUEST_TARGET_BRANCH_SHA || env.CI_MERGE_REQUEST_DIFF_BASE_SHA;
   const base = input('BASE') || target;
   if (!base || base === 'none') return undefined;
+  if (lacksPullRequest(base)) {
+    log(
+      'warning',
+      'the checkout does not have the commits of the pull request, so they are not checked and no comment is written; under `pull_request_target`, set `ref` of actions/checkout to the head of the request',
+    );
+    return undefined;
+  }
   // Such an inventory is always checked, so only the comment needs the history.
   if (isOrdinary && input('COMMENT') !== 'true') return undefined;
   const { status, stderr } = isOrdinary
@@ -132,6 +139,18 @@ function rangeOfChange() {
     `the changes since ${base} are unknown, so all inventories are checked and no comment is written; if its history is missing, fetch it (${isGithub ? 'fetch-depth' : 'GIT_DEPTH'}: 0): ${stderr}`,
   );
   return undefined;
+}
+
+/** Under `pull_request_target`, the default checkout is `GITHUB_SHA`, which is a commit of the base repository. */
+function lacksPullRequest(base) {
+  if (!isGithub || !env.GITHUB_EVENT_NAME?.startsWith('pull_request')) return false;
+  const isPartOf = (commit) =>
+    spawnSync('git', ['merge-base', '--is-ancestor', '--end-of-options', 'HEAD', commit]).status ===
+    0;
+  return (
+    isPartOf(base) ||
+    (env.GITHUB_EVENT_NAME === 'pull_request_target' && isPartOf(env.GITHUB_SHA ?? base))
+  );
 }
 
 /**
@@ -153,7 +172,8 @@ async function comment() {
   const review = reviewOf(env);
   if (review === undefined) return;
   try {
-    await updateComment(review, { subject: files.join('\n'), text, hasChanges });
+    const subject = [...files, ...playbooks].join('\n');
+    await updateComment(review, { subject, secrets: extraVars.join('\n'), text, hasChanges });
   } catch (error) {
     log('warning', `the comment was not written: ${error.message}; ${review.help}`);
   }

@@ -1,5 +1,5 @@
 /** Keeps one comment up to date on a GitHub pull request or a GitLab merge request. */
-import { createHash } from 'node:crypto';
+import { createHash, scryptSync } from 'node:crypto';
 
 const { AbortSignal, fetch } = globalThis;
 const pageSize = 100;
@@ -29,12 +29,17 @@ export function reviewOf(env) {
 }
 
 /**
- * Updates the comment about `subject`, which distinguishes jobs for different folders. Creates the
- * comment if it does not exist and there are changes. Rejects if the server refuses a request.
+ * Updates the comment of this job. `subject` and `secrets` are the inputs that distinguish it from other jobs.
+ * Creates the comment if it does not exist and there are changes. Rejects if the server refuses a request.
  */
-export async function updateComment(review, { subject, text, hasChanges }) {
+export async function updateComment(review, { subject, secrets, text, hasChanges }) {
   if (!/^[!-~]+$/.test(review.token ?? '')) throw new Error('the token is missing or malformed');
-  const digest = createHash('sha256').update(subject).digest('hex').slice(0, 12);
+  // Everyone can read the marker, so it must not let them try passwords quickly.
+  const salt = `${review.comments}\n${subject}`;
+  const hash = secrets
+    ? scryptSync(secrets, salt, 6)
+    : createHash('sha256').update(subject).digest();
+  const digest = hash.toString('hex').slice(0, 12);
   const marker = `<!-- inventory-script diff ${digest} -->`;
   const body = `${marker}\n${text}`;
   const previous = await findComment(review, marker);

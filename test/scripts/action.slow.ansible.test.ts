@@ -200,12 +200,14 @@ describe('in the CI of examples/company,', function () {
     await runAction({ checks: '' });
     repository.commit({ 'inventories/lab/hosts': '[web]\nlab1\n' });
     const tools = temporaryFolder('tools');
-    writeFiles(tools, { python3: `#!/bin/sh\necho "$@" > '${tools}/python.log'\nexit 1\n` });
+    const failing = `#!/bin/sh\necho "$@" >> '${tools}/python.log'\n[ "$2" = venv ]\n`;
+    writeFiles(tools, { python3: failing });
+    writeFiles(runner, { 'inventory-script-ansible/bin/pip': failing });
     const programs = ['node', 'git', 'bash'].join(' ');
     await shell(`for name in ${programs}; do ln -s "$(command -v $name)" '${tools}'; done`, {});
     const { exitCode, log } = await runAction({ base: 'HEAD~1', comment: 'true' }, { PATH: tools });
     expect(exitCode, log).to.equal(0);
-    expect(textOf(tools, 'python.log')).to.match(/^-m venv /);
+    expect(textOf(tools, 'python.log')).to.match(/^-m venv .*\ninstall .* ansible-core<2\.\d+\n$/);
     expect(log).to.include('::warning::ansible-core could not be installed');
     expect(server.comments[0]?.body).to.include('`inventories/lab/hosts`: not compared');
   });
@@ -288,6 +290,30 @@ describe('in the CI of examples/company,', function () {
     expect(textOf(runner, 'summary')).to.include('1 of 1 host: 1 file changed');
   });
 
+  it('GitHub keeps a comment for each choice of playbooks and extra variables', async () => {
+    const jobs = [
+      {},
+      { playbook: 'summary.yml' },
+      { 'extra-vars': 'a=1' },
+      { 'extra-vars': 'a=2' },
+    ];
+    for (const job of [...jobs, ...jobs.slice(-1)])
+      await runAction({ checks: '', file: 'web/staging', comment: 'true', ...job });
+    expect(server.comments).to.have.length(jobs.length);
+  });
+
+  it('GitHub warns if the checkout lacks the pull request', async () => {
+    const base = repository.git('rev-parse', 'origin/main').trim();
+    const event = { GITHUB_EVENT_NAME: 'pull_request_target', GITHUB_SHA: base };
+    const inputs = { checks: '', comment: 'true' };
+    expect(await runAction(inputs, event)).to.deep.equal({ exitCode: 0, log: '' });
+    const [body] = server.comments.map((comment) => comment.body);
+    repository.git('reset', '--quiet', '--hard', base);
+    const { log } = await runAction(inputs, event);
+    expect(log).to.match(/^::warning::the checkout does not have the commits of the pull request/);
+    expect(server.comments.map((comment) => comment.body)).to.deep.equal([body]);
+  });
+
   it('GitHub warns if `files` is mistaken for `file`', async () => {
     const { exitCode, log } = await runAction({ checks: '', files: 'web' });
     expect(exitCode, log).to.equal(0);
@@ -352,7 +378,14 @@ describe('in the CI of examples/company,', function () {
       'web.stg.example.org',
     );
     commitChange('workers: 3', 'workers: 4');
-    await shell(job.script.join('\n'), { ...variables, INPUT_CHECKS: '', INPUT_REPORT: '' });
+    const pinned = sources.git('rev-parse', 'HEAD').trim();
+    sources.commit({ 'scripts/action/check.mjs': 'process.exit(3);\n' });
+    for (const version of [pinned, pinned.slice(0, 8)]) {
+      const inputs = { INPUT_VERSION: version, INPUT_CHECKS: '', INPUT_REPORT: '' };
+      expect(await shell(job.script.join('\n'), { ...variables, ...inputs })).to.include({
+        exitCode: 0,
+      });
+    }
     expect(server.comments).to.have.length(1);
     expect(server.comments[0]?.body).to.include('nginx.workers  2 → 4');
 
@@ -361,6 +394,7 @@ describe('in the CI of examples/company,', function () {
     const withoutAnsible = `command() { return 1; }\n${job.script.join('\n')}`;
     await shell(withoutAnsible, {
       ...variables,
+      INPUT_VERSION: pinned,
       INPUT_FILE: 'hosts.ini',
       INPUT_CHECKS: '',
       INPUT_REPORT: '',
