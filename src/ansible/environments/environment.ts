@@ -20,9 +20,12 @@ export function describeEnvironment(
   from: Viewpoint,
   { sources }: Pick<Environment, 'sources'>,
 ): string {
-  return sources
-    .map((source) => (isAbsolute(source) ? displayName(from, source) : source))
-    .join(', ');
+  return sources.map((source) => describeSource(from, source)).join(', ');
+}
+
+/** A source as a user would type it after `-i`. */
+export function describeSource(from: Viewpoint, source: string): string {
+  return isAbsolute(source) ? displayName(from, source) : source;
 }
 
 /** Whether it has a source that is not one of its typed inventories. */

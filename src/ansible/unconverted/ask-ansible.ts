@@ -55,6 +55,8 @@ export interface UnconvertedRequest {
   readonly runsSources: boolean;
   /** If set, Ansible confirms the values of this host only, which saves most of the time. */
   readonly host?: string | undefined;
+  /** Makes a source that is not read an error also beside a typed inventory, where it is otherwise a warning. */
+  readonly needsAllSources?: boolean;
   /** What Ansible gets in place of some files, by path. */
   readonly standIns?: Readonly<Record<string, StandIn>>;
 }

@@ -1,7 +1,7 @@
 /**
  * Opens a typed inventory together with the other sources of its environment. Ansible reads those, and
  * gets the typed inventory's groups from us, so that nothing of the project runs. A source that cannot
- * be merged is a warning, because Ansible goes on without it too.
+ * be merged is a warning, because Ansible goes on without it too, unless the request needs all sources.
  * Loads late: most typed inventories are the only source.
  */
 import { isAbsolute } from 'node:path';
@@ -43,7 +43,7 @@ export async function loadMixed(
     reportUnmerged(typed, [path], { message: 'only one typed inventory is read at a time' }),
   );
   const alone = (warnings: readonly Diagnostic[]): Outcome<OpenInventory> => ({
-    value: withGaps(typed, [...separate, ...warnings]),
+    value: withGaps(typed, request, [...separate, ...warnings]),
     diagnostics,
   });
   if (unread.length === others.length)
@@ -61,7 +61,7 @@ export async function loadMixed(
   const paths = [...roles.keys()];
   const earlier = new Set(paths.slice(0, [...roles.values()].lastIndexOf('typed')));
   return {
-    value: withGaps(mergeSources(typed, other.value, earlier), gaps, other.value.warnings),
+    value: withGaps(mergeSources(typed, other.value, earlier), request, gaps, other.value.warnings),
     diagnostics: [...diagnostics, ...other.diagnostics],
   };
 }
@@ -69,6 +69,7 @@ export async function loadMixed(
 /** `gaps` are the warnings about the sources that are left out. Any of those may have a host that is not known. */
 function withGaps(
   inventory: OpenInventory,
+  { needsAllSources = false }: UnconvertedRequest,
   gaps: readonly Diagnostic[],
   others: readonly Diagnostic[] = [],
 ): OpenInventory {
@@ -79,7 +80,9 @@ function withGaps(
       : error;
   return {
     ...inventory,
-    warnings: [...gaps, ...others],
+    ...(needsAllSources
+      ? { unreadSources: gaps.map(asError), warnings: others }
+      : { warnings: [...gaps, ...others] }),
     select(selection) {
       const { value, diagnostics } = inventory.select(selection);
       return {
@@ -148,4 +151,8 @@ function reportUnmerged(
 
 function asWarning(error: Diagnostic): Diagnostic {
   return { ...error, severity: 'warning' };
+}
+
+function asError(warning: Diagnostic): Diagnostic {
+  return { ...warning, severity: 'error' };
 }

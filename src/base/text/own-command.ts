@@ -8,11 +8,12 @@ import { fileWord } from './shell-word.js';
 export type CommandFor = (words: string) => string;
 
 /**
- * Builds commands for the inventory in `file` (a file or folder), or for the default one if it is
- * undefined.
+ * Builds commands for the inventory in `files` (a file or folder, or several to merge), or for the
+ * default one if it is undefined.
  */
-export function commandFor(file: string | undefined): CommandFor {
-  const start = file === undefined ? 'inventory-script' : `inventory-script -i ${fileWord(file)}`;
+export function commandFor(files: string | readonly string[] | undefined): CommandFor {
+  const flags = [files ?? []].flat().map((file) => `-i ${fileWord(file)}`);
+  const start = ['inventory-script', ...flags].join(' ');
   return (words) => `${start} ${words}`;
 }
 

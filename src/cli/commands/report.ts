@@ -46,7 +46,11 @@ import {
   withCheckedInventory,
   type CheckedResolution,
 } from '../inventory/with-checked-inventory.js';
-import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import {
+  detectUnconverted,
+  mergeNamedSources,
+  unconvertedFlags,
+} from '../inventory/unconverted-flags.js';
 
 export const reportCommand = defineCommand({
   name: 'report',
@@ -76,10 +80,14 @@ export const reportCommand = defineCommand({
   prints: [{ flag: 'output', is: '-', kind: 'verbatim' }],
   run(given, options) {
     const { index, output, force, host, tag, service } = options;
-    const context = detectUnconverted(given, {
-      ...options,
-      recursive: options.recursive || (index !== undefined && given.files.length === 0),
-    });
+    const isOneReport = index === undefined && !options.recursive && given.files.length > 1;
+    const merged = isOneReport ? mergeNamedSources(given, options) : undefined;
+    const context =
+      merged ??
+      detectUnconverted(given, {
+        ...options,
+        recursive: options.recursive || (index !== undefined && given.files.length === 0),
+      });
     const play = readPlayFlags(context.system, options);
     if (index === undefined) {
       if (context.unconverted === undefined && targetsOf(context, options) !== undefined)

@@ -23,6 +23,7 @@ import {
 } from '../../tools/discover/environments-below.js';
 import {
   findTypedInventory,
+  listNamed,
   notifyOfOtherInventory,
 } from '../../tools/discover/find-environment.js';
 import type { Environment } from '../../ansible/environments/environment.js';
@@ -32,6 +33,7 @@ import { commandFor } from '../../base/text/own-command.js';
 import { findProjectAbove } from '../../tools/discover/project-above.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { findProjectPart } from '../../tools/discover/project-parts.js';
+import { notifyOfLeftOutSources } from './left-out-sources.js';
 
 const [firstName, secondName] = inventoryNames;
 
@@ -40,14 +42,21 @@ interface LocateRequest extends FindRequest {
   readonly environment?: Environment | undefined;
 }
 
-/** Returns the absolute path of the inventory, and says so if Ansible would use another. */
+/** Returns the absolute path of the inventory, and says so if Ansible would use another, or more sources. */
 export function locateInventory(
   system: System,
   request: LocateRequest,
 ): Result<string, Diagnostic> {
   const located = findOnce(system, request);
   if ('path' in located && located.origin === 'found') notifyOfOtherInventory(system, located.path);
+  if ('path' in located && request.takesUnconverted === true && namesFolder(system, request))
+    notifyOfLeftOutSources(system, located.path, request);
   return toResult(system, located, request);
+}
+
+function namesFolder(system: System, { file }: FindRequest): boolean {
+  const [named] = listNamed(system, file === undefined ? [] : [file]);
+  return named !== undefined && system.kindOf(resolve(system.cwd, named)) === 'folder';
 }
 
 function findOnce(system: System, request: LocateRequest): Found | NotFound {

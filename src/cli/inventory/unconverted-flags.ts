@@ -4,10 +4,12 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import {
   findEnvironment,
   findUnconvertedSources,
+  mergeWithTyped,
   notifyOfOtherInventory,
   type UnconvertedSources,
 } from '../../tools/discover/find-environment.js';
 import { overlay, type FileRead, type System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -65,8 +67,11 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
     const unconverted = { ...detected, ...readOpenOptions(system, options) };
     return { ...context, environment, unconverted };
   }
-  if (files.length > 1 && !canRecurse)
+  if (files.length > 1 && !canRecurse) {
+    const merged = mergeNamedSources(context, options);
+    if (merged !== undefined) return merged;
     throw new Misuse(`expected one inventory, got ${files.join(' and ')}`);
+  }
   // The file that was recognized as ours is not read again for loading it.
   const readFile = (path: string, maxBytes?: number): FileRead => {
     if (last?.[0] !== path) return system.readFile(path, maxBytes);
@@ -83,6 +88,19 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
     isSearched: isOpen,
     system: overlay(system, { readFile }),
   };
+}
+
+/** Reads the values of `-i` as one environment. Undefined unless exactly one of them is a typed inventory. */
+export function mergeNamedSources(
+  context: Context,
+  options: UnconvertedFlagValues,
+): Context | undefined {
+  const { system, files } = context;
+  const environment = mergeWithTyped(system, files);
+  if (environment === undefined) return undefined;
+  const file = displayName(system, environment.typed[0] ?? '');
+  const mixed = { ...readOpenOptions(system, options), needsAllSources: true };
+  return { ...context, file, files: [file], environment, mixed };
 }
 
 function listUnconverted(environment: Environment | undefined): UnconvertedSources | undefined {

@@ -39,23 +39,27 @@ export async function withOpenInventory(
   request: CommandRequest,
   run: Run<Outcome<OpenInventory>>,
 ): Promise<CommandResult> {
-  if (request.unconverted !== undefined) {
-    const { value, diagnostics: own } = await openAnalysis(system).openUnconverted(
-      request.unconverted,
-    );
-    const diagnostics = [...value.unreadSources, ...own];
-    if (!value.isSound || (value.unreadSources.length > 0 && request.acceptsGaps !== true))
-      return failure(system, diagnostics, request.colour);
-    return await run({ value, diagnostics });
-  }
-  return await withInventoryPath(system, request, async (path) => {
-    const [analysis, { environment, mixed }] = [openAnalysis(system), request];
-    return await run(
+  const analysis = openAnalysis(system);
+  const runIfRead = async ({
+    value,
+    diagnostics: later,
+  }: Outcome<OpenInventory>): Promise<CommandResult> => {
+    const diagnostics = [...value.unreadSources, ...later];
+    const isUnreadable = value.format !== 'typed' && !value.isSound;
+    return isUnreadable || (value.unreadSources.length > 0 && request.acceptsGaps !== true)
+      ? failure(system, diagnostics, request.colour)
+      : await run({ value, diagnostics });
+  };
+  const { unconverted, environment, mixed } = request;
+  if (unconverted !== undefined)
+    return await runIfRead(await analysis.openUnconverted(unconverted));
+  return await withInventoryPath(system, request, async (path) =>
+    runIfRead(
       await (mixed && environment?.typed[0] === path
         ? analysis.open(environment, mixed)
         : analysis.openTyped(path)),
-    );
-  });
+    ),
+  );
 }
 
 /** The selected hosts of an inventory, with the diagnostics of loading and resolving. */

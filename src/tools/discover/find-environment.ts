@@ -72,6 +72,22 @@ export function findEnvironment(
   );
 }
 
+/**
+ * The environment of several `-i`, if exactly one of them is a typed inventory. As always, a folder
+ * stands for the typed inventory in it.
+ */
+export function mergeWithTyped(system: System, files: readonly string[]): Environment | undefined {
+  const named = resolveSources(system, files);
+  const [typed, other] = new Set(
+    named.filter((source) => findFormat(system, [source]) === 'typed'),
+  );
+  if (typed === undefined || other !== undefined) return undefined;
+  const located = findInventory(system, { file: typed, scriptPath: typed });
+  if ('cause' in located) return undefined;
+  const sources = named.map((source) => (source === typed ? located.path : source));
+  return { sources, typed: [located.path], origin: 'named', config: undefined };
+}
+
 /** For a command that reads only our format. The file may be in another, which the loader reports. */
 export function findTypedInventory(system: System, request: FindRequest): Found | NotFound {
   // Without another candidate, the file need not be read before it is loaded.

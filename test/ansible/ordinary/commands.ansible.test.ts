@@ -222,9 +222,10 @@ describe('an ordinary inventory', function () {
       expect((await run(oldest.systemIn(folder), line)).stderr).to.match(/^a.ini:3:9: .*UTF-8/m);
   });
 
-  it('is not merged with one in our format', async () => {
-    const mixed = createProject({ ...project, 'own.yaml': 'hosts:\n  - name: a\n' });
-    const { stderr } = await run(oldest.systemIn(mixed), 'hosts -i own.yaml -i hosts.ini');
+  it('is not merged with two in our format', async () => {
+    const typed = 'hosts:\n  - name: a\n';
+    const mixed = createProject({ ...project, 'a.yaml': typed, 'b.yaml': typed });
+    const { stderr } = await run(oldest.systemIn(mixed), 'hosts -i a.yaml -i b.yaml -i hosts.ini');
     expect(stderr).to.include('expected one inventory');
   });
 

@@ -143,3 +143,60 @@ describe('a typed inventory beside other sources', function () {
     expect(stdout).to.match(/\nnew,1\r?\nnew,1\r?\n$/);
   });
 });
+
+describe('a typed inventory that -i names with other sources', function () {
+  this.timeout(120_000);
+  const system = create('gone.ini', {
+    'lab/inventory.yaml': typed,
+    'lab/secrets.yaml': 'token: hush\n',
+    'lab/vagrant_hosts': '[web]\nweb1 db=vagrant\n',
+    'alone/inventory.yaml': typed,
+    'broken.ini': '[a:b]\n',
+  });
+
+  for (const [line, expected] of [
+    ['get web1 db -i inventory.yaml -i legacy.ini', /^old\n$/],
+    ['get web1 db -i lab/vagrant_hosts -i inventory.yaml', /^new\n$/],
+    ['get web1 db -i alone -i legacy.ini', /^old\n$/],
+    ['hosts -i inventory.yaml -i extra1,', /^web1\nweb2\nextra1\n$/],
+    ['report -o - -i inventory.yaml -i legacy.ini', /old2/],
+    ['get web1 db -i alone', /^new\n$/],
+  ] as const)
+    it(`answers ${line}`, async () => {
+      const { stdout, stderr, exitCode } = await run(system, line);
+      expect({ stderr, exitCode }).to.deep.equal({ stderr: '', exitCode: 0 });
+      expect(stdout).to.match(expected);
+    });
+
+  for (const source of ['cloud.sh', 'gone.ini', 'broken.ini'])
+    for (const command of ['get web1 db', 'hosts', 'explain web1 db', 'tasks web1'])
+      it(`fails ${command} if ${source} is not read`, async () => {
+        const { stderr, exitCode } = await run(system, `${command} -i inventory.yaml -i ${source}`);
+        expect(stderr).to.include(`${source}:1:1: error:`);
+        expect(exitCode).to.equal(1);
+        expect(existsSync(join(system.cwd, 'ran'))).to.equal(false);
+      });
+
+  it('names what a folder leaves out, with a command that merges it', async () => {
+    const { stdout, stderr, exitCode } = await run(system, 'get -i lab web1 db');
+    expect([stdout, exitCode]).to.deep.equal(['new\n', 0]);
+    expect(stderr).to.match(/^inventory-script: `lab\/vagrant_hosts` is left out/);
+    const [, suggested = ''] = /run `inventory-script (.*)`/.exec(stderr) ?? [];
+    expect(await run(system, suggested)).to.include({ stdout: 'vagrant\n', stderr: '' });
+  });
+
+  for (const line of ['validate lab --strict', 'lint -i lab --strict'])
+    it(`names it in ${line}, which still passes`, async () => {
+      const { stderr, exitCode } = await run(
+        create('lab', {
+          'lab/inventory.yaml': 'hosts: [{name: a}]',
+          'alone/inventory.yaml': 'hosts: [{name: a}]',
+          'lab/more': '[web]\nb\n',
+          'group_vars/old.yml': undefined,
+        }),
+        line,
+      );
+      expect(stderr).to.match(/`lab\/more` is left out.*set `inventory = lab`/);
+      expect(exitCode).to.equal(0);
+    });
+});
