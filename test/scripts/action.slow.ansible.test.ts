@@ -2,57 +2,17 @@
  * The action, the GitLab template and the hooks, with the inputs of `examples/company`. Their shell
  * steps run as a runner would run them. In place of npm, a script links the build of this checkout.
  */
-import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { parseAllDocuments } from 'yaml';
 import { nodeSystem } from '../../src/base/platform/system.js';
 import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
+import { documentsOf, expand, inputValues, textOf } from '../support/ci-jobs.js';
+import type { Inputs, JobResult, Step, Values } from '../support/ci-jobs.js';
 import { runCommandLine } from '../support/command-line.js';
 import { testRepository, writeFiles, type TestRepository } from '../support/repository.js';
 import { startReviewServer, type ReviewServer } from '../support/review-server.js';
 import { isSarif } from '../support/sarif.js';
-
-type Values = Readonly<Record<string, string>>;
-type Inputs = Readonly<Record<string, { readonly default?: string }>>;
-interface Step {
-  readonly id?: string;
-  readonly uses?: string;
-  readonly run?: string;
-  readonly env?: Values;
-  readonly with?: Values;
-}
-interface JobResult {
-  readonly exitCode: number;
-  readonly log: string;
-}
-
-const textOf = (...path: string[]): string => readFileSync(join(...path), 'utf8');
-const documentsOf = (name: string): unknown[] =>
-  [...parseAllDocuments(textOf(projectRoot, name), { schema: 'failsafe' })].map(
-    (document): unknown => document.toJS(),
-  );
-
-/** Replaces the expressions of GitHub and GitLab, which must all be known. */
-function expand(templates: Values, values: Values): Values {
-  const expanded = (text: string): string =>
-    text.replace(/\$[{[]{2} (\S+) [}\]]{2}/g, (_, name: string) =>
-      expanded(values[name] ?? expect.fail(`unknown ${name}`)),
-    );
-  return Object.fromEntries(
-    Object.entries(templates).map(([name, text]) => [name, expanded(text)]),
-  );
-}
-
-function inputValues(inputs: Inputs, values: Values): Values {
-  expect(inputs).to.include.keys(Object.keys(values));
-  return Object.fromEntries(
-    Object.entries(inputs).map(([name, input]) => [
-      `inputs.${name}`,
-      values[name] ?? input.default ?? '',
-    ]),
-  );
-}
 
 describe('in the CI of examples/company,', function () {
   this.timeout(120_000);

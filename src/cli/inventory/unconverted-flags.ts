@@ -67,11 +67,7 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
     const unconverted = { ...detected, ...readOpenOptions(system, options) };
     return { ...context, environment, unconverted };
   }
-  if (files.length > 1 && !canRecurse) {
-    const merged = mergeNamedSources(context, options);
-    if (merged !== undefined) return merged;
-    throw new Misuse(`expected one inventory, got ${files.join(' and ')}`);
-  }
+  if (files.length > 1 && !canRecurse) return mergeOrRefuse(context, options);
   // The file that was recognized as ours is not read again for loading it.
   const readFile = (path: string, maxBytes?: number): FileRead => {
     if (last?.[0] !== path) return system.readFile(path, maxBytes);
@@ -101,6 +97,13 @@ export function mergeNamedSources(
   const file = displayName(system, environment.typed[0] ?? '');
   const mixed = { ...readOpenOptions(system, options), needsAllSources: true };
   return { ...context, file, files: [file], environment, mixed };
+}
+
+function mergeOrRefuse(context: Context, options: UnconvertedFlagValues): Context {
+  const merged = mergeNamedSources(context, options);
+  if (merged === undefined)
+    throw new Misuse(`expected one inventory, got ${context.files.join(' and ')}`);
+  return merged;
 }
 
 function listUnconverted(environment: Environment | undefined): UnconvertedSources | undefined {
