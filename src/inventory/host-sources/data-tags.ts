@@ -1,8 +1,9 @@
 /** The tags of an `each` entry. Data can only select among the values of an enum, so the author decides. */
-import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isPlaceholder, type HostRecord } from '../model/host-source.js';
 import type { Name, NameList } from '../model/inventory.js';
 import { nameList, textOf } from '../model/read.js';
+import { isTagName } from '../model/safe-name.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node, type StringNode } from '../../formats/yaml/node.js';
 import { plainType, typeText, type Literal, type Type } from '../types/type.js';
@@ -73,10 +74,19 @@ function compileItem(context: EntryContext, node: StringNode, selectable: Name[]
     );
     return { span: node, select: () => [] };
   }
-  const tagName = (value: string): string =>
-    pieces.map((piece) => (piece.kind === 'text' ? piece.text : value)).join('');
+  const tagName = (choice: string): string =>
+    tagOfValue(choice, (value) =>
+      pieces.map((piece) => (piece.kind === 'text' ? piece.text : value)).join(''),
+    );
   const names = new Map(choices.map((choice) => [choice, [tagName(choice)]]));
-  for (const choice of names.keys()) selectable.push({ name: tagName(choice), ...spanOf(node) });
+  const choiceByTag = new Map<string, string>();
+  for (const choice of names.keys()) {
+    const name = tagName(choice);
+    const rival = choiceByTag.get(name);
+    if (rival === undefined) selectable.push({ name, ...spanOf(node) });
+    else context.diagnostics.push(reportSharedTag(node, name, [rival, choice]));
+    choiceByTag.set(name, choice);
+  }
   const select = (value: Node): readonly string[] => {
     if (value.kind === 'list') return value.items.flatMap(select);
     const text = scalarText(value);
@@ -85,8 +95,33 @@ function compileItem(context: EntryContext, node: StringNode, selectable: Name[]
   return { span: node, select: (record) => select(reference.read(record)) };
 }
 
+/**
+ * The tag that a value selects. `fill` adds the text around the reference. If that gives no valid
+ * name, the value loses its accents, and `_` joins its words: `são paulo (old)` selects `sao_paulo_old`.
+ */
+export function tagOfValue(value: string, fill = (text: string): string => text): string {
+  if (isTagName(fill(value))) return fill(value);
+  const unaccented = value.normalize('NFD').replace(/\p{M}/gu, '');
+  const words = unaccented.match(/[\p{L}\p{N}]+/gu);
+  const name = words && fill(words.join('_'));
+  return name !== null && isTagName(name) ? name : fill(value);
+}
+
+function reportSharedTag(
+  span: Span,
+  tag: string,
+  [first, second]: readonly [string, string],
+): Diagnostic {
+  return diagnostic(
+    'check/group-collision',
+    span,
+    `the values \`${first}\` and \`${second}\` would both select the tag \`${tag}\``,
+    { help: 'rename one of them in the enum, and in the data or with `from`' },
+  );
+}
+
 /** The values of an enum, or of the items of a list; undefined if there can be any others. */
-function listChoices(type: Type): readonly string[] | undefined {
+export function listChoices(type: Type): readonly string[] | undefined {
   if (type.kind === 'named') return listChoices(type.type);
   if (type.kind === 'refined')
     return type.constraints.enum ? listTexts(type.constraints.enum) : listChoices(type.base);

@@ -9,7 +9,7 @@ import { pushAll } from '../../base/data/arrays.js';
 import type { HostSource, SourceField } from '../model/host-source.js';
 import type { FileDefinitions } from '../model/inventory.js';
 import { checkLocal } from '../model/local-path.js';
-import { childMap, entriesOf, nonEmptyTextAt, textAt } from '../model/read.js';
+import { childMap, entriesOf, nonEmptyTextAt, textAt, textOf } from '../model/read.js';
 import { validateShape } from '../schema/validate.js';
 import { spanOf, type Span, type Spanned } from '../../base/source/source.js';
 import { findEntry, type Entry, type MapNode } from '../../formats/yaml/node.js';
@@ -17,8 +17,11 @@ import { nanosecondsOf } from '../../base/text/duration.js';
 import { isHttpUrl } from '../../base/text/http-url.js';
 import type { TypeScope } from '../types/parse-text.js';
 import { isRefinement, parseDeclaredType, parseType } from '../types/parse.js';
+import { typeText, type Type } from '../types/type.js';
+import { alternativesOf } from './field-values.js';
 import { parseKeyPath } from './key-path.js';
 import { checkRecordExpression } from './record-expressions.js';
+import type { Separators } from './split-cell.js';
 
 /** The sources by name. One whose declaration has an error is undefined. */
 export type DeclaredSources = ReadonlyMap<string, HostSource | undefined>;
@@ -74,7 +77,9 @@ function declareSource(entry: Entry, types: TypeScope): Outcome<HostSource | und
   const type = textAt(options, 'type')?.value ?? '';
   const file = nonEmptyTextAt(options, 'file');
   const [where, records] = [textAt(options, 'where'), textAt(options, 'records')];
-  const fields = entriesOf(options, 'fields').map((field) => declareField(field, types));
+  const fields = entriesOf(options, 'fields').map((field) =>
+    declareField(field, types, type === 'csv'),
+  );
   const timeout = readTimeout(textAt(options, 'timeout'));
   const directFile = type === 'csv' || type === 'json' ? file : undefined;
   const maxAge = readMaxAge(textAt(options, 'max_age'), directFile !== undefined);
@@ -131,20 +136,24 @@ function checkOneOf(entry: Entry, options: MapNode, pair: readonly [string, stri
   ];
 }
 
-function declareField(entry: Entry, types: TypeScope): Outcome<SourceField> {
+function declareField(entry: Entry, types: TypeScope, isTable: boolean): Outcome<SourceField> {
   const { key: name, value } = entry;
   const map = value.kind === 'map' ? value : undefined;
   const fromNode = map && findEntry(map, 'from')?.value;
   const from = textAt(map, 'from');
   const parsed =
     map !== undefined && (isRefinement(map) || fromNode !== undefined)
-      ? parseDeclaredType(map, types, ['from'])
+      ? parseDeclaredType(map, types, ['from', 'separator'])
       : parseType(value, types);
+  // In an object type, `separator` is the name of a field.
+  const separator = map && isRefinement(map) ? findEntry(map, 'separator') : undefined;
+  const separators = separator && readSeparators(separator, parsed.value, isTable);
   const diagnostics = [
     ...parsed.diagnostics.map((fault) =>
       fault.span.start === fault.span.end ? { ...fault, span: spanOf(entry) } : fault,
     ),
     ...checkExpression(from),
+    ...(separators?.diagnostics ?? []),
   ];
   if (fromNode !== undefined && from === undefined)
     diagnostics.push(
@@ -158,7 +167,39 @@ function declareField(entry: Entry, types: TypeScope): Outcome<SourceField> {
         help: 'add one, such as `type: string`',
       }),
     );
-  return { value: { ...spanOf(entry), name, type: parsed.value, from }, diagnostics };
+  return {
+    value: { ...spanOf(entry), name, type: parsed.value, from, separators: separators?.value },
+    diagnostics,
+  };
+}
+
+function readSeparators(entry: Entry, type: Type, isTable: boolean): Outcome<Separators> {
+  const refuse = (span: Span, message: string, help: string): Outcome<Separators> => ({
+    value: [],
+    diagnostics: [diagnostic('source/declaration', span, message, { help })],
+  });
+  if (!isTable)
+    return refuse(
+      entry,
+      '`separator` applies only to the cells of a CSV source',
+      'split the text in `from`, as in `roles.split(",")`',
+    );
+  if (!alternativesOf(type).some(({ kind }) => kind === 'list' || kind === 'unknown-type'))
+    return refuse(
+      entry,
+      `\`separator\` applies only to a list, not to \`${typeText(type)}\``,
+      'remove it, or use a type such as `list<string>`',
+    );
+  const { value } = entry;
+  const texts = (value.kind === 'list' ? value.items : [value]).map((item) => textOf(item) ?? '');
+  // A longer text is ambiguous: `", "` could also mean a comma or a space.
+  if (texts.length === 0 || !texts.every((text) => /^[^\p{L}\p{N}]$/u.test(text)))
+    return refuse(
+      entry,
+      '`separator`: expected one character that is no letter or digit, or a list of them',
+      'write it in quotes, as in `","` or `[",", ";"]`; the spaces around an item are always removed',
+    );
+  return { value: [...new Set(texts)], diagnostics: [] };
 }
 
 /** A plain path needs no Jinja engine. */

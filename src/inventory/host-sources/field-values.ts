@@ -9,6 +9,7 @@ import { isReservedKey } from '../../base/text/reserved-keys.js';
 import { plainType, type Type, enumTexts } from '../types/type.js';
 import { passes } from '../types/find-mismatches.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { splitCell, type Separators } from './split-cell.js';
 
 const { source, start, end } = nowhere;
 
@@ -19,25 +20,37 @@ export function textNode(value: string): Node {
 }
 
 /** Returns the value as the type has it, or undefined if it does not fit. `isText` is true for a cell. */
-export function convertValue(node: Node, type: Type, isText: boolean): Node | undefined {
+export function convertValue(
+  node: Node,
+  type: Type,
+  isText: boolean,
+  separators?: Separators,
+): Node | undefined {
   if (!isText) return passes(node, type) ? node : undefined;
   switch (type.kind) {
     case 'named':
-      return convertValue(node, type.type, true);
+      return convertValue(node, type.type, true, separators);
     case 'union':
       return type.members.reduce<Node | undefined>(
-        (value, member) => value ?? convertValue(node, member, true),
+        (value, member) => value ?? convertValue(node, member, true, separators),
         undefined,
       );
     case 'refined': {
       const { enum: values } = type.constraints;
-      const value = convertValue(node, values ? { kind: 'enum', values } : type.base, true);
+      const value = convertValue(
+        node,
+        values ? { kind: 'enum', values } : type.base,
+        true,
+        separators,
+      );
       return value && convertValue(value, type, false);
     }
     case 'list': {
       const parts =
-        node.kind === 'string' ? splitCell(node.value) : node.kind === 'list' && node.items;
-      const items = parts && parts.map((part) => convertValue(part, type.item, true));
+        node.kind === 'string'
+          ? splitCell(node.value, separators).map(textNode)
+          : node.kind === 'list' && node.items;
+      const items = parts && parts.map((part) => convertValue(part, type.item, true, separators));
       return items && items.every((item) => item !== undefined)
         ? { kind: 'list', items, source, start, end }
         : undefined;
@@ -81,14 +94,6 @@ function parseNumber(text: string): Node | undefined {
   const isDecimal = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$|^[-+]?\d+,\d{1,2}$/i.test(text);
   const value = isDecimal ? Number(text.replace(',', '.')) : NaN;
   return Number.isFinite(value) ? { kind: 'float', value, source, start, end } : undefined;
-}
-
-/** The items of a list in a cell. */
-export function splitCell(text: string): Node[] {
-  return text
-    .split(/[\s,;]+/)
-    .filter((word) => word !== '')
-    .map(textNode);
 }
 
 /** The alternatives of a type, without names and constraints. */

@@ -26,12 +26,22 @@ import {
   type ReadFault,
   type RecordReader,
 } from './record-expressions.js';
+import { warnOfSpacedCell } from './spaced-cells.js';
+import { hasSpacedWords } from './split-cell.js';
 import { passes } from '../types/find-mismatches.js';
 
 /** A fault of one record, or of the declaration, which no other record is read after. */
 type Fault = RecordError | Diagnostic;
 
 type Picker<T> = (record: RawRecord) => Result<T, Fault>;
+
+/** A field while its values are read. */
+interface FieldReading {
+  readonly field: SourceField;
+  readonly reader: RecordReader;
+  /** The cells that were split without a `separator`, each with the first record that has it. */
+  readonly splitCells: Map<string, RawRecord>;
+}
 
 export function compileReader(text: Spanned<string>): RecordReader {
   const path = parseKeyPath(text.value);
@@ -70,7 +80,11 @@ export function pickFields(
   { where, fields: declaredFields }: Pick<HostSource, 'where' | 'fields'> = hostSource,
 ): Outcome<HostRecord[]> {
   const condition = where && { span: where.span, reader: compileReader(where) };
-  const fields = declaredFields.map((field) => ({ field, reader: fieldReader(field) }));
+  const fields = declaredFields.map((field): FieldReading => ({
+    field,
+    reader: fieldReader(field),
+    splitCells: new Map(),
+  }));
   const diagnostics = [
     ...(condition ? checkPaths(hostSource, answer, { ...condition, isRequired: false }) : []),
     ...fields.flatMap(({ field, reader }) =>
@@ -86,7 +100,7 @@ export function pickFields(
   ];
   if (hasErrors(diagnostics)) return { value: [], diagnostics };
   const selects = condition ? selector(hostSource, condition) : () => ok(true);
-  const pickers = fields.map(({ field, reader }) => fieldPicker(hostSource, field, reader, answer));
+  const pickers = fields.map((reading) => fieldPicker(hostSource, reading, answer));
   const records: HostRecord[] = [];
   for (const raw of answer.records) {
     const picked = pickRecord(raw, selects, pickers);
@@ -102,10 +116,19 @@ export function pickFields(
       diagnostics.push(reportInvalidRecord({ hostSource, id, source, start, end }, fault));
     }
   }
+  const splits = fields.flatMap((reading) => checkSplits(hostSource, reading));
   return {
     value: records,
-    diagnostics: [...diagnostics, ...warnOfNumericNames(declaredFields, records)],
+    diagnostics: [...diagnostics, ...warnOfNumericNames(declaredFields, records), ...splits],
   };
+}
+
+/** One warning if the field has split a cell at a space unasked. */
+function checkSplits(hostSource: HostSource, { field, splitCells }: FieldReading): Diagnostic[] {
+  for (const [text, record] of splitCells)
+    if (hasSpacedWords(text))
+      return [warnOfSpacedCell(hostSource, field, { record, text }, [...splitCells.keys()])];
+  return [];
 }
 
 /** The values of a record; undefined if it is not selected. */
@@ -184,12 +207,12 @@ const maxRemembered = 256;
 
 function fieldPicker(
   hostSource: HostSource,
-  field: SourceField,
-  reader: RecordReader,
+  { field, reader, splitCells }: FieldReading,
   { columns, isBlankNull = false }: Answer,
 ): Picker<Node> {
   const isText = columns !== undefined;
-  const convert = (node: Node): Node | undefined => convertValue(node, field.type, isText);
+  const convert = (node: Node): Node | undefined =>
+    convertValue(node, field.type, isText, field.separators);
   const emptyList: Node = { kind: 'list', items: [], ...nowhere };
   const asNull = convert(nullNode) ?? (isText ? convert(emptyList) : undefined);
   const fit = (node: Node): Result<Node, Fault> => {
@@ -208,9 +231,13 @@ function fieldPicker(
     const read = reader.read(record);
     if (!read.ok) return fail(describeFault(hostSource, record, subject, read.error));
     const node = read.value;
-    if (node.kind !== 'string' || results.size > maxRemembered) return fit(node);
-    let result = results.get(node.value);
-    if (result === undefined) results.set(node.value, (result = fit(node)));
+    if (node.kind !== 'string') return fit(node);
+    const remembered = results.get(node.value);
+    if (remembered !== undefined) return remembered;
+    const result = fit(node);
+    if (results.size <= maxRemembered) results.set(node.value, result);
+    const isSplit = result.ok && result.value.kind === 'list' && field.separators === undefined;
+    if (isSplit && !splitCells.has(node.value)) splitCells.set(node.value, record);
     return result;
   };
 }

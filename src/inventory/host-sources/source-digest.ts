@@ -34,10 +34,11 @@ export function digestDeclaration({ options, fields, where, skipsInvalid }: Host
   const entries = options.entries.filter(({ key }) => !ignoredOptions.has(key));
   const declaredFields = [...fields]
     .sort((a, b) => byCodePoint(a.name, b.name))
-    .map(({ name, from, type }) => [
+    .map(({ name, from, type, separators = [] }) => [
       name,
       from?.value.trim() ?? name,
       skipsInvalid ? typeKey(type) : describeShape(type),
+      ...[...separators].sort(byCodePoint),
     ]);
   return sha256([
     canonical({ ...options, entries }),

@@ -31,6 +31,8 @@ export interface SourceField extends Span {
   readonly type: Type;
   /** An expression over the record; undefined to read the key that has the field's name. */
   readonly from: Spanned<string> | undefined;
+  /** The characters between the items of a list in a cell; undefined if the field has no `separator`. */
+  readonly separators: readonly string[] | undefined;
 }
 
 /** A number is a position: the line of a CSV row, or an index in a JSON list. */

@@ -46,6 +46,10 @@ const objectField: ReadonlyMap<string, string> = new Map([
 const sourceField: ReadonlyMap<string, string> = new Map([
   ...refinement,
   ['from', "An expression over the record; by default the key with the field's name."],
+  [
+    'separator',
+    'The character between the items of a list in a CSV cell, or a list of such characters.',
+  ],
 ]);
 const noFields: ReadonlyMap<string, string> = new Map();
 

@@ -1,14 +1,14 @@
 /** Chooses the fields that `refresh --suggest` proposes: a name, a connection, tags and variables. */
 import { byCodePoint } from '../../base/data/order.js';
-import { splitCell } from '../../inventory/host-sources/field-values.js';
+import type { Separators } from '../../inventory/host-sources/split-cell.js';
 import { textOf } from '../../inventory/model/read.js';
-import { safeName } from '../../inventory/model/safe-name.js';
 import { counted } from '../../base/text/counted.js';
 import type { BuiltInName } from '../../inventory/types/type.js';
 import { countFitting, listKeys, type Survey, type SurveyedKey } from './survey-records.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { chooseName, chooseAddress } from './choose-identity.js';
+import { chooseTags } from './choose-tags.js';
 
 export interface ChosenField {
   /** `text` is free text, which is only suggested in a comment because it could hold secrets. */
@@ -17,6 +17,10 @@ export interface ChosenField {
   /** A built-in type, or `enum` or `list` for the enum of `choices`. */
   readonly type: string;
   readonly choices?: readonly string[];
+  /** Set for a column of lists. */
+  readonly separators?: Separators | undefined;
+  /** The text before each value in the name of its tag. */
+  readonly prefix?: string;
   readonly isOptional: boolean;
   /** The filter that gives the values their type. */
   readonly filter?: 'int' | undefined;
@@ -34,19 +38,18 @@ const harmlessKey =
   /(?:^|_)(?:rack|row|room|building|city|country|region|zone|datacenter|dc|cluster|os|platform|distribution|arch|architecture|vendor|manufacturer|model|type|size|flavou?r|image|version|status|state|owner|department|tenant|project|domain|fqdn|hostname|mac|vlan|role|env|environment|site|location|team)$/;
 const plainWords = /^(?!-)[\p{L}\p{N} ._/~()+-]{1,64}$|^[\da-f]{2}(?::[\da-f]{2}){5}$/iu;
 const settingKey = /^ansible_(?!(?:ssh_)?(?:host|port|user)$|connection$|facts$)/;
-const likelyTag =
-  /^(?:roles?|env|environment|stage|tier|groups?|group_names|tags|site|location|function|team)$/;
-const validTag = /^[A-Za-z0-9][A-Za-z0-9_-]*$/;
-const reservedGroups = ['all', 'ungrouped'];
-const maxChoices = 40;
 
 /** With more keys than this, a source is an API whose keys are mostly of no interest. */
 const maxVariables = 16;
 
-/** `declared` has the keys that the author has named for `name` and `address`. Undefined without a name. */
+/**
+ * `declared` has the keys that the author has named for `name` and `address`, and `declaredSeparators`
+ * what the author has said about a column of lists. Undefined without a name.
+ */
 export function chooseFields(
   survey: Survey,
   declared: (field: string) => SurveyedKey | undefined,
+  declaredSeparators: (key: SurveyedKey) => Separators | undefined,
 ): ChosenFields | undefined {
   const name = chooseName(survey, declared('name'));
   if (name === undefined) return undefined;
@@ -60,14 +63,10 @@ export function chooseFields(
     chooseSetting(rest, 'user', /^(?:ansible_)?(?:ssh_)?user(?:_?name)?$|^login$/),
     chooseConnection(rest),
   ].filter((field) => field !== undefined);
-  const labels = rest.keys
-    .filter(
-      ({ path, word }) =>
-        likelyTag.test(word) && path.length <= 3 && path.every((step) => typeof step === 'string'),
-    )
-    .sort((a, b) => a.path.length - b.path.length)
-    .flatMap((key) => chooseTag(survey, key, hostNames) ?? []);
-  const tags = [...groupedBy(labels, ({ key }) => key.word).values()].map(([first]) => first);
+  const tags = chooseTags(rest, hostNames, declaredSeparators).map((choice) => ({
+    ...describe(survey, choice.key, 'tag', choice.type),
+    ...choice,
+  }));
   const used = new Set([...settings, ...tags].map(({ key }) => key));
   const topLevel = survey.keys.filter(({ path }) => path.length === 1);
   const variables = [
@@ -83,15 +82,19 @@ export function chooseFields(
       ...settings,
       ...tags,
       ...[...groupedBy(variables, ({ word }) => word).values()].map(([key]) =>
-        chooseVariable(survey, key),
+        chooseVariable(survey, key, declaredSeparators(key)),
       ),
     ],
     otherAddresses: address === undefined ? seen : [],
   };
 }
 
-function chooseVariable(survey: Survey, key: SurveyedKey): ChosenField {
-  const type = inferType(survey, key);
+function chooseVariable(
+  survey: Survey,
+  key: SurveyedKey,
+  separators: Separators | undefined,
+): ChosenField {
+  const type = separators === undefined ? inferType(survey, key) : 'list<string>';
   const isSetting = settingKey.test(key.word);
   const isPlain = (value: Node): boolean => {
     if (value.kind === 'list') return value.items.every(isPlain);
@@ -101,7 +104,7 @@ function chooseVariable(survey: Survey, key: SurveyedKey): ChosenField {
   const isHarmless =
     !/string|any/.test(type) ||
     ((isSetting || harmlessKey.test(key.words)) && key.values.every(isPlain));
-  return describe(survey, key, isHarmless ? 'variable' : 'text', type);
+  return { ...describe(survey, key, isHarmless ? 'variable' : 'text', type), separators };
 }
 
 function describe(
@@ -160,35 +163,6 @@ function chooseConnection(survey: Survey): ChosenField | undefined {
           ? ['with `local`, the source can run tasks on the controller']
           : [],
       };
-}
-
-function chooseTag(
-  survey: Survey,
-  key: SurveyedKey,
-  hostNames: ReadonlySet<string | undefined>,
-): ChosenField | undefined {
-  const lists = key.values.map((value) => {
-    if (value.kind === 'list') return value.items;
-    return survey.isText ? splitCell(textOf(value) ?? '') : [value];
-  });
-  const texts = lists.flat().map((item) => textOf(item) ?? '');
-  const choices = [
-    ...new Set(survey.isText ? texts.map((text) => text.toLowerCase()) : texts),
-  ].sort(byCodePoint);
-  const isUsable = (choice: string): boolean =>
-    validTag.test(choice) && !reservedGroups.includes(choice) && !hostNames.has(safeName(choice));
-  const areDistinct = new Set(choices.map(safeName)).size === choices.length;
-  if (
-    choices.length === 0 ||
-    choices.length > maxChoices ||
-    !areDistinct ||
-    !choices.every(isUsable)
-  )
-    return undefined;
-  const isList =
-    key.values.some(({ kind }) => kind === 'list') || lists.some((items) => items.length > 1);
-  if (isList && !survey.isText && key.values.some(({ kind }) => kind !== 'list')) return undefined;
-  return { ...describe(survey, key, 'tag', isList ? 'list' : 'enum'), choices };
 }
 
 function inferType({ isText }: Survey, key: SurveyedKey): string {

@@ -7,6 +7,11 @@ import { foldColumn } from '../../inventory/host-sources/check-paths.js';
 import { compileReader } from '../../inventory/host-sources/pick-fields.js';
 import type { Answer, RawRecord } from '../../inventory/host-sources/answer.js';
 import { chooseRecords } from '../../inventory/host-sources/list-records.js';
+import {
+  hasSpacedWords,
+  writeSeparators,
+  type Separators,
+} from '../../inventory/host-sources/split-cell.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
 import { nodeToJson } from '../../inventory/model/json.js';
 import type { System } from '../../base/platform/system.js';
@@ -16,6 +21,7 @@ import { counted } from '../../base/text/counted.js';
 import { literalText } from '../../inventory/types/type.js';
 import { chooseFields, type ChosenField, type ChosenFields } from './choose-fields.js';
 import { mapsNamesToAddresses } from './choose-identity.js';
+import { isLikelyTag, listTagNames } from './choose-tags.js';
 import { fetchAnswer } from './source-types.js';
 import { reportEmpty, reportNameless, warnOfOmitted } from './suggest-messages.js';
 import {
@@ -71,7 +77,11 @@ export async function suggestSource(
     );
   });
   const survey = surveyRecords(records, answer.columns !== undefined);
-  const chosen = chooseFields(survey, (name) => findDeclaredKey(hostSource, survey, name));
+  const chosen = chooseFields(
+    survey,
+    (name) => findDeclaredKey(hostSource, survey, name),
+    (key) => findDeclaredSeparators(hostSource, key),
+  );
   if (chosen === undefined) {
     const obstacle =
       survey.count === 0 ? reportEmpty(hostSource, all) : reportNameless(hostSource, survey);
@@ -111,6 +121,14 @@ function findDeclaredKey(
   });
 }
 
+/** The separators of the field of the draft that reads a column. */
+function findDeclaredSeparators({ fields }: HostSource, key: SurveyedKey): Separators | undefined {
+  return fields.find(({ name, from, separators }) => {
+    const column = from === undefined ? name : parseKeyPath(from.value)?.[0];
+    return separators !== undefined && column !== undefined && foldColumn(column) === key.word;
+  })?.separators;
+}
+
 export function joinSuggestions(suggestions: readonly SuggestedSections[]): string {
   return (['types', 'host_sources', 'tags', 'hosts'] as const)
     .flatMap((key) => {
@@ -136,13 +154,15 @@ function writeSections(
     enumName: field.choices && claimName(capitalize(field.key.word), defined.types),
   }));
   const tags = [
-    ...new Set(fields.flatMap(({ use, choices = [] }) => (use === 'tag' ? choices : []))),
+    ...new Set(fields.flatMap((field) => (field.use === 'tag' ? listTagNames(field) : []))),
   ].filter((tag) => !defined.tags.has(tag));
   for (const tag of tags) defined.tags.add(tag);
   const texts = fields.filter(({ use }) => use === 'text');
   const used = new Set(chosen.map(({ key }) => key));
   const others = sortedByDepth(survey.keys.filter((key) => !used.has(key)));
   const comments = [
+    ...mentionSpaces(fields),
+    ...mentionUnfitColumns(survey, fields),
     ...(texts.length === 0
       ? []
       : ['free text could hold secrets; check these before you use them:']),
@@ -173,8 +193,34 @@ function writeSections(
   };
 }
 
+/** Spaces may separate the tags in a cell, but only the author can know that. */
+function mentionSpaces(fields: readonly NamedField[]): string[] {
+  const spaced = fields.filter(
+    ({ use, choices }) => use === 'tag' && choices?.some(hasSpacedWords),
+  );
+  const example = spaced.find(({ key }) => key.word.endsWith('s')) ?? spaced[0];
+  if (example === undefined) return [];
+  const { name, key, separators = [] } = example;
+  const from = name === key.word ? '' : `, from: ${key.word}`;
+  return [
+    `a value with spaces is one tag in: ${spaced.map((field) => field.name).join(', ')}`,
+    'if spaces separate the tags of a column, say so in the draft, and run `refresh --suggest` again:',
+    `  fields: {${name}: {type: list<string>${from}, ${writeSeparators([...separators, ' '])}}}`,
+  ];
+}
+
+/** Names the columns of a table that look like tags, but give none. */
+function mentionUnfitColumns({ keys, isText }: Survey, fields: readonly NamedField[]): string[] {
+  const tagKeys = new Set(fields.flatMap(({ use, key }) => (use === 'tag' ? key : [])));
+  return wrapKeys(
+    'no tags, since there are too many values, or one cannot have a group of its own:',
+    isText ? keys.filter((key) => isLikelyTag(key) && !tagKeys.has(key)) : [],
+  );
+}
+
 function writeEntry(sourceName: string, fields: readonly NamedField[]): string[] {
-  const refer = ({ name }: NamedField): string => `"\${${sourceName}.${name}}"`;
+  const refer = ({ name, prefix = '' }: NamedField): string =>
+    `"${prefix}\${${sourceName}.${name}}"`;
   const withUse = (...uses: readonly ChosenField['use'][]): NamedField[] =>
     fields.filter(({ use }) => uses.includes(use));
   const settings = withUse('host', 'port', 'user', 'connection');
@@ -216,7 +262,7 @@ function writeOption({ key, value }: Entry): string {
 }
 
 function writeField(
-  { name, enumName, key, type, isOptional, filter, notes = [] }: NamedField,
+  { name, enumName, key, type, isOptional, filter, separators, notes = [] }: NamedField,
   isText: boolean,
 ): string {
   const item = type === 'list' ? `list<${enumName ?? ''}>` : (enumName ?? type);
@@ -230,7 +276,11 @@ function writeField(
   const from = /^[\w.]+$/.test(expression)
     ? quote(expression)
     : JSON.stringify(withSingleQuotes(expression));
-  const declaration = expression === name ? written : `{type: ${written}, from: ${from}}`;
+  const options = [
+    ...(expression === name ? [] : [`from: ${from}`]),
+    ...(separators === undefined ? [] : [writeSeparators(separators)]),
+  ];
+  const declaration = options.length === 0 ? written : `{type: ${written}, ${options.join(', ')}}`;
   return `${quote(name)}: ${declaration}${notes.length === 0 ? '' : `  # ${notes.join('; ')}`}`;
 }
 

@@ -9,7 +9,7 @@ host_sources:
   racks:
     type: csv
     file: hosts.csv
-    fields: {host_name: hostname, port: port | null, roles: list<Role>, backup: boolean, note: string | null}
+    fields: {host_name: hostname, port: port | null, roles: {type: list<Role>, separator: [",", " "]}, backup: boolean, note: string | null}
 tags: {web: {}, db: {}}
 hosts:
   - each: racks

@@ -274,11 +274,33 @@ source/null-field:
 
 source/split-at-spaces:
   cause: >-
-    A list field of a CSV source has no separator, so a cell is also split at its spaces.
-  situation: >-
-    The cell `Non Production` gives the items `Non` and `Production`.
+    A list field of a CSV source has no `separator`, and has split a cell at a space. A host marked `Non Production` then
+    gets the items `Non` and `Production`, and may join the group `production`.
+  example:
+    inventory.yaml: |
+      types:
+        Stage: {enum: [non, production]}
+      host_sources:
+        racks: {type: csv, file: hosts.csv, fields: {name: hostname, stages: list<Stage>}}
+      tags: {non: {}, production: {}}
+      hosts:
+        - {each: racks, name: "${racks.name}", tags: ["${racks.stages}"]}
+    hosts.csv: |
+      name,stages
+      web1,Production
+      web2,Non Production
   fix: >-
-    Say how the list is separated.
+    If the words belong together, add `separator: ","` to the field, and list the whole values in its enum. If spaces do
+    separate the items, add `separator: " "`, or `separator: [",", " "]` if commas do so too.
+  corrected:
+    inventory.yaml: |
+      types:
+        Stage: {enum: [non production, production]}
+      host_sources:
+        racks: {type: csv, file: hosts.csv, fields: {name: hostname, stages: {type: list<Stage>, separator: ","}}}
+      tags: {non_production: {}, production: {}}
+      hosts:
+        - {each: racks, name: "${racks.name}", tags: ["${racks.stages}"]}
 
 source/newer-state:
   cause: >-
