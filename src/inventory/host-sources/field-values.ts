@@ -9,7 +9,7 @@ import { isReservedKey } from '../../base/text/reserved-keys.js';
 import { plainType, type Type, enumTexts } from '../types/type.js';
 import { passes } from '../types/find-mismatches.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
-import { splitCell, type Separators } from './split-cell.js';
+import { splitCell, withPlainSpaces, type Separators } from './split-cell.js';
 
 const { source, start, end } = nowhere;
 
@@ -63,8 +63,9 @@ export function convertValue(
 
 /** The first value of a type that the text can stand for. `Db` is `db`, unless two values differ only in case. */
 function readCell(text: string, type: Type): Node | undefined {
+  const lowered = withPlainSpaces(text).toLowerCase();
   const [word, rival] = (type.kind === 'enum' ? enumTexts(type) : []).filter(
-    (choice) => choice.toLowerCase() === text.toLowerCase(),
+    (choice) => choice.toLowerCase() === lowered,
   );
   if (word !== undefined && rival === undefined) return textNode(word);
   for (const parse of [parseNumber, parseWhole, parseBoolean]) {

@@ -15,8 +15,13 @@ export function splitCell(text: string, separators = defaultSeparators): string[
         parts.flatMap((part) => part.split(separator === ' ' ? /\s/ : separator)),
       [text],
     )
-    .map((item) => item.trim())
+    .map((item) => withPlainSpaces(item.trim()))
     .filter((item) => item !== '');
+}
+
+/** Replaces no-break spaces and their like, which look the same in a spreadsheet. */
+export function withPlainSpaces(text: string): string {
+  return text.replace(/\p{Zs}/gu, ' ');
 }
 
 /** Whether a cell has two words with only spaces between them, unlike `web, db` or two lines. */
