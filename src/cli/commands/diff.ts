@@ -7,6 +7,7 @@ import { Misuse } from '../arguments/misuse.js';
 import { runDiff } from '../diff/run-diff.js';
 import { flags, formatFlag, printsByJson, commonFlags } from '../flags.js';
 import { filesOperand, targetFlags } from '../several/targets.js';
+import { openPasswords } from '../inventory/passwords.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
 
@@ -96,6 +97,7 @@ export const diffCommand = defineCommand({
       hasPassword: open.vault.length > 0 || open.runsSources,
       open,
       format,
+      openOrdinaryKeyring: openPasswords(context.system, options, true),
       play: {
         ...readPlayFlags(context.system, options),
         takesAll,

@@ -80,7 +80,7 @@ export const explainCommand = defineCommand({
       acceptsGaps: true,
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
-    const play = readPlayFlags(context.system, options);
+    const play = readPlayFlags(context.system, options, context.unconverted !== undefined);
     if ((group ?? position) !== undefined) rejectPlaybooks(play);
     if (group !== undefined) {
       if (all || (position ?? host) !== undefined)

@@ -61,7 +61,7 @@ export const getCommand = defineCommand({
     const { HOST: name, PATH: path, reveal, json } = options;
     const { system, colour } = context;
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);
-    const play = readPlayFlags(system, options);
+    const play = readPlayFlags(system, options, context.unconverted !== undefined);
     const selection = { ...everything, hosts: [name] };
     return await withResolvedInventory(system, context, selection, async (listed) => {
       const resolution = selectIfImplicit(listed, name);

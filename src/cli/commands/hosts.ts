@@ -128,7 +128,7 @@ export const hostsCommand = defineCommand({
         ...options,
         pattern: options.PATTERN,
         variables: options.vars,
-        play: readPlayFlags(context.system, options),
+        play: readPlayFlags(context.system, options, context.unconverted !== undefined),
       },
     );
   },

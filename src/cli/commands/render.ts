@@ -53,7 +53,7 @@ export const renderCommand = defineCommand({
     const context = narrowToHost(detectUnconverted(given, { ...options, guesses: 'around' }), host);
     const { system, colour } = context;
     if (isMisplaced(system, context, host)) throw new MisplacedInventory(host);
-    const play = readPlayFlags(system, options);
+    const play = readPlayFlags(system, options, context.unconverted !== undefined);
     return await withResolvedInventory(
       system,
       context,

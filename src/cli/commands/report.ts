@@ -88,7 +88,7 @@ export const reportCommand = defineCommand({
         ...options,
         recursive: options.recursive || (index !== undefined && given.files.length === 0),
       });
-    const play = readPlayFlags(context.system, options);
+    const play = readPlayFlags(context.system, options, context.unconverted !== undefined);
     if (index === undefined) {
       if (context.unconverted === undefined && targetsOf(context, options) !== undefined)
         throw new Misuse('a report of several inventories requires --index DIR');

@@ -68,7 +68,7 @@ export const tasksCommand = defineCommand({
     const { HOST: host } = options;
     const context = narrowToHost(detectUnconverted(given, { ...options, guesses: 'around' }), host);
     if (isMisplaced(context.system, context, host)) throw new MisplacedInventory(host);
-    const play = readPlayFlags(context.system, options);
+    const play = readPlayFlags(context.system, options, context.unconverted !== undefined);
     return await runTasks(context, { ...options, host, skipTags: options['skip-tags'], play });
   },
 });

@@ -30,6 +30,8 @@ export interface CompareSettings extends LoadOptions {
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
   readonly play: DiffPlayOptions;
+  /** Replaces the keyring of `play` if a side is an ordinary inventory, so that both sides read the same files. */
+  readonly openOrdinaryKeyring: DiffPlayOptions['openKeyring'];
 }
 
 export type SideOutcome = Omit<LoadedSide, 'side' | 'inventory'>;
@@ -46,11 +48,12 @@ interface ComparedSides {
 export async function compareOrigins(
   { system, analysis }: Machine,
   origins: Both<SideOrigin>,
-  settings: CompareSettings,
+  given: CompareSettings,
   changed: Promise<Result<readonly string[], GitFailure>>,
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) return undefined;
+  const settings = chooseKeyring(origins, given);
   const { old: before, new: after } = await loadSides(system, origins, settings);
   const sides = [before, after].map(({ name, valid, diagnostics, unreadSources }) => ({
     name,
@@ -98,6 +101,14 @@ export async function compareOrigins(
   const diff = unread.length === 0 ? value.diff : { ...value.diff, hasUnread: true };
   const result = { diff, names, unread, hosts: after.inventory?.listHosts() ?? [] };
   return ok({ result, claims: value.claims, sides: all });
+}
+
+function chooseKeyring(origins: Both<SideOrigin>, settings: CompareSettings): CompareSettings {
+  const isOrdinary = [origins.old, origins.new].some(
+    ({ environment }) => environment?.typed.length === 0,
+  );
+  const openKeyring = isOrdinary ? settings.openOrdinaryKeyring : settings.play.openKeyring;
+  return { ...settings, play: { ...settings.play, openKeyring } };
 }
 
 /** One entry stands for all tasks of an inventory that only one side has. */

@@ -34,6 +34,7 @@ import {
   lacksPassword,
   isOfEncryptedFile,
 } from '../terminal/beside-values.js';
+import { mentionIgnoredSetting } from '../inventory/passwords.js';
 import { failure } from '../terminal/report-failure.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
@@ -174,7 +175,9 @@ function render(
   return {
     text:
       answerText({ keys, leaves, context, unreadFiles, report }, isVerbose(system)) + inPlays.text,
-    warnings: isVerbose(system) ? warnings : warnings.filter((one) => !lacksPassword(one)),
+    warnings: isVerbose(system)
+      ? warnings
+      : mentionIgnoredSetting(system, warnings).filter((one) => !lacksPassword(one)),
   };
 }
 

@@ -3,12 +3,12 @@ import { resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { findCollectionPlaybook } from '../../ansible/playbooks/collections.js';
-import { openKeyring, type Keyring } from '../../formats/vault/keyring.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { vaultFlags } from '../flags.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import { runFolder } from '../../base/source/display-name.js';
+import { openPasswords, type PasswordFlagValues } from './passwords.js';
 
 export const playbookFlag = {
   'playbook-dir': {
@@ -51,32 +51,22 @@ export const playFlags = {
   'ask-vault-pass': vaultFlags['ask-vault-pass'],
 } as const satisfies Flags;
 
-interface PlayFlagValues {
+interface PlayFlagValues extends PasswordFlagValues {
   readonly playbook?: readonly string[];
   readonly 'playbook-dir': string | undefined;
-  readonly 'vault-id'?: readonly string[];
-  readonly 'vault-password-file'?: readonly string[];
-  readonly 'ask-vault-pass'?: boolean;
 }
 
 /** Throws a `Misuse` if `--playbook-dir` is not a folder, or `--playbook` names no playbook. */
-export function readPlayFlags(system: System, options: PlayFlagValues): PlaybookOptions {
+export function readPlayFlags(
+  system: System,
+  options: PlayFlagValues,
+  isOrdinary = false,
+): PlaybookOptions {
   const playbooks = (options.playbook ?? []).map((name) => locatePlaybook(system, name));
   const playbookDir = options['playbook-dir'];
   if (playbookDir !== undefined && system.kindOf(resolve(system.cwd, playbookDir)) !== 'folder')
     throw new Misuse(`--playbook-dir expects a folder, got ${JSON.stringify(playbookDir)}`);
-  let keyring: Keyring | undefined;
-  return {
-    playbooks,
-    playbookDir,
-    openKeyring: () =>
-      (keyring ??= openKeyring(system, {
-        vaultIds: options['vault-id'] ?? [],
-        passwordFiles: options['vault-password-file'] ?? [],
-        askPassword: options['ask-vault-pass'] ?? false,
-        distrustsConfig: true,
-      })),
-  };
+  return { playbooks, playbookDir, openKeyring: openPasswords(system, options, isOrdinary) };
 }
 
 /** The path of a playbook, which may be named as in `acme.web.deploy`. */

@@ -14,6 +14,7 @@ import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';
+import { mentionIgnoredSetting } from '../inventory/passwords.js';
 import { openUnconverted } from '../several/check-unconverted.js';
 import { chooseInventories, takeUnconverted } from '../several/choose-inventories.js';
 import {
@@ -49,7 +50,7 @@ const maxDiagnostics = 1000;
 export async function runLint(system: System, request: LintRequest): Promise<CommandResult> {
   const report =
     request.parts.length === 0 ? await lintAll(system, request) : await lintParts(system, request);
-  const sorted = mostSeriousFirst(report.diagnostics);
+  const sorted = mentionIgnoredSetting(system, mostSeriousFirst(report.diagnostics), 'none');
   const fields = { hints: withSeverity(report.diagnostics, 'hint').length, ...report.fields };
   return checkResult(
     system,

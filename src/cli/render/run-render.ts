@@ -9,6 +9,7 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { renderHost, type RenderRequest } from '../../tools/render/render-host.js';
 import { contentsText, listRemarks, listText, toJson } from '../../tools/render/render-text.js';
 import type { Context } from '../arguments/context.js';
+import { noteIgnoredSetting } from '../inventory/passwords.js';
 import type { CommandResult } from '../terminal/output.js';
 
 interface RenderOptions extends RenderRequest {
@@ -45,10 +46,14 @@ export async function runRender(
     ...problems.map((text) => `error: ${text}`),
     ...notes.map((text) => `note: ${text}`),
   ];
+  const lacksPassword =
+    rendered.unread.length > 0 || rendered.unknown.some(({ kind }) => kind === 'encrypted');
   const toText = file === undefined ? listText : contentsText;
   return {
     exitCode: problems.length === 0 ? 0 : 1,
     stdout: json ? toJson(rendered) : toText(rendered),
-    stderr: lines.map((text) => `${escapeControls(text)}\n`).join(''),
+    stderr:
+      lines.map((text) => `${escapeControls(text)}\n`).join('') +
+      noteIgnoredSetting(context.system, options.openKeyring, lacksPassword),
   };
 }

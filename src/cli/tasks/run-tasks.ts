@@ -28,6 +28,7 @@ import {
   selectIfImplicit,
   listUnmerged,
 } from '../inventory/with-inventory.js';
+import { noteIgnoredSetting } from '../inventory/passwords.js';
 import { besideValuesText } from '../terminal/beside-values.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
@@ -76,6 +77,7 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
         explainsSkips: isVerbose || json,
       });
       const { fatal, gaps } = list;
+      const lacksPassword = list.unread.length > 0 || gaps.some(({ kind }) => kind === 'encrypted');
       const errors = [
         ...(fatal && playbooks.length > 0
           ? [`the run fails on ${host} at ${fatal.task}: ${fatal.reason ?? ''}`]
@@ -91,6 +93,7 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
           : tasksText(list, { isVerbose, width: terminalWidth('stdout') }),
         stderr:
           besideValuesText(system, [...listUnmerged(inventory), ...ofLimit], colour) +
+          noteIgnoredSetting(system, openKeyring, lacksPassword) +
           errors.map((text) => `error: ${escapeControls(text)}\n`).join(''),
       };
     },

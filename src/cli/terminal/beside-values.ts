@@ -1,10 +1,12 @@
 /** The warnings that a command prints beside values. Without `--verbose`, those of one kind share a line. */
 import { foldGapWarnings } from '../../ansible/playbooks/gap-messages.js';
+import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { foldFindings } from '../../base/diagnostics/folding.js';
 import type { System } from '../../base/platform/system.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { someNames } from '../../base/text/some-names.js';
+import { mentionIgnoredSetting } from '../inventory/passwords.js';
 import { diagnosticsText } from './report-failure.js';
 
 const missingValueCodes = new Set([
@@ -35,9 +37,12 @@ function isMissingValue({ code }: Diagnostic): boolean {
   return missingValueCodes.has(code);
 }
 
-/** Whether a warning is about a variables file for which no password was given. One that does not fit is news. */
+/** Whether a warning is about a variables file for which no password was given. One that does not fit, or is ignored, is news. */
 export function lacksPassword(warning: Diagnostic): boolean {
-  return isOfEncryptedFile(warning) && warning.message.includes('` is encrypted, and ');
+  const { help, message } = warning;
+  return (
+    isOfEncryptedFile(warning) && help === passwordHelp && message.includes('` is encrypted, and ')
+  );
 }
 
 /** Of the unread files, only the encrypted ones have help, which says what is wrong with the password. */
@@ -54,7 +59,7 @@ export function besideValuesText(
   const shown = isVerbose(system)
     ? diagnostics
     : foldGapWarnings(foldEncryptedFiles(diagnostics, 1));
-  return diagnosticsText(system, shown, colour);
+  return diagnosticsText(system, mentionIgnoredSetting(system, shown), colour);
 }
 
 /** Folds them if there are more than `max`. */

@@ -22,6 +22,8 @@ export interface VaultOptions {
   readonly newVaultId?: string | undefined;
   /** True if `ansible.cfg` may be a stranger's: it then names only plain files, not programs or prompts. */
   readonly distrustsConfig?: boolean;
+  /** True to use only the flags, and no password from `ansible.cfg` or `ANSIBLE_*`. */
+  readonly ignoresSettings?: boolean;
 }
 
 /** A label, and where its password comes from. */
@@ -82,12 +84,13 @@ export function findIdentities(system: System, options: VaultOptions): Identitie
     ...(options.askPassword === true ? [parse('prompt', '--ask-vault-pass')] : []),
     ...(ask?.value === true ? [parse('prompt', ask.origin)] : []),
   ];
-  const isAllowed = ({ origin, path }: Identity): boolean =>
-    options.distrustsConfig !== true ||
-    origin !== config.file?.path ||
-    (path !== undefined && system.kindOf(path) === 'file' && !system.machine().mayExecute(path));
+  const isAllowed = (identity: Identity): boolean =>
+    options.ignoresSettings === true
+      ? isFlag(identity)
+      : options.distrustsConfig !== true ||
+        identity.origin !== config.file?.path ||
+        isPlainFile(system, identity);
   // As in Ansible, a configured file may be absent, as it often is in CI, if a flag gives a password.
-  const isFlag = ({ origin }: Identity): boolean => origin.startsWith('--');
   const isAbsent = (identity: Identity): boolean =>
     !isFlag(identity) && identity.path !== undefined && system.kindOf(identity.path) === undefined;
   const distinct = new Map(
@@ -102,8 +105,20 @@ export function findIdentities(system: System, options: VaultOptions): Identitie
   return {
     candidates: [...distinct.values()],
     encryptLabel:
-      options.encryptVaultId ?? config.get(settings.DEFAULT_VAULT_ENCRYPT_IDENTITY)?.value,
+      options.encryptVaultId ??
+      (options.ignoresSettings === true
+        ? undefined
+        : config.get(settings.DEFAULT_VAULT_ENCRYPT_IDENTITY)?.value),
   };
+}
+
+function isFlag({ origin }: Identity): boolean {
+  return origin.startsWith('--');
+}
+
+/** Whether the password is in a file, and does not come from a program or a prompt. */
+export function isPlainFile(system: System, { path }: Identity): boolean {
+  return path !== undefined && system.kindOf(path) === 'file' && !system.machine().mayExecute(path);
 }
 
 /** The identity that `ansible-vault encrypt` would use: the chosen one, or the only one. */

@@ -89,6 +89,8 @@ export interface TaskList {
   /** The first failure that certainly ends the run for the host. */
   readonly fatal: ListedTask | undefined;
   readonly notes: readonly string[];
+  /** The encrypted files of variables that were not read. */
+  readonly unread: readonly string[];
 }
 
 export async function listHostTasks(plays: Plays, request: TasksRequest): Promise<TaskList> {
@@ -149,6 +151,7 @@ function describeAll(catalog: Catalog, { host, reveals, flags }: TasksRequest): 
     ),
     ({ note }) => note,
   );
+  const unread = listUnreadVaults(catalog, host).map((path) => displayName(display.from, path));
   const notes = [
     ...(flags?.limit?.hosts.has(host) === false ? [`--limit leaves out ${host}`] : []),
     ...describeTraps(listTraps(catalog, host, plays), host, labelOf),
@@ -157,14 +160,19 @@ function describeAll(catalog: Catalog, { host, reveals, flags }: TasksRequest): 
       ([note, own]) =>
         `for ${labelOf(own[0].call)}${own.some(({ call }) => call.span !== own[0].call.span) ? ' and others' : ''}, ${note}`,
     ),
-    ...describeUnread(
-      listUnreadVaults(catalog, host).map((path) => displayName(display.from, path)),
-    ),
+    ...describeUnread(unread),
   ];
   const gaps = distinctGaps(
     entries.flatMap((entry) => (entry.kind === 'unknown' ? entry.gap : [])),
   );
-  return { host, plays: plays.map((play) => describePlayOf(play, display)), gaps, fatal, notes };
+  return {
+    host,
+    plays: plays.map((play) => describePlayOf(play, display)),
+    gaps,
+    fatal,
+    notes,
+    unread,
+  };
 }
 
 function describePlayOf(play: PlayEntries, display: Display): ListedPlay {
