@@ -40,7 +40,7 @@ export function keyOfValue(node: Node): string {
   const secrecy = isSensitive(node) ? '!' : '';
   if (node.kind === 'list') return `${secrecy}[${node.items.map(keyOfValue).join()}]`;
   if (node.kind === 'map')
-    return `${secrecy}{${node.entries.map(({ key, value }) => JSON.stringify(key) + keyOfValue(value)).join()}}`;
+    return `${secrecy}{${node.entries.map(({ key, keyType = '', value }) => keyType + JSON.stringify(key) + keyOfValue(value)).join()}}`;
   const text = 'value' in node ? JSON.stringify(String(node.value)) : '';
   return secrecy + node.kind + text;
 }

@@ -14,7 +14,7 @@ import {
   type StringNode,
 } from '../../formats/yaml/node.js';
 import { plainType } from '../../formats/yaml/read/plain-scalars.js';
-import { rawOfNode } from '../../inventory/expr/convert.js';
+import { convertKey, rawOfNode } from '../../inventory/expr/convert.js';
 import { list, type Raw, type Unknown, type Value } from '../../inventory/expr/expressions.js';
 import type { Obstacle } from './template-inventory.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
@@ -231,26 +231,27 @@ function convertPythonValue(node: Node, pythonType: string): Raw {
 }
 
 function convertMap(node: MapNode, convertValue: (entry: Entry, index: number) => Raw): Raw {
-  const entries = new Map<string | bigint, { key: Value; value: Raw }>();
+  const entries = new Map<ReturnType<typeof convertKey>['hash'], { key: Value; value: Raw }>();
   for (const [index, entry] of node.entries.entries()) {
-    const key = readKey(entry);
-    if (key === undefined)
+    if (isInDoubt(entry))
       return unknownBecause({
         kind: 'unsupported',
         message: `the key \`${entry.key}\` may not be a string for Ansible`,
       });
-    entries.set(key, { key, value: convertValue(entry, index) });
+    const { key, hash } = convertKey(entry);
+    entries.set(hash, { key, value: convertValue(entry, index) });
   }
   return { kind: 'dict', entries };
 }
 
-/** All our keys are strings, but for Ansible `80:` is a number. Undefined if the type is in doubt. */
-function readKey(entry: Entry): string | bigint | undefined {
-  const { key } = entry;
-  if (key === '' || plainType(key) === 'string') return key;
+/** The engine has no dates as keys, and an `80` that is not written in quotes may have been a number. */
+function isInDoubt(entry: Entry): boolean {
+  const { key, keyType } = entry;
+  if (keyType !== undefined)
+    return keyType === 'date' || (keyType === 'float' && !Number.isFinite(Number(key)));
+  if (key === '' || plainType(key) === 'string') return false;
   const written = textAt(entry);
-  if (written === `"${key}"` || written === `'${key}'`) return key;
-  return written === key && /^(?:0|-?[1-9]\d*)$/.test(key) ? BigInt(key) : undefined;
+  return written !== `"${key}"` && written !== `'${key}'`;
 }
 
 /** A list or map of the engine, with its parts as they are. The keys of a list are empty. */

@@ -264,7 +264,7 @@ function finish(
   const secrecy = { isSecret, hasPassword, readsHidden: hasPassword || caller.readsHidden };
   const notes = oldCore && readsDiffering ? addOldCoreNote(caller.notes, oldCore) : caller.notes;
   if (result.kind === 'omit') return { kind: 'omit', ...secrecy, notes };
-  const node = result.kind === 'value' ? nodeOfResult(result.value, span) : undefined;
+  const node = result.kind === 'value' ? nodeOfResult(result.value, span, true) : undefined;
   if (node === undefined) {
     const failure = describeFailure(result);
     const obstacle = allowForUnread(

@@ -6,7 +6,8 @@ import { fileStart } from '../ask/log-diagnostics.js';
 import type { System } from '../../base/platform/system.js';
 import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
-import type { Span } from '../../base/source/source.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import { withIniKeyTypes } from '../../formats/inventory-text/ini-key-types.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import type { AnsibleAnswer } from './ask-ansible.js';
 import { place } from './used-files.js';
@@ -57,7 +58,8 @@ function collectInline(
     const start = memo(starts, path, () => fileStart(system, path));
     const written = positions.takeLast(path, owner, key) ?? { ...start, key, value: start };
     const isSecret = secretSources.has(path) || positions.isConcealed(path);
-    const entry = place(isSecret ? asSensitive(value) : value, written, positions);
+    const typed = 'kind' in written.value ? value : withIniKeyTypes(value, textAt(written.value));
+    const entry = place(isSecret ? asSensitive(typed) : typed, written, positions);
     memo(byOwner, `${kind} ${owner}`, () => []).push(entry);
   }
   for (const entries of byOwner.values()) entries.reverse();

@@ -1,6 +1,6 @@
-/** Ansible answers in JSON, where a date is text. The value as it is written in YAML has its real type. */
+/** Ansible answers in JSON, where a date or a key is text. The value as it is written in YAML has its real type. */
 import type { Span } from '../../base/source/source.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { findEntry, withKeyType, type Node } from '../../formats/yaml/node.js';
 
 export function withPythonTypes(value: Node, written: Span | Node | undefined): Node {
   if (written === undefined || !('kind' in written) || written === value) return value;
@@ -11,9 +11,9 @@ export function withPythonTypes(value: Node, written: Span | Node | undefined): 
     return { ...value, items };
   }
   if (value.kind !== 'map' || written.kind !== 'map') return value;
-  const entries = value.entries.map((entry) => ({
-    ...entry,
-    value: withPythonTypes(entry.value, findEntry(written, entry.key)?.value),
-  }));
+  const entries = value.entries.map((entry) => {
+    const { value: inner, keyType } = findEntry(written, entry.key) ?? {};
+    return withKeyType({ ...entry, value: withPythonTypes(entry.value, inner) }, keyType);
+  });
   return { ...value, entries };
 }

@@ -16,7 +16,7 @@ import {
 } from '../vars-files/read-vars-file.js';
 import { Positions, type Written } from './positions.js';
 import { withPythonTypes } from './python-types.js';
-import { type Node, type Entry, findEntry } from '../../formats/yaml/node.js';
+import { type Node, type Entry, findEntry, withKeyType } from '../../formats/yaml/node.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files } from '../files/files.js';
 
@@ -88,9 +88,11 @@ export function withoutText(file: VarsFile, positions = new Positions(new Set())
 /** Gives a value and its parts the positions where they are written. */
 export function place(value: Node, written: Written, positions: Positions): Entry {
   const text = written.value;
-  const placeInner = ({ key, value: inner }: Entry): Entry => {
-    const own = 'kind' in text && text.kind === 'map' ? findEntry(text, key) : undefined;
-    return place(inner, own ?? { ...written, key }, positions);
+  const placeInner = (entry: Entry): Entry => {
+    const { key, value: inner } = entry;
+    const inText = 'kind' in text && text.kind === 'map' ? findEntry(text, key) : undefined;
+    const { keyType } = inText ?? entry;
+    return withKeyType(place(inner, inText ?? { ...written, key }, positions), keyType);
   };
   const parts =
     value.kind === 'map'

@@ -134,7 +134,11 @@ export interface MapNode extends NodeBase {
 export interface Entry extends Span {
   readonly key: string;
   readonly value: Node;
+  /** In Ansible's own files: the type of a key that is no string, such as `10` or `yes`. `key` spells it as JSON does. */
+  readonly keyType?: KeyType;
 }
+
+export type KeyType = 'int' | 'float' | 'bool' | 'null' | 'date';
 
 export interface ListNode extends NodeBase {
   readonly kind: 'list';
@@ -175,6 +179,10 @@ const lookups = new WeakMap<
   MapNode,
   { count: number; index: ReadonlyMap<string, Entry> | undefined }
 >();
+
+export function withKeyType(entry: Entry, keyType: KeyType | undefined): Entry {
+  return keyType === undefined ? entry : { ...entry, keyType };
+}
 
 /** The entry of `key`, if the map has it. */
 export function findEntry(map: MapNode, key: string): Entry | undefined {

@@ -20,6 +20,8 @@ export interface JsonStyle {
   readonly redact: boolean;
   /** True to describe unknown and encrypted values in unquoted prose. The result is then not valid JSON. */
   readonly inWords?: boolean;
+  /** True to write a key that is no string, such as `10`, without quotes. The result is then not valid JSON. */
+  readonly showsKeyTypes?: boolean;
   /** True to mark strings in plain data as unsafe if Ansible could mistake them for templates. */
   readonly markTemplates: boolean;
   /** Replaces the text of a map or list that is a member of another, such as with a reference. */
@@ -107,8 +109,9 @@ function mapToJson({ entries }: MapNode, style: JsonStyle, indent: string): stri
   const between = style.unit === '' ? ', ' : `,\n${inner}`;
   let text = style.unit === '' ? '{' : `{\n${inner}`;
   let lead = '';
-  for (const { key, value } of entries) {
-    text += `${lead}${quoted(key, style)}: ${memberToJson(value, style, inner)}`;
+  for (const { key, keyType, value } of entries) {
+    const name = style.showsKeyTypes === true && keyType !== undefined ? key : quoted(key, style);
+    text += `${lead}${name}: ${memberToJson(value, style, inner)}`;
     lead = between;
   }
   return style.unit === '' ? `${text}}` : `${text}\n${indent}}`;

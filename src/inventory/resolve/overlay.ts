@@ -147,6 +147,7 @@ export function keyIndexer(entries: readonly Entry[]): (key: string) => number |
 /** Returns `entry` with a new value, or `entry` itself if the value is unchanged. */
 export function withValue(entry: Entry, value: Node): Entry {
   if (entry.value === value) return entry;
+  if (entry.keyType !== undefined) return { ...entry, value };
   return { key: entry.key, value, source: entry.source, start: entry.start, end: entry.end };
 }
 

@@ -29,7 +29,12 @@ import type { Change, Diff } from './model.js';
 import { findChangedOwners } from './plays/changed-folders.js';
 import { findDirectUse, listLoadedPaths } from '../../ansible/analysis/loaded-places.js';
 import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
-import { openPlaySides, type OpenSide, type PlaySide } from './plays/play-side.js';
+import {
+  openPlaySides,
+  targetsLocalhost,
+  type OpenSide,
+  type PlaySide,
+} from './plays/play-side.js';
 import { findLabelledVariables } from './secrets/find-labelled.js';
 import { listTemplates } from './secrets/list-templates.js';
 import { listMissing } from '../../ansible/analysis/project-gaps.js';
@@ -124,7 +129,7 @@ async function decryptVariables(
   }
 }
 
-/** Without a flag, calls are compared only if some hosts have changed, and others may read them. */
+/** Without a flag, calls are compared only if hosts or groups have changed, and other hosts may read them. */
 function findExtent(
   sides: Both<PlaySide>,
   { hosts, changes }: Diff,
@@ -132,8 +137,12 @@ function findExtent(
 ): Extent | undefined {
   if (options.comparesTasks) return 'tasks';
   if (options.comparesFiles) return 'files';
+  const movesHosts = changes.some(changesGroups);
   const hasOthers = hosts.touched < hosts.new && changes.some((change) => change.hosts?.length);
-  return hasOthers && sides.new.plays().project.plays.length > 0 ? 'readers' : undefined;
+  if (!hasOthers && !movesHosts) return undefined;
+  const { plays } = sides.new.plays().project;
+  const hasReaders = hosts.touched < hosts.new ? plays.length > 0 : plays.some(targetsLocalhost);
+  return hasReaders ? 'readers' : undefined;
 }
 
 async function compareWithPlays(

@@ -4,6 +4,7 @@
  * layer defines a value. It does no I/O: both sides are already resolved.
  */
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
+import { compareAddedHosts } from './inventory/added-hosts.js';
 import { compareExports, type ExportUse } from './inventory/exports.js';
 import { exposedSides } from './inventory/exposed-sides.js';
 import { compareChildOrder, compareGroupVariables } from './inventory/group-settings.js';
@@ -36,6 +37,12 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     : findTagRenames(old.resolved, current.resolved);
   const { pairs } = matches;
   const variables = compareVariables(old, current, pairs, renames);
+  const ofAdded = compareAddedHosts(old, current, {
+    matches,
+    renames,
+    isConversion,
+    shown: variables.changes,
+  });
   const sides = { old: old.resolved, new: current.resolved };
   const ofHosts = compareHosts(matches, old);
   const compareDefinitions = (): readonly Change[] => {
@@ -44,7 +51,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
       ...(isUnconverted ? tags.flatMap(asGroupChange) : tags),
       ...compareGroups(old, current, pairs, renames),
       ...compareChildOrder(old, current, renames),
-      ...compareGroupVariables(old, current, renames, variables.changes),
+      ...compareGroupVariables(old, current, renames, [...variables.changes, ...ofAdded.changes]),
       ...compareMergedGroups(sides, pairs),
     ];
     return [...ofGroups, ...compareMemberOrder(sides, pairs, [...ofHosts, ...ofGroups])];
@@ -61,8 +68,9 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...variables.changes,
   ];
   const split = splitReorders(addDerivedValues(changes, { old, new: current, pairs }));
-  changes = split.changes;
-  const exposed = changes.length === 0 ? [] : exposedSides(old, current, variables.differences);
+  changes = [...split.changes, ...ofAdded.changes];
+  const differences = [...variables.differences, ...ofAdded.differences];
+  const exposed = changes.length === 0 ? [] : exposedSides(old, current, differences);
   const hidden = hidePlainText(changes, { old, new: current }, exposed);
   changes = hidden.changes;
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));

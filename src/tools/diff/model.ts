@@ -28,6 +28,8 @@ export interface Side {
   readonly uses: readonly ReferenceUse[];
   /** The variables of plays and of other files that are compared too. */
   readonly otherVars?: readonly MapNode[];
+  /** What the ordinary sources set inline on `all` and on these groups, lowest first. */
+  readonly listInlineLayers?: (groups: readonly string[]) => readonly Layer[];
   /** The folder of the entry file. Paths are compared relative to it. */
   readonly folder: string;
   /** The Ansible that would evaluate its templates. */

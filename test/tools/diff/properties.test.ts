@@ -173,6 +173,20 @@ function wrongCauses(old: Resolution, current: Resolution, { changes }: Diff): s
   });
 }
 
+/** An added host had no tags, and its values have no counterpart in the reverse diff. */
+function withoutAddedHosts(whole: Diff): Diff {
+  const added = new Set(
+    whole.changes.flatMap(({ subject, action, name }) =>
+      subject === 'host' && action === 'added' ? name : [],
+    ),
+  );
+  const changes = whole.changes.map((change) => ({
+    ...change,
+    hosts: change.hosts?.filter((host) => !added.has(host)),
+  }));
+  return { ...whole, changes };
+}
+
 /** Lists every host and path with both values, for comparison with the reverse diff. */
 function entries({ changes }: Diff, isBack: boolean): readonly string[] {
   return changes
@@ -224,8 +238,10 @@ describe('for random inventories,', () => {
           expect(hosts.length, name).to.be.greaterThan(0);
           expect(was?.span !== undefined || is?.span !== undefined, name).to.equal(true);
         }
-        expect(wrongCauses(old, current, difference)).to.deep.equal([]);
-        expect(entries(difference, false)).to.deep.equal(entries(diff(current, old), true));
+        const ofCommonHosts = withoutAddedHosts(difference);
+        const back = withoutAddedHosts(diff(current, old));
+        expect(wrongCauses(old, current, ofCommonHosts)).to.deep.equal([]);
+        expect(entries(ofCommonHosts, false)).to.deep.equal(entries(back, true));
       }),
       { numRuns: 120 },
     );

@@ -148,7 +148,8 @@ export function createTracer(
 function traceValue(engine: Engine, scope: TemplateScope, name: string, node: Node): Inputs {
   if (isSensitive(node) || !containsTemplate(node)) return [decisive(name, keyOfValue(node))];
   if (node.kind !== 'string') {
-    const keys = node.kind === 'map' ? node.entries.map(({ key }) => key) : 'list';
+    const keys =
+      node.kind === 'map' ? node.entries.map(({ key, keyType }) => [key, keyType]) : 'list';
     return [
       decisive(name, JSON.stringify(keys)),
       ...listParts(node).map((part) => traceValue(engine, scope, name, part)),

@@ -7,7 +7,7 @@ import type { Source, Span } from '../../../base/source/source.js';
 import type { Code } from '../../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Related } from '../../../base/diagnostics/diagnostic.js';
 import type { Event } from './events.js';
-import type { MergedMap, Node } from '../node.js';
+import type { KeyType, MergedMap, Node } from '../node.js';
 import { endOfLine } from '../../../base/yaml-tokens/characters.js';
 import { hasOldLineBreak } from './quoted-text.js';
 import type { TagHandles } from './tags.js';
@@ -57,6 +57,7 @@ export interface Builder {
    * instead.
    */
   keyText: string | undefined;
+  keyType: KeyType | undefined;
   keyStart: number;
   keyEnd: number;
   keyIsMerge: boolean;
@@ -106,6 +107,7 @@ export function newBuilder(
     inFlow: false,
     indicator: '',
     keyText: undefined,
+    keyType: undefined,
     keyStart: 0,
     keyEnd: 0,
     keyIsMerge: false,

@@ -23,7 +23,7 @@ import {
 import { checkKeyLayout, readKey } from './map-keys.js';
 import { withMarker } from '../markers.js';
 import { mergedEntries, type Merge } from './merge-keys.js';
-import type { Entry, Node } from '../node.js';
+import { withKeyType, type Entry, type Node } from '../node.js';
 import { buildScalar } from './scalar-nodes.js';
 import { asPythonValue } from './python-tags.js';
 import { fullTag, tagMeaning, tagMismatch, unknownTag } from './tags.js';
@@ -109,7 +109,7 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
   let height = 0;
   while (!atPop(builder)) {
     template = readKey(builder, braces ? event.start : -1, buildNode) || template;
-    const { keyText: key, keyStart, keyEnd, keyIsMerge } = builder;
+    const { keyText: key, keyType, keyStart, keyEnd, keyIsMerge } = builder;
     if (start < 0) start = keyStart;
     builder.indicator = ':';
     checkKeyLayout(builder, event.style === COLLECTION_STYLE.BLOCK);
@@ -124,7 +124,7 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
     if (key === undefined) continue;
     const index = indexOfKey(entries, table, key);
     const first = index < 0 ? undefined : entries[index];
-    const entry: Entry = { source, start: keyStart, end: keyEnd, key, value };
+    const entry = withKeyType({ source, start: keyStart, end: keyEnd, key, value }, keyType);
     if (first !== undefined) {
       if (builder.isLenient) entries[index] = entry;
       else reportDuplicate(builder, first, keyStart, keyEnd);

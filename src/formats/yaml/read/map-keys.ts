@@ -9,7 +9,7 @@ import { quoteValue } from '../advice.js';
 import { buildAlias } from './anchors.js';
 import { report, abbreviate, skipBlanks, type Builder } from './builder.js';
 import { COLLECTION_STYLE, EVENT_ID, SCALAR_STYLE, type ScalarEvent } from './events.js';
-import type { Node } from '../node.js';
+import type { KeyType, Node } from '../node.js';
 import { plainType } from './plain-scalars.js';
 import { endOfLine } from '../../../base/yaml-tokens/characters.js';
 import { buildScalar } from './scalar-nodes.js';
@@ -29,6 +29,7 @@ export function readKey(
   const event = builder.events[builder.eventIndex];
   builder.keyIsMerge = false;
   builder.keyIsFolded = false;
+  builder.keyType = undefined;
   switch (event?.type) {
     case EVENT_ID.SCALAR:
       builder.eventIndex++;
@@ -192,6 +193,15 @@ function isExplicit(text: string, start: number): boolean {
   return /\?\s+(?:[!&]\S*\s+)*$/.test(text.slice(Math.max(0, start - 200), start));
 }
 
+/** The only strings that count as another type are dates. */
+const keyTypes: Partial<Record<Node['kind'], KeyType>> = {
+  int: 'int',
+  float: 'float',
+  bool: 'bool',
+  null: 'null',
+  string: 'date',
+};
+
 /** Records `node` as the current key, and reports it if it is not a string. */
 function noteKey(builder: Builder, start: number, end: number, node: Node): void {
   builder.keyStart = start;
@@ -205,6 +215,7 @@ function noteKey(builder: Builder, start: number, end: number, node: Node): void
     // As in JSON, `yes` becomes `true` and `0x10` becomes `16`.
     const value = 'value' in node && node.kind !== 'float' ? String(node.value) : text;
     builder.keyText = node.kind === 'null' ? 'null' : value;
+    builder.keyType = keyTypes[node.kind];
     return;
   }
   builder.keyText = text === '' ? undefined : text;

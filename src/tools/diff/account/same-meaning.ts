@@ -3,9 +3,9 @@ import { listParameters } from '../../../ansible/playbooks/roles.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import type { Entry, Node } from '../../../formats/yaml/node.js';
-import { collectFromNodes, mapParts } from '../../../formats/yaml/walk.js';
-import { identical } from '../../../inventory/resolve/unify.js';
+import { mapParts } from '../../../formats/yaml/walk.js';
 import { mapBoth, type Both } from '../both.js';
+import { isSameInOrder } from '../inventory/key-order.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 
@@ -27,22 +27,7 @@ export function haveSameMeaning(
     const { root } = side.plays().project.files.parseIf(file[key]);
     return root && omit(root);
   });
-  const keysOf = (root: Node): string =>
-    collectFromNodes([root], (_node, entry) => entry && describeKey(entry)).join('\n');
-  return (
-    old !== undefined &&
-    current !== undefined &&
-    identical(old, current) &&
-    keysOf(old) === keysOf(current)
-  );
-}
-
-/** Quotes make a string of a key that is a number or a boolean without them. */
-function describeKey({ key, source, start }: Entry): string {
-  const isQuoted = /["']/.test(source.text.charAt(start));
-  return isQuoted && /^(?:[-+.]?\d.*|true|false|yes|no|on|off|null|~)$/i.test(key)
-    ? `"${key}"`
-    : key;
+  return old !== undefined && current !== undefined && isSameInOrder(old, current);
 }
 
 /** A playbook without the `vars` of its plays and imports, and with `omitsHosts` without `hosts` that no template decides. */

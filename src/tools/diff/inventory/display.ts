@@ -12,7 +12,7 @@ import type { Parts, DisplayValue } from '../model.js';
 import { hidePlainSecrets } from '../../../base/secrecy/hide-plain-secrets.js';
 
 const json: JsonStyle = { unit: '', redact: true, markTemplates: false };
-const words: JsonStyle = { ...json, inWords: true };
+const words: JsonStyle = { ...json, inWords: true, showsKeyTypes: true };
 
 /** The text for redacted values. */
 export const redactedDisplay: DisplayValue = {

@@ -4,14 +4,13 @@
  */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
-import { pathText } from '../../../base/text/path-text.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { entriesOf, itemsOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { wordsOf } from './display.js';
 import { contentOf } from './mirror-secrets.js';
 import type { ListItems } from '../model.js';
-import { differences } from './node-differences.js';
+import { differences, nameOfDifference } from './node-differences.js';
 
 /** An item or a key in it, with its words on the sides that have it. */
 export interface ItemChange {
@@ -135,7 +134,7 @@ function shareOfEqualKeys(old: Node, current: Node): number {
 /** A list of maps inside an item is compared in the same way. */
 function compareKeys(label: string, old: Item, current: Item): readonly ItemChange[] {
   return differences(old.compared, current.compared).flatMap((difference) => {
-    const path = pathText(['_', ...difference.keys]).replace('_', () => label);
+    const path = nameOfDifference(difference, label);
     const before = difference.old && shownAt(old.shown, difference.keys);
     const after = difference.new && shownAt(current.shown, difference.keys);
     const inner =

@@ -9,7 +9,7 @@ import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { keyIndexer } from '../../../inventory/resolve/overlay.js';
 import { identical } from '../../../inventory/resolve/unify.js';
 import type { Change } from '../model.js';
-import { differences, type Difference } from './node-differences.js';
+import { differences, sameValue, type Difference } from './node-differences.js';
 
 /** The differences of two values, followed by the maps that are only in another order. */
 export function compareValues(
@@ -25,9 +25,11 @@ export function compareValues(
   return [...changed, ...reorders.filter((each) => !shown.has(each.keys.join('\n')))];
 }
 
-/** Like `identical`, but the order of keys counts. */
+/** Like `identical`, but the order and the types of keys count. */
 export function isSameInOrder(old: Node, current: Node): boolean {
-  return identical(old, current) && listReorders(old, current).length === 0;
+  return (
+    identical(old, current) && sameValue(old, current) && listReorders(old, current).length === 0
+  );
 }
 
 /**

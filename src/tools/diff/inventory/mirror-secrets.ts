@@ -82,6 +82,7 @@ function idOf({ node, path }: ComparedLeaf): string {
 /** It contains secrets, and must not be printed. `exactJson` alone rejects unknown values. */
 export function contentOf(node: Node): unknown {
   if (node.kind === 'list') return node.items.map(contentOf);
-  if (node.kind === 'map') return node.entries.map(({ key, value }) => [key, contentOf(value)]);
+  if (node.kind === 'map')
+    return node.entries.map(({ key, keyType, value }) => [key, keyType, contentOf(value)]);
   return node.kind === 'unknown' ? node.text : exactJson(node);
 }

@@ -1,12 +1,13 @@
 /**
  * Compares two values and returns the paths at which they differ. Maps are compared key by key, regardless of their
- * order. Lists and scalars are compared as a whole; `1`, `1.0` and `"1"` all differ. Identical nodes are skipped at no
- * cost.
+ * order. Lists and scalars are compared as a whole; `1`, `1.0` and `"1"` all differ, also as keys. Identical nodes are
+ * skipped at no cost.
  */
 import { keyIndexer } from '../../../inventory/resolve/overlay.js';
 import { identical } from '../../../inventory/resolve/unify.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
-import type { MapNode, Node } from '../../../formats/yaml/node.js';
+import { pathText } from '../../../base/text/path-text.js';
+import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
 import { pushAll } from '../../../base/data/arrays.js';
 
 /** A path in the compared values, with the value of each side. */
@@ -16,6 +17,17 @@ export interface Difference {
   readonly new: Node | undefined;
   /** Set if only the order of keys differs: of the map at the path, or of one somewhere inside the value. */
   readonly reorders?: 'keys' | 'inside';
+  /** Set below a key that the other side has with another type: its place in `keys`, and whether it is a string here. */
+  readonly retyped?: { readonly depth: number; readonly isString: boolean };
+}
+
+/** The path as text. A key whose type has changed is written as in a template: `vlans[10]` or `vlans["10"]`. */
+export function nameOfDifference({ keys, retyped }: Difference, start = ''): string {
+  const append = (text: string, key: string, depth: number): string => {
+    if (depth === retyped?.depth) return `${text}[${retyped.isString ? JSON.stringify(key) : key}]`;
+    return text === '' ? pathText([key]) : text + pathText(['_', key]).slice(1);
+  };
+  return keys.reduce(append, start);
 }
 
 /**
@@ -95,9 +107,10 @@ export function sameValue(left: Node, right: Node): boolean {
   const indexOf = keyIndexer(right.entries);
   return (
     left.entries.length === right.entries.length &&
-    left.entries.every(({ key, value }) =>
-      isSameItem(value, right.entries[indexOf(key) ?? -1]?.value),
-    )
+    left.entries.every(({ key, keyType, value }) => {
+      const other = right.entries[indexOf(key) ?? -1];
+      return keyType === other?.keyType && isSameItem(value, other?.value);
+    })
   );
 }
 
@@ -119,6 +132,20 @@ function mapOf(
   return node.kind === 'map' ? node : undefined;
 }
 
+/** For Python, `10` and `"10"` are two keys, so one is removed and the other added. */
+function compareRetyped(old: Entry, current: Entry, keys: readonly string[]): Difference[] {
+  const path = [...keys, current.key];
+  const mark = ({ keyType }: Entry, leaves: readonly Difference[]): Difference[] =>
+    leaves.map((difference) => ({
+      ...difference,
+      retyped: { depth: keys.length, isString: keyType === undefined },
+    }));
+  return [
+    ...mark(old, differences(old.value, undefined, path)),
+    ...mark(current, differences(undefined, current.value, path)),
+  ];
+}
+
 function compareMaps(
   old: Pick<MapNode, 'entries'>,
   current: Pick<MapNode, 'entries'>,
@@ -127,13 +154,10 @@ function compareMaps(
 ): void {
   const indexOf = keyIndexer(old.entries);
   for (const entry of current.entries) {
-    const index = indexOf(entry.key);
-    compare(
-      index === undefined ? undefined : old.entries[index]?.value,
-      entry.value,
-      [...keys, entry.key],
-      differences,
-    );
+    const earlier = old.entries[indexOf(entry.key) ?? -1];
+    if (earlier === undefined || earlier.keyType === entry.keyType)
+      compare(earlier?.value, entry.value, [...keys, entry.key], differences);
+    else pushAll(differences, compareRetyped(earlier, entry, keys));
   }
   const newIndexOf = keyIndexer(current.entries);
   for (const entry of old.entries)

@@ -17,7 +17,7 @@ import { memoizePairs, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { actionOf, type Cause, type Change, type Side } from '../model.js';
-import type { Difference } from './node-differences.js';
+import { nameOfDifference, type Difference } from './node-differences.js';
 import { compareValues } from './key-order.js';
 import { originFinder, type Origin } from './origins.js';
 import { definitionComparer } from './same-definition.js';
@@ -81,7 +81,8 @@ export function compareVariables(
 
 function changeOf({ difference, origin, hosts }: SharedDifference): Change {
   const { keys, oldKeys, old, new: current, reorders } = difference;
-  const [name, before] = [pathText(keys), pathText(oldKeys)];
+  const name = nameOfDifference(difference);
+  const before = nameOfDifference({ ...difference, keys: oldKeys });
   return {
     subject: 'variable',
     action: reorders === undefined ? actionOf(old, current) : 'moved',

@@ -5,12 +5,11 @@ import { mapsOf } from '../../../ansible/playbooks/fields.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { spanOf, startOf } from '../../../base/source/source.js';
-import { pathText } from '../../../base/text/path-text.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { displaySide, redactedDisplay } from '../inventory/display.js';
 import { actionOf, type Cause, type Change } from '../model.js';
 import { compareValues } from '../inventory/key-order.js';
-import type { Difference } from '../inventory/node-differences.js';
+import { nameOfDifference, type Difference } from '../inventory/node-differences.js';
 import { haveSameText } from './changed-folders.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
@@ -60,7 +59,8 @@ export function compareFiles(
   const all = [...new Set([...values.new.keys(), ...values.old.keys()])].flatMap((name) =>
     compareValues(values.old.get(name), values.new.get(name), [name]),
   );
-  const changes = all.map(({ keys, old, new: current, reorders }): Change => {
+  const changes = all.map((difference): Change => {
+    const { keys, old, new: current, reorders } = difference;
     const aspect = (node: Node | undefined, other: Node | undefined): Change['old'] =>
       node && { value: displaySide(node, other, keys), span: spanOf(node) };
     const isSameLayer = old !== undefined && current !== undefined;
@@ -68,7 +68,7 @@ export function compareFiles(
       subject: 'variable',
       action: reorders === undefined ? actionOf(old, current) : 'moved',
       ...(reorders && { reorders }),
-      name: pathText(keys),
+      name: nameOfDifference(difference),
       keys,
       old: aspect(old, current),
       new: aspect(current, old),

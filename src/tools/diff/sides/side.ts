@@ -17,12 +17,15 @@ import {
 import { viewAsPlayDecrypted, type PlayOptions } from '../../../ansible/layers/play-view.js';
 import { readController } from '../../../ansible/templates/controller.js';
 import { findUnreadSources } from '../../../ansible/unconverted/unread-sources.js';
+import type { PlaySettings } from '../../../ansible/vars-files/play-settings.js';
+import { rankGroups, rankOfAll } from '../../../ansible/vars-files/precedence.js';
 import { hasErrors, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { RevisionTree } from '../../../base/git/revision-tree.js';
 import type { System } from '../../../base/platform/system.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { isNowhere, startOf, type Source, type Span } from '../../../base/source/source.js';
 import { createEmptyInventory } from '../../../inventory/model/empty-inventory.js';
+import type { Layer } from '../../../inventory/resolve/layer.js';
 import { everything } from '../../../inventory/resolve/select.js';
 import { stateDeclarationOf } from '../../../inventory/state/declaration.js';
 import { readState } from '../../../inventory/state/read-state.js';
@@ -131,6 +134,7 @@ async function readSide(
     documents: listDocuments(inventory),
     exports: applied.exports,
     uses: loaded?.workspace.upstreams?.uses ?? [],
+    listInlineLayers: (groups) => listInlineLayers(inventory, settings, groups),
     folder: dirname(inventory.path),
     controller: readController(system, settings),
     serviceTasks: readServiceTasks(files, whole.value.inventory),
@@ -138,6 +142,16 @@ async function readSide(
   };
   const diagnostics = [whole, applied, view].flatMap((step) => step.diagnostics);
   return { value: { side, inventory }, diagnostics };
+}
+
+/** The layers of a host that would be in these groups, without variables files. */
+function listInlineLayers(
+  inventory: OpenInventory,
+  settings: PlaySettings,
+  groups: readonly string[],
+): readonly Layer[] {
+  const ranked = rankGroups(inventory.listGroups(), () => groups)('');
+  return [rankOfAll, ...ranked].flatMap((group) => inventory.listGroupLayers(group, settings));
 }
 
 interface AppliedExports {

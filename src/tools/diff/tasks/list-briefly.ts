@@ -9,13 +9,14 @@ import { type PlaySide, readInventory, inHostOrder } from '../plays/play-side.js
 import { nameOfCall } from './describe-calls.js';
 import { type Difference, listWrites, type CatalogDiff, limitReason } from './differences.js';
 
-/** What changes on the hosts that the change does not touch themselves. */
+/** What changes for the hosts that the change does not touch themselves, also in a task that only prints or checks. */
 export function listReaders(
   sides: Both<PlaySide>,
   differences: readonly Difference[],
   showPath: ShowPath,
 ): readonly TaskChange[] {
-  return listBriefly(sides, differences.filter(changesHost), showPath);
+  const ofTasks = differences.filter((difference) => isOnBoth(sides, difference)).filter(isOfTask);
+  return listBriefly(sides, ofTasks, showPath);
 }
 
 /** The tasks that write no file of their own. An added or removed host has none. */
@@ -24,11 +25,12 @@ export function listOtherTasks(
   differences: readonly Difference[],
   showPath: ShowPath,
 ): readonly TaskChange[] {
-  const isOnBoth = ({ host }: Difference): boolean =>
-    readInventory(sides.old).hosts.has(host) === readInventory(sides.new).hosts.has(host);
   const isOther = (one: Difference): boolean =>
     listWrites(one).length === 0 || one.host === otherHost;
-  const others = differences.filter(isOnBoth).filter(changesHost).filter(isOther);
+  const others = differences
+    .filter((difference) => isOnBoth(sides, difference))
+    .filter(changesHost)
+    .filter(isOther);
   return listBriefly(sides, others, showPath);
 }
 
@@ -42,12 +44,25 @@ export function listLeftOut(
   return step ? [{ name: limitReason, span: step.node, hosts: inHostOrder(sides.new, hosts) }] : [];
 }
 
-function changesHost({ calls, standIn }: Difference): boolean {
+function isOnBoth(sides: Both<PlaySide>, { host }: Difference): boolean {
+  return readInventory(sides.old).hosts.has(host) === readInventory(sides.new).hosts.has(host);
+}
+
+function moduleOf({ calls }: Difference): string {
+  return (calls.new ?? calls.old)?.module ?? '';
+}
+
+/** False for the calls that Ansible or a service makes around the tasks. */
+function isOfTask(difference: Difference): boolean {
   return (
-    standIn === undefined &&
-    !/^(?:debug|assert|fail|play|meta|group_by|add_host|validate_argument_spec|binary|process)$/.test(
-      (calls.new ?? calls.old)?.module ?? '',
-    )
+    difference.standIn === undefined &&
+    !/^(?:play|meta|validate_argument_spec|binary|process)$/.test(moduleOf(difference))
+  );
+}
+
+function changesHost(difference: Difference): boolean {
+  return (
+    isOfTask(difference) && !/^(?:debug|assert|fail|group_by|add_host)$/.test(moduleOf(difference))
   );
 }
 
