@@ -23,6 +23,7 @@ import { overwrittenValues, printedDifferently } from './overwritten.js';
 import { planImport, type Plan } from './plan.js';
 import { proveEqual, type Proof } from './proof.js';
 import { readSources, type Sources, type SourcesRequest } from './read-sources.js';
+import { findRetypedVariables } from './retyped-keys.js';
 import { writeInventory, type WrittenInventory } from './write/write-inventory.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { loadInventory } from '../../pipeline.js';
@@ -66,11 +67,15 @@ export interface ImportResult {
   readonly origin: ImportOrigin;
 }
 
+const caveatCodes = new Set<Diagnostic['code']>([
+  'import/play-differs',
+  'import/host-order',
+  'import/printed-differently',
+]);
+
 /** Counts the warnings about what a play may see differently. */
 export function countCaveats({ diagnostics }: Pick<ImportResult, 'diagnostics'>): number {
-  return diagnostics.filter(
-    ({ code }) => code === 'import/play-differs' || code === 'import/host-order',
-  ).length;
+  return diagnostics.filter(({ code }) => caveatCodes.has(code)).length;
 }
 
 /** The result of an import that stops with these errors. */
@@ -157,6 +162,7 @@ async function compareWith(
     output: path,
     written: undefined,
     reportedGroups: new Set(),
+    retyped: await findRetypedVariables(proof.session, original),
   });
   return {
     ...failedImport([...drift, ...findMovedPaths(system, sources, path), ...caveats]),
@@ -220,6 +226,7 @@ async function convert(
     output: request.output,
     written: inventory,
     reportedGroups: new Set(lostOverrides.keys()),
+    retyped: await findRetypedVariables(proof.session, original),
   };
   return {
     inventory: isEqual ? inventory : forced,

@@ -5,7 +5,6 @@
 import { dirname } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { identical } from '../../inventory/resolve/unify.js';
-import { plainType } from '../../formats/yaml/read/plain-scalars.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
@@ -100,27 +99,13 @@ function replacementWarning(
   );
 }
 
-/**
- * Warns about keys that are converted to strings. Also warns about unsafe maps, which older
- * versions of ansible-core print as empty. Each variable is reported once.
- */
+/** Warns about unsafe maps, which older versions of ansible-core print as empty. Each variable is reported once. */
 export function printedDifferently({ inventory, outline }: Sources): Diagnostic[] {
   const findings = ownersOf(inventory).flatMap((owner) =>
     [...variablesOf(inventory, owner)].flatMap(([name, value]) => {
       const item = outline.variableOf(owner, name);
       if (item === undefined || item.children.length === 0) return [];
-      const parts = subtreeOf(item);
-      const key = parts.slice(1).find(hasTypedKey);
-      if (key !== undefined)
-        return diagnostic(
-          'import/printed-differently',
-          key,
-          `\`${name}\` has keys that are not strings, but an inventory script can only pass on strings`,
-          {
-            help: `check the plays that look them up: \`[${key.key ?? ''}]\` must become a quoted key`,
-          },
-        );
-      const reading = parts.some(({ hasTag }) => hasTag)
+      const reading = subtreeOf(item).some(({ hasTag }) => hasTag)
         ? readNotation([notationOf(item)])
         : undefined;
       if (reading === undefined || identical(merged(value, reading), value)) return [];
@@ -132,12 +117,4 @@ export function printedDifferently({ inventory, outline }: Sources): Diagnostic[
     }),
   );
   return [...groupedBy(findings, ({ message }) => message).values()].map(([first]) => first);
-}
-
-function hasTypedKey({ key, source, start, end }: Item): boolean {
-  return (
-    key === source.text.slice(start, end) &&
-    !['<<', '='].includes(key) &&
-    plainType(key) !== 'string'
-  );
 }

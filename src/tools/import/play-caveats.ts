@@ -1,10 +1,12 @@
 /** Warns about what an imported inventory cannot keep for plays, and what no comparison would show. */
 import { dirname, resolve } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
 import { mapLeaves } from '../../ansible/ask/leaves.js';
+import type { Owner } from '../../ansible/ask/outline/outline.js';
 import type { Sources } from './read-sources.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { spanIn } from './source-spans.js';
@@ -32,6 +34,31 @@ export function describeMove(builtIn: string): { readonly text: string; readonly
     : { text, help: 'check that these values still fit' };
 }
 
+interface ValueReader {
+  readonly owner: Owner;
+  readonly name: string;
+}
+
+/** The variables of the inventory whose templates have this word. */
+export function listValueReaders({ inventory }: Sources, word: string): readonly ValueReader[] {
+  return indexReaders(inventory).get(word) ?? [];
+}
+
+const indexReaders = oncePerObject((inventory: Sources['inventory']) => {
+  const readers = new Map<string, ValueReader[]>();
+  for (const owner of ownersOf(inventory))
+    for (const [name, value] of variablesOf(inventory, owner)) {
+      const texts: string[] = [];
+      mapLeaves(value, name, (leaf) => {
+        if (leaf.kind === 'string' && holdsTemplate(leaf.value)) texts.push(leaf.value);
+        return leaf;
+      });
+      for (const word of new Set(texts.join(' ').match(/\w+/g)))
+        memo(readers, word, () => []).push({ owner, name });
+    }
+  return readers;
+});
+
 /** Finds the values of the inventory itself that use such a variable. */
 export function findMovedPaths(
   system: System,
@@ -39,17 +66,7 @@ export function findMovedPaths(
   output: string | undefined,
 ): Diagnostic[] {
   return listMovedBuiltIns(system, sources, output).flatMap((builtIn) => {
-    const pattern = new RegExp(`\\b${builtIn}\\b`);
-    const readers = ownersOf(sources.inventory).flatMap((owner) =>
-      [...variablesOf(sources.inventory, owner)].flatMap(([name, value]) => {
-        const texts: string[] = [];
-        mapLeaves(value, name, (leaf) => {
-          if (leaf.kind === 'string' && holdsTemplate(leaf.value)) texts.push(leaf.value);
-          return leaf;
-        });
-        return texts.some((text) => pattern.test(text)) ? [{ owner, name }] : [];
-      }),
-    );
+    const readers = listValueReaders(sources, builtIn);
     const [first] = readers;
     if (first === undefined) return [];
     const names = readers.map(({ name }) => name);

@@ -14,6 +14,7 @@ import { findFolderCaveats } from './folder-caveats.js';
 import { describeMove, listMovedBuiltIns } from './play-caveats.js';
 import { listPlayFolders, openProjects, type PlayFolder } from './play-folders.js';
 import type { Sources, SourcesRequest } from './read-sources.js';
+import { reportRetypedVariables, type RetypedVariable } from './retyped-keys.js';
 import type { WrittenInventory } from './write/write-inventory.js';
 
 export interface Conversion {
@@ -25,17 +26,25 @@ export interface Conversion {
   readonly written: WrittenInventory | undefined;
   /** The groups about whose values there is a warning already. */
   readonly reportedGroups: ReadonlySet<string>;
+  readonly retyped: readonly RetypedVariable[];
 }
 
 export async function findProjectCaveats(
   system: System,
   request: SourcesRequest,
-  { sources, output, written, reportedGroups }: Conversion,
+  { sources, output, written, reportedGroups, retyped }: Conversion,
 ): Promise<readonly Diagnostic[]> {
   const analysis = openAnalysis(system);
   const projects = openProjects(analysis.files, resolveSources(system, request.sources));
   const folders = listPlayFolders(projects, sources.files);
-  if (folders.length === 0) return [];
+  const readersOf = (name: string): readonly Use[] =>
+    projects.flatMap((project) => listReaders(project, name, sources, folders));
+  const ofKeys = reportRetypedVariables(sources, retyped, (name) =>
+    readersOf(name)
+      .filter(isCertain)
+      .map(({ span }) => span.source.name),
+  );
+  if (folders.length === 0) return ofKeys;
   const path = resolve(system.cwd, output ?? 'inventory.yaml');
   const changed = [...(written?.included ?? [])].reduce(
     (earlier, [name, text]) => earlier.change(join(dirname(path), name), text),
@@ -43,9 +52,8 @@ export async function findProjectCaveats(
   );
   const { value: result } = await changed.openTyped(path);
   const migration = { analysis, request, sources, result, folders, reportedGroups };
-  const readersOf = (name: string): readonly Use[] =>
-    projects.flatMap((project) => listReaders(project, name, sources, folders));
   return [
+    ...ofKeys,
     ...listMovedBuiltIns(system, sources, output).flatMap((name) =>
       reportReaders(readersOf(name).filter(isCertain), describeMove(name)),
     ),

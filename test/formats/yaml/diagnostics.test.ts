@@ -128,13 +128,13 @@ const rows: readonly Row[] = [
     '‹2024›: x\n',
     'syntax/key-not-string',
     'the key `2024` is a number to Ansible, but keys must be strings',
-    'quote it: `"2024"`',
+    'quote it: `"2024"`, and apply `| string` to a number that looks it up',
   ],
   [
     '‹1.5›: x\n',
     'syntax/key-not-string',
     'the key `1.5` is a number to Ansible, but keys must be strings',
-    'quote it: `"1.5"`',
+    'quote it: `"1.5"`, and apply `| string` to a number that looks it up',
   ],
   [
     '‹on›: x\n',

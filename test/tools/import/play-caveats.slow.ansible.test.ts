@@ -163,6 +163,27 @@ const rows: readonly (readonly [string, Project, string | undefined, ...string[]
     '--rename-variables',
   ],
   [
+    'numbers as keys',
+    {
+      'inv/group_vars/web.yml': 'vlans: {10: users}\nlabel: "{{ vlans[10] }}"\n',
+      'site.yml': play('template: {src: port.j2, dest: /port}'),
+      'templates/port.j2': '{{ vlans[port] }}',
+    },
+    'the keys in `vlans` become strings, so a lookup with a number finds nothing; `templates/port.j2` and `label` read it',
+  ],
+  ['the same in quotes', { 'inv/group_vars/web.yml': 'vlans: {"10": users}\n' }, undefined],
+  [
+    'a boolean as a key inside a list, without playbooks',
+    { 'inv/host_vars/web1.yml': 'states: [{yes: up}]\n' },
+    '`[key | string | lower]`',
+  ],
+  [
+    'a number as a key in INI',
+    { 'inv/main.ini': `${hosts}vlans={10: 'users'}\n` },
+    '`vlans` become strings',
+  ],
+  ['the same in quotes in INI', { 'inv/main.ini': `${hosts}vlans={'10': '1: 2'}\n` }, undefined],
+  [
     'a script as the source',
     { ...overriding, ...script('port') },
     `\`${deep}/group_vars\` applies to other plays or in another order after the import`,

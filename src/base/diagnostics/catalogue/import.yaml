@@ -256,11 +256,12 @@ import/unused-vars-file:
 import/printed-differently:
   cause: >-
     `ansible-inventory` prints a value differently from the way it is written in its file. The result has the printed
-    value, and plays may have seen the value as written.
+    value, and plays may have seen the value as written. For example, the key `10` becomes `"10"`.
   situation: >-
     `group_vars/web.yml` has a list of maps marked with `!unsafe`, and an old Ansible prints these maps as empty.
   fix: >-
-    Compare the value in the result with what your plays need, and correct it there.
+    Compare the value in the result with what your plays need, and correct it there. Look up a key that was a number
+    with `| string`.
 
 import/play-differs:
   cause: >-

@@ -92,7 +92,7 @@ syntax/key-not-string:
     vars:
       ports: {80: http}
   fix: >-
-    Quote the key.
+    Quote the key. A number no longer finds it then, so write `ports[port | string]` in templates.
   corrected: |
     hosts: []
     vars:

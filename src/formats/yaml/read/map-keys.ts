@@ -243,6 +243,10 @@ function adviceFor(node: Node, text: string): Help {
       return 'remove the tag';
     case 'int':
     case 'float':
+      return quoteValue(text, {
+        isCertain: true,
+        suffix: ', and apply `| string` to a number that looks it up',
+      });
     case 'bool':
     case 'null':
     case 'string':
