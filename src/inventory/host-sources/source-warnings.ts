@@ -1,11 +1,9 @@
 /** The warnings that `--list` prints, because they mean that Ansible gets other hosts than the author expects. */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { pathFrom } from '../../base/source/path-from.js';
-import type { Span } from '../../base/source/source.js';
 import { findIgnoreComments, withoutSilenced } from '../../formats/yaml/ignore-comments.js';
 import type { Document } from '../../formats/yaml/node.js';
 import type { HostSources } from '../model/host-source.js';
-import { listChoices } from './data-tags.js';
 
 /** Only files that are read directly count: `refresh` has reported the records of the other sources. */
 export function listSourceWarnings(
@@ -19,20 +17,11 @@ export function listSourceWarnings(
         directFile && pathFrom(directFile.span.source, directFile.value),
     ),
   );
-  // Only the items of an enum select tags. Other lists, such as addresses, leave the hosts as they are.
-  const isEnumField = ({ source, start }: Span): boolean =>
-    sources.some(({ hostSource }) =>
-      hostSource.fields.some(
-        (field) =>
-          field.source === source && field.start === start && listChoices(field.type) !== undefined,
-      ),
-    );
   const warnings = diagnostics.filter(
     ({ code, span }) =>
       code === 'source/comparison' ||
       code === 'source/newer-state' ||
       code === 'source/numeric-name' ||
-      (code === 'source/split-at-spaces' && isEnumField(span)) ||
       (code === 'source/skipped-record' && files.has(span.source.path)),
   );
   const comments = warnings.length === 0 ? [] : documents.flatMap(findIgnoreComments);
