@@ -33,7 +33,6 @@ const newChecks: readonly Code[] = [
   'source/null-field',
   'source/newer-state',
   'source/split-at-spaces',
-  'load/left-out-source',
 ];
 
 type Texts = Readonly<Record<string, string>>;

@@ -23,7 +23,6 @@ export const codes = {
   'load/include-no-match': warning,
   'load/url': error,
   'load/ambiguous-folder': error,
-  'load/left-out-source': hint,
 
   'syntax/invalid': error,
   'syntax/invalid-space': error,

@@ -42,7 +42,7 @@ import {
   listNamed,
 } from '../../tools/discover/find-environment.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { explainNotFound } from '../inventory/locate.js';
+import { explainNotFound, noteLeftOutSources } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
@@ -111,6 +111,8 @@ async function runSingle(
   const located = files.length + paths.length === 0 ? locate([]) : undefined;
   const onDisk = located && 'sources' in located ? located : undefined;
   if (onDisk?.origin === 'found') notifyOfOtherInventory(system, onDisk.sources[0] ?? '');
+  for (const file of files.length === 1 ? files : paths)
+    noteLeftOutSources(system, { ...request, file });
   const origins = await findSides(machine, comparison, { ...search, onDisk });
   if (!origins.ok) return failureResult(origins.error);
   const changed = askGitForChanges(system, origins.value);

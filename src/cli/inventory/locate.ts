@@ -27,6 +27,7 @@ import {
   notifyOfOtherInventory,
 } from '../../tools/discover/find-environment.js';
 import type { Environment } from '../../ansible/environments/environment.js';
+import { findFormat } from '../../ansible/environments/source-format.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 import { commandFor } from '../../base/text/own-command.js';
@@ -49,14 +50,17 @@ export function locateInventory(
 ): Result<string, Diagnostic> {
   const located = findOnce(system, request);
   if ('path' in located && located.origin === 'found') notifyOfOtherInventory(system, located.path);
-  if ('path' in located && request.takesUnconverted === true && namesFolder(system, request))
-    notifyOfLeftOutSources(system, located.path, request);
+  if (request.takesUnconverted === true) noteLeftOutSources(system, request);
   return toResult(system, located, request);
 }
 
-function namesFolder(system: System, { file }: FindRequest): boolean {
-  const [named] = listNamed(system, file === undefined ? [] : [file]);
-  return named !== undefined && system.kindOf(resolve(system.cwd, named)) === 'folder';
+/** Says so if a named folder stands for a typed inventory, and has other sources too. */
+export function noteLeftOutSources(system: System, request: FindRequest): void {
+  const [named] = listNamed(system, request.file === undefined ? [] : [request.file]);
+  if (named === undefined || system.kindOf(resolve(system.cwd, named)) !== 'folder') return;
+  const located = findInventory(system, request);
+  if ('path' in located && findFormat(system, [located.path]) !== 'unconverted')
+    notifyOfLeftOutSources(system, located.path, request);
 }
 
 function findOnce(system: System, request: LocateRequest): Found | NotFound {

@@ -185,7 +185,7 @@ describe('a typed inventory that -i names with other sources', function () {
     expect(await run(system, suggested)).to.include({ stdout: 'vagrant\n', stderr: '' });
   });
 
-  for (const line of ['validate lab --strict', 'lint -i lab --strict'])
+  for (const line of ['validate lab --strict', 'lint -i lab --strict', 'diff lab alone'])
     it(`names it in ${line}, which still passes`, async () => {
       const { stderr, exitCode } = await run(
         create('lab', {

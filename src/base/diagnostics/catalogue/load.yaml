@@ -111,12 +111,3 @@ load/ambiguous-folder:
   fix: >-
     Remove one of the two files, or specify the file instead of the folder.
   correctedCommand: validate production/inventory.yaml
-
-load/left-out-source:
-  cause: >-
-    A folder has a typed inventory and other sources. The commands read only the typed inventory, while Ansible merges all
-    files of the folder, so a play can see other hosts and values.
-  situation: >-
-    Vagrant has written its inventory beside `inventory.yaml`, and `-i` names their folder.
-  fix: >-
-    Name each source with its own `-i`, as the message shows.
