@@ -3,11 +3,11 @@
  * commands say which ones they leave out, and how to merge them.
  * Loads late: most commands name a file, or no inventory.
  */
-import { dirname } from 'node:path';
+import { dirname, relative } from 'node:path';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { readLeniently } from '../../ansible/environments/source-format.js';
-import { findKindOfSource } from '../../ansible/files/file-kind.js';
+import { findKind } from '../../ansible/files/file-kind.js';
 import { notify } from '../../base/platform/notices.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -17,6 +17,9 @@ import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { someNames } from '../../base/text/some-names.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { FindRequest } from '../../tools/discover/find-inventory.js';
+
+/** Nobody means a file in these folders as a source, whatever it looks like. */
+const inFolderOfPlays = /(?:^|\/)(?:roles|files|templates|tasks|library|\w+_plugins)\//;
 
 /** `typed` is the path of the inventory that the folder in `request` stands for. */
 export function notifyOfLeftOutSources(system: System, typed: string, request: FindRequest): void {
@@ -39,8 +42,9 @@ function listSourcesBeside(system: System, typed: string): readonly string[] {
     ? overlay(system, { listFolder: (path) => (path === folder ? system.listFolder(path) : []) })
     : system;
   const isOrdinary = (path: string): boolean =>
+    !inFolderOfPlays.test(relative(folder, path)) &&
     system.kindOf(path) === 'file' &&
-    ['static', 'dynamic'].includes(findKindOfSource(readLeniently(system, path))) &&
+    ['static', 'dynamic'].includes(findKind(readLeniently(system, path))) &&
     listTypedSources(system, [path]).length === 0;
   return listSourceFiles(searched, [folder], readIgnoredNames(readAnsibleConfig(system))).filter(
     (path) => path === typed || isOrdinary(path),
