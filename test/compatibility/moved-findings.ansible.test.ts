@@ -30,6 +30,8 @@ const newChecks: readonly Code[] = [
   'lint/broken-jinja',
   'lint/literal-jinja',
   'lint/not-executable',
+  'lint/lost-text',
+  'lint/impossible-name',
   'source/null-field',
   'source/newer-state',
   'source/split-at-spaces',

@@ -64,8 +64,8 @@ function scanVariable(section: Item, span: Span): Item {
   return item;
 }
 
-/** Matches a shell word. Any unquoted `#` starts a comment. */
-const word = /\s*((?:"[^"\\]*(?:\\.[^"\\]*)*"|'[^']*'|\\.|[^\s"'\\#]+)+)/gy;
+/** Matches a shell word. Any unquoted `#` starts a comment, and a no-break space separates nothing. */
+const word = /[ \t]*((?:"[^"\\]*(?:\\.[^"\\]*)*"|'[^']*'|\\.|[^ \t"'\\#]+)+)/gy;
 
 function scanMember(section: Item, line: Span): Item {
   const { source } = line;

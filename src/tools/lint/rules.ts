@@ -47,8 +47,10 @@ import { findDoubtfulSettings } from './written/doubtful-settings.js';
 import { findDuplicateHosts } from './written/duplicate-hosts.js';
 import { findDuplicateKeys } from './written/duplicate-keys.js';
 import { findIgnoredPorts } from './written/ignored-ports.js';
+import { findImpossibleNames } from './written/impossible-names.js';
 import { findIneffectiveNames } from './written/ineffective-names.js';
 import { findMisreadLines } from './written/ini-values.js';
+import { findLostText } from './written/lost-text.js';
 import { findUnreadFiles } from './written/vars-files.js';
 
 export type LintInputs = Partial<ProjectInputs> & { readonly typed?: Linted | undefined };
@@ -96,6 +98,8 @@ export const lintRules: readonly LintRule[] = [
   rule(['files'], findDuplicateKeys),
   rule(['files'], findDuplicateHosts),
   rule(['files'], findMisreadLines),
+  rule(['files'], findLostText),
+  rule(['files'], findImpossibleNames),
   rule(['files'], findIneffectiveNames),
   rule(['files'], findMissingVarsFiles),
   rule(['files', 'hosts'], findLosingValues),

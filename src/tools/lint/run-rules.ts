@@ -24,6 +24,7 @@ import { lintRules, type LintInputs } from './rules.js';
 import { levelUnreadSource, type LintSettings } from './settings.js';
 import { createSilencer } from './silencer.js';
 import { reviseAnsibleWarnings } from './written/ansible-warnings.js';
+import { withoutSecretHosts } from './written/assigned-secrets.js';
 
 export interface RunOptions {
   readonly settings: LintSettings;
@@ -75,10 +76,13 @@ export function* runRules(
   ];
   const fixes = new Map(levelled.map(({ diagnostic, fix }) => [diagnostic, fix]));
   const secrets = secretsOf(ofProject.map(({ diagnostic }) => diagnostic));
-  return foldFindings(levelled).map((folded) => ({
+  const folded = foldFindings(levelled);
+  const foldedFixes = folded.map((finding) => fixes.get(finding));
+  const hosts = inputs.hosts?.inventory.listHosts() ?? [];
+  return withoutSecretHosts(folded, hosts).map((shown, index) => ({
     diagnostic:
-      secrets.length === 0 ? folded : { ...folded, secrets: [...(folded.secrets ?? []), secrets] },
-    fix: fixes.get(folded),
+      secrets.length === 0 ? shown : { ...shown, secrets: [...(shown.secrets ?? []), secrets] },
+    fix: foldedFixes[index],
   }));
 }
 

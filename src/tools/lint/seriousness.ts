@@ -35,6 +35,7 @@ const severities: readonly Severity[] = ['error', 'warning', 'hint'];
 const seriousCodes: readonly Code[] = [
   'import/skipped-part',
   'import/skipped-file',
+  'lint/impossible-name',
   'lint/host-in-vars',
   'lint/ignored-port',
   'lint/unmatched-name',
@@ -50,6 +51,7 @@ const seriousCodes: readonly Code[] = [
   'lint/duplicate-host',
   'lint/duplicate-key',
   'lint/vault-in-ini',
+  'lint/lost-text',
   'lint/comment-in-value',
   'lint/false-as-string',
   'lint/missing-vars-file',

@@ -146,8 +146,8 @@ lint/redundant-value:
 
 lint/similar-key:
   cause: >-
-    A key differs by one letter from a key that several other layers set at the same place. It is probably misspelled, and its
-    value is then ignored.
+    A key differs by one letter from a key that several other layers set at the same place. Inside a map, it may also be the
+    singular or plural of a key that one other layer sets. It is probably misspelled, and its value is then ignored.
   example: |
     vars: {database: {replicas: 1}}
     tags:
@@ -553,6 +553,41 @@ lint/comment-in-value:
       [all:vars]
       # since the move
       zone=north
+
+lint/lost-text:
+  cause: >-
+    A value in an INI inventory loses a part of its text. Ansible splits a host's line as a shell does: outside quotes, it drops
+    backslashes, `#` starts a comment even inside a word, and a list such as `['a','b']` loses its quotes. In a
+    `:vars` section, a quoted value is a string of Python, so `"C:\temp"` contains a tab.
+  example:
+    hosts: |
+      win1 ansible_user=CORP\deploy location=rack#4
+  command: lint hosts
+  fix: >-
+    On a host's line, put the whole value in quotes. In a `:vars` section, write a value with backslashes without quotes.
+  corrected:
+    hosts: |
+      win1 ansible_user='CORP\deploy' location='rack#4'
+
+lint/impossible-name:
+  cause: >-
+    Ansible takes a text for one name, although it was meant as several hosts or as a variable. In YAML, hosts without colons
+    become one host with spaces in its name. In INI, `ansible_host=…` on a line of its own becomes a host.
+  example:
+    hosts.yml: |
+      web:
+        hosts:
+          web1
+          web2
+  command: lint hosts.yml
+  fix: >-
+    Write each host on a line of its own, with a colon in YAML. Write a variable with its host, or among the `vars` of the group.
+  corrected:
+    hosts.yml: |
+      web:
+        hosts:
+          web1:
+          web2:
 
 lint/host-in-vars:
   cause: >-

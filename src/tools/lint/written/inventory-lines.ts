@@ -5,13 +5,15 @@ import type { LintedFile } from './scanned-file.js';
 export interface Section {
   readonly group: string;
   readonly role: string;
+  /** The heading in INI, or the key `hosts`, `children` or `vars` in YAML. */
+  readonly item: Item;
   readonly lines: readonly Item[];
 }
 
 /** The sections with one role, in reading order. */
 export function listSections(
   files: readonly LintedFile[],
-  role: 'hosts' | 'vars',
+  role: 'hosts' | 'children' | 'vars',
 ): readonly Section[] {
   return files
     .flatMap(({ root, content }) => {
@@ -21,13 +23,16 @@ export function listSections(
     .filter((section) => section.role === role);
 }
 
-function readIniSection({ key = '', children: lines }: Item): readonly Section[] {
+function readIniSection(item: Item): readonly Section[] {
+  const { key = '', children: lines } = item;
   const [group = '', role = 'hosts'] = key.split(':');
-  return [{ group, role, lines }];
+  return [{ group, role, item, lines }];
 }
 
 function readYamlGroup({ key: group = '', children }: Item): readonly Section[] {
-  return children.flatMap(({ key: role = '', children: lines }) =>
-    role === 'children' ? lines.flatMap(readYamlGroup) : [{ group, role, lines }],
-  );
+  return children.flatMap((item) => {
+    const { key: role = '', children: lines } = item;
+    const section = { group, role, item, lines };
+    return role === 'children' ? [section, ...lines.flatMap(readYamlGroup)] : [section];
+  });
 }
