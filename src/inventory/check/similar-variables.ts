@@ -2,8 +2,8 @@
  * Finds variable names that differ by a typo: one tag sets `cloud_name`, another `cluod_name`. The
  * check is conservative. It considers only swapped, missing or doubled letters inside a word, and
  * differences in separators or case. Both keys must be at the same path, hold the same kind of
- * value, and never be set in the same layer. `web1` and `web2`, or `port` and `ports`, are not
- * typos.
+ * value, and never be set in the same layer. `web1` and `web2` are not typos. `port` for `ports`
+ * is one if `ports` is declared.
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { FileDefinitions } from '../model/inventory.js';
@@ -14,7 +14,10 @@ import { suggestName } from '../../formats/yaml/advice.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathText } from '../../base/text/path-text.js';
-import type { DeclaredVariables } from '../types/declared-variables.js';
+import { classifyName } from '../../base/secrecy/secret-names.js';
+import type { DeclaredVariable, DeclaredVariables } from '../types/declared-variables.js';
+import { membersOf } from '../types/type-at.js';
+import { plainType, type Type } from '../types/type.js';
 
 /** How one key is used across all layers. */
 interface NameUse {
@@ -24,6 +27,8 @@ interface NameUse {
   /** Where it is first set; undefined for a key that is only declared. */
   entry: Entry | undefined;
   declared: boolean;
+  /** Its type, if a declaration has exactly this path. */
+  type?: Type;
   readonly layers: Set<MapNode>;
   readonly shapes: Set<string>;
   /** Its map values, each with its layer. */
@@ -36,50 +41,51 @@ interface NameUse {
 const maxNames = 300;
 const maxDepth = 4;
 
-/** A kind of typo: its code, how to find pairs, and how many layers must set the intended name. */
+/** A kind of typo: how to find pairs, and what shows that one name of a pair is the intended one. */
 interface TypoKind {
-  readonly code: 'check/similar-variable' | 'lint/similar-key';
   readonly pairs: (uses: ReadonlyMap<string, NameUse>) => [NameUse, NameUse][];
-  readonly minLayers: number;
+  readonly isIntended: (use: NameUse, isInMap: boolean) => boolean;
 }
+
+type TypoCode = 'check/similar-variable' | 'lint/similar-key';
 
 /** A warning for each name that is probably a typo of another one. */
 export function findSimilarVariables(
   files: readonly FileDefinitions[],
   declared: DeclaredVariables | undefined,
 ): Diagnostic[] {
-  return findTypos(files, declared, {
-    code: 'check/similar-variable',
-    pairs: similarPairs,
-    minLayers: 1,
-  });
+  return findTypos(files, declared, 'check/similar-variable', [
+    { pairs: similarPairs, isIntended: () => true },
+    { pairs: pluralPairs, isIntended: (use) => use.declared },
+  ]);
 }
 
 /**
  * Reports a hint for names that differ by one substituted letter. Real words often do, so the word
- * must be long and the intended name must be declared or set in several layers.
+ * must be long and the intended name must be declared or set in several layers. Inside a map, the
+ * singular or plural of a key that is not declared gets a hint too.
  */
 export function findMistypedVariables(
   files: readonly FileDefinitions[],
   declared: DeclaredVariables | undefined,
 ): Diagnostic[] {
-  return findTypos(files, declared, {
-    code: 'lint/similar-key',
-    pairs: mistypedPairs,
-    minLayers: 2,
-  });
+  return findTypos(files, declared, 'lint/similar-key', [
+    { pairs: mistypedPairs, isIntended: (use) => use.declared || use.layers.size > 1 },
+    { pairs: pluralPairs, isIntended: (use, isInMap) => isInMap && !use.declared },
+  ]);
 }
 
 function findTypos(
   files: readonly FileDefinitions[],
   declared: DeclaredVariables | undefined,
-  typo: TypoKind,
+  code: TypoCode,
+  kinds: readonly TypoKind[],
 ): Diagnostic[] {
   const uses = new Map<string, NameUse>();
-  for (const { keys } of declared?.variables ?? []) declare(uses, keys);
+  for (const variable of declared?.variables ?? []) declare(uses, variable);
   for (const layer of variableLayers(files)) collect(uses, layer, layer);
   const diagnostics: Diagnostic[] = [];
-  compare(uses, [], { typo, isClosed: declared?.closedBy !== undefined }, diagnostics);
+  compare(uses, [], { code, kinds, isClosed: declared?.closedBy !== undefined }, diagnostics);
   return diagnostics;
 }
 
@@ -96,11 +102,12 @@ function useOf(uses: Map<string, NameUse>, name: string): NameUse {
   }));
 }
 
-function declare(uses: Map<string, NameUse>, keys: readonly string[]): void {
+function declare(uses: Map<string, NameUse>, { keys, type }: DeclaredVariable): void {
   let siblings = uses;
-  for (const key of keys) {
+  for (const [index, key] of keys.entries()) {
     const use = useOf(siblings, key);
     use.declared = true;
+    if (index === keys.length - 1) use.type = type;
     siblings = use.children;
   }
 }
@@ -132,7 +139,8 @@ function shapeOf({ kind }: Node): string {
 
 /** The options of a search. `isClosed` is true if only declared variables may be set. */
 interface TypoSearch {
-  readonly typo: TypoKind;
+  readonly code: TypoCode;
+  readonly kinds: readonly TypoKind[];
   readonly isClosed: boolean;
 }
 
@@ -143,22 +151,23 @@ function compare(
   search: TypoSearch,
   diagnostics: Diagnostic[],
 ): void {
-  const { typo, isClosed } = search;
+  const { code, kinds, isClosed } = search;
   if (path.length === 0 || uses.size <= maxNames) {
     const reported = new Set<NameUse>();
-    for (const [left, right] of typo.pairs(uses)) {
+    const pairs = kinds.flatMap((kind) => kind.pairs(uses).map((pair) => [...pair, kind] as const));
+    for (const [left, right, kind] of pairs) {
       const suspect = lessCertain(left, right);
       const intended = suspect === left ? right : left;
       if (
         reported.has(suspect) ||
         !isTypo(suspect, intended) ||
-        (!intended.declared && intended.layers.size < typo.minLayers)
+        !kind.isIntended(intended, path.length > 0)
       )
         continue;
       if (path.length === 0 && (isClosed || safeName(left.name) === safeName(right.name))) continue;
       reported.add(suspect);
       if (suspect.entry !== undefined)
-        diagnostics.push(typoDiagnostic(typo.code, suspect.entry, intended, path));
+        diagnostics.push(typoDiagnostic(code, suspect.entry, intended, path));
     }
   }
   if (path.length + 1 === maxDepth) return;
@@ -192,13 +201,13 @@ function isTypo(suspect: NameUse, intended: NameUse): boolean {
 }
 
 function typoDiagnostic(
-  code: TypoKind['code'],
+  code: TypoCode,
   suspect: Entry,
   intended: NameUse,
   path: readonly string[],
 ): Diagnostic {
   const origin = intended.entry === undefined ? 'declared' : 'set elsewhere';
-  return diagnostic(
+  const finding = diagnostic(
     code,
     suspect,
     `\`${pathText([...path, suspect.key])}\` may be a misspelling of \`${pathText([...path, intended.name])}\`, which is ${origin}`,
@@ -212,6 +221,57 @@ function typoDiagnostic(
       }),
     },
   );
+  // A misspelled name, such as `pasword`, does not show that its value is a secret.
+  return classifyName(intended.name) === undefined
+    ? finding
+    : { ...finding, secrets: [[suspect.value]] };
+}
+
+/** Words that look like plurals, but name the encrypted form of a protocol. */
+const secureProtocols = /^(?:amqp|ftp|grpc|http|imap|ldap|mqtt|redis|smtp)s$/;
+
+/**
+ * The pairs of names in which one word is a singular and its plural. They must be able to hold the same
+ * kind of value: `user: ann` is no typo for a list `users`.
+ */
+function pluralPairs(uses: ReadonlyMap<string, NameUse>): [NameUse, NameUse][] {
+  const pairs: [NameUse, NameUse][] = [];
+  for (const plural of uses.values())
+    for (const name of listSingulars(plural.name)) {
+      const singular = uses.get(name);
+      if (singular !== undefined && fitsType(singular, plural) && fitsType(plural, singular))
+        pairs.push([singular, plural]);
+    }
+  return pairs;
+}
+
+/** The name with one of its words in the singular. It may list too many. */
+function listSingulars(name: string): string[] {
+  return [...name.matchAll(/[A-Z]?[a-z]+/g)].flatMap(({ 0: word, index }) => {
+    if (word.length < 4 || !/[^s]s$/.test(word) || secureProtocols.test(word.toLowerCase()))
+      return [];
+    const stems = [word.slice(0, -1), word.replace(/ies$/, 'y').replace(/(?<=[sxh])es$/, '')];
+    return stems.flatMap((stem) =>
+      stem === word ? [] : name.slice(0, index) + stem + name.slice(index + word.length),
+    );
+  });
+}
+
+/** Whether the declaration of `other` allows each kind of value that `use` has. */
+function fitsType(use: NameUse, other: NameUse): boolean {
+  if (other.type === undefined) return true;
+  const shapes = membersOf(other.type).map(shapeOfType);
+  return shapes.includes(undefined) || [...use.shapes].every((shape) => shapes.includes(shape));
+}
+
+/** Undefined if the type allows any value. */
+function shapeOfType(type: Type): string | undefined {
+  const plain = plainType(type);
+  if (plain.kind === 'list') return 'list';
+  if (plain.kind === 'map' || plain.kind === 'object') return 'map';
+  const isOpen =
+    plain.kind === 'unknown-type' || (plain.kind === 'built-in' && plain.name === 'any');
+  return isOpen ? undefined : 'scalar';
 }
 
 /**

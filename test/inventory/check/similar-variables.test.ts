@@ -52,6 +52,23 @@ describe('the check for similar variable names', () => {
     it(`accepts ${first} and ${second}`, () =>
       void expect(warnings(pair(first, second))).to.deep.equal([]));
 
+  const plurals: readonly (readonly [declared: string, set: string, typo?: string])[] = [
+    ['nginx.workers: integer', 'nginx: {worker: 8}', 'worker'],
+    ['nginx.worker: integer', 'nginx: {workers: 8}', 'workers'],
+    ['nginx.proxies: list<string>', 'nginx: {proxy: [a]}', 'proxy'],
+    ['addresses: any', 'address: a', 'address'],
+    ['ports_open: integer', 'port_open: 1', 'port_open'],
+    ['users: list<string>', 'user: ann'],
+    ['https_port: port', 'http_port: 80'],
+    ['nginx.workers: integer', 'nginx: {worker: 1, workers: 8}'],
+    ['nginx.workers: integer', 'apache: {worker: 8}'],
+  ];
+  for (const [declared, set, typo] of plurals)
+    it(`${typo ? 'reports' : 'accepts'} ${set} where ${declared} is declared`, () =>
+      void expect(warnings(`variables: {${declared}}\nvars: {${set}}\nhosts: []\n`)).to.deep.equal(
+        typo ? [typo] : [],
+      ));
+
   it('reports the rarer name, wherever it is', () => {
     expect(
       warnings(

@@ -22,3 +22,12 @@ describe('lint hides the value of a misspelled password', () => {
       expect(shown).to.include('shop_pasword: ').and.not.to.include('hunter2');
     });
 });
+
+it('lint hides the value of a misspelled password inside a map', async () => {
+  const cwd = createProject({
+    'inventory.yaml':
+      'variables: {db.password: string}\nhosts: [{name: a, vars: {db: {pasword: hunter2}}}]\n',
+  });
+  const { shown } = await runOnTerminal(tool, ['lint'], { cwd });
+  expect(shown).to.include('pasword: ').and.not.to.include('hunter2');
+});

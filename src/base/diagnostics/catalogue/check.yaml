@@ -700,7 +700,8 @@ check/undeclared-variable:
 
 check/similar-variable:
   cause: >-
-    Two variables have almost the same name. One of them is probably misspelled, and its value is then ignored.
+    Two variables, or two keys of one map, have almost the same name. One of them is probably misspelled, and its value is then
+    ignored. A singular and its plural count if one of them is declared.
   example: |
     tags:
       web: {vars: {cloud_name: a}}
