@@ -51,7 +51,7 @@ const overridden: readonly LintRow[] = [
   [
     'a name that the inventory spells with a dash',
     { ...inventory('app-port: 1'), ...site(overriding) },
-    [lost('warning')],
+    [lost('warning'), 'inventory.yaml:2 warning check/variable-name: `app-port`'],
   ],
   [
     'a value in host_vars',
@@ -163,7 +163,55 @@ const misspelled = inventory('app_prot: 1');
 const typo = 'inventory.yaml:2 warning lint/unread-variable: did you mean `app_port`?';
 const reads = (text: string): Files => ({ ...misspelled, 'roles/app/templates/a.j2': text });
 
+const missingRole = 'site.yml:1 hint lint/not-checked: `acme.mail`';
+const besideMissing = (set: string, read: string): Files => ({
+  ...inventory(`${set}: 1`),
+  ...site('roles: [app, acme.mail]'),
+  'roles/app/tasks/main.yml': `- debug: {msg: "{{ ${read} }}"}\n`,
+});
+const renamed = besideMissing('app_route_mail', 'app_rule_mail | default(0)');
+const meansRule =
+  'inventory.yaml:2 warning lint/unread-variable: the role `app` reads `app_rule_mail`, which nothing sets';
+const stillHint = 'inventory.yaml:2 hint lint/unread-variable: a role that is not installed may';
+
 const unread: readonly LintRow[] = [
+  ['a name that is read and never set, beside a missing role', renamed, [meansRule, missingRole]],
+  [
+    'the same in a role without defaults',
+    { ...renamed, 'roles/app/defaults/main.yml': '' },
+    [meansRule, missingRole],
+  ],
+  [
+    'the same, although a nearer name is set',
+    {
+      ...renamed,
+      'roles/app/vars/main.yml': 'app_route_main: 1\napp_user: "{{ app_route_main }}"\n',
+    },
+    [meansRule, missingRole],
+  ],
+  [
+    'the same for a twin without the prefix',
+    { ...besideMissing('size', 'relay_host'), 'host_vars/web1.yml': 'relay_hosts: 1\n' },
+    ['host_vars/web1.yml:1 warning lint/unread-variable: did you mean `relay_host`?', missingRole],
+  ],
+  [
+    'a similar name that is set, beside a missing role',
+    { ...renamed, 'host_vars/web1.yml': 'app_rule_mail: 1\n' },
+    [stillHint, missingRole],
+  ],
+  [
+    'a similar name that only a test of the role reads',
+    {
+      ...besideMissing('app_route_mail', 'app_port'),
+      'roles/app/molecule/default/check.yml': '- debug: {msg: "{{ app_rule_mail }}"}\n',
+    },
+    [stillHint, missingRole],
+  ],
+  [
+    'an unset name that is not similar, beside a missing role',
+    besideMissing('app_route_mail', 'app_timeout'),
+    [stillHint, missingRole],
+  ],
   ['a typo', misspelled, [typo]],
   [
     'a name without a twin',

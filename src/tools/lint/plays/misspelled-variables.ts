@@ -1,6 +1,7 @@
 /**
  * Reports a variable that nothing reads if its twin is read.
  * It is a hint if the same file sets both, or if a host with the variable runs a role that is missing.
+ * A missing role makes no difference if an installed one reads the twin, and nothing sets that.
  */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
@@ -22,6 +23,7 @@ import { identifyEntry, isOfInventory, type Variable } from './inventory-variabl
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 import { isThirdParty } from './third-party.js';
 import { missingRoleTester, unreadTester, missingReaderTester } from './unread-tests.js';
+import { openUnsetReads } from './unset-reads.js';
 
 /** Shorter names, such as `ip` and `id`, are twins by chance. */
 const minLength = 5;
@@ -50,7 +52,10 @@ export function findMisspelled(
     const isMadeOfTwin = listNeeded(entry.value).some((need) => need.name === twin);
     const span =
       isPrivate || isMadeOfTwin ? undefined : memo(reads, twin, () => findRead(files, twin));
-    const mayBeRead = span !== undefined && reachesMissing(variable);
+    const mayBeRead =
+      span !== undefined &&
+      reachesMissing(variable) &&
+      (isOfMissingRole(name) || openUnsetReads(files).find(twin) === undefined);
     // A role that is missing may read any name, but hardly one with a word that the project has nowhere else.
     const isOpen = mayBeRead && hasKnownWords(name, twin);
     const isHint = isOpen || (mayBeRead && !layer.kind.startsWith('role_'));

@@ -3,12 +3,13 @@
  * role, or have a twin that is read. Such a name is usually misspelled, or the role has renamed it.
  * Reads through `hostvars` or a computed name count. A name that starts with that of a group or of a missing
  * role does not count as having a role's prefix.
+ * A missing role may read anything, so on its hosts the finding is a hint, unless `unset-reads.ts` finds the name that was meant.
  */
 import { listRoles, readDefaults } from '../../../ansible/playbooks/all-files.js';
 import type { Project, Role } from '../../../ansible/playbooks/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import { spanOf } from '../../../base/source/source.js';
+import { spanOf, type Span } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { didYouMean, nearest } from '../../../base/text/suggest.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
@@ -17,6 +18,7 @@ import { listVariables, type Variable } from './inventory-variables.js';
 import { asHint } from '../seriousness.js';
 import { findMisspelled, hideSecret } from './misspelled-variables.js';
 import { firstWord, missingRoleTester, unreadTester, missingReaderTester } from './unread-tests.js';
+import { openUnsetReads, type UnsetRead } from './unset-reads.js';
 
 interface RoleNames {
   readonly role: Role;
@@ -47,22 +49,39 @@ export function findUnreadVariables(
   );
   const isOfMissingRole = missingRoleTester(project);
   const reachesMissing = missingReaderTester(project, hosts);
+  const mayHavePrefix = (name: string): boolean =>
+    name.includes('_') && !isOfMissingRole(name) && !startsWithGroup(name, groupNames);
   const findRoles = ({ name }: Variable): readonly RoleNames[] | undefined =>
-    name.includes('_') && !isOfMissingRole(name) && !startsWithGroup(name, groupNames)
-      ? byPrefix.get(firstWord(name))
-      : undefined;
+    mayHavePrefix(name) ? byPrefix.get(firstWord(name)) : undefined;
   const withPrefix = variables.flatMap((variable) => {
     const roles = findRoles(variable);
     if (roles === undefined || !isUnread(variable)) return [];
-    const mayBeRead = reachesMissing(variable);
-    const finding = report(variable, roles, mayBeRead);
+    const meant = openUnsetReads(files).findSimilar(variable.name, `${firstWord(variable.name)}_`);
+    const mayBeRead = meant === undefined && reachesMissing(variable);
+    const finding = meant ? reportMeant(variable, meant) : report(variable, roles, mayBeRead);
     // Without an inventory, any name may start with that of a group.
     return hosts === undefined || mayBeRead
       ? { ...finding, diagnostic: asHint(finding.diagnostic) }
       : finding;
   });
   const lacksPrefix = (variable: Variable): boolean => findRoles(variable) === undefined;
-  return [...withPrefix, ...findMisspelled(files, hosts, variables, lacksPrefix)];
+  const misspelled = findMisspelled(files, hosts, variables, lacksPrefix);
+  const reported = new Set(misspelled.map((finding) => identifyPlace(finding.diagnostic.span)));
+  // A role with few defaults has no known prefix, but its name is likely to be one.
+  const roleWords = new Set(listRoles(project).installed.map(({ name }) => firstWord(name)));
+  const namedAfterRole = variables.flatMap((variable) => {
+    const { name, entry } = variable;
+    const word = firstWord(name);
+    if (!roleWords.has(word) || byPrefix.has(word) || !mayHavePrefix(name)) return [];
+    if (hosts === undefined || reported.has(identifyPlace(entry))) return [];
+    const meant = isUnread(variable) && openUnsetReads(files).findSimilar(name, `${word}_`);
+    return meant ? reportMeant(variable, meant) : [];
+  });
+  return [...withPrefix, ...misspelled, ...namedAfterRole];
+}
+
+function identifyPlace({ source, start }: Span): string {
+  return `${start} ${source.path}`;
 }
 
 /** The word with which at least three, and at least half, of the defaults start. */
@@ -76,6 +95,18 @@ function findPrefix(defaults: readonly string[]): string | undefined {
 /** Projects compute such names from `group_names`. */
 function startsWithGroup(name: string, groups: ReadonlySet<string>): boolean {
   return [...name.matchAll(/_|$/g)].some(({ index }) => groups.has(name.slice(0, index)));
+}
+
+function reportMeant({ name, entry }: Variable, meant: UnsetRead): Foldable {
+  const message = `nothing reads \`${name}\`, while the role \`${meant.role.name}\` reads \`${meant.name}\`, which nothing sets`;
+  const finding = diagnostic('lint/unread-variable', spanOf(entry), message, {
+    help: didYouMean(meant.name),
+    related: [{ span: meant.span, message: `\`${meant.name}\` is read here` }],
+  });
+  return {
+    diagnostic: hideSecret(finding, entry, meant.name),
+    fold: { key: `${entry.source.path}\n${message}`, name, describe: () => message },
+  };
 }
 
 function report(
