@@ -2,6 +2,7 @@
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import { isMixed, type Environment } from '../../ansible/environments/environment.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
+import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -15,7 +16,7 @@ import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { editedFiles, type EditedFiles } from '../../tools/fix/edited-files.js';
 import { adaptRules } from '../../tools/lint/adapt-rules.js';
 import { fixInventory, type Fixed } from '../../tools/lint/fix.js';
-import { findingsWithAdopted } from '../../tools/lint/lint.js';
+import { findingsWithAdopted, withAllWarnings } from '../../tools/lint/lint.js';
 import type { Neighbours, ProjectRules } from '../../tools/lint/linted.js';
 import {
   cutShortNote,
@@ -185,7 +186,11 @@ async function check(
     file,
     ...(others?.merged?.merged?.sourceFiles ?? []).map((source) => source.name),
   ].join(', ');
-  const diagnostics = [...findings.map(({ diagnostic }) => diagnostic), ...(others?.gaps ?? [])];
+  const validated = withFileWarnings(system, resolution, reading.playbookDir);
+  const diagnostics = [
+    ...withAllWarnings(findings, validated, project.levels),
+    ...(others?.gaps ?? []),
+  ];
   const verb = dryRun ? 'would remove' : 'removed';
   const head = removed?.length ? `${verb} ${removed.length}; remaining: ` : 'nothing to remove; ';
   return {

@@ -5,6 +5,7 @@
  * Works in steps, so that an editor can do other work in between.
  */
 import { inFileOrder, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { identify } from '../../base/diagnostics/folding.js';
 import { isLintCode } from '../../base/diagnostics/lint-codes.js';
 import { inReadingOrder, type Resolution } from '../../pipeline.js';
 import { runSteps } from '../../base/data/steps.js';
@@ -40,10 +41,7 @@ export function* lintSteps(
   return inOrder(resolution, findings);
 }
 
-/**
- * Returns everything that the `lint` command prints: errors, lint findings, and the warnings that
- * lint adopts from `validate`.
- */
+/** Returns the errors, the lint findings, and the warnings that lint adopts from `validate`. */
 export function findingsWithAdopted(resolution: Resolution, options: LintedOptions): Finding[] {
   const { documents } = resolution.loaded.workspace;
   const mayBeUsedElsewhere = elsewhereFinder(resolution, options);
@@ -68,11 +66,39 @@ export function findingsWithAdopted(resolution: Resolution, options: LintedOptio
 export function adoptedFrom(resolution: Resolution, levels?: LintSettings): Diagnostic[] {
   const settings = readSettings(resolution.loaded.workspace, levels);
   return resolution.diagnostics.flatMap((diagnostic) =>
+    isAdopted(diagnostic, settings) ? (withLintLevel(diagnostic, settings) ?? []) : [],
+  );
+}
+
+/**
+ * Adds the other warnings of `validate`, which have no level, to the result of `findingsWithAdopted`. The `lint`
+ * command prints them too, so that it never passes where `validate` fails. An editor shows them already.
+ * A warning that a lint rule has given in its own words is not repeated.
+ */
+export function withAllWarnings(
+  findings: readonly Finding[],
+  { diagnostics, loaded: { workspace } }: Resolution,
+  levels: LintSettings | undefined,
+): Diagnostic[] {
+  const settings = readSettings(workspace, levels);
+  const reported = findings.map(({ diagnostic }) => diagnostic);
+  const repeated = new Set(
+    reported
+      .filter(({ code, severity }) => code === 'lint/replaced-by-ansible' && severity !== 'hint')
+      .map((finding) => identify({ ...finding, code: 'check/ignored-variable' })),
+  );
+  const others = diagnostics.filter(
+    (warning) => !isAdopted(warning, settings) && !repeated.has(identify(warning)),
+  );
+  const paths = workspace.documents.map(({ source }) => source.path);
+  return inFileOrder([...reported, ...others], paths);
+}
+
+function isAdopted(diagnostic: Diagnostic, settings: LintSettings): boolean {
+  return (
     diagnostic.severity === 'error' ||
     isLintCode(diagnostic.code) ||
-    findLevel(diagnostic, settings)
-      ? (withLintLevel(diagnostic, settings) ?? [])
-      : [],
+    findLevel(diagnostic, settings) !== undefined
   );
 }
 

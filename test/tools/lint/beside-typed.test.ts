@@ -19,8 +19,8 @@ import { fileRows, mail, play, task, value } from './vars-file-rows.js';
 const inventory = (tags: string, more = ''): Files => ({
   'inventory.yaml': `tags: {${tags}}\nhosts: [{name: web1, tags: [web]}]\n${more}`,
 });
-const inGroup = { 'group_vars/web.yml': value };
-const tagWins = { ...inventory('web: {vars: {port: 2}}'), ...inGroup };
+const inGroup = { 'group_vars/web.yml': 'workers: 1\n' };
+const tagWins = { ...inventory('web: {vars: {workers: 2}}'), ...inGroup };
 
 const rows: readonly LintRow[] = [
   ...fileRows.filter(
@@ -29,7 +29,7 @@ const rows: readonly LintRow[] = [
   ),
   [
     'a declared variable that only a variables file sets',
-    { ...inventory('web: {}', 'variables: {port: integer, size: integer}\n'), ...inGroup },
+    { ...inventory('web: {}', 'variables: {workers: integer, size: integer}\n'), ...inGroup },
     ['inventory.yaml:3 hint lint/unset-variable: `size`'],
   ],
   [
@@ -44,17 +44,17 @@ const rows: readonly LintRow[] = [
   ],
   [
     'a value that the inventory repeats',
-    { ...inventory('web: {vars: {port: 1}}'), ...inGroup },
+    { ...inventory('web: {vars: {workers: 1}}'), ...inGroup },
     ['group_vars/web.yml:1 hint import/unused-value: the same value'],
   ],
   [
     'a value that the inventory unsets',
-    { ...inventory('web: {vars: {port: !unset }}', 'vars: {port: 2}\n'), ...inGroup },
-    ['inventory.yaml:3 hint lint/overridden-value: `port`'],
+    { ...inventory('web: {vars: {workers: !unset }}', 'vars: {workers: 2}\n'), ...inGroup },
+    ['inventory.yaml:3 hint lint/overridden-value: `workers`'],
   ],
   [
     'a value of the inventory that host_vars overrides',
-    { ...inventory('web: {vars: {port: 2}}'), 'host_vars/web1.yml': value },
+    { ...inventory('web: {vars: {workers: 2}}'), 'host_vars/web1.yml': 'workers: 1\n' },
     [],
   ],
   [

@@ -56,7 +56,7 @@ for (const ansible of versions)
       [
         'always',
         [
-          'hosts:2 hint import/ansible-warning: `my-web` has invalid characters, which Ansible replaces',
+          'hosts:2 warning import/ansible-warning: `my-web` has invalid characters, which Ansible replaces',
         ],
       ],
       ['silently', []],

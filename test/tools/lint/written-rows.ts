@@ -104,12 +104,12 @@ const groups: readonly LintRow[] = [
   [
     'invalid characters',
     { hosts: invalid },
-    ['hosts:3 hint import/ansible-warning: groups `my-web` and `1st` have invalid characters'],
+    ['hosts:3 warning import/ansible-warning: groups `my-web` and `1st` have invalid characters'],
   ],
   [
     'the same in YAML',
     { 'h.yml': 'all:\n  children:\n    a.b:\n      hosts: {web1: }\n' },
-    ['h.yml:3 hint import/ansible-warning: the group `a.b` has'],
+    ['h.yml:3 warning import/ansible-warning: the group `a.b` has'],
     'h.yml',
   ],
   [

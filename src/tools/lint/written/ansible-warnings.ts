@@ -6,7 +6,6 @@ import { positionAt } from '../../../base/source/position.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
-import { asHint } from '../seriousness.js';
 import { outlineInventories } from './scanned-file.js';
 
 const aboutNames: readonly Code[] = ['lint/replaced-by-ansible', 'lint/missing-prefix'];
@@ -56,9 +55,9 @@ function nameInvalidGroups(
     if (!/^\p{Nd}|[^\p{L}\p{N}_]/u.test(name)) return [];
     const span = item ?? warning.span;
     return {
-      diagnostic: asHint(diagnostic(warning.code, span, describe([name]), { help })),
+      diagnostic: diagnostic(warning.code, span, describe([name]), { help }),
       fold: { key: span.source.path, name, describe },
     };
   });
-  return findings.length > 0 ? findings : [{ diagnostic: asHint(warning) }];
+  return findings.length > 0 ? findings : [{ diagnostic: warning }];
 }
