@@ -78,6 +78,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'inventory/host-sources/source-digest.ts',
     'ansible/analysis/host-files/digests.ts',
     'tools/cache',
+    'tools/diff/ledger/account-for-edits.ts',
     'base/platform/system.ts',
     'base/platform/machine.ts',
   ],
@@ -164,6 +165,41 @@ describe('in the sources,', () => {
         roomOf(join(dirname(from), to).replace(/\.js$/, '.ts')) > roomOf(from),
     );
     expect(wrong).to.deep.equal([]);
+  });
+
+  const listTargets = (room: string): readonly string[] =>
+    imports
+      .filter(({ from, to }) => from.startsWith(room) && to.startsWith('.'))
+      .map(({ from, to }) => join(dirname(from), to))
+      .filter((target) => !target.startsWith(room));
+
+  it('the printers of diff know the review, and not the comparison', () => {
+    const ofDiff = listTargets('tools/diff/output/').filter((to) => to.startsWith('tools/diff/'));
+    expect([...new Set(ofDiff)]).to.have.members(
+      ['review.js', 'change-line.js', 'host-sets.js'].map((name) => `tools/diff/${name}`),
+    );
+  });
+
+  it('the ledger of diff shares no reading of tasks with the comparison', () => {
+    const ofReaders = listTargets('tools/diff/ledger/').filter((to) =>
+      /^(?:ansible|tools)\//.test(to),
+    );
+    expect([...new Set(ofReaders)]).to.have.members([
+      ...['both', 'comparison', 'evidence', 'model', 'plays/changed-files'].map(
+        (name) => `tools/diff/${name}.js`,
+      ),
+      ...['model', 'nodes', 'project-files', 'scopes'].map(
+        (name) => `ansible/playbooks/${name}.js`,
+      ),
+      ...['project-gaps', 'uses'].map((name) => `ansible/analysis/${name}.js`),
+      'ansible/files/files.js',
+    ]);
+    const borrowing = files.filter(
+      (file) =>
+        file.startsWith('tools/diff/ledger/') &&
+        /\b(?:findModule|callOf)\b/.test(readFileSync(join(root, file), 'utf8')),
+    );
+    expect(borrowing).to.deep.equal([]);
   });
 
   it('only the files of the analysis walk and scan a project', () => {

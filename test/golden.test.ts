@@ -15,7 +15,7 @@ import { layersOf } from '../src/ansible/layers/host-layers.js';
 import { showJson } from '../src/tools/query/show/show.js';
 import { parsePath } from '../src/base/text/path-text.js';
 import { resolvePath, validatePath } from '../src/pipeline.js';
-import { sideOf } from './support/diff-sides.js';
+import { reviewOf, sideOf } from './support/diff-sides.js';
 import {
   expectGolden,
   fixtureFolder,
@@ -68,8 +68,7 @@ function difference(folder: string): string {
   });
   if (old === undefined || now === undefined) throw new Error('a fixture has two sides');
   return renderDiffText(
-    compareInventories(old.side, now.side),
-    { old: old.name, new: now.name },
+    reviewOf(compareInventories(old.side, now.side), { old: old.name, new: now.name }),
     (_, text) => text,
   );
 }

@@ -1,6 +1,9 @@
 /** Builds the sides of a diff from source text or resolved inventories. */
 import { dirname } from 'node:path';
 import { compareInventories } from '../../src/tools/diff/compare.js';
+import { toComparison } from '../../src/tools/diff/comparison.js';
+import { publish } from '../../src/tools/diff/publish/publish.js';
+import type { Review } from '../../src/tools/diff/review.js';
 import type { Diff, Side } from '../../src/tools/diff/model.js';
 import { sectionsOf } from '../../src/tools/diff/output/lines.js';
 import { resolvePath, type Resolution } from '../../src/pipeline.js';
@@ -41,9 +44,18 @@ export function diffOf(
   return compareInventories(sideOf(before), sideOf(after));
 }
 
+const someSide = { kind: 'path', name: 'x', commit: undefined, path: 'x', exists: true } as const;
+
+export function reviewOf(
+  diff: Diff,
+  names: Review['names'] = { old: someSide, new: someSide },
+): Review {
+  return publish(toComparison(diff, names), 'people');
+}
+
 /** Returns the lines of a diff, including section titles. */
 export function linesOf(diff: Diff): readonly string[] {
-  return sectionsOf(diff).flatMap(({ title, blocks }) => [
+  return sectionsOf(reviewOf(diff)).flatMap(({ title, blocks }) => [
     title,
     ...blocks.flatMap((block) => block.map(({ sign, text }) => `${sign} ${text}`)),
   ]);

@@ -1,8 +1,9 @@
 /** Prints what `apply` changed in each inventory, or would change, for people and for programs. */
 import type { Applied, ApplyResult } from '../../tools/apply/applied.js';
-import { sectionsOf } from '../../tools/diff/output/lines.js';
+import { publishChanges } from '../../tools/diff/publish/publish.js';
+import { listChangeSections } from '../../tools/diff/output/lines.js';
 import type { Change } from '../../tools/diff/model.js';
-import { changeJson } from '../../tools/diff/output/render-json.js';
+import { changeJson } from '../../tools/diff/output/change-json.js';
 import { lineText, type DiffPaint } from '../../tools/diff/output/render-text.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
 import type { System } from '../../base/platform/system.js';
@@ -46,8 +47,7 @@ export function appliedText(
 
 /** The changes as `diff` prints them, indented. */
 function changeLines(changes: readonly Change[], paint: DiffPaint): readonly string[] {
-  const hosts = { touched: 0, old: 0, new: 0 };
-  return sectionsOf({ changes, hosts, hiddenSides: [] }).flatMap(({ blocks }) =>
+  return listChangeSections(publishChanges(changes, 'people'), 0, 'tags').flatMap(({ blocks }) =>
     blocks.flat().map(({ sign, text }) => `  ${paint(sign, lineText(sign, text))}`),
   );
 }
@@ -104,7 +104,7 @@ export function appliedJson(results: readonly Applied[], isDryRun: boolean): str
         [
           'changes',
           jsonList(
-            applied.changes.map((change) => changeJson(change)),
+            publishChanges(applied.changes, 'programs').changes.map((change) => changeJson(change)),
             style,
             inner,
           ),

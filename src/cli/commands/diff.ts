@@ -89,6 +89,7 @@ export const diffCommand = defineCommand({
     if (takesAll && options.playbook.length > 0)
       throw new Misuse('--all-playbooks cannot be combined with --playbook');
     const open = readOpenOptions(context.system, options);
+    const onlyFiles = options.files ? 'files' : 'values';
     return runDiff(context.system, context, {
       operands,
       files: context.files,
@@ -97,14 +98,13 @@ export const diffCommand = defineCommand({
       hasPassword: open.vault.length > 0 || open.runsSources,
       open,
       format,
+      isUnfolded: options.verbose,
       openOrdinaryKeyring: openPasswords(context.system, options, true),
       play: {
         ...readPlayFlags(context.system, options),
         takesAll,
-        comparesFiles: options.files,
-        comparesTasks: options.tasks,
-        isUnfolded: options.verbose,
-        keepsValues: format === 'json',
+        depth: options.tasks ? 'tasks' : onlyFiles,
+        audience: format === 'json' ? 'programs' : 'people',
       },
       consumers: consumers.length === 0 ? undefined : consumers,
     });

@@ -8,29 +8,18 @@ import { pushAll } from '../../base/data/arrays.js';
 import { once } from '../../base/data/memo.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
-import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
 import { onBothSides } from '../../tools/diff/plays/changed-files.js';
-import type { Rest } from '../../tools/diff/account/other-files.js';
-import type { Claims } from '../../tools/diff/account/unclaimed-files.js';
 import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
-import type {
-  InventoryDiff,
-  LeftOut,
-  NotCompared,
-} from '../../tools/diff/output/render-several.js';
+import type { Comparison, InventoryEntry, Remainder } from '../../tools/diff/comparison.js';
 import { listRefusals, loadSide } from '../../tools/diff/sides/side.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { canReadNamed, findSkipReason } from '../../tools/discover/skip-unread.js';
-import { type Claimant, accountForAll } from './account-for-files.js';
-import {
-  compareOrigins,
-  sideMessages,
-  type CompareSettings,
-  type SideOutcome,
-} from './compare-origins.js';
-import { hideVariables } from '../../tools/diff/secrets/hide-variables.js';
+import { accountForChange, type Claimant } from '../../tools/diff/account-for-change.js';
+import { compare, type CompareSettings } from '../../tools/diff/review-change.js';
+import type { SideOutcome } from '../../tools/diff/sides/load-sides.js';
+import { sideMessages } from './side-messages.js';
 
 export interface SeveralSettings extends CompareSettings {
   readonly colour: boolean | undefined;
@@ -41,11 +30,13 @@ export interface SeveralSettings extends CompareSettings {
 }
 
 export interface SeveralDiffs {
-  readonly inventories: readonly InventoryDiff[];
+  readonly inventories: readonly InventoryEntry<Comparison>[];
   /** The changed files that none of them is known to use. */
-  readonly rest: Rest;
+  readonly rest: Remainder;
   readonly stderr: string;
 }
+
+const untouched = { compared: undefined, sides: [] };
 
 export async function diffSeveral(
   machine: Machine,
@@ -53,8 +44,8 @@ export async function diffSeveral(
   settings: SeveralSettings,
 ): Promise<Result<SeveralDiffs, GitFailure>> {
   const { system } = machine;
-  const main = settings.showsMain ? pairs.find((pair) => isMain(pair, settings)) : undefined;
-  const inventories: InventoryDiff[] = [];
+  const main = pairs.find((pair) => settings.showsMain && isMain(pair, settings));
+  const inventories: InventoryEntry<Comparison>[] = [];
   const sides: Record<'counted' | 'advisory', SideOutcome[]> = { counted: [], advisory: [] };
   const maySkip = once(() =>
     canReadNamed(pairs, async (pair) => (await loadSide(system, pair.new, settings)).inventory),
@@ -62,67 +53,76 @@ export async function diffSeveral(
   const claimants: Claimant[] = [];
   for (const pair of pairs) {
     const { file, causes } = pair;
-    const isCompared =
-      causes !== undefined || pair === main || mayBeUnread(machine, pair, settings);
+    const isCompared = pair === main || mayBeAffected(machine, pair, settings);
     const isReached = !isCompared && reachesEnvironment(system, pair, pair.changed);
     const changed = Promise.resolve(ok(pair.changed));
     const compared =
-      isCompared || isReached ? await compareOrigins(machine, pair, settings, changed) : undefined;
+      isCompared || isReached ? await compare(machine, pair, settings, changed) : undefined;
     if (compared?.ok === false) return fail(compared.error);
-    const { result, sides: own = [], claims } = compared?.value ?? {};
-    claimants.push(toClaimant(machine, pair, claims));
+    const { compared: result, sides: outcomes } = compared?.value ?? untouched;
+    claimants.push(result ?? claimCauses(machine, pair));
     const entry = { file, causes: causes ?? [], isReached, isMain: pair === main };
-    if (result === 'errors' || isAbsent(pair)) {
-      const { reason, isFailure } = await explainRefusal(pair, own, settings, maySkip);
-      // Files that are only listed never fail the command.
-      const refusal = { reason, isFailure: isFailure && (!isReached || settings.play.takesAll) };
-      inventories.push({ ...entry, leftOut: [], result: refusal });
-      if (refusal.isFailure) pushAll(sides.counted, own);
-      else if (refusal.reason === undefined) pushAll(sides.advisory, own);
+    if ((compared !== undefined && result === undefined) || isAbsent(pair)) {
+      const { reason, isFailure } = await explainRefusal(pair, outcomes, settings, maySkip);
+      const fails = isFailure && mayFail(isReached, settings);
+      inventories.push({
+        ...entry,
+        outcome: { status: fails ? 'errors' : 'not_compared', reason },
+      });
+      if (fails) pushAll(sides.counted, outcomes);
+      else if (reason === undefined) pushAll(sides.advisory, outcomes);
     } else {
-      inventories.push({ ...entry, result, leftOut: listLeftOut(machine, pair, own) });
-      pushAll(sides.counted, own);
+      inventories.push({
+        ...entry,
+        outcome: result
+          ? { status: 'compared', result: result.comparison }
+          : { status: 'unaffected' },
+      });
+      pushAll(sides.counted, outcomes);
     }
   }
-  const messages = [sides.counted, sides.advisory].map((own) =>
-    sideMessages(system, own, settings.colour),
+  const messages = [sides.counted, sides.advisory].map((outcomes) =>
+    sideMessages(system, outcomes, settings.colour),
   );
   return ok({
-    inventories: hideInAll(inventories),
-    rest: accountForAll(system, claimants, settings.play),
+    inventories,
+    rest: accountForChange(system, claimants, settings.play.depth, []),
     stderr: messages.join(''),
   });
 }
 
-/** The inventories share one output, so a variable that is a secret in one of them is hidden in all. */
-function hideInAll(inventories: readonly InventoryDiff[]): readonly InventoryDiff[] {
-  const secrets = inventories.flatMap(({ result }) =>
-    result && 'diff' in result ? (result.diff.secrets ?? []) : [],
-  );
-  return inventories.map(({ result, ...inventory }) => ({
-    ...inventory,
-    result:
-      result && 'diff' in result
-        ? { ...result, diff: hideVariables(result.diff, secrets) }
-        : result,
-  }));
+function mayBeAffected(machine: Machine, pair: InventoryPair, settings: SeveralSettings): boolean {
+  return pair.causes !== undefined || mayBeUnread(machine, pair, settings);
+}
+
+/** An inventory that only the files of plays reach fails the command only if those files are compared. */
+function mayFail(isReached: boolean, { play }: SeveralSettings): boolean {
+  return !isReached || play.takesAll;
 }
 
 /** The line of an inventory that is not compared names the files that affect it. */
-function toClaimant(
-  { system }: Machine,
-  pair: InventoryPair,
-  claims: Claims | undefined,
-): Claimant {
-  if (claims !== undefined) return { origins: pair, claims };
+function claimCauses({ system }: Machine, pair: InventoryPair): Claimant {
   const claimed = new Set(
     pair.causes?.map(({ file }) => resolve(system.realPath(system.cwd), file)),
   );
-  return { origins: pair, claims: { claimed, unclaimed: pair.changed.map(onBothSides) } };
+  const all = pair.changed.map(onBothSides);
+  return {
+    origins: pair,
+    claims: { all, claimed, unclaimed: all },
+    comparison: undefined,
+    evidence: undefined,
+  };
 }
 
 function isAbsent({ old, new: current }: InventoryPair): boolean {
   return old.environment === undefined && current.environment === undefined;
+}
+
+interface Refusal {
+  /** Why the inventory cannot be read; undefined if a side has errors. */
+  readonly reason: string | undefined;
+  /** True if the command fails because of that. */
+  readonly isFailure: boolean;
 }
 
 async function explainRefusal(
@@ -130,7 +130,7 @@ async function explainRefusal(
   sides: readonly SideOutcome[],
   settings: SeveralSettings,
   maySkip: () => Promise<boolean>,
-): Promise<NotCompared> {
+): Promise<Refusal> {
   const diagnostics = sides.flatMap((side) => side.diagnostics);
   const skipReason = findSkipReason(pair.member, diagnostics);
   if (skipReason !== undefined && (await maySkip()))
@@ -139,20 +139,6 @@ async function explainRefusal(
   const { isBesideTyped, isOptional = false } = pair.member;
   const hasErrors = reason === undefined && !isBesideTyped && !isOptional;
   return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
-}
-
-export function listLeftOut(
-  { system }: Machine,
-  { missing }: Pick<InventoryPair, 'missing'>,
-  sides: readonly SideOutcome[],
-): readonly LeftOut[] {
-  const reasons = new Map([
-    ...missing.map((path) => [path, 'it exists on neither side'] as const),
-    ...sides
-      .flatMap(({ unreadSources }) => unreadSources)
-      .map(({ span, message }) => [span.source.path, message] as const),
-  ]);
-  return [...reasons].map(([path, reason]) => ({ file: displayName(system, path), reason }));
 }
 
 function isMain({ member }: InventoryPair, { mainSources = [] }: SeveralSettings): boolean {

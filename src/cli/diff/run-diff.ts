@@ -14,7 +14,6 @@ import { displayName } from '../../base/source/display-name.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { hasDifferences } from '../../tools/diff/model.js';
 import { comparisonOf, type Comparison } from '../../tools/diff/sides/operands.js';
 import {
   pairInventories,
@@ -26,7 +25,6 @@ import { askGitForChanges } from '../../tools/diff/plays/changed-files.js';
 import { renderDiffJson } from '../../tools/diff/output/render-json.js';
 import { renderDiffMarkdown } from '../../tools/diff/output/render-markdown.js';
 import {
-  exitCodeOf,
   renderSeveralJson,
   renderSeveralMarkdown,
   renderSeveralText,
@@ -46,16 +44,23 @@ import { explainNotFound, noteLeftOutSources } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import { accountForFiles } from './account-for-files.js';
-import { compareOrigins, sideMessages, type CompareSettings } from './compare-origins.js';
-import { diffSeveral, listLeftOut } from './diff-several.js';
+import { publishSeveral } from '../../tools/diff/publish/publish.js';
+import {
+  compare,
+  review,
+  type ComparedSides,
+  type CompareSettings,
+} from '../../tools/diff/review-change.js';
+import { sideMessages } from './side-messages.js';
+import { diffSeveral } from './diff-several.js';
 import { findSides } from './find-sides.js';
 import { noteOtherEnvironments } from './note-other-environments.js';
-import { hideVariables } from '../../tools/diff/secrets/hide-variables.js';
 import { guessInventory } from '../inventory/guess-inventory.js';
 
 export interface DiffOptions extends PairOptions, CompareSettings {
   readonly format: 'text' | 'json' | 'markdown';
+  /** True if text and Markdown are to list each task and each edit. */
+  readonly isUnfolded: boolean;
 }
 
 export async function runDiff(
@@ -117,7 +122,7 @@ async function runSingle(
   if (!origins.ok) return failureResult(origins.error);
   const changed = askGitForChanges(system, origins.value);
   const [compared, inGit] = await Promise.all([
-    compareOrigins(machine, origins.value, options, changed),
+    compare(machine, origins.value, options, changed),
     changed,
   ]);
   if (compared === undefined)
@@ -126,28 +131,37 @@ async function runSingle(
       notFoundResult(system, request, located ?? locate([...files, ...paths]), origins.value)
     );
   if (!compared.ok) return failureResult(compared.error);
-  const { result, sides, claims } = compared.value;
-  const stderr = sideMessages(system, sides, request.colour);
-  if (result === 'errors') return { exitCode: 2, stdout: '', stderr };
-  const { names, unread, hosts } = result;
-  const rest = accountForFiles(system, claims ? [{ origins: origins.value, claims }] : [], hosts);
-  const notCompared = [...(result.diff.notCompared ?? []), ...rest.notCompared];
-  const diff = { ...hideVariables(result.diff), notCompared, otherFiles: rest.otherFiles };
-  const leftOut = listLeftOut(machine, origins.value, sides);
-  const render = {
-    text: () => renderDiffText(diff, names, painter(system, request.colour)),
-    json: () => renderDiffJson(diff, names, undefined, leftOut),
-    markdown: () =>
-      renderDiffMarkdown(diff, names, { command: textCommandLine(options), leftOut, unread }),
-  };
+  const stderr = sideMessages(system, compared.value.sides, request.colour);
+  if (compared.value.compared === undefined) return { exitCode: 2, stdout: '', stderr };
+  const printed = printReview(system, compared.value.compared, options, request.colour);
   const ofOthers =
     onDisk && inGit.ok ? await noteOtherEnvironments(machine, onDisk, inGit.value) : '';
   return {
-    exitCode: hasDifferences(diff) ? 1 : 0,
+    ...printed,
     exitCodeOnWriteError: 2,
-    stdout: render[options.format](),
     stderr: stderr + noteMissing(system, origins.value) + ofOthers,
   };
+}
+
+type Printed = Pick<CommandResult, 'exitCode' | 'stdout'>;
+
+function printReview(
+  system: System,
+  compared: NonNullable<ComparedSides['compared']>,
+  options: DiffOptions,
+  colour: boolean | undefined,
+): Printed {
+  const { format, isUnfolded, play } = options;
+  if (format === 'json') {
+    const data = review(system, compared, play, 'programs');
+    return { exitCode: data.verdict.exitCode, stdout: renderDiffJson(data) };
+  }
+  const shown = review(system, compared, play, 'people');
+  const stdout =
+    format === 'text'
+      ? renderDiffText(shown, painter(system, colour), isUnfolded)
+      : renderDiffMarkdown(shown, { command: textCommandLine(options), isUnfolded });
+  return { exitCode: shown.verdict.exitCode, stdout };
 }
 
 /** Undefined unless there is just one inventory below the working directory, and it may be guessed. */
@@ -201,15 +215,23 @@ async function runSeveral(
   const settings = { ...options, colour, mainSources, showsMain: options.format === 'json' };
   const compared = await diffSeveral(machine, pairs.value, settings);
   if (!compared.ok) return failureResult(compared.error);
-  const { inventories, stderr } = compared.value;
-  const rest = { ...compared.value.rest, tasks: options.play.comparesTasks ? [] : undefined };
-  const render = {
-    text: () => renderSeveralText(inventories, rest, painter(system, colour)),
-    json: () => renderSeveralJson(inventories, rest),
-    markdown: () => renderSeveralMarkdown(inventories, rest, textCommandLine(options)),
-  };
-  const stdout = render[options.format]();
-  return { exitCode: exitCodeOf(inventories, rest), exitCodeOnWriteError: 2, stdout, stderr };
+  const { inventories, rest, stderr } = compared.value;
+  const { format, isUnfolded } = options;
+  if (format === 'json') {
+    const data = publishSeveral(inventories, rest, 'programs');
+    return {
+      exitCode: data.exitCode,
+      exitCodeOnWriteError: 2,
+      stdout: renderSeveralJson(data),
+      stderr,
+    };
+  }
+  const shown = publishSeveral(inventories, rest, 'people');
+  const stdout =
+    format === 'text'
+      ? renderSeveralText(shown, painter(system, colour), isUnfolded)
+      : renderSeveralMarkdown(shown, textCommandLine(options), isUnfolded);
+  return { exitCode: shown.exitCode, exitCodeOnWriteError: 2, stdout, stderr };
 }
 
 /** Builds the command line that prints the same comparison in text format. */
@@ -225,8 +247,7 @@ function textCommandLine(options: DiffOptions): string {
     ...consumers.flatMap((folder) => ['--consumers', shellWord(folder)]),
     ...(options.open.runsSources ? ['--run-sources'] : []),
     ...(play.takesAll ? ['--all-playbooks'] : []),
-    ...(play.comparesFiles ? ['--files'] : []),
-    ...(play.comparesTasks ? ['--tasks'] : []),
+    ...(play.depth === 'values' ? [] : [`--${play.depth}`]),
     ...play.playbooks.flatMap((playbook) => ['--playbook', shellWord(playbook)]),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];

@@ -5,7 +5,9 @@
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
 import { renderDiffJson } from '../../tools/diff/output/render-json.js';
-import { renderDiffText, type SideNames } from '../../tools/diff/output/render-text.js';
+import { renderDiffText } from '../../tools/diff/output/render-text.js';
+import { toComparison } from '../../tools/diff/comparison.js';
+import { publish } from '../../tools/diff/publish/publish.js';
 import { resolvePath } from '../../pipeline.js';
 import { isolateFetch } from '../../tools/refresh/isolate-fetch.js';
 import {
@@ -80,7 +82,7 @@ function print(
   const inventory = displayName(system, path);
   const side = { kind: 'path', name: inventory, commit: undefined, exists: true } as const;
   if (format === 'json') {
-    const names: SideNames = {
+    const names = {
       old: { ...side, path: inventory },
       new: { ...side, path: inventory },
     };
@@ -93,15 +95,19 @@ function print(
     }));
     const document = renderJson(diagnostics, { written: isWritten, sources: data, diff: null });
     // The diff is inserted as text, so that its numbers keep all their digits.
-    const inserted = diff ? renderDiffJson(diff, names).trimEnd().replaceAll('\n', '\n  ') : 'null';
+    const inserted = diff
+      ? renderDiffJson(publish(toComparison(diff, names), 'programs'))
+          .trimEnd()
+          .replaceAll('\n', '\n  ')
+      : 'null';
     return { stdout: document.replace(/null\n\}\n$/, () => `${inserted}\n}\n`), stderr: '' };
   }
-  const names: SideNames = {
+  const names = {
     old: { ...side, path: `${inventory} (snapshots)` },
     new: { ...side, path: `${inventory} (sources)` },
   };
   const changes = diff?.changes.length
-    ? `${renderDiffText(diff, names, painter(system, colour))}\n`
+    ? `${renderDiffText(publish(toComparison(diff, names), 'people'), painter(system, colour))}\n`
     : '';
   const lines = sources.map(
     (source) => `${source.hostSource.name}: ${describeSource(source, isWritten, system.cwd)}\n`,

@@ -6,7 +6,7 @@ import { namesText } from '../../base/text/fold-ranges.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { displayNode } from '../../tools/diff/inventory/display.js';
+import { displayNode } from '../../tools/diff/publish/display.js';
 import { hideSecrets } from '../language/hide-secrets.js';
 
 const [maxValueLength, maxHostNames] = [100, 4];

@@ -1,7 +1,7 @@
 /** Converts state changes to the form that `diff` uses for changed exports. */
 import { compareExports, type ExportUse } from '../diff/inventory/exports.js';
 import type { Change } from '../diff/model.js';
-import { displayText } from '../diff/inventory/display.js';
+import { textValue } from '../diff/inventory/compared-values.js';
 import { isSameValue, type ExportChange as StateChange } from '../../inventory/state/changes.js';
 import type { ExportContent } from '../../inventory/state/envelope.js';
 import { withoutUnsafe } from '../../inventory/state/nodes.js';
@@ -82,8 +82,8 @@ function originChange({ name, before, after }: StateChange, span: Span | undefin
       action: 'changed',
       name,
       keys: ['origin'],
-      old: { value: displayText(before.origin), span: undefined },
-      new: { value: displayText(after.origin), span },
+      old: { value: textValue(before.origin), span: undefined },
+      new: { value: textValue(after.origin), span },
       hosts: undefined,
       cause: undefined,
     },

@@ -24,6 +24,9 @@ export function line(sign: ChangeLine['sign'], parts: readonly string[]): Change
 
 export const maxValueLength = 120;
 
+/** Up to this length of both values together, a change is printed whole and not in parts. */
+export const maxShortChange = 60;
+
 /** Returns both strings. Long ones are cut to the part around their first difference. */
 export function contrast(old: string, current: string): readonly [string, string] {
   if (old.length <= maxValueLength && current.length <= maxValueLength) return [old, current];

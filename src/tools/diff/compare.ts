@@ -9,7 +9,6 @@ import { compareExports, type ExportUse } from './inventory/exports.js';
 import { exposedSides } from './inventory/exposed-sides.js';
 import { compareChildOrder, compareGroupVariables } from './inventory/group-settings.js';
 import { compareGroups, compareOptions } from './inventory/groups.js';
-import { hidePlainText } from './inventory/hide-plain-text.js';
 import { splitReorders } from './inventory/key-order.js';
 import { matchHosts, movedHosts, type HostMatches } from './inventory/match-hosts.js';
 import { findTagRenames, type TagRenames } from './inventory/match-tags.js';
@@ -17,7 +16,7 @@ import { compareMemberOrder } from './inventory/member-order.js';
 import { compareMemberships, compareMergedGroups } from './inventory/memberships.js';
 import type { Change, Diff, Side } from './model.js';
 import { compareSecretSources, compareServices } from './inventory/services.js';
-import { displayText } from './inventory/display.js';
+import { textValue } from './inventory/compared-values.js';
 import { compareTags } from './inventory/tags.js';
 import { compareUnreadFiles } from './inventory/unread-files.js';
 import { compareUpstreams } from './inventory/upstreams.js';
@@ -71,14 +70,13 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   changes = [...split.changes, ...ofAdded.changes];
   const differences = [...variables.differences, ...ofAdded.differences];
   const exposed = changes.length === 0 ? [] : exposedSides(old, current, differences);
-  const hidden = hidePlainText(changes, { old, new: current }, exposed);
-  changes = hidden.changes;
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
     changes: withRecordPlaces(changes, old, current),
-    ...(split.reordered.length > 0 && { reordered: split.reordered }),
-    hiddenSides: hidden.hiddenSides,
-    ...(isUnconverted && { isUnconverted }),
+    sides: { old, new: current },
+    reordered: split.reordered,
+    exposedSides: exposed,
+    isUnconverted,
     hosts: {
       touched: touched.size,
       old: old.resolved.hosts.length,
@@ -131,10 +129,10 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
       name: newHost.host.name,
       old: {
         name: oldHost.host.name,
-        value: displayText(address),
+        value: textValue(address),
         span: oldHost.host.definition.name,
       },
-      new: { value: displayText(address), span: newHost.host.definition.name },
+      new: { value: textValue(address), span: newHost.host.definition.name },
       hosts: [newHost.host.name],
     })),
     ...(moved.length === 0

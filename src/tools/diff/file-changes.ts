@@ -17,6 +17,8 @@ export interface FileChange {
   readonly notifies: readonly string[];
   /** Such as "mode 0644 → 0600". */
   readonly remarks: readonly string[];
+  /** True if all that its remarks say is that it changes, and is not shown. */
+  readonly isHidden?: boolean | undefined;
   /** A heading has a space as its sign, and a line that changes in a hidden part has `~`. */
   readonly lines: readonly ChangeLine[];
 }
@@ -26,12 +28,4 @@ export interface TaskChange {
   readonly name: string | undefined;
   readonly span: Span;
   readonly hosts: readonly string[];
-}
-
-export interface FileChanges {
-  /** Set with `--files`. */
-  readonly hostFiles?: readonly FileChange[];
-  readonly otherTasks?: readonly TaskChange[];
-  /** Without `--files`: what changes on the hosts that only read other hosts. The name is that of a task, or a destination. */
-  readonly readers?: readonly TaskChange[];
 }

@@ -1,21 +1,22 @@
 /**
  * The differences between two inventories as plain data: the inputs (`Side`), and one `Change` for
- * each difference, which lists all hosts that share it. Values are already formatted for display
- * and contain no secrets.
+ * each difference, which lists all hosts that share it. Values still hold secrets, which `publish/` hides.
  */
 import type { FileUse } from '../../ansible/analysis/file-users.js';
 import type { Controller } from '../../ansible/templates/controller.js';
 import type { Layer } from '../../ansible/layers/host-layers.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { Document, Node, MapNode } from '../../formats/yaml/node.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
-import type { FileChanges } from './file-changes.js';
 import type { ResultNote } from '../../ansible/templates/notes.js';
-import type { SecretPath, SecretTest } from './secret-paths.js';
-import type { TaskChanges } from './task-changes.js';
+import type { Path } from '../../ansible/templates/convert-value.js';
+import type { Evaluator } from '../../ansible/templates/evaluator.js';
+import type { TemplateScope } from '../../ansible/templates/scopes.js';
+import type { Obstacle } from '../../ansible/templates/template-inventory.js';
+import type { Data } from '../../inventory/model/component-data.js';
 
 /** One of the two inventories. */
 export interface Side {
@@ -75,43 +76,33 @@ export type Subject =
  */
 export type Action = 'added' | 'removed' | 'changed' | 'renamed' | 'joined' | 'left' | 'moved';
 
-/** A value formatted for display. */
-export interface DisplayValue {
-  /** JSON on one line; secrets are `"<redacted>"`. */
-  readonly json: string;
-  /** The value as text for people. */
-  readonly words: string;
-  /** True if a part is redacted, in which case different values may look the same. */
-  readonly isSecret: boolean;
-  /** True if it shows a string or number that could be the plain text of a secret. */
-  readonly holdsPlainText?: boolean;
-  /** The items of a list or the lines of a string, unless it holds an encrypted or sensitive value. */
-  readonly parts?: Parts | undefined;
-  /** The items of a list, unless it is redacted as a whole. */
-  readonly listItems?: () => ListItems;
-  /** The value and its path, so that more of it can be hidden later. It is never printed. */
-  readonly origin?: (() => { readonly node: Node; readonly keys: readonly string[] }) | undefined;
-}
-
-export interface ListItems {
-  /** These may hold secrets, and are never printed. */
-  readonly compared: readonly Node[];
-  readonly shown: readonly Node[];
-}
-
-/** The parts of a value in order, computed on demand. */
-export interface Parts {
-  readonly unit: 'items' | 'lines';
-  readonly texts: () => readonly string[];
-}
+/** A value on one side of a change. */
+export type ComparedValue =
+  /** That of a variable or an export, to which `keys` lead. What is a secret in its `counterpart` is one here too. */
+  | {
+      readonly kind: 'node';
+      readonly node: Node;
+      readonly counterpart: Node | undefined;
+      readonly keys: readonly string[];
+    }
+  /** A field of a component, or the text of a file. With `holdsPlainText`, it could be the plain text of a secret. */
+  | { readonly kind: 'data'; readonly data: Data; readonly holdsPlainText: boolean }
+  /** Names, a type or a number, as JSON and as words. */
+  | {
+      readonly kind: 'label';
+      readonly json: string;
+      readonly words: string;
+      readonly holdsPlainText: boolean;
+    }
+  | { readonly kind: 'secret' };
 
 /** One side of a change. */
-export interface Aspect {
+export interface Aspect<Value = ComparedValue> {
   /** The name on this side, if it differs from that on the other side. */
   readonly name?: string | undefined;
   /** For an export that was added or removed. */
-  readonly type?: DisplayValue | undefined;
-  readonly value?: DisplayValue | undefined;
+  readonly type?: Value | undefined;
+  readonly value?: Value | undefined;
   readonly span: Span | undefined;
 }
 
@@ -147,7 +138,7 @@ export function actionOf(old: unknown, current: unknown): 'added' | 'removed' | 
   return current === undefined ? 'removed' : 'changed';
 }
 
-export interface Change {
+export interface Change<Value = ComparedValue> {
   readonly subject: Subject;
   readonly action: Action;
   /**
@@ -158,8 +149,8 @@ export interface Change {
    * The part that changed: keys within a service, an export's `type`, or a variable's full path.
    */
   readonly keys: readonly string[];
-  readonly old: Aspect | undefined;
-  readonly new: Aspect | undefined;
+  readonly old: Aspect<Value> | undefined;
+  readonly new: Aspect<Value> | undefined;
   /** The affected hosts, in the order of the newer side; undefined if the change does not affect hosts directly. */
   readonly hosts: readonly string[] | undefined;
   /** Those that only may run a task which sees the change. It can have more than `hosts`. */
@@ -179,7 +170,7 @@ export interface Change {
   /** For a value of an upstream: where the newer value comes from. */
   readonly origins?: readonly ExportOrigin[] | undefined;
   /** For a play or a definition: true if only a run decides it, or a file that cannot be read. */
-  readonly isUncertain?: boolean;
+  readonly isUncertain?: boolean | undefined;
   /** For an export that existed before: the references to it, if they were looked up. For a definition: its reads. */
   readonly consumers?: readonly ConsumerReference[] | undefined;
   /** The values that it changes through templates, those of connection variables first. */
@@ -199,8 +190,8 @@ export interface DerivedValue {
 }
 
 export type Note = ResultNote & {
-  /** For text and Markdown: without a name that was computed from a value. */
-  readonly published: string;
+  /** A name in its text that was computed from a value, and so may be a secret. */
+  readonly computedName: string | undefined;
 };
 
 /** The hosts on which a template has the same old and new result. */
@@ -212,22 +203,53 @@ export interface DerivedResult {
 
 /**
  * A `node` holds no encrypted secret. Only JSON shows it and the `reason`, because they may quote
- * any variable. Text and Markdown show what `publish` returns.
+ * any variable. For people, `publish/` evaluates the `origin` again without what they may not see.
  */
 export type TemplateResult =
-  | {
-      readonly kind: 'value';
-      readonly node: Node;
-      readonly publish: (isSecret?: SecretTest) => Node;
-    }
+  | { readonly kind: 'value'; readonly node: Node; readonly origin: ResultOrigin }
   | {
       readonly kind: 'unknown';
       readonly reason: string;
-      readonly publish: (isSecret?: SecretTest) => string;
+      readonly obstacle: Obstacle;
+      readonly origin: ResultOrigin;
     }
   | { readonly kind: 'too-large' }
   | { readonly kind: 'omit' }
   | { readonly kind: 'secret' };
+
+/** A value of a host as it is written. */
+export interface WrittenValue {
+  readonly pair: Readonly<Record<SideKey, ResolvedHost>>;
+  readonly node: Node;
+  readonly path: Path;
+}
+
+export interface ResultOrigin extends WrittenValue {
+  readonly side: SideKey;
+  /** True if the result has read a recognised secret on either side. */
+  readonly readsHidden: boolean;
+  readonly evaluated: EvaluatedSides;
+}
+
+/** What the templates of both sides were evaluated with. */
+export interface EvaluatedSides extends Readonly<Record<SideKey, EvaluatedSide>> {
+  readonly index: ChangeIndex;
+}
+
+export interface EvaluatedSide {
+  readonly evaluator: Evaluator;
+  readonly openScope: (host: ResolvedHost) => TemplateScope;
+}
+
+/** The changes of a diff, by the variable and the host that they concern. */
+export interface ChangeIndex {
+  /** By the name of the variable in Ansible, then by host. */
+  readonly variables: ReadonlyMap<string, ReadonlyMap<string, readonly Change[]>>;
+  /** The changes of hosts, tags, groups and services. */
+  readonly structure: readonly Change[];
+  /** The changes in `structure` that concern each host. */
+  readonly memberships: ReadonlyMap<string, readonly Change[]>;
+}
 
 /** Creates the change for a definition that exists on one side only. */
 export function addedOrRemoved(
@@ -272,45 +294,28 @@ export interface UncomparedFile {
 /** A changed file that is neither compared, nor likely to matter to Ansible. */
 export type OtherFile = Pick<UncomparedFile, 'file' | 'action'>;
 
-/** All changes, in the order in which they are displayed. */
-export interface Diff extends FileChanges, TaskChanges {
+/** The differences between two inventories, and between the variables of their plays. */
+export interface Diff {
+  readonly sides: Readonly<Record<SideKey, Side>>;
+  /** In the order in which they are displayed. */
   readonly changes: readonly Change[];
-  /** What a reviewer should know too, but does not count as a difference. */
-  readonly notices?: readonly Change[];
   /** The maps whose keys have moved, without an effect on a template in a variable. */
-  readonly reordered?: readonly Change[];
-  readonly notCompared?: readonly UncomparedFile[];
-  readonly otherFiles?: readonly OtherFile[];
-  /** The project's own lookup plugins, which may read what changed. */
-  readonly ownLookups?: readonly string[];
-  /** The variables that templates use as secrets. Only text and Markdown have them, and pass them to `hideVariables`. */
-  readonly secrets?: readonly SecretPath[] | undefined;
-  /** True if something could not be read that a change may reach, such as a role or an encrypted file. */
-  readonly hasUnread?: boolean;
-  /** True if the variables of plays and roles were compared. */
-  readonly comparesPlays?: boolean;
+  readonly reordered: readonly Change[];
   /** True for an ordinary inventory, which has groups in place of tags. */
-  readonly isUnconverted?: boolean;
-  /** The sides on which values are hidden because the other side has a secret of its own. */
-  readonly hiddenSides: readonly SideKey[];
+  readonly isUnconverted: boolean;
+  /** The sides that lack a secret of the other side, and so may have its plain text. */
+  readonly exposedSides: readonly SideKey[];
   /** The number of affected hosts on the newer side, and the number of hosts on each side. */
   readonly hosts: { readonly touched: number; readonly old: number; readonly new: number };
 }
 
 /** The hosts of a change that only may get it. */
-export function listPossibleHosts({ hosts = [], possibleHosts }: Change): readonly string[] {
+export function listPossibleHosts({
+  hosts = [],
+  possibleHosts,
+}: Pick<Change, 'hosts' | 'possibleHosts'>): readonly string[] {
   const possible = new Set(possibleHosts);
   return possible.size === 0 ? [] : hosts.filter((host) => possible.has(host));
-}
-
-/** Whether the command exits with 1. */
-export function hasDifferences({
-  changes,
-  hostFiles = [],
-  tasks,
-  notCompared = [],
-}: Diff): boolean {
-  return changes.length + hostFiles.length + (tasks ? tasks.length + notCompared.length : 0) > 0;
 }
 
 /** The name of a side. */

@@ -5,6 +5,7 @@ import type { InspectedValue } from '../../base/secrecy/secrecy.js';
 import { isSwitch } from '../../base/secrecy/secret-names.js';
 import { holderBelow, isSecretAt } from '../../base/secrecy/secret-places.js';
 import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import type { Change } from './model.js';
 
 /** A variable, or a part of one, that is written after the label of a secret. */
 export interface SecretPath {
@@ -19,8 +20,6 @@ export const unnamedLabel = 'password';
 /** Whether the scalar at a path of a variable is a secret. */
 export type SecretTest = (path: Path, scalar: InspectedValue) => boolean;
 
-export const noSecrets: SecretTest = () => false;
-
 /** Judges a value as if the label were its key, so the path after `private_key =` is no secret. */
 export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
   const distinct = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
@@ -32,6 +31,14 @@ export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
       const place = { name: inner ?? label, holder: holderBelow({ name: label }) };
       return !isSwitch(String(scalar.value)) && isSecretAt(place, scalar);
     }) === true;
+}
+
+/** The path of a changed value from the name of its variable, if `keys` lead to it. Empty if it is no variable. */
+export function variablePathOf(
+  { subject, reorders }: Pick<Change, 'subject' | 'reorders'>,
+  keys: readonly string[],
+): readonly string[] {
+  return reorders === undefined ? keys.slice(subject === 'group' ? 1 : 0) : [];
 }
 
 /** Whether one path leads to the other, or into it. */

@@ -28,6 +28,8 @@ export interface CallChange {
   readonly reason?: string | undefined;
   /** For a role that is missing: the changed variables and files that it may read. */
   readonly mayRead?: readonly string[] | undefined;
+  /** True if it only stands for a role that is not installed, and looks the same on both sides. */
+  readonly isMissingRole?: boolean | undefined;
   /** The tasks that read its result, and so may change too. */
   readonly readers: readonly string[];
   /** True if its whole role starts or stops running, or if it only inherits another keyword. */
@@ -39,22 +41,6 @@ export interface TaskNotice {
   readonly name: string;
   readonly span: Span;
   readonly reason: string;
-}
-
-export interface TaskChanges {
-  /** Set with `--tasks`. */
-  readonly tasks?: readonly CallChange[] | undefined;
-  readonly taskNotices?: readonly TaskNotice[] | undefined;
-  /** What was not read, and may read the changed values of other hosts: roles and files. */
-  readonly unreadReaders?: readonly string[];
-  /** The roles and files of tasks that are missing. They are taken to read no file that nothing names. */
-  readonly missingCode?: readonly string[];
-  /** The encrypted files of variables, which are taken to override no visible value. */
-  readonly unreadVaults?: readonly string[];
-  /** The places of the tasks that seem unchanged, and take a name for undefined that something unread may set. */
-  readonly assumingUndefined?: readonly string[];
-  /** True if text and Markdown are to list each task. */
-  readonly isUnfolded?: boolean | undefined;
 }
 
 /** The entry for something that was not read or compared. */

@@ -4,9 +4,8 @@ import {
   maxMarkdownLength,
   renderDiffMarkdown,
 } from '../../../src/tools/diff/output/render-markdown.js';
-import type { SideNames } from '../../../src/tools/diff/output/render-text.js';
 import { runCommandLine, type CommandOutput } from '../../support/command-line.js';
-import { diffOf, linesOf } from '../../support/diff-sides.js';
+import { reviewOf, diffOf, linesOf } from '../../support/diff-sides.js';
 import { memorySystem, type MemoryEntry } from '../../support/memory-system.js';
 
 function run(
@@ -146,11 +145,9 @@ describe('diff', () => {
   it('--markdown is never longer than a comment may be, and counts omitted lines', () => {
     const many = (value: string): string =>
       `hosts:\n${Array.from({ length: 3000 }, (_, index) => `  - {name: h${index}, vars: {v${index}: ${value}}}\n`).join('')}`;
-    const diff = diffOf(many('1'), many('2'));
-    const side = { kind: 'path', name: 'x', commit: undefined, path: 'x', exists: true } as const;
-    const names: SideNames = { old: side, new: side };
+    const review = reviewOf(diffOf(many('1'), many('2')));
     for (const limit of [maxMarkdownLength, 5000, 1200]) {
-      const text = renderDiffMarkdown(diff, names, { limit });
+      const text = renderDiffMarkdown(review, { limit });
       expect(text.length).to.be.lessThanOrEqual(limit);
       const printedCount = [...text.matchAll(/^(?:@@| {4}h|! v)/gm)].length;
       expect(printedCount).to.be.greaterThan(limit / 60);
@@ -169,8 +166,7 @@ describe('diff', () => {
 it('diff --markdown shows part of every section, however long the others are', () => {
   const many = (from: number, value: string): string =>
     `tags:\n${Array.from({ length: 900 }, (_, index) => `  t${from + index}: {}\n`).join('')}vars:\n${Array.from({ length: 900 }, (_, index) => `  v${index}: ${value.repeat(90)}\n`).join('')}hosts: [{name: h}]\n`;
-  const side = { kind: 'path', name: 'x', commit: undefined, path: 'x', exists: true } as const;
-  const text = renderDiffMarkdown(diffOf(many(0, 'a'), many(1000, 'b')), { old: side, new: side });
+  const text = renderDiffMarkdown(reviewOf(diffOf(many(0, 'a'), many(1000, 'b'))));
   expect(text.length).to.be.within(maxMarkdownLength - 1000, maxMarkdownLength);
   for (const [pattern, minCount] of [
     [/^[-+] tag t/gm, 300],

@@ -1,6 +1,8 @@
 /** A value that is encrypted on one side of a diff is redacted on both. */
 import { expect } from 'chai';
-import { diffOf, linesOf } from '../../support/diff-sides.js';
+import { toComparison } from '../../../src/tools/diff/comparison.js';
+import { publish } from '../../../src/tools/diff/publish/publish.js';
+import { diffOf, linesOf, reviewOf } from '../../support/diff-sides.js';
 
 const vault = '!vault "6162"';
 const withVariable = (value: string): string => `hosts: [{name: a}]\nvars: {db: ${value}}\n`;
@@ -8,7 +10,7 @@ const withExport = (value: string): string => `hosts: []\nexports: {db: {value: 
 
 function expectRedacted(plain: string, encrypted: string): void {
   for (const diff of [diffOf(plain, encrypted), diffOf(encrypted, plain)]) {
-    const values = diff.changes.map((change) => [change.old?.value, change.new?.value]);
+    const values = publish(toComparison(diff, reviewOf(diff).names), 'programs').changes;
     expect(JSON.stringify([linesOf(diff), values]))
       .to.include('<redacted>')
       .and.not.include('hunter');

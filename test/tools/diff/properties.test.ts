@@ -6,7 +6,8 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { emitList } from '../../../src/ansible/output/list.js';
 import { compareInventories } from '../../../src/tools/diff/compare.js';
-import type { Change, Diff } from '../../../src/tools/diff/model.js';
+import type { DisplayedChange as Change } from '../../../src/tools/diff/publish/display.js';
+import { hidePlainText } from '../../../src/tools/diff/publish/hide-plain-text.js';
 import { safeName } from '../../../src/inventory/model/safe-name.js';
 import type { Resolution } from '../../../src/pipeline.js';
 import { pathText } from '../../../src/base/text/path-text.js';
@@ -52,8 +53,11 @@ function listed(resolution: Resolution): Listed {
   return JSON.parse([...emitList(resolution.resolved, true)].join('')) as Listed;
 }
 
+/** The changes with their values as they are displayed. */
+type Diff = ReturnType<typeof hidePlainText>;
+
 function diff(old: Resolution, current: Resolution): Diff {
-  return compareInventories(sideOf(old), sideOf(current));
+  return hidePlainText(compareInventories(sideOf(old), sideOf(current)));
 }
 
 /** Paths of leaves whose values differ, ignoring the order of keys. */

@@ -16,18 +16,10 @@ import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';
+import { doubtUncompared, type Doubt } from '../comparison.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 import { actionOf, type OtherFile, type UncomparedFile } from '../model.js';
 import { differs, type ChangedFile } from '../plays/changed-files.js';
-
-export interface Rest {
-  readonly notCompared: readonly UncomparedFile[];
-  readonly otherFiles: readonly OtherFile[];
-  /** The roles and files of tasks that are missing, if one of these files could be theirs. */
-  readonly missingCode?: readonly string[];
-  /** Empty with `--tasks`, for which a file that is not compared counts as a difference. */
-  readonly tasks?: readonly never[] | undefined;
-}
 
 export interface Surroundings {
   readonly files: Both<Files>;
@@ -40,9 +32,9 @@ export interface Surroundings {
 export function accountForRest(
   unclaimed: readonly ChangedFile[],
   { files, openProjects, hosts }: Surroundings,
-): Rest {
+): readonly Doubt[] {
   const projects = once(openProjects);
-  const [notCompared, otherFiles]: [UncomparedFile[], OtherFile[]] = [[], []];
+  const [uncompared, others]: [UncomparedFile[], OtherFile[]] = [[], []];
   for (const file of unclaimed) {
     if (!differs(files, file)) continue;
     const paths = mapBoth(file, (path, key) => files[key].system.kindOf(path) && path);
@@ -53,11 +45,14 @@ export function accountForRest(
     };
     const content = ofOtherTools.test(path) ? undefined : readContent(files, file);
     if (content && projects().some((project) => mayHoldVariables(project, path, content)))
-      notCompared.push({ ...name, kind: 'variables', role: undefined, hosts, isUncertain: true });
-    else otherFiles.push(name);
+      uncompared.push({ ...name, kind: 'variables', role: undefined, hosts, isUncertain: true });
+    else others.push(name);
   }
   const byName = (left: OtherFile, right: OtherFile): number => byCodePoint(left.file, right.file);
-  return { notCompared: notCompared.sort(byName), otherFiles: otherFiles.sort(byName) };
+  return [
+    ...doubtUncompared(uncompared.sort(byName)),
+    ...others.sort(byName).map((file): Doubt => ({ kind: 'other-file', ...file })),
+  ];
 }
 
 /** Documentation, and settings whose keys are common names of variables too, such as `name` or `env`. */

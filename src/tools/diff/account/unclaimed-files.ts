@@ -9,6 +9,7 @@ import { findReaches } from '../plays/side-users.js';
 
 /** What one comparison has made of the files that may have changed. */
 export interface Claims {
+  readonly all: readonly ChangedFile[];
   /** The paths of those that it has compared, or listed as not compared. */
   readonly claimed: ReadonlySet<string>;
   readonly unclaimed: readonly ChangedFile[];
@@ -48,6 +49,7 @@ export function findClaims(
     ),
   ]);
   return {
+    all,
     claimed: new Set(all.flatMap((file) => (unclaimed.has(file) ? [] : file.new))),
     unclaimed: [...unclaimed],
   };

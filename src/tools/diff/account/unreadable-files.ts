@@ -9,6 +9,13 @@ import type { Change, Diff, SideKey, UncomparedFile } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 
+/** What is known of a change before the tasks of hosts are compared. */
+export interface PlaybookFindings {
+  readonly diff: Diff;
+  readonly notices: readonly Change[];
+  readonly uncompared: readonly UncomparedFile[];
+}
+
 export interface UnreadableFile extends ChangedFile {
   readonly reason: string;
 }
@@ -30,18 +37,19 @@ export function listUnreadable(
 
 /** Drops the changes that come from these files, and lists each as not compared. */
 export function withoutUnreadable(
-  diff: Diff,
+  findings: PlaybookFindings,
   { inventory }: PlaySide,
   unreadable: readonly UnreadableFile[],
-): Diff {
-  if (unreadable.length === 0) return diff;
+): PlaybookFindings {
+  if (unreadable.length === 0) return findings;
+  const { diff, notices, uncompared } = findings;
   const isInside = (change: Change, key: SideKey): boolean => {
     const path = change[key]?.span?.source.path;
     return path !== undefined && unreadable.some((file) => isWithin(file[key], path));
   };
   const isKnown = (change: Change): boolean =>
     change.subject === 'file' || !(isInside(change, 'old') || isInside(change, 'new'));
-  const listed = new Map((diff.notCompared ?? []).map((entry) => [entry.file, entry]));
+  const listed = new Map(uncompared.map((entry) => [entry.file, entry]));
   for (const { new: path, reason } of unreadable) {
     const file = displayName(inventory.files.system, path);
     const entry: UncomparedFile = listed.get(file) ?? {
@@ -55,9 +63,8 @@ export function withoutUnreadable(
     listed.set(file, { ...entry, reason });
   }
   return {
-    ...diff,
-    changes: diff.changes.filter(isKnown),
-    notices: (diff.notices ?? []).filter(isKnown),
-    notCompared: [...listed.values()],
+    diff: { ...diff, changes: diff.changes.filter(isKnown) },
+    notices: notices.filter(isKnown),
+    uncompared: [...listed.values()],
   };
 }

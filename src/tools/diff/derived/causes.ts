@@ -7,7 +7,8 @@ import type { TemplateInventory } from '../../../ansible/templates/template-inve
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Change } from '../model.js';
-import { findReadChange, type ChangeIndex } from './change-index.js';
+import { findReadChange } from './change-index.js';
+import type { ChangeIndex } from '../model.js';
 import { createOpenReadComparer, type Start } from './open-reads.js';
 
 interface CauseContext {

@@ -2,16 +2,7 @@
 import type { Path } from '../../../ansible/templates/convert-value.js';
 import { memo } from '../../../base/data/memo.js';
 import { showsOrder } from '../inventory/key-order.js';
-import type { Change } from '../model.js';
-
-export interface ChangeIndex {
-  /** By the name of the variable in Ansible, then by host. */
-  readonly variables: ReadonlyMap<string, ReadonlyMap<string, readonly Change[]>>;
-  /** The changes of hosts, tags, groups and services. */
-  readonly structure: readonly Change[];
-  /** The changes in `structure` that concern each host. */
-  readonly memberships: ReadonlyMap<string, readonly Change[]>;
-}
+import type { Change, ChangeIndex } from '../model.js';
 
 const structural: ReadonlySet<Change['subject']> = new Set([
   'host',

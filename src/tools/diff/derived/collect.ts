@@ -7,14 +7,20 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { pathText } from '../../../base/text/path-text.js';
 import { isConnectionVariable } from '../../../inventory/model/connection.js';
 import { nodeToJson, type JsonStyle } from '../../../inventory/model/json.js';
-import type { Change, DerivedResult, DerivedValue, SideKey, TemplateResult } from '../model.js';
+import type {
+  Change,
+  DerivedResult,
+  DerivedValue,
+  EvaluatedSides,
+  ResultOrigin,
+  SideKey,
+  TemplateResult,
+  WrittenValue,
+} from '../model.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { redacted } from '../../../base/secrecy/secrecy.js';
 import type { Allowance } from './allowance.js';
-import type { Publisher, WrittenValue } from './publish.js';
-import { noSecrets, type SecretTest } from '../secret-paths.js';
 
 /** A value of a host on one side, with its result. */
 export interface EvaluatedValue extends WrittenValue {
@@ -25,8 +31,7 @@ export interface CollectorContext {
   /** Every value gets these notes. */
   readonly notes: readonly ResultNote[];
   readonly allowance: Allowance;
-  readonly publishers: Readonly<Record<SideKey, (isSecret: SecretTest) => Publisher>>;
-  readonly isWritten: (name: string) => boolean;
+  readonly evaluated: EvaluatedSides;
 }
 
 export interface Collector {
@@ -47,7 +52,8 @@ const omitted: TemplateResult = { kind: 'omit' };
 const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 
 export function createCollector(context: CollectorContext): Collector {
-  const { notes: common, allowance, publishers, isWritten } = context;
+  const { notes: common, allowance, evaluated } = context;
+  const { isWritten } = evaluated.new.evaluator;
   const byCause = new Map<Change, Map<unknown, Collected>>();
   return {
     add(cause, values) {
@@ -72,8 +78,8 @@ export function createCollector(context: CollectorContext): Collector {
       const [old, current] = isSecret
         ? [secret, secret]
         : allowance(
-            toResult(values.old, publishers.old, readsHidden),
-            toResult(values.new, publishers.new, readsHidden),
+            toResult(values.old, { side: 'old', readsHidden, evaluated }),
+            toResult(values.new, { side: 'new', readsHidden, evaluated }),
           );
       const hosts = [host];
       collected.last = { before, after, hosts };
@@ -104,22 +110,13 @@ function involvesSecret(evaluation: Evaluation): boolean {
 
 function toResult(
   { evaluation, ...written }: EvaluatedValue,
-  publisher: (isSecret: SecretTest) => Publisher,
-  readsHidden: boolean,
+  around: Omit<ResultOrigin, keyof WrittenValue>,
 ): TemplateResult {
   if (evaluation.kind === 'omit') return omitted;
-  if (evaluation.kind === 'value')
-    return {
-      kind: 'value',
-      node: evaluation.value,
-      publish: (isSecret = noSecrets) => publisher(isSecret).outline(written, readsHidden),
-    };
+  const origin = { ...written, ...around };
+  if (evaluation.kind === 'value') return { kind: 'value', node: evaluation.value, origin };
   const { obstacle } = evaluation;
-  return {
-    kind: 'unknown',
-    reason: obstacle.message,
-    publish: (isSecret = noSecrets) => publisher(isSecret).explain(written, obstacle),
-  };
+  return { kind: 'unknown', reason: obstacle.message, obstacle, origin };
 }
 
 /** Joins the hosts whose results have the same key. Gives up if there are more than `limit` keys. */
@@ -164,16 +161,19 @@ function toDerived(
     results,
     notes: [...notes.values()].map((note) => ({
       ...note,
-      published: hideComputedName(note, isWritten),
+      computedName: findComputedName(note, isWritten),
     })),
   };
 }
 
 /** An assumption names what is missing, as in `hostvars[x]`, where `x` may hold anything. */
-function hideComputedName(note: ResultNote, isWritten: (name: string) => boolean): string {
+function findComputedName(
+  note: ResultNote,
+  isWritten: (name: string) => boolean,
+): string | undefined {
   return note.kind !== 'assumption' || note.subject.split(/\W+/).every(isWritten)
-    ? note.text
-    : note.text.replace(`\`${note.subject}\``, redacted);
+    ? undefined
+    : note.subject;
 }
 
 function connectionFirst(

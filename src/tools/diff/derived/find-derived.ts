@@ -26,13 +26,14 @@ import type { HostPair } from '../inventory/match-hosts.js';
 import type { Change, Side, SideKey } from '../model.js';
 import { sameValue } from '../inventory/node-differences.js';
 import { createCauseFinder } from './causes.js';
-import { findChangeAt, indexChanges, type ChangeIndex } from './change-index.js';
+import { findChangeAt, indexChanges } from './change-index.js';
+import type { ChangeIndex } from '../model.js';
 import type { Start } from './open-reads.js';
 import { createCollector, type Collector } from './collect.js';
 import { chargingOmitted, createAllowance, type Allowance } from './allowance.js';
-import { createPublisher, type EvaluatedSide } from './publish.js';
+import type { EvaluatedSide } from '../model.js';
 import { findReaders, followReaders, type Readers } from './reach.js';
-import { once, oncePerObject } from '../../../base/data/memo.js';
+import { once } from '../../../base/data/memo.js';
 import type { ResultNote } from '../../../ansible/templates/notes.js';
 
 export interface DerivedRequest {
@@ -96,11 +97,7 @@ export function withDerivedValues(
   const collector = createCollector({
     notes: request.notes ?? [],
     allowance: chargingOmitted(request.allowance ?? createAllowance(), interpreter),
-    publishers: {
-      old: oncePerObject((isSecret) => createPublisher(sides, 'old', index, isSecret)),
-      new: oncePerObject((isSecret) => createPublisher(sides, 'new', index, isSecret)),
-    },
-    isWritten: sides.new.evaluator.isWritten,
+    evaluated: { ...sides, index },
   });
   const touched = listOwnChanges(changes);
   const run: Run = {

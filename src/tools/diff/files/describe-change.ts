@@ -22,9 +22,9 @@ import { showCode, showCondition } from '../../render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { splitLines } from './file-lines.js';
 import type { FileChange } from '../file-changes.js';
-import { publishLines, type Publicity } from './publish-lines.js';
+import { publishLines, type Publicity } from '../publish/publish-lines.js';
 
-export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
+export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines' | 'isHidden'>;
 
 interface Tools extends Publicity {
   readonly digests: Digests;
@@ -66,6 +66,7 @@ export function describeChange(
     status: isCertain ? 'changed' : 'may change',
     remarks: all.flatMap(({ remarks }) => remarks),
     lines: ofContent?.lines ?? [],
+    isHidden: all.length === 1 && ofContent?.isHidden === true,
   };
 }
 
@@ -127,7 +128,10 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
     old.kind === 'copy' ||
     current.kind === 'copy'
   )
-    return remark(isCertain, `${isCertain ? 'changed' : 'may change'} (not shown)`);
+    return {
+      ...remark(isCertain, `${isCertain ? 'changed' : 'may change'} (not shown)`),
+      isHidden: true,
+    };
   const { lines, hiddenChanges, hasMoved } = publishLines(contents, tools);
   const remarks = [
     ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),

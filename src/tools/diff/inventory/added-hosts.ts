@@ -15,7 +15,7 @@ import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
 import { actionOf, type Change, type Side } from '../model.js';
-import { displaySide } from './display.js';
+import { keyOfCompared, nodeValue } from './compared-values.js';
 import type { HostMatches } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { differences, nameOfDifference, sameValue, type Difference } from './node-differences.js';
@@ -233,7 +233,7 @@ function listChanges(
   shown: readonly Change[],
 ): readonly Change[] {
   const keyOf = ({ name, old, new: current }: Change): string =>
-    [name, old?.value?.json, current?.value?.json].join('\n');
+    [name, keyOfCompared(old?.value), keyOfCompared(current?.value)].join('\n');
   const shownKeys = once(() => new Set(shown.map(keyOf)));
   const changes = Array.from(hostsByDifference, ([difference, hosts]) =>
     toChange(difference, hosts),
@@ -259,8 +259,8 @@ function toChange(difference: FoundDifference, hosts: readonly string[]): Change
     action: actionOf(old, current),
     name: nameOfDifference(difference),
     keys,
-    old: old && { value: displaySide(old, current, keys), span: spanOf(old) },
-    new: current && { value: displaySide(current, old, keys), span: spanOf(current) },
+    old: old && { value: nodeValue(old, current, keys), span: spanOf(old) },
+    new: current && { value: nodeValue(current, old, keys), span: spanOf(current) },
     hosts,
     cause: {
       kind: kind === 'tool' ? 'host' : kind,

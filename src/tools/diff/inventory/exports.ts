@@ -6,9 +6,8 @@ import { markSecrets } from '../../../inventory/types/sensitive-fields.js';
 import { typeText } from '../../../inventory/types/type.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { OwnExport } from '../../../inventory/upstream/own-exports.js';
-import { mirrorSecrets } from './mirror-secrets.js';
-import type { Aspect, Change, ConsumerReference, DisplayValue, Side } from '../model.js';
-import { displayJson, displayNode, redactedDisplay, displayText } from './display.js';
+import type { Aspect, Change, ConsumerReference, ComparedValue, Side } from '../model.js';
+import { jsonValue, nodeValue, secretValue, textValue } from './compared-values.js';
 
 /** A reference from another inventory to an export of this one. */
 export interface ExportUse extends ConsumerReference {
@@ -65,7 +64,7 @@ export function compareExports(
 function wholeExport(exported: OwnExport): Aspect {
   const { name, type, value, sensitive } = exported;
   return {
-    type: displayText(typeText(type)),
+    type: textValue(typeText(type)),
     value: value && displayValue(name, value, sensitive),
     span: exported,
   };
@@ -86,8 +85,8 @@ function compareOne(
   if (oldExport.sensitive !== newExport.sensitive)
     changes.push({
       keys: ['sensitive'],
-      old: { value: displayJson(oldExport.sensitive), span: oldExport },
-      new: { value: displayJson(newExport.sensitive), span: newExport },
+      old: { value: jsonValue(oldExport.sensitive), span: oldExport },
+      new: { value: jsonValue(newExport.sensitive), span: newExport },
     });
   const isUnchanged =
     oldExport.value === undefined || newExport.value === undefined
@@ -95,12 +94,11 @@ function compareOne(
       : isSame(oldExport.value, newExport.value);
   if (!isUnchanged) {
     // Anything that is secret on either side is redacted on both.
-    const show = (value: Node, counterpart: Node | undefined): DisplayValue =>
-      displayValue(
-        newExport.name,
-        markSecrets(markSecrets(mirrorSecrets(value, counterpart), oldExport), newExport),
-        oldExport.sensitive || newExport.sensitive,
-      );
+    const mark = (value: Node): Node => markSecrets(markSecrets(value, oldExport), newExport);
+    const show = (value: Node, counterpart: Node | undefined): ComparedValue =>
+      oldExport.sensitive || newExport.sensitive
+        ? secretValue
+        : nodeValue(mark(value), counterpart, [newExport.name]);
     changes.push({
       keys: ['value'],
       old: oldExport.value && {
@@ -117,15 +115,15 @@ function compareOne(
 }
 
 /** Shows a type by name, and adds its definition if both sides use the same name. */
-function displayType({ type }: OwnExport, otherExport: OwnExport): DisplayValue {
+function displayType({ type }: OwnExport, otherExport: OwnExport): ComparedValue {
   const name = typeText(type);
-  return displayText(
+  return textValue(
     name === typeText(otherExport.type)
       ? `${name} = ${JSON.stringify(typeToData(type.kind === 'named' ? type.type : type))}`
       : name,
   );
 }
 
-function displayValue(name: string, value: Node, isSecret: boolean): DisplayValue {
-  return isSecret ? redactedDisplay : displayNode(value, [name]);
+function displayValue(name: string, value: Node, isSecret: boolean): ComparedValue {
+  return isSecret ? secretValue : nodeValue(value, undefined, [name]);
 }

@@ -4,7 +4,7 @@ import { buildGroups } from '../../../ansible/output/groups.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { tagGroup, variableName } from '../../../inventory/model/safe-name.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { displayJson, displaySide } from './display.js';
+import { jsonValue, nodeValue } from './compared-values.js';
 import type { TagRenames } from './match-tags.js';
 import { actionOf, type Change, type Side } from '../model.js';
 import { differences } from './node-differences.js';
@@ -45,8 +45,8 @@ export function compareChildOrder(old: Side, current: Side, renames: TagRenames)
         action: 'changed',
         name,
         keys: ['children'],
-        old: { value: displayJson(oldOrder), span: undefined },
-        new: { value: displayJson(newOrder), span: tagsByGroup.get(name) },
+        old: { value: jsonValue(oldOrder), span: undefined },
+        new: { value: jsonValue(newOrder), span: tagsByGroup.get(name) },
         hosts: hosts.map(({ host }) => host.name),
         cause: undefined,
       },
@@ -89,8 +89,8 @@ export function compareGroupVariables(
           action: actionOf(oldValue, newValue),
           name: group,
           keys,
-          old: oldValue && { value: displaySide(oldValue, newValue, keys), span: oldValue },
-          new: newValue && { value: displaySide(newValue, oldValue, keys), span: newValue },
+          old: oldValue && { value: nodeValue(oldValue, newValue, keys), span: oldValue },
+          new: newValue && { value: nodeValue(newValue, oldValue, keys), span: newValue },
           hosts: undefined,
           cause: undefined,
         })),

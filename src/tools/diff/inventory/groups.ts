@@ -13,9 +13,9 @@ import { byCodePoint } from '../../../base/data/order.js';
 import { hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import type { Cause, Change, DisplayValue, Side } from '../model.js';
+import type { Cause, Change, ComparedValue, Side } from '../model.js';
 import { spanAtKeys } from './span-at-keys.js';
-import { displayJson, displayText } from './display.js';
+import { jsonValue, textValue } from './compared-values.js';
 
 export function compareGroups(
   old: Side,
@@ -147,10 +147,8 @@ function compareChildren(
     [...(group?.children.keys() ?? [])].sort(byCodePoint),
   );
   if (before?.join() === after?.join()) return [];
-  const display = (names: readonly string[] = []): DisplayValue => ({
-    ...displayJson(names),
-    holdsPlainText: names.length > 0,
-  });
+  const display = (names: readonly string[] = []): ComparedValue =>
+    jsonValue(names, names.length > 0);
   const spanOf = (group: ConstructedGroup | undefined): GroupOrigin['span'] | undefined =>
     [...(group?.children.values() ?? [])][0]?.span;
   return [
@@ -179,7 +177,7 @@ export function compareOptions(old: Side, current: Side): Change[] {
     );
     if (before === undefined || after === undefined || before === after) return [];
     const aspect = (side: Side, value: string | boolean): Change['old'] => ({
-      value: typeof value === 'string' ? displayText(value) : displayJson(value),
+      value: typeof value === 'string' ? textValue(value) : jsonValue(value),
       span: spanAtKeys(side.documents, side.resolved.inventory.path, ['ansible', key]),
     });
     return [

@@ -7,7 +7,7 @@ import type { ResolvedInventory } from '../../../inventory/resolve/resolve.js';
 import { identical } from '../../../inventory/resolve/unify.js';
 import { findEntry } from '../../../formats/yaml/node.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { displayNode } from './display.js';
+import { jsonOfNode } from './compared-values.js';
 
 /** The renamed tags, old name → new name. */
 export type TagRenames = ReadonlyMap<string, string>;
@@ -94,7 +94,7 @@ function pairsAmong(
 /** The variables of a tag, independent of its name. */
 function variablesText({ tag: { name, vars } }: RenameCandidate): string {
   return (vars?.entries ?? [])
-    .map(({ key, value }) => `${key} ${displayNode(value).json.replaceAll(name, '\0')}`)
+    .map(({ key, value }) => `${key} ${jsonOfNode(value).replaceAll(name, '\0')}`)
     .sort()
     .join('\n');
 }
@@ -154,7 +154,7 @@ function sameVars({ name, vars: left }: Tag, { name: newName, vars: right }: Tag
     return (
       rightValue !== undefined &&
       (identical(value, rightValue) ||
-        displayNode(value).json.replaceAll(name, newName) === displayNode(rightValue).json)
+        jsonOfNode(value).replaceAll(name, newName) === jsonOfNode(rightValue))
     );
   });
   return sameEntries.length / size;

@@ -6,7 +6,7 @@ import { readBack, type ReadInventory } from '../../../ansible/output/read-back.
 import { byCodePoint } from '../../../base/data/order.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { mapBoth, type Both } from '../both.js';
-import { displayJson } from './display.js';
+import { jsonValue } from './compared-values.js';
 import type { HostPair } from './match-hosts.js';
 import { locateGroups } from './memberships.js';
 import type { Change } from '../model.js';
@@ -49,7 +49,7 @@ export function compareMemberOrder(
     .filter(([name]) => beginsIn(name))
     .sort(([left], [right]) => byCodePoint(left, right))
     .map(([name, order]) => {
-      const values = mapBoth(order, (hosts) => displayJson(hosts));
+      const values = mapBoth(order, (hosts) => jsonValue(hosts));
       return {
         subject: 'group',
         action: 'moved',

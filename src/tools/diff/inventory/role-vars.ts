@@ -3,7 +3,7 @@ import type { Node } from '../../../formats/yaml/node.js';
 import type { Service } from '../../../inventory/model/inventory.js';
 import { roleVars } from '../../../inventory/model/role-vars.js';
 import { identical } from '../../../inventory/resolve/unify.js';
-import { displaySide } from './display.js';
+import { nodeValue } from './compared-values.js';
 import { actionOf, type Change } from '../model.js';
 
 export function compareRoleVars(oldService: Service, newService: Service): Change[] {
@@ -16,8 +16,8 @@ export function compareRoleVars(oldService: Service, newService: Service): Chang
       action: actionOf(old, current),
       name: newService.name,
       keys: ['role_vars', role, name],
-      old: old && { value: displaySide(old, current, [name]), span: old },
-      new: current && { value: displaySide(current, old, [name]), span: current },
+      old: old && { value: nodeValue(old, current, [name]), span: old },
+      new: current && { value: nodeValue(current, old, [name]), span: current },
       hosts: undefined,
       cause: undefined,
     };

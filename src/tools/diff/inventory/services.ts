@@ -1,4 +1,5 @@
 /** Compares services and secret sources, component by component, and finds the hosts that gained or lost a service. */
+import { redacted } from '../../../base/secrecy/secrecy.js';
 import { componentData, type Data } from '../../../inventory/model/component-data.js';
 import { secretSourceData } from '../../../inventory/model/secret-source-data.js';
 import type { Service } from '../../../inventory/model/inventory.js';
@@ -17,12 +18,12 @@ import {
   actionOf,
   type Cause,
   type Change,
-  type DisplayValue,
+  type ComparedValue,
   type Side,
 } from '../model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
-import { displayData, displayJson, redactedDisplay, displayText } from './display.js';
+import { dataValue, jsonValue, secretValue, textValue } from './compared-values.js';
 import { compareTemplates, findUnitEffects } from './templates.js';
 import { compareRoleVars } from './role-vars.js';
 import { compareServiceTasks } from './service-tasks.js';
@@ -78,7 +79,7 @@ function namesOfBoth(
 
 function compareOrder(oldService: Service, newService: Service): Change[] {
   const aspect = ({ order, orderSpan, ...span }: Service): Change['old'] => ({
-    value: displayJson(order ?? 0),
+    value: jsonValue(order ?? 0),
     span: orderSpan ?? span,
   });
   return oldService.order === newService.order
@@ -147,20 +148,20 @@ function displayPart(
   data: Data,
   keys: readonly string[],
   sensitiveByPath: ReadonlyMap<string, boolean>,
-): DisplayValue {
-  if (sensitiveByPath.get(pathText(keys)) === true) return redactedDisplay;
+): ComparedValue {
+  if (sensitiveByPath.get(pathText(keys)) === true) return secretValue;
   let holdsPlainText = false;
   const redact = (part: Data, path: readonly string[]): Data => {
     const isSensitive = sensitiveByPath.get(pathText(path));
-    if (isSensitive === true) return redactedDisplay.words;
+    if (isSensitive === true) return redacted;
     holdsPlainText ||= isSensitive === false;
     const fields = fieldsOf(part);
     return fields === undefined
       ? part
       : new Map([...fields].map(([key, field]) => [key, redact(field, [...path, key])]));
   };
-  const value = displayData(redact(data, keys));
-  return { ...value, holdsPlainText };
+  const shown = redact(data, keys);
+  return dataValue(shown, holdsPlainText);
 }
 
 /** Returns a function that compares paths, allowing for inventories in different folders. */
@@ -214,7 +215,7 @@ function memberChange(
   hosts: readonly ResolvedHost[],
 ): Change {
   const aspect = (assignment: Assignment | undefined): Change['old'] =>
-    assignment && { value: displayText(assignment.tagService.state), span: assignment.tagService };
+    assignment && { value: textValue(assignment.tagService.state), span: assignment.tagService };
   const action = actionOf(oldAssignment, newAssignment);
   return {
     subject: 'service',
@@ -292,7 +293,7 @@ export function compareSecretSources(old: Side, current: Side): Change[] {
         pathComparer(old, current),
       ).length === 0;
     const aspect = ({ file, ...span }: typeof oldSource): Change['old'] => ({
-      value: displayText(file?.value ?? ''),
+      value: textValue(file?.value ?? ''),
       span: file?.span ?? span,
     });
     return isSame

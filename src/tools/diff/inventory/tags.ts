@@ -10,7 +10,7 @@ import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { addedOrRemoved, type Change, type Side } from '../model.js';
 import { spanAtKeys } from './span-at-keys.js';
-import { displayJson } from './display.js';
+import { jsonValue } from './compared-values.js';
 
 /**
  * Returns the changes to tag definitions, sorted by name, followed by the hosts that gained or lost
@@ -89,8 +89,8 @@ function compareFields(
     action: 'changed',
     name: newTag.name,
     keys: [key],
-    old: { value: displayJson(before), span: spanOfField(old, oldTag, key) },
-    new: { value: displayJson(after), span: spanOfField(current, newTag, key) },
+    old: { value: jsonValue(before), span: spanOfField(old, oldTag, key) },
+    new: { value: jsonValue(after), span: spanOfField(current, newTag, key) },
     hosts: undefined,
     cause: undefined,
   });
@@ -191,8 +191,8 @@ function memberChange(
   return {
     ...base,
     keys: ['listed'],
-    old: { value: displayJson(!isListed), span: undefined },
-    new: { value: displayJson(isListed), span },
+    old: { value: jsonValue(!isListed), span: undefined },
+    new: { value: jsonValue(isListed), span },
   };
 }
 

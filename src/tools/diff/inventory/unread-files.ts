@@ -2,7 +2,7 @@
 import { memo } from '../../../base/data/memo.js';
 import { listFiles, type VarsFile } from '../../../inventory/resolve/host-files.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
-import { redactedDisplay } from './display.js';
+import { secretValue } from './compared-values.js';
 import { actionOf, type Aspect, type Change, type Side } from '../model.js';
 
 interface UsedFile {
@@ -17,7 +17,7 @@ export function compareUnreadFiles(old: Side, current: Side): Change[] {
     const [oldFile, newFile] = [before.get(key)?.file, after.get(key)?.file];
     if (oldFile?.vars.source.text === newFile?.vars.source.text) return [];
     const describe = (side: VarsFile | undefined): Aspect | undefined =>
-      side && { value: redactedDisplay, span: side.vars };
+      side && { value: secretValue, span: side.vars };
     return [
       {
         subject: 'file',

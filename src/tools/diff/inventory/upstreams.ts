@@ -7,8 +7,8 @@ import { relativePath } from '../../../base/source/relative-path.js';
 import { pathFrom } from '../../../base/source/path-from.js';
 import type { Span } from '../../../base/source/source.js';
 import type { ReferenceUse } from '../../../inventory/upstream/upstreams.js';
-import { addedOrRemoved, type Change, type DisplayValue, type Side } from '../model.js';
-import { redactedDisplay, displaySide, displayText } from './display.js';
+import { addedOrRemoved, type Change, type ComparedValue, type Side } from '../model.js';
+import { secretValue, nodeValue, textValue } from './compared-values.js';
 
 type UseResult = ReferenceUse['result'];
 type UsableResult = Exclude<UseResult, { kind: 'failed' }>;
@@ -69,7 +69,7 @@ function compareDeclared(old: Side, current: Side): Change[] {
       if (sourceOf(old, oldUpstream.directory) === sourceOf(current, newUpstream.directory))
         return [];
       const aspect = ({ directory }: typeof oldUpstream): Change['old'] => ({
-        value: displayText(directory?.value ?? ''),
+        value: textValue(directory?.value ?? ''),
         span: directory?.span,
       });
       return [
@@ -125,28 +125,29 @@ function aspectOf(
     : { value: display(name, lookup, counterpart.result), span: lookup.exported ?? locate() };
 }
 
-function displayType(_: string, { type }: UsableResult): DisplayValue {
-  return displayText(typeText(type));
+function displayType(_: string, { type }: UsableResult): ComparedValue {
+  return textValue(typeText(type));
 }
 
 function displayResult(
   name: string,
   result: UsableResult,
   counterpart: ReferenceUse['result'],
-): DisplayValue {
+): ComparedValue {
   if (result.kind === 'unknown') {
     const text = `(known after upstream apply: ${name})`;
     return {
+      kind: 'label',
       json: JSON.stringify({
         $unknown: { ref: name, type: typeText(result.type), reason: result.reason, text },
       }),
       words: text,
-      isSecret: false,
+      holdsPlainText: false,
     };
   }
   return result.sensitive
-    ? redactedDisplay
-    : displaySide(
+    ? secretValue
+    : nodeValue(
         result.value,
         'value' in counterpart ? counterpart.value : undefined,
         name.split('.').slice(1),

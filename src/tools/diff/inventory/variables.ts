@@ -24,7 +24,7 @@ import { definitionComparer } from './same-definition.js';
 import { samePath } from './same-path.js';
 import { sameLayers } from './same-layers.js';
 import { sameTransport } from './same-transport.js';
-import { displayNode, displaySide } from './display.js';
+import { jsonOfNode, nodeValue } from './compared-values.js';
 
 /** A difference of one variable, with its name on both sides. */
 interface VariableDifference extends Difference {
@@ -91,10 +91,10 @@ function changeOf({ difference, origin, hosts }: SharedDifference): Change {
     keys,
     old: old && {
       ...(before === name ? {} : { name: before }),
-      value: displaySide(old, current, oldKeys),
+      value: nodeValue(old, current, oldKeys),
       span: origin.old,
     },
-    new: current && { value: displaySide(current, old, keys), span: origin.new },
+    new: current && { value: nodeValue(current, old, keys), span: origin.new },
     hosts: namesOf(hosts),
     cause: origin.cause,
     isSameLayer: origin.isSameLayer,
@@ -109,7 +109,7 @@ function keyOf(
   const spanKey = (span: Origin['old']): string =>
     span === undefined ? '' : `${span.source.path}:${span.start}`;
   const value = (node: Node | undefined): string =>
-    node === undefined ? '' : `${node.kind} ${displayNode(node).json}`;
+    node === undefined ? '' : `${node.kind} ${jsonOfNode(node)}`;
   return [
     pathText(keys),
     value(old),

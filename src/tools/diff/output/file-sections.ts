@@ -1,13 +1,12 @@
-/** The lines on the files of hosts, on other tasks, and on the hosts that read other hosts; and the same as JSON. */
+/** The lines on the files of hosts, and on the tasks that are only named. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { formatLocation } from '../../../base/source/position.js';
 import { counted } from '../../../base/text/counted.js';
 import { namesText } from '../../../base/text/fold-ranges.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { describeConditions } from '../../render/describe-conditions.js';
-import { withinBound } from './account-lines.js';
 import { listSome, line, type Block, type ChangeLine, type DiffSection } from '../change-line.js';
-import type { FileChange, FileChanges, TaskChange } from '../file-changes.js';
+import type { NamedTask, Review, ShownFile } from '../review.js';
+import { withinBound } from './bounded-lines.js';
 
 /** The text has this many groups of files. */
 const maxGroups = 60;
@@ -16,10 +15,9 @@ const maxGroups = 60;
 const maxSingle = 8;
 
 export function listHostFileSections({
-  hostFiles = [],
-  otherTasks = [],
-  readers = [],
-}: FileChanges): readonly DiffSection[] {
+  files: hostFiles,
+  readers,
+}: Review): readonly DiffSection[] {
   const groups = groupFiles(hostFiles);
   const rest = groups.slice(maxGroups).flat().length;
   const more =
@@ -31,43 +29,41 @@ export function listHostFileSections({
       label: counted(countPaths(hostFiles), 'file'),
       blocks: [...groups.slice(0, maxGroups).map(fileBlock), ...more],
     },
-    taskSection('Other tasks that were edited or read a changed value', otherTasks),
-    taskSection('Hosts that read a changed host or group', readers, [
+    ...listNamedTasks('Hosts that read a changed host or group', readers, [
       [line(' ', ['--files shows the changed lines'])],
     ]),
   ].filter(({ blocks }) => blocks.length > 0);
 }
 
-function countPaths(files: readonly FileChange[]): number {
+function countPaths(files: readonly ShownFile[]): number {
   return new Set(files.map(({ path }) => path)).size;
 }
 
 /** Such as "2 files change on 48 hosts". */
-export function summarizeFiles({
-  hostFiles = [],
-  otherTasks = [],
-  readers = [],
-}: FileChanges): readonly string[] {
-  const countHosts = (all: readonly Pick<FileChange, 'hosts'>[]): number =>
+export function summarizeFiles({ files, readers, doubts }: Review): readonly string[] {
+  const countHosts = (all: readonly Pick<ShownFile, 'hosts'>[]): number =>
     new Set(all.flatMap(({ hosts }) => hosts)).size;
-  const verbOf = ({ status }: FileChange): string =>
-    ({ fails: 'fail', 'may change': 'may change' })[status as string] ?? 'change';
-  const ofFiles = Array.from(groupedBy(hostFiles, verbOf), ([verb, own]) => {
-    const count = countPaths(own);
-    return `${counted(count, 'file')} ${verb}${count === 1 && !verb.includes(' ') ? 's' : ''} on ${counted(countHosts(own), 'host')}`;
-  });
+  const verbOf = ({ status }: ShownFile): 'change' | 'fail' | 'may change' => {
+    if (status === 'fails') return 'fail';
+    return status === 'may change' ? status : 'change';
+  };
+  const ofFiles = [...groupedBy(files, verbOf)]
+    .sort(([left], [right]) => Number(left === 'may change') - Number(right === 'may change'))
+    .map(([verb, group]) => {
+      const count = countPaths(group);
+      return `${counted(count, 'file')} ${verb}${count === 1 && verb !== 'may change' ? 's' : ''} on ${counted(countHosts(group), 'host')}`;
+    });
+  const others = doubts.filter(({ kind }) => kind === 'other-task').length;
   return [
-    ...ofFiles.sort(
-      (left, right) => Number(left.includes(' may ')) - Number(right.includes(' may ')),
-    ),
-    ...(otherTasks.length === 0 ? [] : [`${counted(otherTasks.length, 'other task')} may change`]),
+    ...ofFiles,
+    ...(others === 0 ? [] : [`${counted(others, 'other task')} may change`]),
     ...(readers.length === 0 ? [] : [`it reaches ${counted(countHosts(readers), 'more host')}`]),
   ];
 }
 
-type Group = readonly [FileChange, ...FileChange[]];
+type Group = readonly [ShownFile, ...ShownFile[]];
 
-const order: readonly FileChange['status'][] = [
+const order: readonly ShownFile['status'][] = [
   'fails',
   'changed',
   'added',
@@ -76,15 +72,15 @@ const order: readonly FileChange['status'][] = [
 ];
 
 /** Files with the same changed lines share a block, across hosts and destinations. */
-function groupFiles(files: readonly FileChange[]): readonly Group[] {
-  const isWhole = ({ status }: FileChange): boolean =>
+function groupFiles(files: readonly ShownFile[]): readonly Group[] {
+  const isWhole = ({ status }: ShownFile): boolean =>
     status === 'added' || status === 'no longer written';
-  const hostsOf = ({ status, hosts }: FileChange): string => [status, ...hosts].join('\n');
+  const hostsOf = ({ status, hosts }: ShownFile): string => [status, ...hosts].join('\n');
   const byHosts = groupedBy(files.filter(isWhole), hostsOf);
   const groups = groupedBy(files, (file) => {
     if (isWhole(file) && (byHosts.get(hostsOf(file))?.length ?? 0) > maxSingle)
       return hostsOf(file);
-    const { status, conditions, notifies, remarks, lines, span } = file;
+    const { status, conditions, notifies, remarks, lines, place } = file;
     const isTelling = lines.length > 0 || status === 'may change';
     return JSON.stringify([
       status,
@@ -92,7 +88,7 @@ function groupFiles(files: readonly FileChange[]): readonly Group[] {
       notifies,
       remarks,
       lines,
-      isTelling ? '' : formatLocation(span),
+      isTelling ? '' : place.text,
     ]);
   });
   return [...groups.values()].sort(
@@ -100,7 +96,7 @@ function groupFiles(files: readonly FileChange[]): readonly Group[] {
   );
 }
 
-const signs: Readonly<Record<FileChange['status'], ChangeLine['sign']>> = {
+const signs: Readonly<Record<ShownFile['status'], ChangeLine['sign']>> = {
   changed: '~',
   'may change': '?',
   added: '+',
@@ -117,9 +113,7 @@ function fileBlock(group: Group): Block {
     ['conditions', 'notifies', 'remarks'] as const
   ).map((key) => (isShared(key) ? first[key] : []));
   const hosts = [...new Set(group.flatMap((file) => file.hosts))];
-  const isBrief =
-    status === 'added' ||
-    (remarks.length === 1 && /^(?:changed|may change) \(/.test(remarks[0] ?? ''));
+  const isBrief = status === 'added' || (remarks.length === 1 && first.isHidden === true);
   const state = [
     ...(status === 'fails' || status === 'no longer written' ? [status] : []),
     ...(isBrief ? remarks : []),
@@ -144,60 +138,23 @@ function fileBlock(group: Group): Block {
   ];
 }
 
-function taskSection(
+/** Empty if there are no tasks. */
+export function listNamedTasks(
   title: string,
-  tasks: readonly TaskChange[],
+  tasks: readonly NamedTask[],
   hint: readonly Block[] = [],
-): DiffSection {
+): readonly DiffSection[] {
   const blocks = withinBound(
     tasks.map((task) => [task] as const),
     'task',
-    ([{ name, span, hosts }]) => [
+    ([{ name, place, hosts }]) => [
       line(' ', [
         shorten(name ?? '', 70),
         `on ${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`,
-        formatLocation(span),
+        place.text,
       ]),
     ],
   );
-  return {
-    title,
-    count: 0,
-    label: counted(tasks.length, 'task'),
-    blocks: tasks.length === 0 ? [] : [...blocks, ...hint],
-  };
-}
-
-/** The fields of the JSON document, each with its items. */
-export function listFileFields(
-  { hostFiles, otherTasks, readers = [] }: FileChanges,
-  numberOf: (hosts: readonly string[]) => number,
-): readonly (readonly [string, readonly object[]])[] {
-  const describe = ({ span, hosts }: Pick<TaskChange, 'span' | 'hosts'>): object => ({
-    task: formatLocation(span),
-    host_count: hosts.length,
-    host_set: numberOf(hosts),
-  });
-  const ofTask = (task: TaskChange): object => ({ name: task.name, ...describe(task) });
-  const ofFile = (file: FileChange): object => {
-    const { path, status, source, conditions, notifies, remarks, lines } = file;
-    const certain = conditions.length === 0 && status !== 'may change';
-    const shown = lines.map(({ sign, text }) => sign + text);
-    return {
-      path,
-      status: status.replaceAll(' ', '_'),
-      certain,
-      source,
-      ...describe(file),
-      conditions,
-      notifies,
-      remarks,
-      lines: shown,
-    };
-  };
-  return [
-    ...(hostFiles ? [['host_files', hostFiles.map(ofFile)] as const] : []),
-    ...(otherTasks ? [['other_tasks', otherTasks.map(ofTask)] as const] : []),
-    ...(readers.length === 0 ? [] : [['readers', readers.map(ofTask)] as const]),
-  ];
+  const label = counted(tasks.length, 'task');
+  return tasks.length === 0 ? [] : [{ title, count: 0, label, blocks: [...blocks, ...hint] }];
 }

@@ -3,31 +3,39 @@
  * sections. Each line begins with a sign: `+` and `-` for additions and removals, `~` for changes,
  * `@` for hosts and the cause, and a space for everything else.
  */
-import { exportOriginText } from '../../query/explain/explain-text.js';
-import { namesText } from '../../../base/text/fold-ranges.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { formatLocation } from '../../../base/source/position.js';
+import { counted } from '../../../base/text/counted.js';
+import { namesText } from '../../../base/text/fold-ranges.js';
 import { pathText } from '../../../base/text/path-text.js';
-import { describeNotices, listFileSections } from './account-lines.js';
+import { shorten } from '../../../base/text/shorten.js';
 import {
   contrast,
   line,
+  maxShortChange,
   maxValueLength,
   type Block,
   type ChangeLine,
   type DiffSection,
 } from '../change-line.js';
-import { derivedLines, movesConnection } from './derived-lines.js';
-import { listHostFileSections } from './file-sections.js';
+import type {
+  Action,
+  ChangeHead,
+  ChangesForPeople,
+  HostGroup,
+  Review,
+  ShownAspect,
+  ShownChange,
+  Subject,
+} from '../review.js';
 import { causeText, reachText } from './cause-text.js';
-import { groupByHosts, joinHostFiles, withoutEchoes, type HostGroup } from './host-groups.js';
-import { maxShortChange } from '../inventory/part-differences.js';
+import { derivedLines } from './derived-lines.js';
+import { listDoubtSections } from './doubt-lines.js';
+import { listHostFileSections } from './file-sections.js';
+import { describeNotices } from './notice-lines.js';
 import { partLines } from './part-lines.js';
-import type { Aspect, Change, Diff, Subject, DisplayValue } from '../model.js';
-import { counted } from '../../../base/text/counted.js';
-import { shorten } from '../../../base/text/shorten.js';
-import { redacted } from '../../../base/secrecy/secrecy.js';
 import { listTaskSections } from './task-sections.js';
+
+type VariableGroup = HostGroup<ShownChange>;
 
 export type { Block, ChangeLine, DiffSection } from '../change-line.js';
 
@@ -46,69 +54,87 @@ const titles: Readonly<Record<Subject, string>> = {
   definition: 'Variables that are no longer set',
 };
 
-/** Returns the sections that have changes, in the order of `titles`. */
-export function sectionsOf(diff: Diff): readonly DiffSection[] {
+/** All sections that have lines. With `isUnfolded`, each task and each edit has its own. */
+export function sectionsOf(review: Review, isUnfolded = false): readonly DiffSection[] {
   return [
-    ...listChangeSections(diff),
-    ...listTaskSections(diff),
-    ...listHostFileSections(diff.tasks ? { hostFiles: diff.hostFiles ?? [] } : diff),
-    ...listFileSections(diff),
+    ...listChangeSections(
+      review.changes,
+      review.hosts.new,
+      review.isUnconverted ? 'groups' : 'tags',
+    ),
+    ...listTaskSections(review, isUnfolded),
+    ...listHostFileSections(review),
+    ...listDoubtSections(review, isUnfolded),
   ];
 }
 
-function listChangeSections({
-  changes,
-  notices = [],
-  hosts,
-  isUnconverted,
-}: Diff): readonly DiffSection[] {
-  return (Object.keys(titles) as Subject[]).flatMap((subject): DiffSection[] => {
-    const subjectChanges = changes.filter((change) => change.subject === subject);
-    if (subject === 'play' || subject === 'definition') {
-      const all = [...subjectChanges, ...notices.filter((notice) => notice.subject === subject)];
-      const section = { title: titles[subject], count: subjectChanges.length };
-      return all.length === 0 ? [] : [{ ...section, ...describeNotices(subject, all) }];
-    }
-    if (subjectChanges.length === 0) return [];
-    if (subject === 'variable') {
-      const groups = groupByHosts(withoutEchoes(subjectChanges));
-      const count = groups.reduce((sum, group) => sum + group.changes.length, 0);
-      return [
-        {
-          title: titles[subject],
-          count,
-          blocks: joinHostFiles(connectionsFirst(groups, ({ changes: own }) => own)).map((own) =>
-            variableBlock(own, hosts.new),
-          ),
-        },
-      ];
-    }
-    return [
-      {
-        title: titles[subject],
-        count: subjectChanges.length,
-        blocks:
-          subject === 'host'
-            ? hostBlocks(subjectChanges, isUnconverted ? 'groups' : 'tags')
-            : connectionsFirst(subjectChanges, (change) => [change]).map((change) => [
-                ...blockOf(change),
-                ...derivedLines([change]),
-              ]),
-      },
-    ];
-  });
+/** In the order of `titles`. `noun` is what the hosts are members of. */
+export function listChangeSections(
+  { hosts, variables, others, notices }: ChangesForPeople,
+  hostCount: number,
+  noun: 'groups' | 'tags',
+): readonly DiffSection[] {
+  const describe = (subject: Subject): Omit<DiffSection, 'title'> => {
+    if (subject === 'host')
+      return {
+        count: hosts.flatMap(({ changes }) => changes).length,
+        blocks: hosts.map(({ changes, derived }) => [
+          ...hostBlock(changes, noun),
+          ...derivedLines(derived),
+        ]),
+      };
+    if (subject === 'variable')
+      return {
+        count: variables.flatMap(({ changes }) => changes).length,
+        blocks: joinHostFiles(connectionsFirst(variables, ({ changes }) => changes)).map((groups) =>
+          variableBlock(groups, hostCount),
+        ),
+      };
+    const changes = others.filter((change) => change.subject === subject);
+    if (subject === 'play' || subject === 'definition')
+      return {
+        count: changes.length,
+        ...describeNotices(subject, [
+          ...changes,
+          ...notices.filter((notice) => notice.subject === subject),
+        ]),
+      };
+    return {
+      count: changes.length,
+      blocks: connectionsFirst(changes, (change) => [change]).map((change) => [
+        ...blockOf(change),
+        ...derivedLines(change.derived),
+      ]),
+    };
+  };
+  return (Object.keys(titles) as Subject[])
+    .map((subject) => ({ title: titles[subject], ...describe(subject) }))
+    .filter(({ blocks }) => blocks.length > 0);
 }
 
 /** Moves what changes a connection variable through a template to the front. */
 function connectionsFirst<T>(
   items: readonly T[],
-  changesOf: (item: T) => readonly Change[],
+  changesOf: (item: T) => readonly ShownChange[],
 ): readonly T[] {
-  const first = new Set(items.filter((item) => changesOf(item).some(movesConnection)));
+  const first = new Set(
+    items.filter((item) => changesOf(item).some(({ derived }) => derived?.movesConnection)),
+  );
   return [...first, ...items.filter((item) => !first.has(item))];
 }
 
-const signs: Readonly<Record<Change['action'], ChangeLine['sign']>> = {
+/** Puts the groups together that have the same cause in the own files of their hosts. */
+function joinHostFiles(
+  groups: readonly VariableGroup[],
+): readonly (readonly [VariableGroup, ...VariableGroup[]])[] {
+  const keyOf = (group: VariableGroup): unknown =>
+    group.cause?.kind === 'host_vars' && group.differ === 'nothing'
+      ? causeText(group.cause) + reachText(group.cause)
+      : group;
+  return [...groupedBy(groups, keyOf).values()];
+}
+
+const signs: Readonly<Record<Action, ChangeLine['sign']>> = {
   added: '+',
   joined: '+',
   removed: '-',
@@ -118,24 +144,14 @@ const signs: Readonly<Record<Change['action'], ChangeLine['sign']>> = {
   moved: '~',
 };
 
-/** Combines hosts with the same action and the same tags into one line. */
-function hostBlocks(changes: readonly Change[], noun: string): Block[] {
-  const groups = groupedBy(changes, ({ action, name, tags = [] }) =>
-    action === 'renamed' ? `renamed ${name}` : `${action} ${tags.join(' ')}`,
-  );
-  return [...groups.values()].map((similar) => [
-    ...hostBlock(similar, noun),
-    ...derivedLines(similar),
-  ]);
-}
-
-function hostBlock(similar: readonly [Change, ...Change[]], noun: string): Block {
+/** Hosts with the same action and the same tags share a line. */
+function hostBlock(similar: readonly [ChangeHead, ...ChangeHead[]], noun: string): Block {
   const [first] = similar;
   if (first.action === 'renamed')
     return [
       line('~', [
         `${first.old?.name ?? ''} → ${first.name}`,
-        `same address ${first.new?.value?.words ?? ''}`,
+        `same address ${first.new?.value ?? ''}`,
         positionsText(first),
       ]),
     ];
@@ -162,7 +178,7 @@ function hostBlock(similar: readonly [Change, ...Change[]], noun: string): Block
   ];
 }
 
-function blockOf(change: Change): Block {
+function blockOf(change: ShownChange): Block {
   const { subject, action, name, keys, hosts } = change;
   const prefix = subject === 'variable' ? '' : `${subject.replace('_', ' ')} `;
   const subjectName = `${prefix}${[name, ...(keys.length === 0 ? [] : [pathText(keys)])].join(' ')}`;
@@ -180,7 +196,7 @@ function blockOf(change: Change): Block {
 }
 
 /** Both orders are cut to the place where they first differ. */
-function orderLines({ name, old, new: current }: Change): Block {
+function orderLines({ name, old, new: current }: ShownChange): Block {
   const [before, after] = contrast(valueText(old), valueText(current));
   const title = `group ${name}, order of hosts`;
   return before.length + after.length <= maxShortChange
@@ -192,18 +208,17 @@ function orderLines({ name, old, new: current }: Change): Block {
       ];
 }
 
-function affectedHostsText(subject: Change['subject'], hosts: readonly string[]): string {
+function affectedHostsText(subject: Subject, hosts: readonly string[]): string {
   if (hosts.length > 0) return `on ${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`;
   return subject === 'group' ? '' : 'on no host';
 }
 
 function memberBlock(
-  { action, hosts = [], tags, cause, old, new: current, subject }: Change,
+  { action, hosts = [], tags, cause, old, new: current, subject }: ShownChange,
   title: string,
 ): Block {
   const through = tags === undefined ? '' : `through ${tags.join(', which includes ')}`;
-  const state =
-    subject === 'service' && (current ?? old)?.value?.words === 'absent' ? ' (absent)' : '';
+  const state = subject === 'service' && (current ?? old)?.value === 'absent' ? ' (absent)' : '';
   const reason = cause === undefined ? through : `because of ${causeText(cause, 'gives')}`;
   return [
     line(signs[action], [
@@ -216,7 +231,7 @@ function memberBlock(
 }
 
 /** Describes hosts that have the tag on both sides, but list it directly on only one side. */
-function listedLine({ name, hosts = [], tags, new: current }: Change): ChangeLine {
+function listedLine({ name, hosts = [], tags, new: current }: ShownChange): ChangeLine {
   const description =
     tags === undefined
       ? 'now listed by the hosts themselves, not only included by other tags'
@@ -231,7 +246,7 @@ function listedLine({ name, hosts = [], tags, new: current }: Change): ChangeLin
 
 /** One line if the values are short, otherwise one for each side. */
 function valueLines(
-  { action, old, new: current }: Change,
+  { action, old, new: current, isHidden, parts }: ShownChange,
   title: string,
   hostsText: string,
 ): Block {
@@ -246,7 +261,7 @@ function valueLines(
       ]),
     ];
   }
-  if (showsNothing([old.value, current.value])) {
+  if (isHidden) {
     return [
       line(sign, [
         title,
@@ -256,7 +271,7 @@ function valueLines(
       ]),
     ];
   }
-  if (old.value !== undefined && old.value.words === current.value?.words) {
+  if (old.value !== undefined && old.value === current.value) {
     return [
       line(sign, [
         title,
@@ -267,10 +282,11 @@ function valueLines(
     ];
   }
   const [before, after] = contrast(valueText(old), valueText(current));
-  const isLong = valueText(old).length + valueText(current).length > maxShortChange;
-  const parts = isLong ? partLines(old.value, current.value) : undefined;
   if (parts !== undefined)
-    return [line(sign, [title, hostsText, positionsText({ old, new: current })]), ...parts];
+    return [
+      line(sign, [title, hostsText, positionsText({ old, new: current })]),
+      ...partLines(parts),
+    ];
   if (before.length + after.length <= maxShortChange)
     return [
       line(sign, [title, `${before} → ${after}`, hostsText, positionsText({ old, new: current })]),
@@ -282,39 +298,28 @@ function valueLines(
   ];
 }
 
-/** Beside a side that is hidden, a list with secrets would show all its items, also those that stay. */
-function showsNothing(
-  values: readonly [DisplayValue | undefined, DisplayValue | undefined],
-): boolean {
-  if (!values.every((value) => value?.isSecret === true || value?.words === redacted)) return false;
-  const hasItems = values.some((value) => (value?.listItems?.().shown.length ?? 0) > 1);
-  return (
-    values[0]?.words === values[1]?.words ||
-    (hasItems && values.some((value) => value?.words === redacted))
-  );
-}
-
-function effectLines({ effects }: Change): Block {
+function effectLines({ effects }: ShownChange): Block {
   return Object.entries(effects ?? {})
     .filter(([, units]) => units.length > 0)
     .map(([verb, units]) => line(' ', [`  ${verb} ${units.join(', ')}`]));
 }
 
 /** Lines that show where the new value of an upstream export comes from. */
-function originLines({ origins = [] }: Change): Block {
-  return origins.map((origin) => line(' ', [`  ${exportOriginText(origin)}`]));
+function originLines({ origins }: ShownChange): Block {
+  return origins.map((origin) => line(' ', [`  ${origin}`]));
 }
 
-function consumerLines({ consumers }: Change): Block {
+function consumerLines({ consumers }: ShownChange): Block {
   if (consumers === undefined) return [];
   if (consumers.length === 0) return [line(' ', ['  no inventory uses it'])];
-  return consumers.map(({ reference, span }) =>
-    line(' ', [`  used as ${reference}`, formatLocation(span)]),
-  );
+  return consumers.map(({ reference, place }) => line(' ', [`  used as ${reference}`, place.text]));
 }
 
 /** The groups have one cause, and share the heading. */
-function variableBlock(groups: readonly [HostGroup, ...HostGroup[]], hostCount: number): Block {
+function variableBlock(
+  groups: readonly [VariableGroup, ...VariableGroup[]],
+  hostCount: number,
+): Block {
   const [{ cause, changes: first, differ }] = groups;
   const reason = cause === undefined ? '' : `, because of ${causeText(cause)}${reachText(cause)}`;
   const example =
@@ -332,31 +337,29 @@ function variableBlock(groups: readonly [HostGroup, ...HostGroup[]], hostCount: 
         ...(possible.size === 0 ? [] : [line(' ', [`  possibly ${namesText(possibleHosts)}`])]),
         ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
           ...variableLines(change),
-          ...derivedLines([change]),
+          ...derivedLines(change.derived),
         ]),
       ];
     }),
   ];
 }
 
-function variableLines(change: Change): Block {
+function variableLines(change: ShownChange): Block {
   const title = change.name + (change.old?.name === undefined ? '' : ` (was ${change.old.name})`);
   if (change.reorders === undefined) return valueLines(change, title, '');
   return valueLines({ ...change, action: 'changed' }, `${title}, order of keys`, '');
 }
 
-function valueText(aspect: Aspect | undefined): string {
-  return [aspect?.type?.words, aspect?.value?.words]
-    .filter((words) => words !== undefined)
-    .join(' = ');
+function valueText(aspect: ShownAspect | undefined): string {
+  return [aspect?.type, aspect?.value].filter((words) => words !== undefined).join(' = ');
 }
 
-function positionsText({ old, new: current }: Pick<Change, 'old' | 'new'>): string {
+function positionsText({ old, new: current }: Pick<ChangeHead, 'old' | 'new'>): string {
   const [before, after] = [positionText(old), positionText(current)];
   if (before === '' || before === after) return after;
   return after === '' ? before : `${before} → ${after}`;
 }
 
-function positionText(aspect: Aspect | undefined): string {
-  return aspect?.span === undefined ? '' : formatLocation(aspect.span);
+function positionText(aspect: ShownAspect | undefined): string {
+  return aspect?.place?.text ?? '';
 }

@@ -1,34 +1,18 @@
 /** Formats the change of a long list or text as the items, keys or lines that differ. */
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
-import { contrast, line, maxValueLength, type Block } from '../change-line.js';
-import { compareItems, type ItemChange } from '../inventory/item-differences.js';
-import type { DisplayValue } from '../model.js';
-import {
-  maxShortChange,
-  partDifference,
-  type PartDifference,
-} from '../inventory/part-differences.js';
+import { contrast, line, maxShortChange, maxValueLength, type Block } from '../change-line.js';
+import type { ItemChange, ItemChanges, PartDifference } from '../review.js';
 
 /** The maximum number of items or lines shown for one change. */
 const maxParts = 20;
 
-/** Undefined if the values are better shown whole. */
-export function partLines(
-  old: DisplayValue | undefined,
-  current: DisplayValue | undefined,
-): Block | undefined {
-  const [before, after] = [old?.listItems?.(), current?.listItems?.()];
-  const items = before && after && compareItems(before, after);
-  if (before && after && items) {
-    const shown = items.changes.slice(0, 2 * maxParts);
-    const counts = [before.compared.length, after.compared.length] as const;
-    const summary = describeRest(items.changes.length - shown.length, counts, 'items');
-    const order = items.isReordered ? ', in a different order' : '';
-    return [...shown.flatMap(itemLines), line(' ', [`  ${summary}${order}`])];
-  }
-  const parts = partDifference(old, current);
-  return parts && wholePartLines(parts);
+export function partLines(parts: ItemChanges | PartDifference): Block {
+  if (parts.unit !== 'keys') return wholePartLines(parts);
+  const shown = parts.changes.slice(0, 2 * maxParts);
+  const summary = describeRest(parts.changes.length - shown.length, parts.counts, 'items');
+  const order = parts.isReordered ? ', in a different order' : '';
+  return [...shown.flatMap(itemLines), line(' ', [`  ${summary}${order}`])];
 }
 
 function itemLines({ path, old, new: current }: ItemChange): Block {

@@ -6,14 +6,12 @@
  */
 import { maxOf } from '../../../base/data/arrays.js';
 import { escapeControls } from '../../../base/text/terminal.js';
-import { shorten } from '../../../base/text/shorten.js';
-import { restsOnUnread, listClosingLines } from './account-lines.js';
-import { line } from '../change-line.js';
-import { sectionsOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
-import { hasNews, noDifferences, summaryOf } from './summary.js';
-import type { Diff } from '../model.js';
-import { lineText, sideText, type SideNames } from './render-text.js';
 import { counted } from '../../../base/text/counted.js';
+import type { Review } from '../review.js';
+import { listClosingLines, listLeftOut, listUnreadSections } from './doubt-lines.js';
+import { sectionsOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
+import { lineText, sideText } from './render-text.js';
+import { summaryOf } from './summary.js';
 
 /** GitHub accepts 65,536 characters; this leaves room for other text in the comment. */
 export const maxMarkdownLength = 60_000;
@@ -29,31 +27,36 @@ export interface MarkdownOptions {
   readonly limit?: number;
   /** The command line that prints the whole diff. */
   readonly command?: string;
-  /** The sources without which the sides were compared. */
-  readonly leftOut?: readonly { readonly file: string }[];
-  /** The warnings on what could not be read. A reviewer does not see standard error. */
-  readonly unread?: readonly string[];
+  readonly isUnfolded?: boolean;
+  /** True if a comment on several inventories names what could not be read, for all of them. */
+  readonly isPart?: boolean;
 }
 
 export function renderDiffMarkdown(
-  diff: Diff,
-  { old, new: current }: SideNames,
+  review: Review,
   {
     limit = maxMarkdownLength,
     command = 'inventory-script diff',
-    leftOut = [],
-    unread = [],
+    isUnfolded,
+    isPart = false,
   }: MarkdownOptions = {},
 ): string {
-  const title = `**Inventory:** ${codeSpan(sideText(old))} → ${codeSpan(sideText(current))}`;
-  const without = leftOut.map(({ file }) => quote(file)).join(', ');
+  const { names, verdict } = review;
+  const title = `**Inventory:** ${codeSpan(sideText(names.old))} → ${codeSpan(sideText(names.new))}`;
+  const without = isPart
+    ? ''
+    : listLeftOut(review)
+        .map(({ file }) => quote(file))
+        .join(', ');
   const caveat = without === '' ? '' : ` Not compared: ${without}.`;
-  const ofChanges = sectionsOf(diff);
-  const isWhole = leftOut.length + unread.length === 0 && !restsOnUnread(diff);
-  const equal = isWhole ? 'No changes for Ansible' : noDifferences(diff).replace('no', 'No');
-  const head = `${title}\n\n${hasNews(diff) ? summaryOf(diff, ofChanges) : equal}.${caveat}\n`;
-  const sections = [...ofChanges, ...listUnreadSections(unread)];
-  const closing = closingMarkdown(diff);
+  const ofChanges = sectionsOf(review, isUnfolded);
+  const unread = isPart ? [] : listUnreadSections([review]);
+  const isWhole = without === '' && unread.length === 0 && !verdict.restsOnAssumption;
+  const summary = summaryOf(review, ofChanges);
+  const equal = isWhole ? 'No changes for Ansible' : summary.replace('no', 'No');
+  const head = `${title}\n\n${verdict.outcome === 'equal' ? equal : summary}.${caveat}\n`;
+  const sections = [...ofChanges, ...unread];
+  const closing = closingMarkdown(review);
   const shares = sharesOf(
     sections.map((section) => sectionMarkdown(section, Infinity).text.length + 1),
     limit - head.length - closing.length - reserve,
@@ -72,21 +75,10 @@ export function renderDiffMarkdown(
 }
 
 /** The last lines, each as a paragraph. */
-export function closingMarkdown(diff: Parameters<typeof listClosingLines>[0]): string {
-  return listClosingLines(diff, quote)
+export function closingMarkdown(review: Parameters<typeof listClosingLines>[0]): string {
+  return listClosingLines(review, quote)
     .map((text) => `\n${text}.\n`)
     .join('');
-}
-
-const maxUnread = 12;
-
-export function listUnreadSections(warnings: readonly string[]): readonly DiffSection[] {
-  const rest = warnings.length > maxUnread ? [`… and ${warnings.length - maxUnread} more`] : [];
-  const blocks = [...warnings.slice(0, maxUnread), ...rest].map((text) => [
-    line(' ', [shorten(text, 400)]),
-  ]);
-  const label = counted(warnings.length, 'warning');
-  return warnings.length === 0 ? [] : [{ title: 'Could not be read', count: 0, label, blocks }];
 }
 
 export function quote(name: string): string {

@@ -3,68 +3,50 @@
  * output lists the changed inventories and the files responsible, and includes each inventory's
  * diff.
  */
-import { jsonList, jsonObject, type JsonStyle } from '../../../inventory/model/json.js';
 import { counted } from '../../../base/text/counted.js';
 import { escapeControls } from '../../../base/text/terminal.js';
-import { listClosingLines, listFileSections } from './account-lines.js';
-import type { Rest } from '../account/other-files.js';
+import { jsonObject, type JsonStyle } from '../../../inventory/model/json.js';
+import type {
+  ChangesForPrograms,
+  InventoryEntry,
+  Review,
+  SeveralReviews,
+  ShownRemainder,
+  UncomparedFile,
+} from '../review.js';
+import {
+  listClosingLines,
+  listDoubtSections,
+  listLeftOut,
+  listUnreadSections,
+  selectDoubts,
+} from './doubt-lines.js';
 import { sectionsOf } from './lines.js';
-import { hasNews, mayChangeMore, summaryOf } from './summary.js';
-import { hasDifferences, type Diff, type UncomparedFile } from '../model.js';
-import { createAllowance } from '../derived/allowance.js';
-import { listDiffFields, otherFilesJson, renderDiffJson, uncomparedJson } from './render-json.js';
+import {
+  assumptionsField,
+  listDiffFields,
+  listField,
+  listSharedFields,
+  uncomparedJson,
+} from './render-json.js';
 import {
   closingMarkdown,
-  listUnreadSections,
   maxMarkdownLength,
   quote,
   renderDiffMarkdown,
   sectionMarkdown,
   sharesOf,
 } from './render-markdown.js';
-import { renderDiffText, sectionText, type DiffPaint, type SideNames } from './render-text.js';
+import { renderDiffText, sectionText, type DiffPaint } from './render-text.js';
+import { countOpen, summaryOf } from './summary.js';
 
-export interface InventoryDiff {
-  /** The display name of the inventory. */
-  readonly file: string;
-  /** The changed files that the inventory depends on, with their roles. */
-  readonly causes: readonly { readonly file: string; readonly role: string }[];
-  /** True if a changed file reaches it only through its plays, or through a variable that names the file. */
-  readonly isReached: boolean;
-  /** Undefined if the change cannot affect it. */
-  readonly result: Compared | NotCompared | undefined;
-  /** The sources without which it was compared. */
-  readonly leftOut: readonly LeftOut[];
-  /** True if JSON has the fields of its diff at the top level too. */
-  readonly isMain: boolean;
-}
-
-export interface LeftOut {
-  readonly file: string;
-  readonly reason: string;
-}
-
-export interface NotCompared {
-  /** Why it cannot be read; undefined if a side has errors. */
-  readonly reason: string | undefined;
-  /** True if the command fails because of that. */
-  readonly isFailure: boolean;
-}
+type Entry = InventoryEntry<Review>;
 
 /** Ends a review comment that lacks an inventory which the change affects, so that the action posts it. */
 const incompleteMarker = '<!-- inventory-script: incomplete -->\n';
 
 /** Marks a comment that has no difference but more to say, such as a file that is not compared. */
 const noticeMarker = '<!-- inventory-script: notices -->\n';
-
-export interface Compared {
-  readonly diff: Diff;
-  readonly names: SideNames;
-  /** The warnings on what could not be read. */
-  readonly unread: readonly string[];
-  /** The hosts of the new side. */
-  readonly hosts: readonly string[];
-}
 
 const maxShownCauses = 3;
 /**
@@ -74,97 +56,101 @@ const minDiffLength = 2000;
 
 /** Formats the non-empty diffs, followed by one line per inventory and a total. */
 export function renderSeveralText(
-  inventories: readonly InventoryDiff[],
-  rest: Rest,
+  reviews: SeveralReviews,
   paint: DiffPaint,
+  isUnfolded: boolean,
 ): string {
-  const diffs = withNews(inventories).map(({ diff, names }) => renderDiffText(diff, names, paint));
+  const { inventories, rest } = reviews;
+  const diffs = withNews(inventories).map((review) => renderDiffText(review, paint, isUnfolded));
   const lines = inventories.map((inventory) =>
     escapeControls(summaryLine(inventory, (name) => name)),
   );
-  const files = listFileSections(rest).map((section) => `${sectionText(section, paint)}\n`);
-  const end = [totalOf(inventories, rest), ...listClosingLines(rest)];
+  const files = listDoubtSections(rest, isUnfolded).map(
+    (section) => `${sectionText(section, paint)}\n`,
+  );
+  const end = [totalOf(reviews), ...listClosingLines(rest)];
   return `${[...diffs, ...files, ...lines, ...end].join('\n')}\n`;
 }
 
 /** `{format, equal, inventories: [{file, status, causes, reason?, left_out?, diff?}]}`; `diff` as for one inventory. */
-export function renderSeveralJson(inventories: readonly InventoryDiff[], rest: Rest): string {
+export function renderSeveralJson({
+  inventories,
+  rest,
+  exitCode,
+}: SeveralReviews<ChangesForPrograms>): string {
   const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
-  const allowance = createAllowance();
   const items = inventories.map((inventory) => {
-    const { file, causes, result, leftOut } = inventory;
+    const { file, causes, outcome } = inventory;
+    const review = reviewOf(inventory);
+    const leftOut = review ? listLeftOut(review) : [];
     const fields = Object.entries({
       file,
       status: statusOf(inventory),
       causes,
-      ...(result && 'reason' in result && result.reason !== undefined && { reason: result.reason }),
+      ...('reason' in outcome && outcome.reason !== undefined && { reason: outcome.reason }),
       ...(leftOut.length > 0 && { left_out: leftOut }),
     }).map(([key, value]) => [key, JSON.stringify(value)] as const);
-    if (isCompared(result))
+    if (review)
       fields.push([
         'diff',
-        renderDiffJson(result.diff, result.names, allowance).trimEnd().replaceAll('\n', '\n      '),
+        jsonObject(listDiffFields(review, true), style, '').replaceAll('\n', '\n      '),
       ]);
     return jsonObject(fields, style, '    ');
   });
-  const main = inventories.find(({ isMain }) => isMain)?.result;
-  const fields = {
-    ...(isCompared(main) && Object.fromEntries(listDiffFields(main.diff, main.names))),
-    format: '1',
-    equal: String(exitCodeOf(inventories, rest) === 0),
-    not_compared: jsonList(
+  const [main] = inventories.flatMap((inventory) =>
+    inventory.isMain ? (reviewOf(inventory) ?? []) : [],
+  );
+  const fields = new Map([
+    ...(main ? listDiffFields(main, true) : []),
+    ['format', '1'],
+    ['equal', String(exitCode === 0)],
+    assumptionsField([...inventories.flatMap((inventory) => reviewOf(inventory) ?? []), rest]),
+    listField(
+      'not_compared',
       listUncompared(inventories, rest).map((file) => uncomparedJson(file)),
-      style,
-      '  ',
     ),
-    other_files: otherFilesJson(rest.otherFiles),
-    inventories: jsonList(items, style, '  '),
-  };
-  return `${jsonObject(Object.entries(fields), style, '')}\n`;
+    ...listSharedFields(rest),
+    listField('inventories', items),
+  ]);
+  return `${jsonObject([...fields], style, '')}\n`;
 }
 
 /** One comment of at most `maxMarkdownLength` characters. `command` prints everything. */
 export function renderSeveralMarkdown(
-  inventories: readonly InventoryDiff[],
-  rest: Rest,
+  reviews: SeveralReviews,
   command: string,
+  isUnfolded: boolean,
 ): string {
+  const { inventories, rest } = reviews;
   const items = (['errors', 'not_compared', 'changed', 'equal'] as const)
     .flatMap((status) => inventories.filter((inventory) => statusOf(inventory) === status))
     .map((inventory) => `- ${summaryLine(inventory, quote)}\n`);
   const listed = leadingWithin(items, maxMarkdownLength / 3);
   const unlisted =
     listed.length < items.length ? `- … and ${items.length - listed.length} more\n` : '';
-  const head = `**${totalOf(inventories, rest)}**\n\n${listed.join('')}${unlisted}`;
+  const head = `**${totalOf(reviews)}**\n\n${listed.join('')}${unlisted}`;
   const note = (count: number): string =>
     `\n… and the changes of ${counted(count, 'more inventory', 'more inventories')}. To see all changes, run ${quote(command)}.\n`;
   const changed = withNews(inventories);
-  const isIncomplete = inventories.some(({ result, causes, leftOut, isReached }) =>
-    isCompared(result)
-      ? causes.some(({ file, role }) =>
-          leftOut.some((source) => source.file === file || role === 'variables'),
-        )
-      : causes.length > 0 || isReached,
-  );
-  const hasNotices =
-    rest.notCompared.length > 0 || changed.some(({ diff }) => !hasDifferences(diff));
-  const markers = (hasNotices ? noticeMarker : '') + (isIncomplete ? incompleteMarker : '');
-  const unread = inventories.flatMap(({ result }) => (isCompared(result) ? result.unread : []));
-  const shared = [...listFileSections(rest), ...listUnreadSections([...new Set(unread)])].map(
+  const hasNotices = hasOpenParts(rest) || changed.some(({ verdict }) => verdict.exitCode === 0);
+  const markers =
+    (hasNotices ? noticeMarker : '') + (inventories.some(isIncomplete) ? incompleteMarker : '');
+  const compared = inventories.flatMap((inventory) => reviewOf(inventory) ?? []);
+  const shared = [...listDoubtSections(rest, isUnfolded), ...listUnreadSections(compared)].map(
     (section) => `\n${sectionMarkdown(section, maxMarkdownLength / 8).text}`,
   );
   const end = shared.join('') + closingMarkdown(rest) + (markers === '' ? '' : `\n${markers}`);
   const room = maxMarkdownLength - head.length - note(inventories.length).length - end.length;
-  const section = ({ diff, names }: Compared, limit: number): string =>
-    `\n${renderDiffMarkdown(diff, names, { limit, command })}`;
-  const fullTexts = changed.map((compared) => section(compared, Infinity));
+  const section = (review: Review, limit: number): string =>
+    `\n${renderDiffMarkdown(review, { limit, command, isUnfolded, isPart: true })}`;
+  const fullTexts = changed.map((review) => section(review, Infinity));
   const shares = sharesOf(
     fullTexts.map(({ length }) => length),
     room,
   );
-  const texts = changed.map((compared, index) => {
+  const texts = changed.map((review, index) => {
     const [fullText = '', share] = [fullTexts[index], Math.max(shares[index] ?? 0, minDiffLength)];
-    return fullText.length <= share ? fullText : section(compared, share - 1);
+    return fullText.length <= share ? fullText : section(review, share - 1);
   });
   const sections = leadingWithin(texts, room);
   return (
@@ -175,13 +161,19 @@ export function renderSeveralMarkdown(
   );
 }
 
-/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes, or with `--tasks` may have. */
-export function exitCodeOf(inventories: readonly InventoryDiff[], rest: Rest): 0 | 1 | 2 {
-  if (inventories.some((inventory) => statusOf(inventory) === 'errors')) return 2;
-  const isUnknown = (one: InventoryDiff): boolean =>
-    statusOf(one) === 'not_compared' && (one.causes.length > 0 || one.isReached);
-  if (rest.tasks && (rest.notCompared.length > 0 || inventories.some(isUnknown))) return 1;
-  return inventories.some((inventory) => statusOf(inventory) === 'changed') ? 1 : 0;
+/** Whether the change affects an inventory that was not compared, or a source that was left out. */
+function isIncomplete(inventory: Entry): boolean {
+  const { causes, isReached } = inventory;
+  const review = reviewOf(inventory);
+  if (review === undefined) return causes.length > 0 || isReached;
+  return causes.some(({ file, role }) =>
+    listLeftOut(review).some((source) => source.file === file || role === 'variables'),
+  );
+}
+
+/** Whether a file or an edit that no inventory accounts for has a section. */
+function hasOpenParts({ verdict }: ShownRemainder): boolean {
+  return verdict.outcome !== 'equal';
 }
 
 /** Returns the longest prefix of `texts` whose total length is at most `maxLength`. */
@@ -190,39 +182,42 @@ function leadingWithin(texts: readonly string[], maxLength: number): readonly st
   return texts.filter((text) => (length += text.length) <= maxLength);
 }
 
-function isCompared(result: InventoryDiff['result']): result is Compared {
-  return result !== undefined && 'diff' in result;
+function reviewOf<Result>({ outcome }: InventoryEntry<Result>): Result | undefined {
+  return outcome.status === 'compared' ? outcome.result : undefined;
 }
 
 type Status = 'unaffected' | 'errors' | 'not_compared' | 'equal' | 'changed';
 
-function statusOf({ result }: InventoryDiff): Status {
-  if (result === undefined) return 'unaffected';
-  if (!isCompared(result)) return result.isFailure ? 'errors' : 'not_compared';
-  return hasDifferences(result.diff) ? 'changed' : 'equal';
+function statusOf({ outcome }: InventoryEntry<ShownRemainder>): Status {
+  if (outcome.status !== 'compared') return outcome.status;
+  return outcome.result.verdict.exitCode === 0 ? 'equal' : 'changed';
 }
 
 /** Those with differences come first, so that the others cannot take their room. */
-function withNews(inventories: readonly InventoryDiff[]): readonly Compared[] {
-  const all = inventories.flatMap(({ result }) =>
-    isCompared(result) && hasNews(result.diff) ? [result] : [],
+function withNews<Result extends ShownRemainder>(
+  inventories: readonly InventoryEntry<Result>[],
+): readonly Result[] {
+  const all = inventories.flatMap((inventory) => reviewOf(inventory) ?? []);
+  return (['different', 'noteworthy'] as const).flatMap((outcome) =>
+    all.filter(({ verdict }) => verdict.outcome === outcome),
   );
-  return [...new Set([...all.filter(({ diff }) => hasDifferences(diff)), ...all])];
 }
 
 /** The files that any inventory lists, and those that none is known to use, each once. */
 function listUncompared(
-  inventories: readonly InventoryDiff[],
-  rest: Rest,
+  inventories: readonly InventoryEntry<ShownRemainder>[],
+  rest: ShownRemainder,
 ): readonly UncomparedFile[] {
-  const files = withNews(inventories).flatMap(({ diff }) => diff.notCompared ?? []);
-  return [...new Map([...files, ...rest.notCompared].map((each) => [each.file, each])).values()];
+  const doubts = [...withNews(inventories), rest].flatMap((review) =>
+    selectDoubts(review, 'uncompared-file'),
+  );
+  return [...new Map(doubts.map(({ uncompared }) => [uncompared.file, uncompared])).values()];
 }
 
-function summaryLine(
-  { file, causes, result, leftOut }: InventoryDiff,
-  mark: (name: string) => string,
-): string {
+function summaryLine(inventory: Entry, mark: (name: string) => string): string {
+  const { file, causes } = inventory;
+  const review = reviewOf(inventory);
+  const leftOut = review ? listLeftOut(review) : [];
   const causeNames = causes
     .slice(0, maxShownCauses)
     .map((cause) =>
@@ -231,36 +226,38 @@ function summaryLine(
   const rest =
     causes.length > causeNames.length ? ` and ${causes.length - causeNames.length} more` : '';
   const without = leftOut.map((source) => `; ${mark(source.file)} is not compared`);
-  return `${mark(file)}: ${resultText(result, mark)}${without.join('')}${causeNames.length === 0 ? '' : `; affected by ${causeNames.join(', ')}${rest}`}`;
+  return `${mark(file)}: ${resultText(inventory, mark)}${without.join('')}${causeNames.length === 0 ? '' : `; affected by ${causeNames.join(', ')}${rest}`}`;
 }
 
-function resultText(result: InventoryDiff['result'], mark: (text: string) => string): string {
-  if (result === undefined) return 'not affected';
-  if (!isCompared(result))
-    return result.reason === undefined
+function resultText({ outcome }: Entry, mark: (text: string) => string): string {
+  if (outcome.status === 'unaffected') return 'not affected';
+  if (outcome.status !== 'compared')
+    return outcome.reason === undefined
       ? 'has errors, not compared'
-      : `not compared: ${mark(result.reason.replaceAll('`', ''))}`;
-  const { diff, names } = result;
-  if (!names.old.exists) return `added with ${counted(diff.hosts.new, 'host')}`;
-  if (!names.new.exists) return `removed with ${counted(diff.hosts.old, 'host')}`;
-  return summaryOf(diff, sectionsOf(diff));
+      : `not compared: ${mark(outcome.reason.replaceAll('`', ''))}`;
+  const { names, hosts } = outcome.result;
+  if (!names.old.exists) return `added with ${counted(hosts.new, 'host')}`;
+  if (!names.new.exists) return `removed with ${counted(hosts.old, 'host')}`;
+  return summaryOf(outcome.result, sectionsOf(outcome.result));
 }
 
 /** Whether the change reaches an inventory without differences, and not all of its effect is known. */
-function mayChange({ result, causes, isReached, leftOut }: InventoryDiff): boolean {
-  if (!isCompared(result)) return false;
-  const isAffected = causes.length > 0 || isReached || hasNews(result.diff);
-  return isAffected && (mayChangeMore(result.diff) || leftOut.length > 0);
+function mayChange(inventory: Entry): boolean {
+  const verdict = reviewOf(inventory)?.verdict;
+  if (verdict === undefined) return false;
+  const isAffected =
+    inventory.causes.length > 0 || inventory.isReached || verdict.outcome !== 'equal';
+  return isAffected && !verdict.isExhaustive;
 }
 
-function totalOf(inventories: readonly InventoryDiff[], rest: Rest): string {
+function totalOf({ inventories, rest }: SeveralReviews): string {
   const count = (status: Status): number =>
     inventories.filter((inventory) => statusOf(inventory) === status).length;
   const others = inventories.filter((inventory) =>
     ['equal', 'unaffected'].includes(statusOf(inventory)),
   );
   // A file that no inventory is known to use may be meant for any of them.
-  const open = (rest.notCompared.length > 0 ? others : others.filter(mayChange)).length;
+  const open = (hasOpenParts(rest) ? others : others.filter(mayChange)).length;
   const unchanged = others.length - open;
   const counts = [
     `${count('changed')} changed`,
@@ -269,7 +266,6 @@ function totalOf(inventories: readonly InventoryDiff[], rest: Rest): string {
     ...(count('errors') === 0 ? [] : [`${count('errors')} with errors`]),
     ...(count('not_compared') === 0 ? [] : [`${count('not_compared')} not compared`]),
   ];
-  const { length } = listUncompared(inventories, rest);
-  const files = length === 0 ? '' : `; ${counted(length, 'changed file')} not compared`;
-  return `${counted(inventories.length, 'inventory', 'inventories')}: ${counts.join(', ')}${files}`;
+  const total = `${counted(inventories.length, 'inventory', 'inventories')}: ${counts.join(', ')}`;
+  return [total, ...countOpen(rest, listUncompared(inventories, rest).length)].join('; ');
 }

@@ -3,31 +3,27 @@
  * are escaped.
  */
 import { escapeControls } from '../../../base/text/terminal.js';
-import { listClosingLines } from './account-lines.js';
+import type { Review, SideName } from '../review.js';
+import { listClosingLines } from './doubt-lines.js';
 import { sectionsOf, type ChangeLine, type DiffSection } from './lines.js';
-import { hasNews, noDifferences, summaryOf } from './summary.js';
-import type { Diff, SideName } from '../model.js';
-
-export interface SideNames {
-  readonly old: SideName;
-  readonly new: SideName;
-}
+import { summaryOf } from './summary.js';
 
 /** Colors a line by its sign, or a heading. */
 export type DiffPaint = (style: ChangeLine['sign'] | 'title', text: string) => string;
 
-export function renderDiffText(
-  diff: Diff,
-  { old, new: current }: SideNames,
-  paint: DiffPaint,
-): string {
-  const head = [paint('-', `--- ${sideText(old)}`), paint('+', `+++ ${sideText(current)}`)];
-  const closing = listClosingLines(diff);
-  if (!hasNews(diff)) return [...head, noDifferences(diff), ...closing, ''].join('\n');
-  const sections = sectionsOf(diff);
+export function renderDiffText(review: Review, paint: DiffPaint, isUnfolded = false): string {
+  const { old, new: current } = review.names;
+  const sections = sectionsOf(review, isUnfolded);
+  const head = [
+    paint('-', `--- ${sideText(old)}`),
+    paint('+', `+++ ${sideText(current)}`),
+    summaryOf(review, sections),
+  ];
+  const closing = listClosingLines(review);
+  if (sections.length === 0) return [...head, ...closing, ''].join('\n');
   const texts = sections.map((section) => sectionText(section, paint));
   const body = [...texts, ...(closing.length === 0 ? [] : [closing.join('\n')])].join('\n\n');
-  return `${[...head, summaryOf(diff, sections), '', body].join('\n')}\n`;
+  return `${[...head, '', body].join('\n')}\n`;
 }
 
 export function sectionText({ title, blocks }: DiffSection, paint: DiffPaint): string {

@@ -1,97 +1,69 @@
-/** The verdict on a diff: its first line, the line of an environment, and the heading of a comment. */
+/** The verdict in words: the first line of a review, the line of an environment, and the heading of a comment. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { formatLocation } from '../../../base/source/position.js';
 import { counted } from '../../../base/text/counted.js';
-import { summarizeDerived } from './derived-lines.js';
 import type { DiffSection } from '../change-line.js';
+import type { Action, Review, ShownRemainder, ShownTask, Verdict } from '../review.js';
+import { summarizeDerived } from './derived-lines.js';
+import { selectDoubts } from './doubt-lines.js';
 import { summarizeFiles } from './file-sections.js';
-import { hasDifferences, type Change, type Diff } from '../model.js';
 import { isCertain } from './task-sections.js';
-import type { CallChange } from '../task-changes.js';
-import { restsOnUnread } from './account-lines.js';
 
-/**
- * The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that
- * several hosts share counts once.
- */
-export function summaryOf(diff: Diff, sections: readonly DiffSection[]): string {
-  const { changes, notCompared = [] } = diff;
-  const files =
-    notCompared.length === 0 ? [] : [`${counted(notCompared.length, 'changed file')} not compared`];
-  if (diff.tasks && hasNews(diff))
+/** One sentence, such as "212 of 4000 hosts touched, 3 changes". A change that several hosts share counts once. */
+export function summaryOf(review: Review, sections: readonly DiffSection[]): string {
+  const { verdict, depth, tasks, files } = review;
+  if (verdict.outcome === 'equal') return noDifferences(verdict);
+  const inInventory = sections.some(({ count }) => count > 0)
+    ? [countChanges(review, sections)]
+    : [];
+  const open = countOpen(review, selectDoubts(review, 'uncompared-file').length);
+  if (depth === 'tasks') {
+    const ofInventory = inInventory.map((text) => `in the inventory, ${text}`);
+    if (tasks.length + files.length > 0)
+      return [countTasksAndFiles(review), ...ofInventory, ...open].join('; ');
+    if (open.length > 0) {
+      const hasOnlyEdits =
+        ofInventory.length + selectDoubts(review, 'uncompared-file').length === 0;
+      return (hasOnlyEdits ? 'no task changes, but ' : '') + [...ofInventory, ...open].join('; ');
+    }
     return [
-      ...summarizeTasks(diff, files.length === 0),
-      ...(changes.length === 0 ? [] : [`in the inventory, ${countChanges(diff, sections)}`]),
-      ...files,
+      verdict.isExhaustive
+        ? 'no task or file changes'
+        : 'the tasks and files that could be read are the same',
+      ...ofInventory,
     ].join('; ');
-  const onHosts = summarizeFiles(diff);
-  const noFile = leavesFilesAlone(diff) ? ['no file on a host changes'] : [];
-  if (changes.length > 0)
-    return [countChanges(diff, sections), ...noFile, ...onHosts, ...files].join('; ');
-  const equal = hasNews(diff) ? 'the compared values are the same' : noDifferences(diff);
-  return [...onHosts, ...files, ...(onHosts.length === 0 ? [equal] : [])].join('; ');
+  }
+  const onHosts = summarizeFiles(review);
+  if (inInventory.length > 0)
+    return [
+      ...inInventory,
+      ...(verdict.sparesFiles ? ['no file on a host changes'] : []),
+      ...onHosts,
+      ...open,
+    ].join('; ');
+  return [
+    ...onHosts,
+    ...open,
+    ...(onHosts.length === 0 ? ['the compared values are the same'] : []),
+  ].join('; ');
 }
 
-/** The verdict on a diff without news. */
-export function noDifferences(diff: Diff): string {
-  return restsOnUnread(diff) ? 'no differences in what could be read' : 'no differences';
+export function noDifferences({ restsOnAssumption }: Verdict): string {
+  return restsOnAssumption ? 'no differences in what could be read' : 'no differences';
 }
 
-/**
- * Whether it is certain that no file on a host changes. Any task can change one, as `lineinfile` does, and
- * so can a new host, play or service.
- */
-function leavesFilesAlone(diff: Diff): boolean {
-  const { hostFiles, changes } = diff;
-  return (
-    hostFiles?.length === 0 &&
-    !mayChangeMore(diff) &&
-    changes.every(({ subject }) => subject === 'variable')
-  );
-}
-
-/** Whether a run may change in a way that the differences do not show. */
-export function mayChangeMore(diff: Diff): boolean {
-  // With `--tasks`, all that a change may reach is among its differences.
-  if (diff.tasks) return false;
-  const {
-    notices = [],
-    notCompared = [],
-    otherTasks = [],
-    ownLookups = [],
-    unreadReaders = [],
-    assumingUndefined = [],
-  } = diff;
-  return (
-    diff.hasUnread === true ||
-    [notices, notCompared, otherTasks, ownLookups, unreadReaders, assumingUndefined].some(
-      ({ length }) => length > 0,
-    )
-  );
-}
-
-/** Whether there is more to show than "no differences". */
-export function hasNews(diff: Diff): boolean {
-  const { notices = [], notCompared = [], otherTasks = [], taskNotices = [] } = diff;
-  return (
-    hasDifferences(diff) ||
-    taskNotices.length + notices.length + notCompared.length + otherTasks.length > 0
-  );
+/** What is left for the reader to check: `files` changed files that are not compared, and the unexplained edits. */
+export function countOpen(review: ShownRemainder, files: number): readonly string[] {
+  const { length: edits } = selectDoubts(review, 'unexplained-edit');
+  return [
+    ...(files === 0 ? [] : [`${counted(files, 'changed file')} not compared`]),
+    ...(edits === 0 ? [] : [`${counted(edits, 'edit is', 'edits are')} not accounted for`]),
+  ];
 }
 
 /** Such as "3 of 48 hosts: 1 task changed, 1 added; 1 file changed; 1 role could not be read". */
-function summarizeTasks(diff: Diff, isAllCompared: boolean): readonly string[] {
-  const { tasks = [], hostFiles = [], hosts, unreadReaders = [], ownLookups = [] } = diff;
+function countTasksAndFiles({ tasks, files: hostFiles, hosts }: Review): string {
   const all = [...tasks, ...hostFiles];
-  if (all.length === 0) {
-    if (!isAllCompared) return [];
-    return [
-      unreadReaders.length + ownLookups.length === 0 && !restsOnUnread(diff)
-        ? 'no task or file changes'
-        : 'the tasks and files that could be read are the same',
-    ];
-  }
-  const isUnread = ({ status, module }: CallChange): boolean =>
+  const isUnread = ({ status, module }: ShownTask): boolean =>
     status === 'may change' && (module === 'role' || module === 'unknown');
   const unread = Array.from(
     groupedBy(tasks.filter(isUnread), ({ module }) => module),
@@ -102,7 +74,7 @@ function summarizeTasks(diff: Diff, isAllCompared: boolean): readonly string[] {
     ...countByStatus(
       tasks.filter((task) => !isUnread(task)),
       'task',
-      ({ span }) => formatLocation(span),
+      ({ place }) => place.text,
     ),
     ...countByStatus(hostFiles, 'file', ({ path }) => path),
     ...unread,
@@ -114,9 +86,7 @@ function summarizeTasks(diff: Diff, isAllCompared: boolean): readonly string[] {
     certain === 0
       ? `possibly ${possible} of ${total}`
       : `${certain} of ${total}${possible === 0 ? '' : `, possibly ${possible} more`}`;
-  return [
-    `${certain + possible === 0 ? 'no host of this inventory' : reached}: ${counts.join('; ')}`,
-  ];
+  return `${certain + possible === 0 ? 'no host of this inventory' : reached}: ${counts.join('; ')}`;
 }
 
 const statuses = [
@@ -148,13 +118,14 @@ function countByStatus<T extends { readonly status: string }>(
 }
 
 function countChanges(
-  { changes, hosts, hiddenSides }: Diff,
+  { changes, hosts, hiddenSides }: Review,
   sections: readonly DiffSection[],
 ): string {
-  const count = (action: Change['action']): number =>
-    changes.filter((change) => change.subject === 'host' && change.action === action).length;
+  const count = (action: Action): number =>
+    changes.hosts.flatMap((group) => group.changes).filter((change) => change.action === action)
+      .length;
   const total = sections.reduce((sum, section) => sum + section.count, 0);
-  const hasUnreadEdit = changes.some(
+  const hasUnreadEdit = changes.others.some(
     ({ subject, action }) => subject === 'file' && action === 'changed',
   );
   const notes = hiddenSides.map(
@@ -171,7 +142,7 @@ function countChanges(
             `${index === 0 ? counted(count(action), 'host') : count(action)} ${action}`,
         );
   if (moves.length > 0 && others > 0) touched.push(`${counted(others, 'other')} touched`);
-  return `${[...touched, counted(total, 'change')].join(', ')}${summarizeDerived(changes)}${notes.join('')}`;
+  return `${[...touched, counted(total, 'change')].join(', ')}${summarizeDerived(changes.derived)}${notes.join('')}`;
 }
 
 const secretChanges = { old: 'a secret was added', new: 'a secret was removed' };

@@ -1,41 +1,38 @@
 /** The lines on tasks. Unless they are unfolded, a whole role and each cause of "may change" take one line. */
-import { lineOf } from '../../../ansible/playbooks/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { formatLocation } from '../../../base/source/position.js';
 import { counted } from '../../../base/text/counted.js';
 import { namesText } from '../../../base/text/fold-ranges.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { describeConditions } from '../../render/describe-conditions.js';
 import { listSome, line, type Block, type ChangeLine, type DiffSection } from '../change-line.js';
-import { withinBound } from './account-lines.js';
-import type { Diff } from '../model.js';
-import type { CallChange, TaskNotice } from '../task-changes.js';
+import { withinBound } from './bounded-lines.js';
+import type { Place, Review, ShownNotice, ShownTask } from '../review.js';
 
-type Group = readonly [CallChange, ...CallChange[]];
+type Group = readonly [ShownTask, ...ShownTask[]];
 
 /** Whether its hosts get the change in any run without flags. */
 export function isCertain({
   status,
   conditions,
   onlyWith,
-}: Pick<CallChange, 'conditions' | 'onlyWith'> & { readonly status: string }): boolean {
+}: Pick<ShownTask, 'conditions' | 'onlyWith'> & { readonly status: string }): boolean {
   return status !== 'may change' && conditions.length === 0 && onlyWith === undefined;
 }
 
 /** The text has this many tasks, this many results of one task, and this many lines for each. */
 const [maxBlocks, maxVariants, maxLines] = [80, 3, 14];
 
-export function listTaskSections({
-  tasks = [],
-  taskNotices = [],
-  isUnfolded = false,
-  changes,
-}: Diff): readonly DiffSection[] {
-  const isNamedAbove = ({ module, name, hosts }: CallChange): boolean =>
+export function listTaskSections(
+  { tasks, taskNotices, changes }: Review,
+  isUnfolded: boolean,
+): readonly DiffSection[] {
+  const isNamedAbove = ({ module, name, hosts }: ShownTask): boolean =>
     module === 'unknown' &&
-    changes.some(
-      (one) =>
-        one.subject === 'file' && one.name === name && (one.hosts?.length ?? 0) >= hosts.length,
+    changes.others.some(
+      (change) =>
+        change.subject === 'file' &&
+        change.name === name &&
+        (change.hosts?.length ?? 0) >= hosts.length,
     );
   const shown = tasks.filter((task) => !isNamedAbove(task));
   const groups = isUnfolded ? shown.map((task): Group => [task]) : fold(shown);
@@ -48,11 +45,11 @@ export function listTaskSections({
   const notices = [
     ...groupedBy(taskNotices, (notice) => (isUnfolded ? notice : notice.reason)).values(),
   ];
-  const noticeLines = (own: readonly [TaskNotice, ...TaskNotice[]]): Block => [
+  const noticeLines = (own: readonly [ShownNotice, ...ShownNotice[]]): Block => [
     line(' ', [
       listSome(own.map(({ name }) => shorten(name, 60))),
       own[0].reason,
-      lineOf(own[0].span),
+      lineOf(own[0].place),
     ]),
   ];
   return [
@@ -74,29 +71,31 @@ export function listTaskSections({
   ].filter((section) => section.blocks.length > 0);
 }
 
-function countTasks(tasks: readonly CallChange[]): number {
-  return new Set(tasks.map(({ span }) => formatLocation(span))).size;
+function countTasks(tasks: readonly ShownTask[]): number {
+  return new Set(tasks.map(({ place }) => place.text)).size;
 }
 
-function isMissingRole({ module, mayRead, reason }: CallChange): boolean {
-  return (
-    module === 'role' && mayRead !== undefined && reason?.includes('is not installed') === true
-  );
+function lineOf({ file, line: number }: Place): string {
+  return `${file}:${number}`;
 }
 
-function isDoubt({ status, reason }: CallChange): boolean {
+function startsOrStops({ status }: Pick<ShownTask, 'status'>): boolean {
+  return status === 'added' || status === 'no longer run';
+}
+
+function isDoubt({ status, reason }: ShownTask): boolean {
   return status === 'may change' && reason !== undefined;
 }
 
 /** What only may change comes last. */
-function fold(tasks: readonly CallChange[]): readonly Group[] {
-  const variants = groupedBy(tasks, ({ span, status }) => status + formatLocation(span));
+function fold(tasks: readonly ShownTask[]): readonly Group[] {
+  const variants = groupedBy(tasks, ({ place, status }) => status + place.text);
   const groups = groupedBy(tasks, (task) => {
-    const { status, span, role, lines, isOfRole, module } = task;
-    if (isDoubt(task)) return isMissingRole(task) ? 'missing roles' : task.reason;
+    const { status, place, role, lines, isOfRole, module } = task;
+    if (isDoubt(task)) return task.isMissingRole ? 'missing roles' : task.reason;
     if (module === 'play' && lines.length > 0) return JSON.stringify([module, lines]);
-    if (isOfRole) return JSON.stringify([status, role, /added|longer/.test(status) ? [] : lines]);
-    const same = variants.get(status + formatLocation(span));
+    if (isOfRole) return JSON.stringify([status, role, startsOrStops({ status }) ? [] : lines]);
+    const same = variants.get(status + place.text);
     return same && same.length > maxVariants + 1 && !same.slice(0, maxVariants).includes(task)
       ? same
       : task;
@@ -117,7 +116,7 @@ function headingOf(group: Group): string {
   return `${hosts.length === 0 ? none : `${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`}${where}\n${hosts.join()}`;
 }
 
-const signs: Readonly<Record<CallChange['status'], ChangeLine['sign']>> = {
+const signs: Readonly<Record<ShownTask['status'], ChangeLine['sign']>> = {
   changed: '~',
   moved: '~',
   'may change': '?',
@@ -126,18 +125,18 @@ const signs: Readonly<Record<CallChange['status'], ChangeLine['sign']>> = {
   fails: '-',
 };
 
-const remarks: Readonly<Partial<Record<CallChange['status'], string>>> = {
+const remarks: Readonly<Partial<Record<ShownTask['status'], string>>> = {
   moved: '(moved; it runs in another order)',
   'no longer run': '(no longer run; Ansible does not undo it)',
 };
 
-function titleOf({ role, name }: CallChange): string {
+function titleOf({ role, name }: ShownTask): string {
   return [role ?? [], name === undefined ? [] : shorten(name, 80)].flat().join(' : ');
 }
 
 function groupLines(group: Group, isUnfolded: boolean): Block {
   const [first] = group;
-  const { status, module, role, span } = first;
+  const { status, module, role, place } = first;
   if (isDoubt(first)) return [line('?', describeDoubts(group))];
   if (group.length === 1) return taskLines(first, isUnfolded);
   const count = countTasks(group);
@@ -146,7 +145,7 @@ function groupLines(group: Group, isUnfolded: boolean): Block {
       line(signs[status], [
         titleOf(first),
         module,
-        lineOf(span),
+        lineOf(place),
         '(with other values; -v lists them)',
       ]),
     ];
@@ -156,14 +155,14 @@ function groupLines(group: Group, isUnfolded: boolean): Block {
   const names = listSome([...new Set(group.map((task) => shorten(task.name ?? task.module, 50)))]);
   return [
     line(signs[status], [what, `${names} (-v lists all)`, remarks[status] ?? '']),
-    ...(/added|longer/.test(status) ? [] : first.lines.map(indented)),
+    ...(startsOrStops({ status }) ? [] : first.lines.map(indented)),
   ];
 }
 
 function describeDoubts(group: Group): readonly string[] {
   const [first] = group;
-  const { module, reason = '', span } = first;
-  if (isMissingRole(first)) {
+  const { module, reason = '', place } = first;
+  if (first.isMissingRole) {
     const [roles = [], names = []] = [
       group.map(({ name = '' }) => name),
       group.flatMap(({ mayRead = [] }) => mayRead.map((name) => `\`${name}\``)),
@@ -177,20 +176,20 @@ function describeDoubts(group: Group): readonly string[] {
   const titles = [...new Set(group.map((task) => titleOf(task) || task.module))];
   return [
     listSome(titles),
-    countTasks(group) === 1 ? lineOf(span) : '',
+    countTasks(group) === 1 ? lineOf(place) : '',
     `may change, because ${reason}`,
   ];
 }
 
-function taskLines(task: CallChange, isUnfolded: boolean): Block {
-  const { status, module, span, lines, conditions, onlyWith, notifies, reason, readers } = task;
+function taskLines(task: ShownTask, isUnfolded: boolean): Block {
+  const { status, module, place, lines, conditions, onlyWith, notifies, reason, readers } = task;
   const [only, second] = lines;
   const inline =
-    /added|longer/.test(status) && second === undefined && (only?.text.length ?? 0) <= 60
+    startsOrStops({ status }) && second === undefined && (only?.text.length ?? 0) <= 60
       ? only?.text
       : undefined;
   const details = [
-    lineOf(span),
+    lineOf(place),
     ...describeConditions(conditions),
     ...(onlyWith ? [`only with --tags ${onlyWith.join(',')}`] : []),
     ...(notifies.length === 0 || signs[status] === '-'

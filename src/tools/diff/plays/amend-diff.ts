@@ -1,11 +1,11 @@
-/** Adds the changes of plays to a diff, each once, and without the plain text of secrets. */
+/** Adds the changes of plays to a diff, each once. */
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { joinDerived } from '../derived/collect.js';
 import { findReaders, followReaders } from '../derived/reach.js';
 import { exposedSides } from '../inventory/exposed-sides.js';
-import { hidePlainText } from '../inventory/hide-plain-text.js';
+import { keyOfCompared } from '../inventory/compared-values.js';
 import { splitReorders } from '../inventory/key-order.js';
 import type { Change, DerivedValue, Diff, Side } from '../model.js';
 import type { Difference } from '../inventory/node-differences.js';
@@ -35,8 +35,7 @@ export function amendDiff(
     sides,
     differences,
   );
-  const reordered = [...(amended.reordered ?? []), ...seen.reordered, ...inFiles.reordered];
-  return reordered.length === 0 ? amended : { ...amended, reordered };
+  return { ...amended, reordered: [...amended.reordered, ...seen.reordered, ...inFiles.reordered] };
 }
 
 function addChanges(
@@ -49,19 +48,13 @@ function addChanges(
   // A file that cannot be read may have taken a secret from the other side.
   const unread = [...seen, ...inFiles].filter(({ subject }) => subject === 'file');
   const exposed = new Set([
-    ...diff.hiddenSides,
+    ...diff.exposedSides,
     ...exposedSides(sides.old, sides.new, differences),
     ...unread.flatMap((change) => [
       ...(change.new ? ['old' as const] : []),
       ...(change.old ? ['new' as const] : []),
     ]),
   ]);
-  const hiddenSides = new Set(diff.hiddenSides);
-  const hide = (changes: readonly Change[]): readonly Change[] => {
-    const hidden = hidePlainText(changes, sides, [...exposed]);
-    for (const key of hidden.hiddenSides) hiddenSides.add(key);
-    return hidden.changes;
-  };
   const parts =
     hostsInPlays.size === 0
       ? { remaining: diff.changes, seen }
@@ -70,14 +63,14 @@ function addChanges(
           additions,
           sides.new,
         );
-  const { changes: kept, reordered } = splitReorders(hide(parts.remaining));
-  const listed = [...kept, ...omitListed(kept, hide(parts.seen))];
-  const changes = [...listed, ...omitShown(listed, hide(inFiles))];
+  const { changes: kept, reordered } = splitReorders(parts.remaining);
+  const listed = [...kept, ...omitListed(kept, parts.seen)];
+  const changes = [...listed, ...omitShown(listed, inFiles)];
   return {
     ...diff,
     changes,
-    reordered: [...(diff.reordered ?? []), ...reordered],
-    hiddenSides: [...hiddenSides],
+    reordered: [...diff.reordered, ...reordered],
+    exposedSides: [...exposed],
   };
 }
 
@@ -119,7 +112,7 @@ function leaveToPlays(
 }
 
 function keyOfValues({ name, old, new: current }: Change): string {
-  return [name, old?.value?.json, current?.value?.json].join('\n');
+  return [name, keyOfCompared(old?.value), keyOfCompared(current?.value)].join('\n');
 }
 
 function withoutHosts(change: Change, hostsInPlays: ReadonlySet<string>): Change | [] {

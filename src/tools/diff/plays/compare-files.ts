@@ -6,7 +6,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { spanOf, startOf } from '../../../base/source/source.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
-import { displaySide, redactedDisplay } from '../inventory/display.js';
+import { nodeValue, secretValue } from '../inventory/compared-values.js';
 import { actionOf, type Cause, type Change } from '../model.js';
 import { compareValues } from '../inventory/key-order.js';
 import { nameOfDifference, type Difference } from '../inventory/node-differences.js';
@@ -62,7 +62,7 @@ export function compareFiles(
   const changes = all.map((difference): Change => {
     const { keys, old, new: current, reorders } = difference;
     const aspect = (node: Node | undefined, other: Node | undefined): Change['old'] =>
-      node && { value: displaySide(node, other, keys), span: spanOf(node) };
+      node && { value: nodeValue(node, other, keys), span: spanOf(node) };
     const isSameLayer = old !== undefined && current !== undefined;
     return {
       subject: 'variable',
@@ -93,7 +93,7 @@ function nameUnread(
     const aspects = mapBoth(own, ([other]) =>
       other === undefined
         ? undefined
-        : { value: redactedDisplay, span: startOf({ path: other, name, text: '' }) },
+        : { value: secretValue, span: startOf({ path: other, name, text: '' }) },
     );
     return haveSameText(sides, own)
       ? []

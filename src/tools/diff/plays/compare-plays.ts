@@ -38,6 +38,7 @@ import { createEntry, type Entry } from './play-cases.js';
 import { listPossiblyChanged } from './possible-changes.js';
 import { listStepEntries } from './step-entries.js';
 import { findNames, listFolderEntries, listSourcePairs, mayHaveNames } from './find-names.js';
+import { keyOfCompared } from '../inventory/compared-values.js';
 import { amendDiff } from './amend-diff.js';
 import { createAllowance } from '../derived/allowance.js';
 import { joinDerived } from '../derived/collect.js';
@@ -252,7 +253,7 @@ function listEncrypted(
 
 function keyOf({ name, old, new: current, cause }: Change): string {
   const aspects = [old, current].flatMap((aspect) => [
-    aspect?.value?.json,
+    keyOfCompared(aspect?.value),
     aspect?.span?.source.path,
     aspect?.span?.start,
   ]);

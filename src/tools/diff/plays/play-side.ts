@@ -18,6 +18,7 @@ import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { Side, SideKey } from '../model.js';
+import type { LoadedSide, SideOrigin } from '../sides/side.js';
 
 export interface OpenSide {
   readonly side: Side;
@@ -138,4 +139,13 @@ export function inHostOrder(side: PlaySide, hosts: readonly string[]): readonly 
   return [...new Set(hosts)].sort(
     (a, b) => (ranks.get(a) ?? ranks.size) - (ranks.get(b) ?? ranks.size),
   );
+}
+
+/** Undefined for a side without the inventory. */
+export function openSide(
+  { side, inventory, unreadSources: unread }: LoadedSide,
+  { tree, isInstalled }: SideOrigin,
+): OpenSide | undefined {
+  const unreadSources = unread.map(({ span }) => span.source.path);
+  return inventory && { side, inventory, tree, isInstalled, unreadSources };
 }

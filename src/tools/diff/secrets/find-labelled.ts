@@ -11,8 +11,8 @@ import { once, oncePerObject } from '../../../base/data/memo.js';
 import type { Source } from '../../../base/source/source.js';
 import type { Change } from '../model.js';
 import { readFlows, splitFile, traceBack, type Flow } from './file-flows.js';
-import { variablePathOf } from './hide-variables.js';
-import type { SecretPath } from '../secret-paths.js';
+import { holdsPlainText } from '../inventory/compared-values.js';
+import { variablePathOf, type SecretPath } from '../secret-paths.js';
 import { listTags } from './template-outputs.js';
 
 /** `listTemplates` is called only if the changes show a string or number. */
@@ -54,7 +54,9 @@ function listShownNames(change: Change): readonly string[] {
   const values = [change.old?.value, change.new?.value];
   return [
     ...values.flatMap((value) =>
-      value?.holdsPlainText === true ? variablePathOf(change, value).slice(0, 1) : [],
+      value?.kind === 'node' && holdsPlainText(value.node)
+        ? variablePathOf(change, value.keys).slice(0, 1)
+        : [],
     ),
     ...(change.derived ?? []).flatMap(({ keys }) => keys.slice(0, 1)),
   ];

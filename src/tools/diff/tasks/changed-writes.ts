@@ -16,9 +16,9 @@ import { inHostOrder, readInventory, type PlaySide } from '../plays/play-side.js
 import { describeChange, type Description } from '../files/describe-change.js';
 import type { FileChange } from '../file-changes.js';
 import { pairFiles, type WritePair } from '../files/pair-files.js';
-import { listExposedSides } from '../files/publicity.js';
-import type { Publicity } from '../files/publish-lines.js';
-import { listRenderedSecrets, type ShowPath } from '../files/rendered-secrets.js';
+import { listExposedSides } from '../publish/publicity.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import { listRenderedSecrets, type ShowPath } from '../publish/rendered-secrets.js';
 import type { SecretPath } from '../secret-paths.js';
 import { shareContents } from '../files/shared-contents.js';
 import { describeSuspects } from './describe-calls.js';
@@ -168,6 +168,7 @@ export function describeWrites(
       ...own,
       status,
       remarks,
+      isHidden: !isLone && 'isHidden' in own && own.isHidden,
       path: tools.showPath(write),
       notifies,
       conditions: write.conditions.map(({ written }) => showCondition(written)),

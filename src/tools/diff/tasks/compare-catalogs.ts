@@ -59,6 +59,8 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     rewritten: new Map(),
     reached: mapBoth(sides, () => new Map()),
     touched: new Set(),
+    causes: new Map(),
+    idleHandlers: new Map(),
     playbooks: [],
     leftOut: new Map(),
   };
@@ -97,9 +99,15 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
 
 function noteTouched({ rows, byRow, edits, result }: Job): void {
   const files = edits.origins.select(({ kind }) => kind === 'file');
-  for (const [index, row] of rows.entries())
-    if (!row.old || !row.new || ((byRow[index] ?? 0n) & files) !== 0n)
-      for (const stop of [row.old, row.new]) if (stop) result.touched.add(stop.step);
+  for (const [index, row] of rows.entries()) {
+    const causes = byRow[index] ?? 0n;
+    for (const { step } of causes === 0n && row.old && row.new
+      ? []
+      : [row.old ?? [], row.new ?? []].flat()) {
+      if (!row.old || !row.new || (causes & files) !== 0n) result.touched.add(step);
+      result.causes.set(step, causes | (result.causes.get(step) ?? 0n));
+    }
+  }
 }
 
 function sizeOf({ files }: Call): number {
@@ -196,11 +204,11 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
     const calls = mapBoth(pair, (one) => one?.call);
     const causes =
       causesAt(job, pair.old?.row ?? -1, host) | causesAt(job, pair.new?.row ?? -1, host);
-    const difference = { host, calls, comparer, standIn, hasMoved: moved(pair) };
+    const difference = { host, calls, comparer, standIn, causes, hasMoved: moved(pair) };
     const both = calls.old && calls.new && { old: calls.old, new: calls.new };
     if (both === undefined || difference.hasMoved !== 'no' || !comparer.isSame(both))
       return isIdleHandler(job, host, pair)
-        ? []
+        ? noteIdle(job, host, calls)
         : {
             ...difference,
             hiddenBy: findHiddenFile(job, causes),
@@ -225,6 +233,12 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
       ? []
       : { ...difference, suspects };
   });
+}
+
+function noteIdle({ result }: Job, host: string, calls: Difference['calls']): [] {
+  for (const call of [calls.old, calls.new])
+    if (call) memo(result.idleHandlers, call.step, () => new Set()).add(host);
+  return [];
 }
 
 /** A handler that nothing notifies, or that only comes and goes with its role. Its notifiers show that. */

@@ -8,10 +8,10 @@ import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { showCondition, showCode } from '../../render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
-import { listExposedSides } from '../files/publicity.js';
-import type { Publicity } from '../files/publish-lines.js';
+import { listExposedSides } from '../publish/publicity.js';
+import type { Publicity } from '../publish/publish-lines.js';
 import { pairBy } from '../plays/pair-plays.js';
-import { publishPath } from '../files/rendered-secrets.js';
+import { publishPath } from '../publish/rendered-secrets.js';
 import { writtenName } from './align-stops.js';
 import { listChangedParts, hasNeverTag, haveSameModule, type PartChange } from './call-parts.js';
 import { listSome, line, contrast } from '../change-line.js';
@@ -21,13 +21,13 @@ import { inputsOf, listInputs, type Inputs } from '../../../inventory/expr/templ
 import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
 import { compareContents, describeReason, type Description } from '../files/describe-change.js';
 import type { CallChange } from '../task-changes.js';
-import { publishCall, publishPart } from './publish-arguments.js';
+import { publishCall, publishPart } from '../publish/publish-arguments.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import type { Difference } from './differences.js';
 
 export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
 
-type Finding = Pick<CallChange, 'status' | 'lines' | 'reason' | 'mayRead'> &
+type Finding = Pick<CallChange, 'status' | 'lines' | 'reason' | 'mayRead' | 'isMissingRole'> &
   Partial<Pick<CallChange, 'isOfRole'>>;
 
 /** `isInFiles` says that the changes of its files are shown. Undefined if there is no more to say. */
@@ -139,6 +139,7 @@ function comparePair(
       lines: [],
       reason: describeSuspects(calls.new, suspects),
       mayRead: suspects,
+      isMissingRole: calls.new.gap?.kind === 'missing-role',
     };
   if (comparer.isSame(calls))
     return { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };

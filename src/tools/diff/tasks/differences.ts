@@ -8,6 +8,7 @@ import type { Verdict } from '../../../ansible/playbooks/value.js';
 import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Both } from '../both.js';
+import type { Causes } from './causes.js';
 import type { CallComparer } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 
@@ -17,6 +18,8 @@ export interface Difference {
   readonly calls: Both<Call | undefined>;
   readonly comparer: CallComparer;
   readonly standIn: string | undefined;
+  /** The parts of the change that reach the calls on this host. */
+  readonly causes: Causes;
   readonly hasMoved: Verdict;
   /** Set if the calls look the same: what they may read beside that. */
   readonly suspects?: readonly string[];
@@ -38,6 +41,10 @@ export interface CatalogDiff {
   readonly reached: Both<Map<Step, Map<string, readonly Call[]>>>;
   /** Those of them that are written differently, or that a changed file reaches. */
   readonly touched: Set<Step>;
+  /** The parts of the change that reach each of these steps, on any host. */
+  readonly causes: Map<Step, Causes>;
+  /** The handlers whose calls differ, each with the hosts on which nothing notifies it. */
+  readonly idleHandlers: Map<Step, Set<string>>;
   readonly playbooks: PlaybookPair[];
   readonly isEdited: CallComparer['isEdited'];
   /** The hosts that were left out when the work reached its limit, each with a step of their playbook. */

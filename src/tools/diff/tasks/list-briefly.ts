@@ -4,7 +4,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Both } from '../both.js';
 import type { TaskChange } from '../file-changes.js';
-import type { ShowPath } from '../files/rendered-secrets.js';
+import type { ShowPath } from '../publish/rendered-secrets.js';
 import { type PlaySide, readInventory, inHostOrder } from '../plays/play-side.js';
 import { nameOfCall } from './describe-calls.js';
 import { type Difference, listWrites, type CatalogDiff, limitReason } from './differences.js';

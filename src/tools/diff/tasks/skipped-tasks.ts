@@ -18,6 +18,8 @@ export interface SkippedTasks {
   readonly notices: TaskNotice[];
   /** Those that a host would run if a missing role or an unread file set a variable. */
   readonly changes: CallChange[];
+  /** The steps of these changes, on both sides. */
+  readonly doubtful: Set<Step>;
 }
 
 interface EditedStep {
@@ -30,7 +32,7 @@ interface EditedStep {
 const reason = 'it is edited, and may run if a missing role or an unread file sets its variable';
 
 export function describeSkippedTasks(sides: Both<PlaySide>, compared: CatalogDiff): SkippedTasks {
-  const result: SkippedTasks = { notices: [], changes: [] };
+  const result: SkippedTasks = { notices: [], changes: [], doubtful: new Set() };
   const byTask = groupedBy(listEditedSteps(compared), ({ key, step }) =>
     identifyTask(sides[key], step),
   );
@@ -47,6 +49,7 @@ export function describeSkippedTasks(sides: Both<PlaySide>, compared: CatalogDif
       sides.new,
       doubtful.flatMap((one) => one.hosts),
     );
+    for (const edited of hosts.length === 0 ? [] : steps) result.doubtful.add(edited.step);
     if (hosts.length === 0)
       result.notices.push({
         name: name ?? 'a task',

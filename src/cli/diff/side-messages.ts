@@ -1,0 +1,33 @@
+/** The errors and warnings of the sides, for standard error. */
+import type { System } from '../../base/platform/system.js';
+import { formatLocation } from '../../base/source/position.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { distinctWarnings, type SideOutcome } from '../../tools/diff/sides/load-sides.js';
+import { notAppliedText } from '../terminal/beside-values.js';
+import { diagnosticsText } from '../terminal/report-failure.js';
+
+/**
+ * Formats the errors of all sides, without duplicates. If there are none, warns about unapplied
+ * upstreams and unread files.
+ */
+export function sideMessages(
+  system: System,
+  sides: readonly SideOutcome[],
+  colour: boolean | undefined,
+): string {
+  const invalid = sides.filter(({ valid }) => !valid);
+  if (invalid.length === 0) return notAppliedText(system, distinctWarnings(sides), colour);
+  const printed = new Set<string>();
+  const texts = invalid.map(({ name, diagnostics }) => {
+    const errors = diagnostics.filter(({ severity, span, message }) => {
+      const key = `${formatLocation(span)} ${message}`;
+      const isNew = severity === 'error' && !printed.has(key);
+      printed.add(key);
+      return isNew;
+    });
+    const label =
+      name.kind === 'revision' ? `\`${name.path}\` in ${name.name}` : `\`${name.path}\``;
+    return `inventory-script: ${escapeControls(label)} has errors\n${diagnosticsText(system, errors, colour)}`;
+  });
+  return texts.join('');
+}

@@ -1,0 +1,114 @@
+/**
+ * The last step of a comparison, which all its inventories share: every changed file is compared, listed as not
+ * compared, or counted, and with `--tasks` every edit gets a fate.
+ */
+import { listMissing } from '../../ansible/analysis/project-gaps.js';
+import type { Project } from '../../ansible/playbooks/model.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import type { System } from '../../base/platform/system.js';
+import { accountForRest } from './account/other-files.js';
+import { locateProject } from './account/reaches-environment.js';
+import type { Claims } from './account/unclaimed-files.js';
+import { mapBoth, type Both } from './both.js';
+import type { Comparison, Depth, Doubt, Edit, Remainder } from './comparison.js';
+import type { Evidence } from './evidence.js';
+import { accountForEdits } from './ledger/account-for-edits.js';
+import type { ChangedFile } from './plays/changed-files.js';
+import type { SideOrigin } from './sides/side.js';
+import { hasUnclaimedContent } from './verdict.js';
+
+/** What one inventory has made of the changed files. */
+export interface Claimant {
+  readonly origins: Both<SideOrigin>;
+  readonly claims: Claims;
+  /** Undefined if the inventory was not compared. */
+  readonly comparison: Comparison | undefined;
+  /** Set if its tasks were compared. */
+  readonly evidence: Evidence | undefined;
+}
+
+/** Returns what none of the inventories has said. They all have the same two sets of files. `hosts` are those that a stray file may reach. */
+export function accountForChange(
+  system: System,
+  claimants: readonly Claimant[],
+  depth: Depth,
+  hosts: readonly string[],
+): Remainder {
+  const [first] = claimants;
+  if (first === undefined) return { depth, comparesPlays: false, doubts: [], idleEdits: [] };
+  const files = mapBoth(first.origins, ({ analysis }) => analysis.files);
+  const listProjects = once(() => openProjects(system, claimants));
+  const claimed = new Set(claimants.flatMap(({ claims }) => [...claims.claimed]));
+  const unclaimed = distinct(claimants.flatMap(({ claims }) => claims.unclaimed)).filter(
+    (file) => !claimed.has(file.new),
+  );
+  const ofFiles = accountForRest(unclaimed, { files, hosts, openProjects: listProjects });
+  // What the projects lack may read a file that nothing else uses.
+  const missing =
+    depth !== 'values' && hasUnclaimedContent(ofFiles) ? listProjects().flatMap(listMissing) : [];
+  const doubts = [
+    ...ofFiles,
+    ...missing.map(({ name }): Doubt => ({ kind: 'missing-code', name })),
+  ];
+  if (depth !== 'tasks') return { depth, comparesPlays: false, doubts, idleEdits: [] };
+  const followed = claimants.filter(({ evidence }) => evidence !== undefined);
+  const ledger = accountForEdits({
+    files,
+    changed: distinct([...followed.flatMap(({ claims }) => claims.all), ...unclaimed]),
+    evidence: followed.flatMap(({ evidence }) => evidence ?? []),
+    listed: new Set([
+      ...listNamedFiles(ofFiles),
+      ...claimants.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
+    ]),
+    // An inventory without evidence answers for its files with a line or an entry of its own.
+    claimed: new Set(
+      claimants.flatMap(({ claims, evidence }) => (evidence ? [] : [...claims.claimed])),
+    ),
+    listProjects: () =>
+      followed.length === claimants.length
+        ? followed.flatMap(({ evidence }) => evidence?.projects.new ?? [])
+        : listProjects(),
+  });
+  const notices = groupedBy(
+    claimants.flatMap(({ comparison }) => comparison?.taskNotices ?? []),
+    ({ span }) => span.source.path,
+  );
+  const isNoticed = ({ span: { source, start } }: Edit): boolean =>
+    notices.get(source.path)?.some(({ span }) => span.start <= start && start < span.end) === true;
+  const unexplained = ledger.unexplained.map((edit): Doubt => ({
+    kind: 'unexplained-edit',
+    ...edit,
+  }));
+  return {
+    depth,
+    comparesPlays: false,
+    doubts: [...doubts, ...unexplained],
+    idleEdits: ledger.idle.filter((edit) => !isNoticed(edit)),
+  };
+}
+
+function distinct(files: readonly ChangedFile[]): readonly ChangedFile[] {
+  return [...new Map(files.map((file) => [file.new, file])).values()];
+}
+
+/** The changed files that a review names as a whole, because they are not compared or cannot be read. */
+function listWholeFiles({ doubts, changes, tasks }: Comparison): readonly string[] {
+  return [
+    ...listNamedFiles(doubts),
+    ...changes.flatMap(({ subject, name }) => (subject === 'file' ? name : [])),
+    ...tasks.flatMap(({ module, name }) => (module === 'unknown' ? (name ?? []) : [])),
+  ];
+}
+
+function listNamedFiles(doubts: readonly Doubt[]): readonly string[] {
+  return doubts.flatMap((doubt) => (doubt.kind === 'uncompared-file' ? doubt.uncompared.file : []));
+}
+
+function openProjects(system: System, claimants: readonly Claimant[]): readonly Project[] {
+  const places = claimants.flatMap(({ origins }) => {
+    const { environment, analysis } = origins.new.environment ? origins.new : origins.old;
+    return environment ? locateProject(system, analysis.files, environment) : [];
+  });
+  return [...groupedBy(places, ({ root }) => root).values()].map(([{ open }]) => open());
+}

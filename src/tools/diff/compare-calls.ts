@@ -1,0 +1,165 @@
+/**
+ * What the comparison of the catalogs finds: the tasks, the files on hosts, and their shorter views.
+ * Loads late: only `--tasks`, `--files`, and a change that other hosts may read, need it.
+ */
+import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
+import { withoutCovered } from './account/covered-files.js';
+import { listAssumptions } from './account/assumptions.js';
+import type { Both } from './both.js';
+import { doubtUncompared, type Comparison, type Doubt } from './comparison.js';
+import type { Evidence } from './evidence.js';
+import type { Diff, UncomparedFile } from './model.js';
+import type { ChangedFile } from './plays/changed-files.js';
+import type { PlaySide } from './plays/play-side.js';
+import { listSecretsOfCall } from './publish/publish-arguments.js';
+import { openPublicity } from './publish/publicity.js';
+import { createPathPrinter } from './publish/rendered-secrets.js';
+import {
+  createFileTest,
+  describeWrites,
+  listDoubtfulWrites,
+  listExposedByFiles,
+  listSecretsOfFiles,
+  pairChangedWrites,
+} from './tasks/changed-writes.js';
+import { compareCatalogs } from './tasks/compare-catalogs.js';
+import { listWrites, type CatalogDiff } from './tasks/differences.js';
+import { findEdits, type EditRequest, type Edits } from './tasks/edits.js';
+import { gatherEvidence } from './tasks/gather-evidence.js';
+import { listLeftOut, listOtherTasks, listReaders } from './tasks/list-briefly.js';
+import { listCallChanges, listTaskNotices, listUnreadChanges } from './tasks/list-changes.js';
+import { describeSkippedTasks } from './tasks/skipped-tasks.js';
+
+export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
+  /** The changes of the inventory and of the plays' variables. */
+  readonly diff: Diff;
+  /** All changed files, also those of the inventory. */
+  readonly all: readonly ChangedFile[];
+  /** Those of them that are the inventory's own. */
+  readonly sources: readonly ChangedFile[];
+  /** The changed files whose effect is not known so far. */
+  readonly uncompared: readonly UncomparedFile[];
+  /** False to evaluate every call. The output is the same. */
+  readonly skips: boolean;
+}
+
+export interface CallFindings extends Pick<
+  Comparison,
+  'files' | 'tasks' | 'taskNotices' | 'readers' | 'doubts' | 'secrets'
+> {
+  /** Set with `--tasks`. */
+  readonly evidence: Evidence | undefined;
+}
+
+export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
+  const edits = findEdits(sides, request);
+  const compared = compareCatalogs(sides, edits, request.skips);
+  return request.extent === 'readers'
+    ? findReaders(sides, request, compared)
+    : findFilesAndTasks(sides, request, edits, compared);
+}
+
+function findReaders(
+  sides: Both<PlaySide>,
+  { diff, secrets, uncompared }: CallRequest,
+  compared: CatalogDiff,
+): CallFindings {
+  const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
+  const ofOthers = compared.differences.filter(({ host }) => !touched.has(host));
+  const writes = ofOthers.flatMap(listWrites).filter(hasComputedPath);
+  const inPaths = secrets && [...secrets, ...listSecretsOfFiles(writes)];
+  const showPath = createPathPrinter(
+    openPublicity(sides, { diff, secrets: inPaths }, [], []),
+    false,
+  );
+  const readers = [...listReaders(sides, ofOthers, showPath), ...listLeftOut(sides, compared)];
+  return {
+    files: [],
+    tasks: [],
+    taskNotices: [],
+    readers,
+    doubts: doubtUncompared(uncompared),
+    secrets,
+    evidence: undefined,
+  };
+}
+
+function hasComputedPath({ dest = [] }: FileWrite): boolean {
+  return dest.some(({ kind }) => kind === 'value');
+}
+
+function findFilesAndTasks(
+  sides: Both<PlaySide>,
+  request: CallRequest,
+  edits: Edits,
+  compared: CatalogDiff,
+): CallFindings {
+  const { differences, digests } = compared;
+  const hasTasks = request.extent === 'tasks';
+  const pairs = [
+    ...pairChangedWrites(sides, compared),
+    ...(hasTasks ? [] : differences.flatMap((difference) => listDoubtfulWrites(sides, difference))),
+  ];
+  const isInFiles = createFileTest(sides, pairs);
+  const secrets = request.secrets && [
+    ...request.secrets,
+    ...listPrintedSecrets(pairs, hasTasks ? differences : [], isInFiles),
+  ];
+  const publicity = openPublicity(
+    sides,
+    { diff: request.diff, secrets },
+    request.all,
+    listExposedByFiles(pairs),
+  );
+  const showPath = createPathPrinter(publicity, hasTasks);
+  const files = describeWrites(sides, pairs, { ...publicity, digests, showPath });
+  const skipped = hasTasks ? describeSkippedTasks(sides, compared) : undefined;
+  const tasks = skipped
+    ? [
+        ...listCallChanges(sides, compared, { publicity, isInFiles }),
+        ...skipped.changes,
+        ...listUnreadChanges(sides, edits, compared),
+      ]
+    : [];
+  const others = [...listOtherTasks(sides, differences, showPath), ...listLeftOut(sides, compared)];
+  return {
+    files,
+    tasks,
+    taskNotices: skipped ? [...listTaskNotices(compared), ...skipped.notices] : [],
+    readers: [],
+    doubts: [
+      ...doubtUncompared(withoutCovered(request.uncompared, edits, compared)),
+      ...others.map((task): Doubt => ({ kind: 'other-task', ...task })),
+      ...listAssumptions(sides, edits, compared, new Set(tasks.flatMap(({ hosts }) => hosts))),
+    ],
+    secrets,
+    evidence:
+      skipped &&
+      gatherEvidence(sides, {
+        ...request,
+        edits,
+        compared,
+        entries: { files, tasks },
+        doubtful: skipped.doubtful,
+      }),
+  };
+}
+
+/** The secrets that the review would print with these files and calls. */
+function listPrintedSecrets(
+  pairs: ReturnType<typeof pairChangedWrites>,
+  differences: CatalogDiff['differences'],
+  isInFiles: ReturnType<typeof createFileTest>,
+): NonNullable<Comparison['secrets']> {
+  const ofCalls = differences.filter(
+    (difference) => !difference.suspects && !isInFiles(difference),
+  );
+  const printed = differences.flatMap(({ calls }) => [calls.old ?? [], calls.new ?? []].flat());
+  return [
+    ...listSecretsOfFiles([
+      ...pairs.flatMap(({ writes }) => [writes.old, writes.new]),
+      ...ofCalls.flatMap(listWrites),
+    ]),
+    ...[...new Set(printed)].flatMap(listSecretsOfCall),
+  ];
+}

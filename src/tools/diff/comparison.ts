@@ -1,0 +1,106 @@
+/** All that `diff` has found out about one inventory. It may hold secrets, so no printer imports it. */
+import type { Span } from '../../base/source/source.js';
+import type { Both } from './both.js';
+import type { FileChange, TaskChange } from './file-changes.js';
+import type { Change, Diff, OtherFile, SideName, UncomparedFile } from './model.js';
+import type { SecretPath } from './secret-paths.js';
+import type { CallChange, TaskNotice } from './task-changes.js';
+
+/** Text and Markdown are for people, and tend to be published. JSON is for programs, and has unencrypted secrets. */
+export type Audience = 'people' | 'programs';
+
+/** What was asked for: only the inventory and its variables, also `--files`, or also `--tasks`. */
+export type Depth = 'values' | 'files' | 'tasks';
+
+/** What is left to say beside the differences. With `-r`, the files that no inventory uses have their own. */
+export interface Remainder {
+  readonly depth: Depth;
+  /** True if the variables of plays and roles were compared. */
+  readonly comparesPlays: boolean;
+  readonly doubts: readonly Doubt[];
+  /** The edits that reach no host, for a known reason. */
+  readonly idleEdits: readonly Edit[];
+}
+
+export interface Comparison extends Diff, Remainder {
+  readonly names: Both<SideName>;
+  /** What a reviewer should know about plays and definitions, but does not count as a difference. */
+  readonly notices: readonly Change[];
+  readonly files: readonly FileChange[];
+  readonly tasks: readonly CallChange[];
+  readonly taskNotices: readonly TaskNotice[];
+  /** Without `--files`: what changes on the hosts that only read other hosts. */
+  readonly readers: readonly TaskChange[];
+  /** The variables that templates use as secrets. Undefined if they were not looked for, which only programs may see. */
+  readonly secrets: readonly SecretPath[] | undefined;
+}
+
+/** A reason why the differences may not be all. `verdict.ts` weighs each kind, and `output/doubt-lines.ts` words it. */
+export type Doubt =
+  /** A changed file that a play or the inventory may reach, and whose effect is not known. */
+  | { readonly kind: 'uncompared-file'; readonly uncompared: UncomparedFile }
+  /** A changed file that nothing is known to use. */
+  | ({ readonly kind: 'other-file' } & OtherFile)
+  /** A task that writes no file of its own, and was edited or reads a changed value. */
+  | ({ readonly kind: 'other-task' } & TaskChange)
+  /** An edit for which the ledger has found neither an effect nor a reason. */
+  | ({ readonly kind: 'unexplained-edit' } & Edit)
+  /** A source of the inventory without which the sides were compared. */
+  | { readonly kind: 'left-out-source'; readonly file: string; readonly reason: string }
+  /** A warning that values are missing, as for a file that cannot be decrypted. */
+  | { readonly kind: 'unread-values'; readonly warning: string }
+  /** A lookup plugin of the project, which may read what changed. */
+  | { readonly kind: 'own-lookup'; readonly name: string }
+  /** A role or file of tasks that is missing. It is taken to read no file that nothing names. */
+  | { readonly kind: 'missing-code'; readonly name: string }
+  /** A role or file that was not read, and may read the changed values of other hosts. */
+  | { readonly kind: 'unread-reader'; readonly name: string }
+  /** An encrypted file of variables, which is taken to override no visible value. */
+  | { readonly kind: 'unread-vault'; readonly name: string }
+  /** The place of a task that seems unchanged, and takes a name for undefined that something unread may set. */
+  | { readonly kind: 'assumed-undefined'; readonly name: string };
+
+/** An edit as the ledger names it. It has no value. */
+export interface Edit {
+  readonly span: Span;
+  /** The variable, keyword or argument. Empty for a whole file. */
+  readonly key: string;
+  readonly reason: string;
+  /** The display name of the folder of its role. */
+  readonly role: string | undefined;
+}
+
+export function doubtUncompared(files: readonly UncomparedFile[]): readonly Doubt[] {
+  return files.map((uncompared) => ({ kind: 'uncompared-file', uncompared }));
+}
+
+/** The comparison of two inventories of which nothing else is known. */
+export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
+  const nothing = {
+    notices: [],
+    files: [],
+    tasks: [],
+    taskNotices: [],
+    readers: [],
+    doubts: [],
+    idleEdits: [],
+  };
+  return { ...diff, ...nothing, names, depth: 'values', comparesPlays: false, secrets: [] };
+}
+
+/** One of several inventories. `Result` is its comparison, or its review. */
+export interface InventoryEntry<Result> {
+  /** The display name of the inventory. */
+  readonly file: string;
+  /** The changed files that the inventory depends on, with their roles. */
+  readonly causes: readonly { readonly file: string; readonly role: string }[];
+  /** True if a changed file reaches it only through its plays, or through a variable that names the file. */
+  readonly isReached: boolean;
+  /** True if JSON has the fields of its review at the top level too. */
+  readonly isMain: boolean;
+  /** With `errors`, the command fails. A `reason` says why it cannot be read, unless a side has errors. */
+  readonly outcome:
+    | { readonly status: 'unaffected' }
+    | { readonly status: 'errors' | 'not_compared'; readonly reason: string | undefined }
+    | { readonly status: 'compared'; readonly result: Result };
+}

@@ -1,0 +1,70 @@
+/**
+ * What one comparison of tasks has done with the changed files, for the ledger. It says where the comparison has
+ * looked, and never what a task means. All paths are real paths. It may hold secrets, and is never printed.
+ */
+import type { FileUse } from '../../ansible/analysis/file-users.js';
+import type { Project } from '../../ansible/playbooks/model.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Both } from './both.js';
+
+/**
+ * How far the comparison got with a task, variable or file, from least to most:
+ * - `unread`: it has seen that a variable changes, and no task that it follows reads it.
+ * - `skipped`: it has evaluated the task, or the readers, and no host runs any.
+ * - `overridden`: the readers of a variable run, and get its value from somewhere else.
+ * - `traced`: a play gets to the task, but it was not evaluated, because it looked unchanged.
+ * - `equal`: calls were compared, and are the same.
+ * - `differs`: a call differs, or may differ.
+ */
+export const reaches = ['unread', 'skipped', 'overridden', 'traced', 'equal', 'differs'] as const;
+
+export type Reach = (typeof reaches)[number];
+
+export interface Finding {
+  readonly reach: Reach;
+  /** True if a host skips it only because a name is undefined, which an unread vault or a missing role may set. */
+  readonly isSkipAssumed: boolean;
+  /** The names that its calls take for undefined, although something unread may set them. */
+  readonly assumedNames: ReadonlySet<string>;
+}
+
+export interface Evidence {
+  readonly projects: Both<Project>;
+  /** The changed files that were compared as a whole: the sources of the inventory, and vaults with the same plain text. */
+  readonly sources: ReadonlySet<string>;
+  /** The changed files that the inventory or a play can reach. `inventory` stands for `group_vars` and `host_vars`. */
+  readonly kinds: ReadonlyMap<string, FileUse['kind'] | 'inventory'>;
+  /** Those of them that a followed play has loaded, on either side. */
+  readonly loaded: ReadonlySet<string>;
+  /** The files of tasks that a playbook runs only on this side. */
+  readonly gained: Both<ReadonlySet<string>>;
+  /** The tasks, blocks, role entries and plays of the changed files, by `keyOfPlace`. */
+  readonly steps: Both<ReadonlyMap<string, Finding>>;
+  /** For the tasks and blocks among them: the blocks, role entries and plays whose keywords they inherit. */
+  readonly surroundings: Both<ReadonlyMap<string, ReadonlySet<Node>>>;
+  readonly variables: ReadonlyMap<string, Finding>;
+  readonly files: ReadonlyMap<string, Finding>;
+  /** For the changed templates: the known text of all files that were rendered with them. */
+  readonly renderings: Both<ReadonlyMap<string, string>>;
+  /** The roles in which a host skips an include only because of an undefined name. Undefined stands for plays. */
+  readonly assumingRoles: ReadonlySet<string | undefined>;
+  /** The keywords whose values the comparison looks at, wherever a task inherits them from. */
+  readonly comparedKeywords: ReadonlySet<string>;
+  /** The words in the entries of the review. */
+  readonly printedWords: ReadonlySet<string>;
+}
+
+export function keyOfPlace(path: string, start: number): string {
+  return `${start} ${path}`;
+}
+
+/** What two findings on the same thing say together. */
+export function joinFindings(left: Finding | undefined, right: Finding): Finding {
+  if (left === undefined) return right;
+  const [first, second] = [left.assumedNames, right.assumedNames];
+  return {
+    reach: reaches.indexOf(left.reach) > reaches.indexOf(right.reach) ? left.reach : right.reach,
+    isSkipAssumed: left.isSkipAssumed || right.isSkipAssumed,
+    assumedNames: second.size === 0 ? first : new Set([...first, ...second]),
+  };
+}

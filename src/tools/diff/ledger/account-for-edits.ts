@@ -1,0 +1,225 @@
+/**
+ * The ledger: gives each edit of a change a fate, so that a blind spot of the comparison cannot pass for an all-clear.
+ * A literal that a change removes or adds must stand on the other side too, under the same key and in the same
+ * scope. Otherwise it needs an entry of the review, or a reason from a closed list. No entry has a value.
+ * Loads late: only `--tasks` needs it.
+ */
+import { createHash } from 'node:crypto';
+import type { Files } from '../../../ansible/files/files.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { pushAll } from '../../../base/data/arrays.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { once } from '../../../base/data/memo.js';
+import { byCodePoint } from '../../../base/data/order.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { startOf, type Span } from '../../../base/source/source.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import type { Edit } from '../comparison.js';
+import type { Evidence } from '../evidence.js';
+import { differs, type ChangedFile } from '../plays/changed-files.js';
+import { openCounterparts } from './counterparts.js';
+import {
+  findReordered,
+  identify,
+  listUnits,
+  matchUnits,
+  type Matching,
+  type PlacedUnit,
+} from './find-edits.js';
+import { findRole, judgeContent, judgeUnreached } from './judge-file.js';
+import { judgeLeaf, type Change } from './judge-leaf.js';
+import { judgeVariable } from './judge-variable.js';
+import { unexplained, type Fate, type Leaf } from './model.js';
+import { openEvidence, type JoinedEvidence } from './open-evidence.js';
+
+export interface LedgerRequest {
+  readonly files: Both<Files>;
+  /** It may have equal files too. */
+  readonly changed: readonly ChangedFile[];
+  /** One for each inventory whose tasks were compared. */
+  readonly evidence: readonly Evidence[];
+  /** The display names of the files that the review lists as a whole, such as those that are not compared. */
+  readonly listed: ReadonlySet<string>;
+  /** The paths of the files that need no fate, because they belong to an inventory whose tasks were not compared. */
+  readonly claimed: ReadonlySet<string>;
+  /** The projects of all inventories, also of those that the change does not reach. */
+  readonly listProjects: () => readonly Project[];
+}
+
+export interface Ledger {
+  readonly unexplained: readonly Edit[];
+  /** The edits that reach no host for a known reason. */
+  readonly idle: readonly Edit[];
+}
+
+interface Judged {
+  readonly fate: Fate;
+  readonly span: Span;
+  /** Empty for a whole file. */
+  readonly key: string;
+}
+
+export function accountForEdits(request: LedgerRequest): Ledger {
+  const { files, listed } = request;
+  const evidence = openEvidence(request.evidence);
+  const listProjects = once(request.listProjects);
+  const judged: Judged[] = [];
+  const inUnits: Matching[] = [];
+  const byBytes: ChangedFile[] = [];
+  const changed = request.changed.filter((file) => differs(files, file));
+  for (const file of changed) {
+    const paths = [files.new.system.realPath(file.new), files.old.system.realPath(file.old)];
+    const isListed = [file.new, file.old].some((path) =>
+      listed.has(displayName(files.new.system, path)),
+    );
+    if (isListed || paths.some(evidence.isSource)) continue;
+    const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
+    const units = mapBoth(file, (path, side) =>
+      kind && kind !== 'content' ? listUnits(files[side], side, path) : undefined,
+    );
+    if (kind === undefined && request.claimed.has(file.new)) continue;
+    if (kind === undefined)
+      judged.push(ofFile(files.new, file, judgeUnreached(files.new, file.new, listProjects)));
+    else if (units.old && units.new) inUnits.push(matchUnits({ old: units.old, new: units.new }));
+    else byBytes.push(file);
+  }
+  const moved = findMovedFiles(files, byBytes);
+  for (const file of byBytes)
+    judged.push(ofFile(files.new, file, judgeContent(files, file, evidence, moved.has(file))));
+  const isMovedFile = (name: string): boolean =>
+    [...moved].some((file) => file.new.endsWith(`/${name.replace(/^.*\}\}\/|^\.\//, '')}`));
+  const newPaths = new Map(changed.map((file) => [file.old, file.new]));
+  const newPathOf = (path: string): string => newPaths.get(path) ?? path;
+  pushAll(judged, judgeUnits({ files, changed }, inUnits, { evidence, isMovedFile }));
+  return {
+    unexplained: listEdits(files.new, judged, 'unexplained', newPathOf),
+    idle: listEdits(files.new, judged, 'idle', newPathOf),
+  };
+}
+
+function ofFile({ system }: Files, { new: path }: ChangedFile, fate: Fate): Judged {
+  return { fate, span: startOf({ path, name: displayName(system, path), text: '' }), key: '' };
+}
+
+/** The removed files whose bytes an added file has, and those added files. */
+function findMovedFiles(
+  files: Both<Files>,
+  changed: readonly ChangedFile[],
+): ReadonlySet<ChangedFile> {
+  const byDigest = mapBoth(files, ({ system }, side) =>
+    groupedBy(
+      changed.filter(
+        (file) => files[otherOf(side)].system.kindOf(file[otherOf(side)]) === undefined,
+      ),
+      (file) => {
+        const read = system.readFile(file[side]);
+        return 'bytes' in read ? createHash('sha256').update(read.bytes).digest('hex') : file;
+      },
+    ),
+  );
+  return new Set(
+    [...byDigest.old].flatMap(([digest, removed]) => {
+      const added = byDigest.new.get(digest);
+      return added === undefined ? [] : [...removed, ...added];
+    }),
+  );
+}
+
+/** The new side comes first, because its places are the ones that a reader can open. */
+function judgeUnits(
+  { files, changed }: Pick<LedgerRequest, 'files' | 'changed'>,
+  matchings: readonly Matching[],
+  { evidence, isMovedFile }: Pick<Change, 'evidence' | 'isMovedFile'>,
+): readonly Judged[] {
+  const gained = mapBoth(evidence.gained, (paths, side) => {
+    const edited = new Set(changed.map((file) => files[side].system.realPath(file[side])));
+    return paths.flatMap((path) =>
+      edited.has(path) ? [] : (listUnits(files[side], side, path) ?? []),
+    );
+  });
+  const lone = mapBoth(files, (_files, side) => matchings.flatMap(({ edited }) => edited[side]));
+  const pools = mapBoth(lone, (units, side) => [...units, ...gained[side]]);
+  const acrossFiles = matchUnits(pools);
+  const keyOfHead = ({ kind, name }: PlacedUnit): string => `${kind} ${name}`;
+  const heads = mapBoth(acrossFiles.edited, (units) => new Set(units.map(keyOfHead)));
+  const change: Change = {
+    evidence,
+    isMovedFile,
+    counterparts: openCounterparts(pools, evidence),
+    stays: (unit) => heads[otherOf(unit.side)].has(keyOfHead(unit)),
+  };
+  const moves = groupedBy(acrossFiles.kept, (pair) => `${pair.old.path}\n${pair.new.path}`);
+  const unchanged = new Set([...gained.old, ...gained.new]);
+  return [
+    ...[...acrossFiles.edited.new, ...acrossFiles.edited.old]
+      .filter((unit) => !unchanged.has(unit))
+      .flatMap((unit) =>
+        unit.leaves.map((leaf) => ({
+          fate: (unit.kind === 'variable' ? judgeVariable : judgeLeaf)(change, unit, leaf),
+          span: unit.kind === 'variable' ? unit.span : leaf.value,
+          key: nameLeaf(unit, leaf),
+        })),
+      ),
+    ...[...matchings.map(({ kept }) => kept), ...moves.values()].flatMap((pairs) =>
+      judgeOrder(evidence, pairs),
+    ),
+  ];
+}
+
+/** Such as `environment.DEBUG`. Deeper keys are left out, since they are data. */
+function nameLeaf({ kind, name }: PlacedUnit, { keys }: Leaf): string {
+  return kind === 'variable'
+    ? name
+    : keys
+        .slice(0, 2)
+        .filter((key) => !/^\d+$/.test(key))
+        .join('.');
+}
+
+/** Units that run, and that are in another order, need an entry of the review. */
+function judgeOrder(
+  evidence: JoinedEvidence,
+  pairs: readonly Both<PlacedUnit>[],
+): readonly Judged[] {
+  const reachOf = (unit: PlacedUnit): string =>
+    unit.kind === 'import' ? 'traced' : (evidence.ofStep(unit)?.reach ?? 'skipped');
+  const running = pairs.filter(
+    (pair) => reachOf(pair.new) !== 'skipped' && reachOf(pair.old) !== 'skipped',
+  );
+  // The review may name either of two units that have swapped places.
+  const quiet = running.filter(
+    (pair) => reachOf(pair.new) !== 'differs' && reachOf(pair.old) !== 'differs',
+  );
+  const twins = groupedBy(pairs, (pair) => identify(pair.new));
+  const [first] = findReordered(quiet, (unit) => (twins.get(identify(unit))?.length ?? 0) > 1);
+  if (first === undefined) return [];
+  const { kind, span } = first.new;
+  return [{ fate: unexplained('its order changes, but no call does'), span, key: kind }];
+}
+
+/** A key that is listed on the new side of a file is not listed again for the old one. */
+function listEdits(
+  files: Files,
+  judged: readonly Judged[],
+  kind: 'idle' | 'unexplained',
+  newPathOf: (path: string) => string,
+): readonly Edit[] {
+  const edits = judged.flatMap(({ fate, span, key }) =>
+    'reason' in fate && fate.kind === kind ? { span, key, reason: fate.reason } : [],
+  );
+  const byKey = groupedBy(edits, ({ span, key }) => `${newPathOf(span.source.path)}\n${key}`);
+  return [...byKey.values()]
+    .flatMap((same) => {
+      const ofSide = same.filter(({ span }) => span.source === same[0].span.source);
+      const role = findRole(files, same[0].span.source.path);
+      return [...new Map(ofSide.map((edit) => [edit.span.start, edit])).values()].map((edit) => ({
+        ...edit,
+        role: role && displayName(files.system, role),
+      }));
+    })
+    .sort(
+      (left, right) =>
+        byCodePoint(left.span.source.name, right.span.source.name) ||
+        left.span.start - right.span.start,
+    );
+}

@@ -1,0 +1,113 @@
+/** The fate of a changed file that is not cut into units: one that nothing reaches, or one that counts by its bytes. */
+import { dirname } from 'node:path';
+import { listMissing } from '../../../ansible/analysis/project-gaps.js';
+import type { Files } from '../../../ansible/files/files.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { maxLength } from '../../../ansible/playbooks/project-files.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { pathAndParents } from '../../../base/source/path-and-parents.js';
+import { isWithin, relativePath } from '../../../base/source/relative-path.js';
+import { mapBoth, type Both } from '../both.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import { judgeTemplate } from './judge-template.js';
+import {
+  hangsOnUndefined,
+  idle,
+  rewritten,
+  shown,
+  skippedByAll,
+  unexplained,
+  type Fate,
+} from './model.js';
+import type { JoinedEvidence } from './open-evidence.js';
+
+const ansibleFolders = ['tasks', 'handlers', 'defaults', 'vars', 'meta', 'templates', 'files'];
+
+/** The folder of the role that has this file in one of Ansible's folders, such as `roles/app` for `roles/app/files/a`. */
+export function findRole({ system }: Files, path: string): string | undefined {
+  return pathAndParents(dirname(path))
+    .filter((folder) => ansibleFolders.some((name) => isWithin(`${folder}/${name}`, path)))
+    .findLast(
+      (folder) =>
+        folder.includes('/roles/') &&
+        ['tasks', 'meta', 'defaults'].some(
+          (name) => system.kindOf(`${folder}/${name}`) === 'folder',
+        ),
+    );
+}
+
+/** For a file that neither a play nor the inventory is known to use. `listProjects` may have to read the playbooks. */
+export function judgeUnreached(
+  files: Files,
+  path: string,
+  listProjects: () => readonly Project[],
+): Fate {
+  const outside = idle("it is outside Ansible's folders");
+  if (files.system.kindOf(path) === undefined) return idle('it is removed, and no play used it');
+  if (/\/(?:group|host)_vars\//.test(path)) return idle('no host of the inventory gets it');
+  const mayBeOfAnsible = ansibleFolders.some((name) => path.includes(`/${name}/`));
+  if (!mayBeOfAnsible || /(?:\.md|\/\.gitkeep|\/\.gitignore)$/.test(path)) return outside;
+  const projects = listProjects();
+  const role = findRole(files, path);
+  if (role !== undefined) {
+    const isOfTests = /\/(?:molecule|tests?)\//.test(
+      `/${relativePath(projects[0]?.root ?? '/', role)}/`,
+    );
+    return isOfTests || !projects.some(hasOpenRoles)
+      ? idle('no play uses it')
+      : unexplained('no play is known to use it, but a role is missing or has a computed name');
+  }
+  const isBesidePlaybook = projects.some(({ plays }) =>
+    plays.some(({ folder }) =>
+      ansibleFolders.some((name) => isWithin(`${folder.path}/${name}`, path)),
+    ),
+  );
+  if (!isBesidePlaybook) return outside;
+  return projects.every(({ isNamed }) => isNamed)
+    ? idle('the named playbooks do not use it')
+    : unexplained('no task is known to use it');
+}
+
+/** Whether a play may reach a role that we do not see it reach. */
+function hasOpenRoles(project: Project): boolean {
+  return (
+    listMissing(project).length > 0 ||
+    project.plays.some((play) =>
+      contentsOf(project, play).gaps.some(
+        ({ kind, isRole }) => kind === 'templated' && isRole === true,
+      ),
+    )
+  );
+}
+
+/** For a template, a file that is copied or read, or an encrypted file. `hasMoved` says that its bytes have another path on the other side. */
+export function judgeContent(
+  files: Both<Files>,
+  file: ChangedFile,
+  evidence: JoinedEvidence,
+  hasMoved: boolean,
+): Fate {
+  const paths = mapBoth(file, (path, side) => files[side].system.realPath(path));
+  const finding = evidence.ofFile(paths.new) ?? evidence.ofFile(paths.old);
+  if (finding?.reach === 'differs') return shown;
+  if (hasMoved) return rewritten;
+  if (finding?.isSkipAssumed === true) return hangsOnUndefined;
+  if (finding?.reach === 'skipped') return skippedByAll;
+  if (finding === undefined)
+    return files.new.system.kindOf(file.new) === undefined
+      ? idle('it is removed, and no task used it')
+      : unexplained('no task that runs uses it');
+  const renderings = mapBoth(paths, (path, side) => evidence.renderingOf(side, path));
+  const rendering = renderings.new ?? renderings.old;
+  if (rendering === undefined) return unexplained('its content changes, but no call does');
+  const texts = mapBoth(file, (path, side) => {
+    const source = files[side].read(path, maxLength);
+    return source.ok ? source.value.text : '';
+  });
+  // A side that lacks the template has written the same from elsewhere.
+  return judgeTemplate(
+    texts,
+    mapBoth(renderings, (text) => text ?? rendering),
+    finding.assumedNames,
+  );
+}

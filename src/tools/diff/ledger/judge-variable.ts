@@ -1,0 +1,78 @@
+/** The fate of one leaf of an edited variable. The first rule that fits wins. */
+import { findUses, findWrittenUses } from '../../../ansible/analysis/uses.js';
+import { otherOf } from '../both.js';
+import type { PlacedUnit } from './find-edits.js';
+import { describeUnexplained, isExtractedOrTemplate, namesAny, type Change } from './judge-leaf.js';
+import {
+  hangsOnUndefined,
+  harmless,
+  idle,
+  rewritten,
+  shown,
+  skippedByAll,
+  unexplained,
+  type Fate,
+  type Leaf,
+} from './model.js';
+
+const overridden = idle('another value wins on every host');
+const unread = unexplained('no task that runs reads it');
+
+export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
+  const { evidence, counterparts } = change;
+  const finding = evidence.ofVariable(unit.name);
+  const task = unit.task && evidence.ofStep(unit);
+  if (finding?.reach === 'differs' || evidence.isPrinted(unit.name)) return shown;
+  if (task?.reach === 'differs' && !isReadByAnsible(unit)) return shown;
+  if (counterparts.survives(unit, leaf) || counterparts.isRenamed(unit)) return harmless;
+  if (task?.reach === 'skipped') return task.isSkipAssumed ? hangsOnUndefined : skippedByAll;
+  return judgeByReaders(change, unit, leaf);
+}
+
+/** For a value that the review does not show, and that the other side does not have. */
+function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
+  const { evidence, counterparts } = change;
+  const finding = evidence.ofVariable(unit.name);
+  const isEditedInPlace = counterparts.variables[otherOf(unit.side)].has(unit.name);
+  if (evidence.kindOf(unit.path) === 'inventory') {
+    // The review lists each value of the inventory that changes on any host.
+    if (!isEditedInPlace) return idle('every host keeps its value');
+    if (finding !== undefined && finding.reach !== 'equal') return overridden;
+  } else if (!evidence.isLoaded(unit.path))
+    return evidence.mayBeIncluded(unit.path) ? hangsOnUndefined : skippedByAll;
+  if (isReadByAnsible(unit)) return unread;
+  if (finding === undefined || finding.reach === 'unread')
+    return judgeUnread(change, unit, finding !== undefined);
+  if (finding.isSkipAssumed || namesAny(leaf, finding.assumedNames)) return hangsOnUndefined;
+  if (finding.reach === 'skipped') return idle('every host skips the tasks that read it');
+  if (finding.reach === 'overridden') return overridden;
+  const isRewritten = !isEditedInPlace || isExtractedOrTemplate(counterparts, unit, leaf);
+  return isRewritten ? rewritten : describeUnexplained(change, unit, leaf);
+}
+
+/** Ansible itself reads such a variable, so it needs no reader in the project. */
+function isReadByAnsible({ name }: PlacedUnit): boolean {
+  return name.startsWith('ansible_');
+}
+
+/** `isNoticed` says that the comparison has seen the variable change, and has followed it to no task. */
+function judgeUnread(
+  { evidence, counterparts }: Change,
+  { side, name, path }: PlacedUnit,
+  isNoticed: boolean,
+): Fate {
+  const projects = evidence.projects.new;
+  if (side === 'old' && !counterparts.variables.new.has(name)) {
+    const isComputed = projects.some((project) =>
+      findUses(project, name).uses.some(({ how }) => how === 'computed'),
+    );
+    const isNamed = projects.some((project) => findWrittenUses(project, name).length > 0);
+    if (!isComputed && !isNamed) return idle('it is removed, and nothing names it');
+  }
+  const readers = evidence.projects[side].flatMap((project) => findWrittenUses(project, name));
+  if (!isNoticed || readers.length === 0) return unread;
+  const paths = [path, ...readers.map(({ span }) => span.source.path)];
+  return paths.some(evidence.mayBeIncluded)
+    ? hangsOnUndefined
+    : idle('no host gets to the tasks that read it');
+}

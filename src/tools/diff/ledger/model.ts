@@ -1,0 +1,52 @@
+/** The parts into which the ledger cuts a change, and the fates that it gives them. */
+import type { Span } from '../../../base/source/source.js';
+import type { Node } from '../../../formats/yaml/node.js';
+
+/** A task, a variable, the entry of a role, a key of a role's metadata, or a block or play without its tasks. */
+export interface Unit {
+  readonly kind: 'task' | 'block' | 'play' | 'import' | 'role entry' | 'variable' | 'metadata';
+  /** The name of a variable. For a play or a role entry, what tells it from the others of its file. */
+  readonly name: string;
+  readonly span: Span;
+  /** For a variable that a task sets, or has in its `vars`: that task. */
+  readonly task?: Span | undefined;
+  readonly leaves: readonly Leaf[];
+}
+
+/** One scalar, or one empty list or map, with the keys that lead to it within its unit. */
+export interface Leaf {
+  /** For an argument, the short name of its module. Tasks, blocks and `include_tasks` share the scope `task`. */
+  readonly scope: string;
+  readonly keys: readonly string[];
+  readonly value: Node;
+  /**
+   * - `label`: it only describes or selects, like `name` and `tags`.
+   * - `plumbing`: it decides which calls are made, and is no part of one, like `loop` and `notify`.
+   * - `condition`: it is an expression without braces.
+   */
+  readonly role: 'label' | 'plumbing' | 'condition' | 'value';
+}
+
+/** Only an `unexplained` edit withholds the all-clear. The reasons of the last two are printed. */
+export type Fate =
+  | { readonly kind: 'shown' | 'harmless' | 'rewritten' }
+  | { readonly kind: 'idle' | 'unexplained'; readonly reason: string };
+
+export const shown: Fate = { kind: 'shown' };
+export const harmless: Fate = { kind: 'harmless' };
+export const rewritten: Fate = { kind: 'rewritten' };
+
+export function idle(reason: string): Fate {
+  return { kind: 'idle', reason };
+}
+
+export function unexplained(reason: string): Fate {
+  return { kind: 'unexplained', reason };
+}
+
+/** The fate of an edit whose lack of effect rests on a name that is not known to be undefined. */
+export const hangsOnUndefined = unexplained(
+  'it has no effect only if no encrypted file or missing role sets an undefined variable',
+);
+
+export const skippedByAll = idle('every host skips it');

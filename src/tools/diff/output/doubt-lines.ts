@@ -1,0 +1,196 @@
+/** The words for each kind of doubt: a section of the review, or a sentence at its end. */
+import { counted } from '../../../base/text/counted.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { escapeControls } from '../../../base/text/terminal.js';
+import { line, listSome, type DiffSection } from '../change-line.js';
+import type { Review, ShownDoubt, ShownRemainder } from '../review.js';
+import { listEditSections } from './edit-lines.js';
+import { listNamedTasks } from './file-sections.js';
+import { listUncomparedSections } from './uncompared-lines.js';
+
+type Kind = ShownDoubt['kind'];
+type DoubtOf<Wanted extends Kind> = Extract<ShownDoubt, { readonly kind: Wanted }>;
+type Quote = (name: string) => string;
+
+type Wording<Doubt> =
+  | {
+      readonly as: 'section';
+      readonly list: (
+        doubts: readonly Doubt[],
+        review: ShownRemainder,
+        isUnfolded: boolean,
+      ) => readonly DiffSection[];
+    }
+  /** JSON lists the assumptions too, and has fields for what the notes say. */
+  | {
+      readonly as: 'assumption' | 'note';
+      readonly word: (doubts: readonly Doubt[], quote: Quote) => string | undefined;
+    }
+  /** A terminal has these on standard error. A comment gets them from `listUnreadSections` and `listLeftOut`. */
+  | { readonly as: 'warning' };
+
+/** A sentence that ends with some of the names. */
+function naming(
+  sentence: string,
+): (doubts: readonly { readonly name: string }[], quote: Quote) => string {
+  return (doubts, quote) =>
+    `${sentence}: ${listSome([...new Set(doubts.map(({ name }) => quote(name)))])}`;
+}
+
+/** In the order of the output. */
+const wordings: { readonly [Each in Kind]: Wording<DoubtOf<Each>> } = {
+  'other-task': {
+    as: 'section',
+    // With `--tasks`, they are among the tasks.
+    list: (tasks, { depth }) =>
+      depth === 'tasks'
+        ? []
+        : listNamedTasks('Other tasks that were edited or read a changed value', tasks),
+  },
+  'uncompared-file': {
+    as: 'section',
+    list: (doubts, review) =>
+      listUncomparedSections(
+        doubts.map(({ uncompared }) => uncompared),
+        review,
+      ),
+  },
+  'unexplained-edit': {
+    as: 'section',
+    list: (edits, _review, isUnfolded) =>
+      listEditSections('Edited, but no effect was found. Check these by hand', edits, isUnfolded),
+  },
+  'missing-code': {
+    as: 'assumption',
+    word: (doubts, quote) =>
+      doubts.some(({ weight }) => weight === 'assumption')
+        ? naming(
+            'What is not installed is assumed to read only the files that a variable names, and the templates/, files/ and vars/ of its playbook',
+          )(doubts, quote)
+        : undefined,
+  },
+  'unread-reader': {
+    as: 'assumption',
+    word: naming(
+      'What is missing or could not be read might also read the changed values or groups of other hosts',
+    ),
+  },
+  'assumed-undefined': {
+    as: 'assumption',
+    word: naming(
+      'What is missing or could not be read is assumed not to set the undefined variables of these tasks',
+    ),
+  },
+  'unread-vault': {
+    as: 'assumption',
+    word: naming('Encrypted files are assumed to override no visible value'),
+  },
+  'own-lookup': {
+    as: 'note',
+    word: (doubts, quote) =>
+      `The project's lookup ${doubts.length === 1 ? 'plugin' : 'plugins'} ${listSome(
+        doubts.map(({ name }) => quote(name)),
+        3,
+      )} may read what changed`,
+  },
+  'other-file': {
+    as: 'note',
+    word: (doubts, quote) =>
+      `${counted(doubts.length, 'other file')} changed: ${listSome(
+        doubts.map(({ file }) => quote(file)),
+        3,
+      )}`,
+  },
+  'left-out-source': { as: 'warning' },
+  'unread-values': { as: 'warning' },
+};
+
+const kinds = Object.keys(wordings) as readonly Kind[];
+
+export function selectDoubts<Wanted extends Kind>(
+  { doubts }: Pick<ShownRemainder, 'doubts'>,
+  kind: Wanted,
+): readonly DoubtOf<Wanted>[] {
+  return doubts.filter((doubt): doubt is DoubtOf<Wanted> => doubt.kind === kind);
+}
+
+/** With `isUnfolded`, the idle edits follow. */
+export function listDoubtSections(
+  review: ShownRemainder,
+  isUnfolded: boolean,
+): readonly DiffSection[] {
+  const list = (kind: Kind): readonly DiffSection[] => {
+    const wording = wordingOf(kind);
+    return wording.as === 'section'
+      ? wording.list(selectDoubts(review, kind), review, isUnfolded)
+      : [];
+  };
+  return [
+    ...kinds.flatMap(list),
+    ...listEditSections('Edits that reach no host', isUnfolded ? review.idleEdits : [], true),
+  ];
+}
+
+export function listSentences(
+  review: ShownRemainder,
+  form: 'assumption' | 'note',
+  quote: Quote,
+): readonly string[] {
+  const word = (kind: Kind): string | undefined => {
+    const wording = wordingOf(kind);
+    const doubts = selectDoubts(review, kind);
+    return wording.as === form && 'word' in wording && doubts.length > 0
+      ? wording.word(doubts, quote)
+      : undefined;
+  };
+  return kinds.flatMap((kind) => word(kind) ?? []);
+}
+
+/** The last lines of a review. `quote` marks a name. */
+export function listClosingLines(
+  review: ShownRemainder & Partial<Pick<Review, 'tasks' | 'files'>>,
+  quote: Quote = escapeControls,
+): readonly string[] {
+  const { depth, tasks = [], files = [] } = review;
+  const hasTemplates =
+    depth === 'tasks' &&
+    [...tasks, ...files].some(({ lines }) => lines.some(({ text }) => text.includes('{{')));
+  return [
+    ...(hasTemplates
+      ? [
+          `${quote('{{ … }}')} is not filled in where it reads text that the change did not touch, since that may be a secret`,
+        ]
+      : []),
+    ...listSentences(review, 'assumption', quote),
+    ...listSentences(review, 'note', quote),
+  ];
+}
+
+const maxUnread = 12;
+
+/** The warnings on what could not be read, for a reviewer who does not see standard error. */
+export function listUnreadSections(reviews: readonly ShownRemainder[]): readonly DiffSection[] {
+  const warnings = [
+    ...new Set(
+      reviews.flatMap((review) =>
+        selectDoubts(review, 'unread-values').map(({ warning }) => warning),
+      ),
+    ),
+  ];
+  const rest = warnings.length > maxUnread ? [`… and ${warnings.length - maxUnread} more`] : [];
+  const blocks = [...warnings.slice(0, maxUnread), ...rest].map((text) => [
+    line(' ', [shorten(text, 400)]),
+  ]);
+  const label = counted(warnings.length, 'warning');
+  return warnings.length === 0 ? [] : [{ title: 'Could not be read', count: 0, label, blocks }];
+}
+
+export function listLeftOut(
+  review: ShownRemainder,
+): readonly { readonly file: string; readonly reason: string }[] {
+  return selectDoubts(review, 'left-out-source').map(({ file, reason }) => ({ file, reason }));
+}
+
+function wordingOf<Each extends Kind>(kind: Each): Wording<DoubtOf<Each>> {
+  return wordings[kind];
+}

@@ -1,0 +1,109 @@
+/**
+ * Hides everything on one side of a diff that could be the plain text of a secret, or be computed
+ * from it: strings and numbers of values, inline templates, conditions, and names of keyed groups.
+ * An ordinary edit, which replaces one literal value of a variable with another, stays visible.
+ */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { tagGroup } from '../../../inventory/model/safe-name.js';
+import { redacted } from '../../../base/secrecy/secrecy.js';
+import {
+  displayChange,
+  redactedDisplay,
+  type DisplayedChange,
+  type DisplayValue,
+} from './display.js';
+import { otherOf } from '../both.js';
+import type { Diff, Side, SideKey, DerivedValue } from '../model.js';
+
+/** Formats the values of a diff. `hiddenSides` are those of its exposed sides that had something to hide. */
+export function hidePlainText({ changes, sides, exposedSides: exposed }: Diff): {
+  readonly changes: readonly DisplayedChange[];
+  readonly hiddenSides: readonly SideKey[];
+} {
+  const hiddenSides: SideKey[] = [];
+  let shown: readonly DisplayedChange[] = changes.map(displayChange);
+  for (const key of exposed) {
+    const hidden = hideSide(shown, sides[key], key, exposed);
+    if (shown.some((change, index) => change !== hidden[index])) hiddenSides.push(key);
+    shown = hidden;
+  }
+  return { changes: shown, hiddenSides };
+}
+
+/** A change with nothing to hide is returned as the same object. */
+function hideSide(
+  changes: readonly DisplayedChange[],
+  side: Side,
+  key: SideKey,
+  exposed: readonly SideKey[],
+): readonly DisplayedChange[] {
+  const computed = computedNames(side);
+  const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));
+  return changes.map((original) => {
+    const change = hideResults(original, key);
+    const { subject, name, keys, cause, [key]: aspect } = change;
+    if (aspect === undefined) return change;
+    // If both sides are exposed, showing one value would give away a part of the other.
+    const isOrdinaryOn = (key: SideKey): boolean =>
+      isOrdinaryEdit(change[key]?.value, change[otherOf(key)]?.value);
+    const isEditedInPlace = change.isSameLayer === true && !composed.has(keys[0] ?? '');
+    if (isEditedInPlace && exposed.every(isOrdinaryOn)) return change;
+    let shown = change;
+    if (aspect.value?.holdsPlainText === true)
+      shown = { ...shown, [key]: { ...aspect, value: redactedDisplay } };
+    if (subject === 'group' && computed.has(name)) shown = { ...shown, name: redacted };
+    // A condition may compare a variable with the plain text.
+    if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
+    return shown;
+  });
+}
+
+/** A template may read the plain text, whichever change it is listed under. */
+function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
+  const isShown = ({ results }: DerivedValue): boolean =>
+    results.some((result) => result[key].kind !== 'secret');
+  if (change.derived?.some(isShown) !== true) return change;
+  const derived = change.derived.map((value) => ({
+    ...value,
+    results: value.results.map((result) => ({ ...result, [key]: { kind: 'secret' } })),
+    notes: key === 'new' ? [] : value.notes,
+  }));
+  return { ...change, derived };
+}
+
+/** Whether `counterpart` is a literal of the same kind, and not just `value` with text cut out. */
+function isOrdinaryEdit(
+  value: DisplayValue | undefined,
+  counterpart: DisplayValue | undefined,
+): boolean {
+  if (value === undefined || counterpart?.holdsPlainText !== true) return false;
+  const { json, words, isSecret } = counterpart;
+  // The two forms differ if the value is unsafe, or if a part of it is not known yet.
+  if (isSecret || json !== words || holdsTemplate(json)) return false;
+  if (isNumber(json) && isNumber(value.json)) return true;
+  // The first character tells strings, lists and maps apart.
+  return json.startsWith(value.json.charAt(0)) && !isSubsequence(json, value.json);
+}
+
+function isNumber(json: string): boolean {
+  return !Number.isNaN(Number(json));
+}
+
+/** Whether deleting characters from `text` can produce `part`. */
+function isSubsequence(part: string, text: string): boolean {
+  let matched = 0;
+  for (const character of text)
+    if (part.startsWith(character, matched)) matched += character.length;
+  return matched === part.length;
+}
+
+/** The groups whose names `keyed_groups` computes from values. */
+function computedNames({ resolved: { groups, inventory } }: Side): ReadonlySet<string> {
+  const names = new Set<string>();
+  for (const { name, hosts, children } of groups.values()) {
+    const isKeyed = [...hosts.values()].some(({ section }) => section === 'keyed_groups');
+    if (isKeyed || [...children.values()].some(({ text }) => holdsTemplate(text))) names.add(name);
+  }
+  for (const tag of inventory.tags.keys()) names.delete(tagGroup(tag, inventory.ansible));
+  return names;
+}

@@ -1,0 +1,178 @@
+/** Decides what is shown of the arguments of a task. Each leaf is published like a small file, by the same rules. */
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import type { Argument } from '../../../ansible/analysis/host-files/model.js';
+import { textOf } from '../../../ansible/playbooks/fields.js';
+import { findLoop } from '../../../ansible/playbooks/tasks.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { redacted } from '../../../base/secrecy/secrecy.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Segment } from '../../../inventory/expr/template-files.js';
+import { listLeaves } from '../../../ansible/analysis/host-files/arguments.js';
+import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
+import { showCode } from '../../render/show-content.js';
+import { findSecretLeaves, typedValue } from '../../tasks/show-arguments.js';
+import { mapBoth, type Both } from '../both.js';
+import { listSome, line, type ChangeLine } from '../change-line.js';
+import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
+import { publishLines, type Publicity } from './publish-lines.js';
+import { actionOf, type SideKey } from '../model.js';
+import { listRenderedSecrets } from './rendered-secrets.js';
+import type { SecretPath } from '../secret-paths.js';
+import { partsOfCall, typeOfLeaf, type PartChange } from '../tasks/call-parts.js';
+
+/** The leaves that are secrets because of their keys. */
+const secretsOf = oncePerObject(
+  (call: Call) =>
+    new Set(
+      Object.values(partsOfCall(call)).flatMap((entries) => [
+        ...findSecretLeaves({ kind: 'map', entries }),
+      ]),
+    ),
+);
+
+/** The variables that a call uses as secrets. */
+export function listSecretsOfCall(call: Call): readonly SecretPath[] {
+  const { args, keywords } = partsOfCall(call);
+  const labelled = [...secretsOf(call)]
+    .flatMap(listLeaves)
+    .map((leaf): readonly Segment[] => [{ kind: 'text', text: 'password: ' }, ...leaf]);
+  return [...labelled, ...[...args.values(), ...keywords.values()].flatMap(listLeaves)].flatMap(
+    listRenderedSecrets,
+  );
+}
+
+/** A longer pair of values takes a line for each. */
+const maxShort = 90;
+
+export function publishPart(
+  calls: Both<Call>,
+  change: PartChange,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const { old, new: current, keys } = change;
+  const label = keys.join('.').replace('_raw_params', '');
+  const isSecret =
+    (old !== undefined && secretsOf(calls.old).has(old)) ||
+    (current !== undefined && secretsOf(calls.new).has(current));
+  if (isSecret && isSameCode(old, current)) return [];
+  if (isSecret) return [line(' ', [label, `${actionOf(old, current)} (not shown)`])];
+  if (old?.kind === 'list' && current?.kind === 'list')
+    return [line(' ', [label, 'its items change their order'])];
+  if (old?.kind === 'leaf' && current?.kind === 'leaf')
+    return publishLeaves(label, { old: old.segments, new: current.segments }, publicity);
+  return (['old', 'new'] as const).flatMap((key) => {
+    const part = change[key];
+    return part
+      ? line(key === 'old' ? '-' : '+', [
+          label,
+          shorten(publishWhole(calls[key], part, key, publicity), 160),
+        ])
+      : [];
+  });
+}
+
+/** Whether two leaves are holes that differ only in what they depend on. */
+function isSameCode(...leaves: readonly (Argument | undefined)[]): boolean {
+  const [old, current] = leaves.map((leaf) =>
+    leaf?.kind === 'leaf' && leaf.segments.every(({ kind }) => kind === 'hole')
+      ? nameOf(leaf.segments)
+      : undefined,
+  );
+  return old !== undefined && old === current;
+}
+
+function publishLeaves(
+  label: string,
+  leaves: Both<readonly Segment[]>,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const { lines, hiddenChanges, hasMoved } = publishLines(mapBoth(leaves, asYaml), publicity);
+  const types = mapBoth(leaves, typeOfLeaf);
+  const hidden =
+    hiddenChanges.length === 0 ? '' : `${listSome(hiddenChanges, 4)} changed (not shown)`;
+  const [first, second, third] = lines;
+  if (first === undefined) {
+    if (types.old !== types.new) return [line(' ', [label, `${types.old} → ${types.new}`])];
+    return nameOf(leaves.old) === nameOf(leaves.new)
+      ? []
+      : [
+          line(' ', [
+            label,
+            hasMoved ? 'its lines change their order' : 'its last newline changes',
+          ]),
+        ];
+  }
+  if (second === undefined)
+    return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hidden])];
+  if (
+    third === undefined &&
+    first.sign === '-' &&
+    second.sign === '+' &&
+    first.text.length + second.text.length <= maxShort
+  )
+    return [line(' ', [label, `${first.text.trim() || '""'} → ${second.text.trim() || '""'}`])];
+  if (third === undefined && hidden === '')
+    return lines.map(({ sign, text }) => line(sign, [label, text]));
+  return [
+    line(' ', [label, hidden]),
+    ...lines.map(({ sign, text }) => ({ sign, text: `  ${text}` })),
+  ];
+}
+
+/** Jinja would write `True` and nothing. */
+function asYaml(segments: readonly Segment[]): readonly Segment[] {
+  const value = typedValue(segments);
+  return typeof value === 'boolean' || value === null
+    ? [{ kind: 'text', text: String(value) }]
+    : segments;
+}
+
+/** A value that only one side has, on one line. */
+function publishWhole(call: Call, argument: Argument, key: SideKey, publicity: Publicity): string {
+  const inner = (part: Argument): string => publishWhole(call, part, key, publicity);
+  if (argument.kind === 'list') return `[${argument.items.map(inner).join(', ')}]`;
+  if (argument.kind === 'map')
+    return `{${Array.from(argument.entries, ([name, part]) => `${name}: ${inner(part)}`).join(', ')}}`;
+  if (secretsOf(call).has(argument)) return redacted;
+  const { lines } = publishLines({ old: [], new: [], [key]: asYaml(argument.segments) }, publicity);
+  return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
+}
+
+/** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those with a value of the change. */
+export function publishCall(
+  call: Call,
+  key: SideKey,
+  isEdited: boolean,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const { task } = call.step;
+  const written = new Map(
+    (task ? [...entriesOf(nodeAt(task.node, 'args')), ...callOf(task).entries] : []).map(
+      (entry) => [entry.key, entry.value],
+    ),
+  );
+  const isTouched = (segment: Segment): boolean =>
+    segment.kind === 'value' && /\w/.test(segment.text) && publicity.isEdited(segment.text, key);
+  const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
+    const isFreeForm = name === 'cmd' || name === '_raw_params';
+    const isShown = isEdited
+      ? task === undefined || isFreeForm || written.has(name)
+      : task && findLoop(task) && listLeaves(value).flat().some(isTouched);
+    if (isShown !== true) return [];
+    const [text, code] = [publishWhole(call, value, key, publicity), textOf(written.get(name))];
+    const shown =
+      value.kind !== 'leaf' && code !== undefined && text.includes('{{')
+        ? showCode(code, true)
+        : text;
+    return shorten(isFreeForm ? shown : `${name}=${shown}`, 160);
+  });
+  if (
+    texts.length === 0 &&
+    call.item &&
+    secretsOf(call).size === 0 &&
+    listLeaves(call.item).flat().some(isTouched)
+  )
+    texts.push(`(item=${shorten(publishWhole(call, call.item, key, publicity), 160)})`);
+  return texts.length === 0 ? [] : [line(' ', [shorten(texts.join(' '), 400)])];
+}

@@ -1,0 +1,270 @@
+/**
+ * Decides what is shown of the changed lines of a file, because a diff tends to be published. Each
+ * `{{ … }}` that reads a string which the change did not touch stays as it is written.
+ */
+import type { Input, Segment } from '../../../ansible/analysis/host-files/model.js';
+import { pushAll } from '../../../base/data/arrays.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
+import { redactRanges } from '../../../base/secrecy/redact-text.js';
+import { redacted } from '../../../base/secrecy/secrecy.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { escapeControls } from '../../../base/text/terminal.js';
+import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
+import { readsSecret, showCode } from '../../render/show-content.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import { contrast, type ChangeLine } from '../change-line.js';
+import type { SideKey } from '../model.js';
+import {
+  compareLines,
+  splitLines,
+  type ChangedLine,
+  type FileLine,
+  type Piece,
+} from '../files/file-lines.js';
+
+export interface Publicity {
+  /** The sides that may have the plain text of a secret of the other one. */
+  readonly hiddenSides: ReadonlySet<SideKey>;
+  /** Whether the changed files have a text more often on this side than on the other. */
+  readonly isEdited: (text: string, key: SideKey) => boolean;
+  /** The names of hosts and groups are no secrets. */
+  readonly isName: (text: string) => boolean;
+  /** Whether any template uses it as a secret. */
+  readonly isSecret: (input: Input) => boolean;
+}
+
+export interface Published {
+  readonly lines: readonly ChangeLine[];
+  /** The inputs that have changed behind what stays as it is written. */
+  readonly hiddenChanges: readonly string[];
+  readonly hasMoved: boolean;
+}
+
+/** Of a longer change, the rest is counted. */
+const maxLines = 40;
+const maxWidth = 200;
+
+type Value = Extract<Segment, { kind: 'value' }>;
+
+interface FileSide {
+  readonly lines: readonly FileLine[];
+  /** The names and texts of all that it has read. */
+  readonly read: () => Readonly<Record<'names' | 'texts' | 'pairs', ReadonlySet<string>>>;
+  readonly outlines: () => ReadonlySet<string>;
+}
+
+export function publishLines(contents: Both<readonly Segment[]>, publicity: Publicity): Published {
+  const sides = mapBoth(contents, openSide);
+  const { changed: all, hasMoved } = compareLines(sides.old.lines, sides.new.lines);
+  const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
+  const [hiddenChanges, joined, values] = [
+    new Set<string>(),
+    new Set<string>(),
+    new Set<Segment>(),
+  ];
+  // One line stands for all that a hidden value fills.
+  const changed = all.filter(({ key, index }) => {
+    const [piece, other] = sides[key].lines[index]?.pieces ?? [];
+    if (piece?.segment.kind !== 'value' || other !== undefined || shows[key](piece.segment, piece))
+      return true;
+    return values.size < values.add(piece.segment).size;
+  });
+  const show = ({ key, index }: ChangedLine): ShownLine => {
+    const [fileLine, other] = [
+      sides[key].lines[index] ?? { text: '', pieces: [] },
+      sides[otherOf(key)],
+    ];
+    const hidden = fileLine.pieces.flatMap((piece) =>
+      piece.segment.kind === 'value' && !shows[key](piece.segment, piece) ? piece.segment : [],
+    );
+    const mayBeSecret =
+      publicity.hiddenSides.has(key) &&
+      /\w/.test(fileLine.text) &&
+      !other.outlines().has(outlineOf(fileLine));
+    const text = mayBeSecret
+      ? redacted
+      : fileLine.pieces.map((piece) => textOfPiece(piece, hidden)).join('');
+    return { key, text, hidden };
+  };
+  const lines: ChangeLine[] = [];
+  const findHeading = mapBoth(sides, ({ lines: ofSide }) => createHeadingFinder(ofSide));
+  let [heading, shownCount] = ['', 0];
+  for (const hunk of groupedBy(changed, (edited) => edited.hunk).values()) {
+    if (lines.length >= maxLines) break;
+    const above = findHeading[hunk[0].key](hunk[0].index);
+    if (above !== heading && above !== '') lines.push({ sign: ' ', text: escapeControls(above) });
+    const first = (['old', 'new'] as const).flatMap((key) =>
+      hunk.filter((edited) => edited.key === key).slice(0, maxLines / 2),
+    );
+    [heading, shownCount] = [above, shownCount + first.length];
+    const shown = joinAlike(first.map(show), joined, ({ key, hidden }) => {
+      for (const name of listChangedInputs(hidden, sides[otherOf(key)]))
+        hiddenChanges.add(name.replace(/\[\d+\]$/, ''));
+    });
+    for (const sign of '-+~')
+      pushAll(
+        lines,
+        shown.filter((edited) => edited.sign === sign),
+      );
+  }
+  if (shownCount < changed.length)
+    lines.push({ sign: ' ', text: `… and ${changed.length - shownCount} more` });
+  return { lines, hiddenChanges: [...hiddenChanges], hasMoved };
+}
+
+function openSide(segments: readonly Segment[]): FileSide {
+  const lines = splitLines(segments);
+  const read = once(() => {
+    const inputs = listInputs(inputsOf(segments)).filter(isWritten);
+    return {
+      names: new Set(inputs.map(({ name }) => name)),
+      texts: new Set(inputs.map(({ text }) => text)),
+      pairs: new Set(inputs.map(({ name, text }) => `${name}\n${text}`)),
+    };
+  });
+  return { lines, read, outlines: once(() => new Set(lines.map(outlineOf))) };
+}
+
+function isWritten({ kind }: Input): boolean {
+  return kind === 'string' || kind === 'scalar' || kind === 'file';
+}
+
+/** A line as the template has it. */
+function outlineOf({ pieces }: FileLine): string {
+  return pieces
+    .map(({ text, segment }) => (segment.kind === 'value' ? `{{ ${segment.written} }}` : text))
+    .join('');
+}
+
+function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]): string {
+  if (segment.kind === 'hole' || segment.kind === 'open') return showCode(text, secrets.length > 0);
+  return segment.kind === 'value' && hidden.includes(segment)
+    ? `{{ ${showCode(segment.written, secrets.length > 0 || readsSecret(segment))} }}`
+    : redactRanges(text, secrets);
+}
+
+function createValueTest(
+  other: FileSide,
+  key: SideKey,
+  publicity: Publicity,
+): (value: Value, piece: Piece) => boolean {
+  const isHidden = publicity.hiddenSides.has(key);
+  // The items of a list move, so their places do not tell whether they were edited.
+  const isReplaced = ({ name, text }: Input): boolean =>
+    name !== '' &&
+    !/\[\d+\]/.test(name) &&
+    other.read().names.has(name) &&
+    !other.read().texts.has(text);
+  const isTouched = (input: Input): boolean =>
+    isReplaced(input) || (!isHidden && publicity.isEdited(input.text, key));
+  const mayBeShown = (input: Input): boolean => {
+    if (input.kind === 'scalar') return !isHidden || other.read().names.has(input.name);
+    return (
+      input.kind !== 'string' ||
+      !/[\p{L}\d]/u.test(input.text) ||
+      publicity.isName(input.text) ||
+      isTouched(input)
+    );
+  };
+  const test = (segment: Value): boolean => {
+    const { value, text } = segment;
+    const inputs = listInputs(segment.inputs);
+    if (readsSecret(segment) || inputs.some(({ kind }) => kind === 'file')) return false;
+    if (inputs.some(publicity.isSecret)) return false;
+    if (
+      typeof value === 'boolean' ||
+      publicity.isName(text) ||
+      (!isHidden && publicity.isEdited(text, key))
+    )
+      return true;
+    return (
+      inputs.some((input) => isWritten(input) && input.text === text && mayBeShown(input)) ||
+      inputs.every(mayBeShown)
+    );
+  };
+  const answers = new Map<Value, boolean>();
+  const leavesOf = oncePerObject((value: Value) =>
+    isDump(value)
+      ? groupedBy(listInputs(value.inputs).filter(isWritten), ({ text }) => text.toLowerCase())
+      : undefined,
+  );
+  // Each line of YAML or JSON has at most one value, and can be judged alone.
+  const showsLine = (value: Value, text: string): boolean => {
+    const [, scalar] =
+      /^[\s-]*(?:["']?[\w./-]+["']?: )?["']?(.*?)["']?,? ?$/.exec(text.slice(0, 2 * maxWidth)) ??
+      [];
+    return (
+      leavesOf(value)
+        ?.get(scalar?.toLowerCase() ?? '')
+        ?.every(
+          (input) => input.kind !== 'file' && mayBeShown(input) && !publicity.isSecret(input),
+        ) === true
+    );
+  };
+  return (value, { secrets, text }) =>
+    secrets.length === 0 && (memo(answers, value, test) || showsLine(value, text));
+}
+
+function isDump(value: Value): boolean {
+  return /\bto_(?:nice_)?(?:yaml|json)\b/.test(value.written) && !readsSecret(value);
+}
+
+function listChangedInputs(values: readonly Value[], other: FileSide): readonly string[] {
+  const { texts, pairs } = other.read();
+  const inputs = listInputs(values.map((value) => value.inputs)).filter(
+    (input) => isWritten(input) && input.name !== '',
+  );
+  const fresh = inputs.filter(({ text }) => !texts.has(text));
+  const moved = inputs.filter(({ name, text }) => !pairs.has(`${name}\n${text}`));
+  return (fresh.length > 0 ? fresh : moved).map(({ name }) => name);
+}
+
+/** Returns a function that gives the last heading of an INI section before a line. Call it with rising indexes. */
+function createHeadingFinder(lines: readonly FileLine[]): (index: number) => string {
+  let [next, heading] = [0, ''];
+  return (index) => {
+    for (; next <= index; next++) {
+      const { text = '', pieces = [] } = lines[next] ?? {};
+      const isPlain = pieces.every(
+        ({ segment, secrets }) => segment.kind === 'text' && secrets.length === 0,
+      );
+      if (/^\s*\[[\w .:"-]{1,60}\]\s*$/.test(text)) heading = isPlain && next < index ? text : '';
+    }
+    return heading;
+  };
+}
+
+interface ShownLine {
+  readonly key: SideKey;
+  readonly text: string;
+  readonly hidden: readonly Value[];
+}
+
+/** Lines that differ only in what is hidden become one. `noteHidden` is called for these. */
+function joinAlike(
+  lines: readonly ShownLine[],
+  joined: Set<string>,
+  noteHidden: (line: ShownLine) => void,
+): readonly ChangeLine[] {
+  const byKey = groupedBy(lines, ({ key }) => key);
+  const texts = mapBoth({ old: byKey.get('old') ?? [], new: byKey.get('new') ?? [] }, (ofSide) =>
+    ofSide.map(({ text }) => text),
+  );
+  return lines.flatMap((line): ChangeLine | [] => {
+    const { key, text, hidden } = line;
+    const others = texts[otherOf(key)];
+    if (others.includes(text) || hidden.some((value) => value.text.trim().includes('\n'))) {
+      noteHidden(line);
+      return joined.size < joined.add(text).size ? { sign: '~', text: escapeLine(text) } : [];
+    }
+    const counterpart = others[texts[key].indexOf(text)];
+    const cut =
+      counterpart === undefined || text.length <= maxWidth ? text : contrast(text, counterpart)[0];
+    return { sign: key === 'old' ? '-' : '+', text: escapeLine(cut) };
+  });
+}
+
+function escapeLine(text: string): string {
+  return escapeControls(shorten(text.replaceAll('\t', '    '), maxWidth));
+}

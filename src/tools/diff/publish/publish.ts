@@ -1,0 +1,122 @@
+/**
+ * The door between a comparison and the printers. It hides the secrets that an audience may not see, and leaves only
+ * plain data. The other files of this room hold all rules on what `diff` hides.
+ */
+import { createAllowance, type Allowance } from '../derived/allowance.js';
+import type { Audience, Comparison, InventoryEntry, Remainder } from '../comparison.js';
+import type { Change } from '../model.js';
+import type {
+  ChangesForPeople,
+  ChangesForPrograms,
+  Review,
+  SeveralReviews,
+  ShownRemainder,
+} from '../review.js';
+import type { SecretPath } from '../secret-paths.js';
+import { judge, judgeRemainder, judgeSeveral, weigh, type Verdict } from '../verdict.js';
+import { displayChange, type DisplayedChange } from './display.js';
+import { listChanges } from './for-programs.js';
+import { showChanges } from './for-people.js';
+import { hidePlainText } from './hide-plain-text.js';
+import { withPlace } from './places.js';
+
+export type ChangesFor<Reader extends Audience> = {
+  people: ChangesForPeople;
+  programs: ChangesForPrograms;
+}[Reader];
+
+/** What the reviews in one output have in common. */
+interface Shared {
+  readonly secrets: readonly SecretPath[];
+  readonly allowance: Allowance;
+}
+
+type Publisher<Reader extends Audience> = (
+  changes: readonly DisplayedChange[],
+  notices: readonly DisplayedChange[],
+  shared: Shared,
+) => ChangesFor<Reader>;
+
+const publishers: { readonly [Reader in Audience]: Publisher<Reader> } = {
+  people: (changes, notices, { secrets }) => showChanges(changes, notices, secrets),
+  programs: (changes, notices, { allowance }) => listChanges(changes, notices, allowance),
+};
+
+export function publish<Reader extends Audience>(
+  comparison: Comparison,
+  audience: Reader,
+  shared: Shared = share([comparison], audience),
+): Review<ChangesFor<Reader>> {
+  const { names, hosts, isUnconverted, files, tasks, taskNotices, readers } = comparison;
+  const { changes, hiddenSides } = hidePlainText(comparison);
+  return {
+    ...publishRemainder(comparison, judge(comparison), changes.length > 0),
+    names,
+    hosts,
+    isUnconverted,
+    hiddenSides,
+    changes: publishers[audience](changes, comparison.notices.map(displayChange), shared),
+    files: files.map(withPlace),
+    tasks: tasks.map(withPlace),
+    taskNotices: taskNotices.map(withPlace),
+    readers: readers.map(withPlace),
+  };
+}
+
+/** The inventories share one output, so a variable that is a secret in one of them is hidden in all. */
+export function publishSeveral<Reader extends Audience>(
+  entries: readonly InventoryEntry<Comparison>[],
+  rest: Remainder,
+  audience: Reader,
+): SeveralReviews<ChangesFor<Reader>> {
+  const shared = share(
+    entries.flatMap(({ outcome }) => (outcome.status === 'compared' ? outcome.result : [])),
+    audience,
+  );
+  return {
+    inventories: entries.map(({ outcome, ...entry }) => ({
+      ...entry,
+      outcome:
+        outcome.status === 'compared'
+          ? { ...outcome, result: publish(outcome.result, audience, shared) }
+          : outcome,
+    })),
+    rest: publishRemainder(rest, judgeRemainder(rest), false),
+    exitCode: judgeSeveral(entries, rest),
+  };
+}
+
+/** For changes that belong to no comparison of inventories, such as those of a state. */
+export function publishChanges<Reader extends Audience>(
+  changes: readonly Change[],
+  audience: Reader,
+): ChangesFor<Reader> {
+  return publishers[audience](changes.map(displayChange), [], share([], audience));
+}
+
+function share(comparisons: readonly Comparison[], audience: Audience): Shared {
+  if (audience === 'people' && comparisons.some(({ secrets }) => secrets === undefined))
+    throw new Error('a comparison for programs cannot be shown to people');
+  return {
+    secrets: comparisons.flatMap(({ secrets = [] }) => secrets),
+    allowance: createAllowance(),
+  };
+}
+
+function publishRemainder(
+  remainder: Remainder,
+  verdict: Verdict,
+  hasChanges: boolean,
+): ShownRemainder {
+  const { depth, comparesPlays, doubts, idleEdits } = remainder;
+  return {
+    depth,
+    comparesPlays,
+    verdict,
+    doubts: doubts.map((doubt) => ({
+      ...('span' in doubt ? withPlace(doubt) : doubt),
+      weight: weigh(doubt, remainder, hasChanges),
+    })),
+    idleEdits: idleEdits.map(withPlace),
+  };
+}

@@ -1,0 +1,87 @@
+/** Relates the secrets in rendered files to the variables that they come from. */
+import {
+  inBrackets,
+  type FileWrite,
+  type Input,
+  type Segment,
+} from '../../../ansible/analysis/host-files/model.js';
+import { listInputs } from '../../../inventory/expr/template-files.js';
+import type { Path } from '../../../ansible/templates/convert-value.js';
+import { unquoted } from '../../../base/yaml-tokens/scalars.js';
+import { splitLines } from '../files/file-lines.js';
+import { unnamedLabel, type SecretPath, type SecretTest } from '../secret-paths.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+
+/** The variables whose values stand where a file has a secret, also after a label that is computed. */
+export function listRenderedSecrets(segments: readonly Segment[]): readonly SecretPath[] {
+  const hidden = splitLines(segments).flatMap(({ pieces }) =>
+    pieces.filter(({ secrets }) => secrets.length > 0),
+  );
+  return [...groupedBy(hidden, ({ segment }) => segment)].flatMap(([leaf, pieces]) => {
+    if (leaf.kind !== 'value') return [];
+    const texts = new Set(
+      pieces.flatMap(({ text, secrets }) =>
+        secrets.map(({ start, end }) => text.slice(start, end).trim()),
+      ),
+    );
+    const isHidden = (text: string): boolean =>
+      text
+        .trim()
+        .split('\n')
+        .every((line) => texts.has(line.trim()));
+    const inputs = listInputs(leaf.inputs).filter(isVariable);
+    const verbatim = inputs.filter(({ text }) => isHidden(text));
+    const isComputed = verbatim.length === 0 && isHidden(leaf.text);
+    return (isComputed ? inputs : verbatim).map((input) => ({
+      // The items of a list move.
+      keys: pathOf(input).map((key) => (typeof key === 'number' ? null : key)),
+      label: unnamedLabel,
+    }));
+  });
+}
+
+export function isSecretInput(input: Input, isSecret: SecretTest): boolean {
+  return isVariable(input) && isSecret(pathOf(input), { kind: 'unsafe', value: input.text });
+}
+
+/** Gives the destination of a file as it may be printed. */
+export type ShowPath = (write: FileWrite) => string;
+
+/** With `hidesPrivate`, the destination of a task with `no_log` or `diff: false` shows no string that it reads. */
+export function createPathPrinter(
+  { isSecret }: { readonly isSecret: (input: Input) => boolean },
+  hidesPrivate: boolean,
+): ShowPath {
+  return (write) =>
+    publishPath(
+      write,
+      write.isPrivate && hidesPrivate ? ({ kind }) => kind === 'string' : isSecret,
+    );
+}
+
+/** The destination of a file, with the code in place of each value that reads a secret. */
+export function publishPath(
+  { path, dest = [] }: FileWrite,
+  isSecret: (input: Input) => boolean,
+): string {
+  let shown = path;
+  for (const segment of dest)
+    if (
+      segment.kind === 'value' &&
+      segment.text !== '' &&
+      listInputs(segment.inputs).some(isSecret)
+    )
+      shown = shown.replaceAll(segment.text, () => inBrackets(segment.written));
+  return shown;
+}
+
+function isVariable({ kind, name }: Input): boolean {
+  return (kind === 'string' || kind === 'scalar') && name !== '';
+}
+
+/** Splits a name such as `peers[0].key`. */
+function pathOf({ name }: Input): Path {
+  return Array.from(name.matchAll(/\[(\d+)\]|"(?:[^"\\]|\\.)*"|[^.[\]"]+/g), ([key, index]) =>
+    index === undefined ? unquoted(key) : Number(index),
+  );
+}

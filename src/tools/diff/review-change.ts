@@ -1,0 +1,202 @@
+/** The whole way from two sides to a review. `README.md` in this folder draws it. */
+import { listMissingValues } from '../../ansible/analysis/missing-values.js';
+import { ok, type Result } from '../../base/data/result.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { GitFailure } from '../../base/git/repository.js';
+import type { System } from '../../base/platform/system.js';
+import { isNowhere } from '../../base/source/source.js';
+import { accountForChange, type Claimant } from './account-for-change.js';
+import { compareLoneInventory } from './account/lone-inventory.js';
+import { listOwnLookups } from './account/own-lookups.js';
+import { mapBoth, type Both } from './both.js';
+import { compareCalls, type CallFindings } from './compare-calls.js';
+import { compareInventories } from './compare.js';
+import {
+  comparePlaybooks,
+  decryptVariables,
+  findExtent,
+  type DiffPlayOptions,
+} from './compare-playbooks.js';
+import {
+  doubtUncompared,
+  toComparison,
+  type Audience,
+  type Comparison,
+  type Doubt,
+} from './comparison.js';
+import { findUses } from './inventory/consumers.js';
+import type { Diff, SideName } from './model.js';
+import { openPlaySides, openSide, type PlaySide } from './plays/play-side.js';
+import { publish, type ChangesFor } from './publish/publish.js';
+import type { Review } from './review.js';
+import { findLabelledVariables } from './secrets/find-labelled.js';
+import { listTemplates } from './secrets/list-templates.js';
+import { checkExtraFiles } from './sides/extra-files.js';
+import { distinctWarnings, listLeftOut, loadSides, type SideOutcome } from './sides/load-sides.js';
+import type { Origins } from './sides/side-environments.js';
+import type { LoadOptions } from './sides/side.js';
+import type { Machine } from './sides/snapshots.js';
+
+export interface CompareSettings extends LoadOptions {
+  /** Folders of inventories that may use the exports; undefined if not requested. */
+  readonly consumers: readonly string[] | undefined;
+  readonly play: DiffPlayOptions;
+  /** Replaces the keyring of `play` if a side is an ordinary inventory, so that both sides read the same files. */
+  readonly openOrdinaryKeyring: DiffPlayOptions['openKeyring'];
+}
+
+export interface ComparedSides {
+  /** Undefined if a side has errors. */
+  readonly compared:
+    | (Findings & Pick<Claimant, 'origins'> & { readonly hosts: readonly string[] })
+    | undefined;
+  /** The old side comes first. */
+  readonly sides: readonly SideOutcome[];
+}
+
+type Findings = Pick<Claimant, 'claims' | 'evidence'> & { readonly comparison: Comparison };
+
+/** Undefined if the inventory does not exist on either side. `changed` is what Git says, as soon as it knows. */
+export async function compare(
+  { system, analysis }: Machine,
+  origins: Origins,
+  given: CompareSettings,
+  changed: Promise<Result<readonly string[], GitFailure>>,
+): Promise<Result<ComparedSides, GitFailure> | undefined> {
+  const environment = origins.new.environment ?? origins.old.environment;
+  if (environment === undefined) return undefined;
+  const settings = chooseKeyring(origins, given);
+  const loaded = await loadSides(system, origins, settings);
+  if (!loaded.old.valid || !loaded.new.valid)
+    return ok({ compared: undefined, sides: [loaded.old, loaded.new].map(outcomeOf) });
+  const { consumers: folders } = settings;
+  const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
+  const uses =
+    folders &&
+    findUses(analysis.files, { folders, tree }, environment.typed[0] ?? origins.new.target);
+  if (uses?.ok === false) return uses;
+  const inGit = await changed;
+  if (!inGit.ok) return inGit;
+  const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
+  const names = mapBoth(loaded, ({ name }) => name);
+  const { old, new: current } = mapBoth(loaded, (side, key) => openSide(side, origins[key]));
+  const { value, diagnostics } =
+    old && current
+      ? await compareProjects(
+          system,
+          openPlaySides(system, { old, new: current }, settings.play.playbooks),
+          { listed: diff, names, inGit: inGit.value },
+          settings.play,
+        )
+      : {
+          value: compareLoneInventory(
+            toComparison(diff, names),
+            loaded,
+            inGit.value,
+            settings.play.depth,
+          ),
+          diagnostics: [],
+        };
+  const warnings = [
+    ...diagnostics,
+    ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
+  ];
+  const sides = [
+    outcomeOf(loaded.old),
+    outcomeOf(loaded.new),
+    { name: loaded.new.name, valid: true, diagnostics: warnings, unreadSources: [] },
+  ];
+  const unread = [
+    ...listLeftOut(system, origins, sides),
+    ...listMissingValues(distinctWarnings(sides)).map(doubtValues),
+  ];
+  const comparison = { ...value.comparison, doubts: [...value.comparison.doubts, ...unread] };
+  return ok({
+    compared: { ...value, comparison, origins, hosts: loaded.new.inventory?.listHosts() ?? [] },
+    sides,
+  });
+}
+
+/** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
+async function compareProjects(
+  system: System,
+  sides: Both<PlaySide>,
+  {
+    listed,
+    names,
+    inGit,
+  }: { readonly listed: Diff; readonly names: Both<SideName>; readonly inGit: readonly string[] },
+  options: DiffPlayOptions,
+): Promise<Outcome<Findings>> {
+  const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
+  const { diff, notices, uncompared, changed, claims } = value;
+  const secrets =
+    options.audience === 'people'
+      ? findLabelledVariables(diff.changes, () => listTemplates(sides, changed.all))
+      : undefined;
+  if (options.depth === 'tasks') await decryptVariables(sides, options.openKeyring);
+  const extent = findExtent(sides, diff, options.depth);
+  const { evidence, doubts, ...onHosts }: CallFindings = extent
+    ? compareCalls(sides, {
+        ...changed,
+        files: changed.reachable,
+        changes: [...listed.changes, ...listed.reordered],
+        skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
+        extent,
+        diff,
+        uncompared,
+        secrets,
+      })
+    : {
+        files: [],
+        tasks: [],
+        taskNotices: [],
+        readers: [],
+        doubts: doubtUncompared(uncompared),
+        secrets,
+        evidence: undefined,
+      };
+  const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
+  const comparison: Comparison = {
+    ...diff,
+    ...onHosts,
+    names,
+    depth: options.depth,
+    comparesPlays: options.takesAll || options.playbooks.length > 0,
+    notices,
+    doubts: [...doubts, ...lookups.map((name): Doubt => ({ kind: 'own-lookup', name }))],
+    idleEdits: [],
+  };
+  return { value: { comparison, claims, evidence }, diagnostics };
+}
+
+/** For one inventory. With several, `publishSeveral` takes what `accountForChange` says about all of them. */
+export function review<Reader extends Audience>(
+  system: System,
+  compared: NonNullable<ComparedSides['compared']>,
+  { depth }: DiffPlayOptions,
+  audience: Reader,
+): Review<ChangesFor<Reader>> {
+  const { comparison, hosts } = compared;
+  const { doubts, idleEdits } = accountForChange(system, [compared], depth, hosts);
+  return publish({ ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits }, audience);
+}
+
+function chooseKeyring(origins: Origins, settings: CompareSettings): CompareSettings {
+  const isOrdinary = [origins.old, origins.new].some(
+    ({ environment }) => environment?.typed.length === 0,
+  );
+  const openKeyring = isOrdinary ? settings.openOrdinaryKeyring : settings.play.openKeyring;
+  return { ...settings, play: { ...settings.play, openKeyring } };
+}
+
+function outcomeOf({ name, valid, diagnostics, unreadSources }: SideOutcome): SideOutcome {
+  return { name, valid, diagnostics, unreadSources };
+}
+
+function doubtValues({ span, message }: Diagnostic): Doubt {
+  return {
+    kind: 'unread-values',
+    warning: isNowhere(span) ? message : `${span.source.name}: ${message}`,
+  };
+}

@@ -1,0 +1,63 @@
+/** Loads both sides of one inventory, and lists what they could not read. */
+import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import type { System } from '../../../base/platform/system.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { formatLocation } from '../../../base/source/position.js';
+import { startOf } from '../../../base/source/source.js';
+import { awaitBoth, type Both } from '../both.js';
+import type { Doubt } from '../comparison.js';
+import type { Origins } from './side-environments.js';
+import { loadSide, type LoadedSide, type LoadOptions, type SideOrigin } from './side.js';
+
+export type SideOutcome = Omit<LoadedSide, 'side' | 'inventory'>;
+
+/** What a typed inventory has replaced need not be readable. The typed one then counts as added. */
+export async function loadSides(
+  system: System,
+  origins: Both<SideOrigin>,
+  options: LoadOptions,
+): Promise<Both<LoadedSide>> {
+  const sides = await awaitBoth(origins, (origin) => loadSide(system, origin, options));
+  const [old, current] = [origins.old.environment, origins.new.environment];
+  const isOptional = old?.typed.length === 0 && old.origin !== 'named';
+  const successor = current?.typed[0];
+  const error = sides.old.diagnostics.find(({ severity }) => severity === 'error');
+  if (!isOptional || successor === undefined || error === undefined) return sides;
+  const absent = { ...origins.old, target: successor, environment: undefined };
+  const message = `\`${sides.old.name.path}\` is not compared: ${error.message}`;
+  const span = startOf({ path: old.sources[0] ?? '', name: sides.old.name.path, text: '' });
+  const warnings = [diagnostic('ansible/uncertain-value', span, message)];
+  const empty = await loadSide(system, absent, options);
+  return { ...sides, old: { ...empty, diagnostics: warnings, unreadSources: warnings } };
+}
+
+/** Gives each warning once, even if both sides are affected. */
+export function distinctWarnings(sides: readonly SideOutcome[]): readonly Diagnostic[] {
+  const diagnosticsByMessage = new Map(
+    sides
+      .flatMap(({ diagnostics }) => [...diagnostics].reverse())
+      .map((diagnostic) => [`${diagnostic.code} ${diagnostic.message}`, diagnostic]),
+  );
+  return [...diagnosticsByMessage.values()].sort((a, b) =>
+    formatLocation(a.span) < formatLocation(b.span) ? -1 : 1,
+  );
+}
+
+/** The sources without which the sides were compared. */
+export function listLeftOut(
+  system: System,
+  { missing }: Pick<Origins, 'missing'>,
+  sides: readonly SideOutcome[],
+): readonly Doubt[] {
+  const reasons = new Map([
+    ...missing.map((path) => [path, 'it exists on neither side'] as const),
+    ...sides
+      .flatMap(({ unreadSources }) => unreadSources)
+      .map(({ span, message }) => [span.source.path, message] as const),
+  ]);
+  return [...reasons].map(([path, reason]) => ({
+    kind: 'left-out-source',
+    file: displayName(system, path),
+    reason,
+  }));
+}

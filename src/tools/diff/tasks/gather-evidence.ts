@@ -1,0 +1,210 @@
+/** Writes down what the comparison of the catalogs has done with each changed file, for the ledger. */
+import { basename } from 'node:path';
+import { isAssumedSkipped } from '../../../ansible/analysis/catalog/assumed-undefined.js';
+import { listLoadedPaths } from '../../../ansible/analysis/catalog/flows.js';
+import { isWork, otherHost, type Step } from '../../../ansible/analysis/plays/steps.js';
+import { isInclude } from '../../../ansible/playbooks/tasks.js';
+import { inheritedKeywords } from '../../../ansible/playbooks/written-call.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import type { Source, Span } from '../../../base/source/source.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import type { Comparison } from '../comparison.js';
+import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../evidence.js';
+import type { SideKey } from '../model.js';
+import type { OwnerFiles } from '../plays/changed-folders.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { CatalogDiff } from './differences.js';
+import type { EditedFile, Edits } from './edits.js';
+import { findingOf, judgeVisits, listVisits } from './visits.js';
+import { followCauses } from './follow-causes.js';
+
+export interface EvidenceRequest {
+  readonly edits: Edits;
+  readonly compared: CatalogDiff;
+  /** The changed files that are the inventory's own, and its changed `group_vars` and `host_vars`. */
+  readonly sources: readonly ChangedFile[];
+  readonly owners: readonly OwnerFiles[];
+  readonly diff: Pick<Comparison, 'changes'>;
+  readonly entries: Pick<Comparison, 'files' | 'tasks'>;
+  /** The skipped steps that the review lists, because they may run. */
+  readonly doubtful: ReadonlySet<Step>;
+}
+
+export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest): Evidence {
+  const { edits, compared, entries } = request;
+  const realPaths = mapBoth(sides, ({ inventory: { files } }) =>
+    oncePerObject(({ path }: Source) => files.system.realPath(path)),
+  );
+  const kinds = findKinds(sides, request);
+  const traced = mapBoth(sides, (_side, key) =>
+    compared.playbooks.flatMap(({ stops }) => stops[key].map(({ step }) => step)),
+  );
+  const inChangedFiles = mapBoth(traced, (steps, key) =>
+    traceNodes(request, key, steps, (span) => {
+      const path = realPaths[key](span.source);
+      return kinds.has(path) ? keyOfPlace(path, span.start) : undefined;
+    }),
+  );
+  const steps = mapBoth(inChangedFiles, ({ findings }) => findings);
+  const lines = [...entries.tasks, ...entries.files].flatMap((entry) =>
+    entry.lines.map(({ text }) => text),
+  );
+  return {
+    ...followCauses(sides, edits, compared, request.diff.changes),
+    projects: mapBoth(sides, (side) => side.plays().project),
+    sources: new Set(
+      [
+        ...request.sources,
+        ...edits.files.flatMap((file) => (isOnlyEncryptedAgain(sides, file) ? file.paths : [])),
+      ].flatMap((file) =>
+        (['old', 'new'] as const).map((key) =>
+          sides[key].inventory.files.system.realPath(file[key]),
+        ),
+      ),
+    ),
+    kinds,
+    loaded: new Set(
+      (['old', 'new'] as const).flatMap((key) => listLoaded(sides[key], traced[key])),
+    ),
+    gained: findGained(sides, compared),
+    steps,
+    surroundings: mapBoth(inChangedFiles, ({ surroundings }) => surroundings),
+    assumingRoles: findAssumingRoles(compared, edits),
+    comparedKeywords: new Set(inheritedKeywords.filter((keyword) => keyword !== 'collections')),
+    printedWords: new Set(
+      [...lines, ...entries.files.flatMap(({ remarks }) => remarks)].join(' ').match(/\w+/g),
+    ),
+  };
+}
+
+/** Whether both sides could decrypt a file of variables, and it has the same plain text. */
+function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: EditedFile): boolean {
+  if (kind !== 'variables' || hidden !== undefined || paths.old === '' || paths.new === '')
+    return false;
+  const texts = mapBoth(paths, (path, key) => {
+    const { inventory, plays } = sides[key];
+    return (inventory.varsFiles.get(path)?.vars ?? plays().project.files.parseIf(path).root)?.source
+      .text;
+  });
+  return texts.old !== undefined && texts.old === texts.new;
+}
+
+function findKinds(sides: Both<PlaySide>, { edits, owners }: EvidenceRequest): Evidence['kinds'] {
+  const ofOwners = new Set(
+    owners.flatMap(({ paths }) =>
+      (['old', 'new'] as const).flatMap((key) =>
+        paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
+      ),
+    ),
+  );
+  return new Map(
+    edits.files.flatMap(({ paths, kind }) =>
+      [paths.old, paths.new].map(
+        (path) => [path, ofOwners.has(path) ? 'inventory' : kind] as const,
+      ),
+    ),
+  );
+}
+
+/** A play, role entry or block gets the furthest finding of the steps below it. `keyOf` is undefined outside the changed files. */
+function traceNodes(
+  { compared, doubtful }: EvidenceRequest,
+  key: SideKey,
+  steps: readonly Step[],
+  keyOf: (span: Span) => string | undefined,
+): { readonly findings: Map<string, Finding>; readonly surroundings: Map<string, Set<Node>> } {
+  const findings = new Map<string, Finding>();
+  const surroundings = new Map<string, Set<Node>>();
+  const differing = new Set(compared.differences.map(({ calls }) => calls[key]?.step));
+  const listNodes = (step: Step): readonly Node[] => [
+    ...step.scope.keywords,
+    ...(step.task?.blocks ?? []),
+    step.node,
+  ];
+  const listKeys: (step: Step) => readonly string[] = oncePerObject((step: Step) => [
+    ...new Set([
+      ...(step.parent ? listKeys(step.parent) : []),
+      ...listNodes(step).flatMap((node) => keyOf(node) ?? []),
+    ]),
+  ]);
+  for (const step of new Set(steps)) {
+    if (listKeys(step).length === 0) continue;
+    const finding =
+      differing.has(step) || doubtful.has(step)
+        ? findingOf('differs')
+        : judgeVisits(listVisits(compared, key, step));
+    for (const place of listKeys(step))
+      findings.set(place, joinFindings(findings.get(place), finding));
+    const nodes = [...new Set(listNodes(step))];
+    for (const [depth, node] of nodes.entries()) {
+      const place = keyOf(node);
+      for (const outer of place === undefined ? [] : nodes.slice(0, depth))
+        memo(surroundings, place ?? '', () => new Set()).add(outer);
+    }
+  }
+  return { findings, surroundings };
+}
+
+function listLoaded({ inventory: { files } }: PlaySide, steps: readonly Step[]): readonly string[] {
+  const paths = steps.flatMap((step) =>
+    [step.node.source.path, step.path ?? [], isWork(step) ? [] : listLoadedPaths(step).all].flat(),
+  );
+  return [...new Set(paths)].map((path) => files.system.realPath(path));
+}
+
+function findGained(sides: Both<PlaySide>, { playbooks }: CatalogDiff): Evidence['gained'] {
+  const byPlaybook = playbooks.map(({ stops }) =>
+    mapBoth(stops, (list, key) => {
+      const { inventory, identify } = sides[key];
+      const paths = new Set(list.map(({ step }) => step.node.source.path));
+      return new Map(
+        [...paths]
+          .map((path) => inventory.files.system.realPath(path))
+          .map((path) => [identify(path), path]),
+      );
+    }),
+  );
+  return mapBoth(
+    sides,
+    (_side, key) =>
+      new Set(
+        byPlaybook.flatMap((paths) =>
+          [...paths[key]].flatMap(([name, path]) => (paths[otherOf(key)].has(name) ? [] : path)),
+        ),
+      ),
+  );
+}
+
+/** Only the includes are asked that can lead to a changed file: those of its role or its playbook, and those that name its role. */
+function findAssumingRoles(
+  { playbooks, catalogs }: CatalogDiff,
+  { files, plays }: Edits,
+): Evidence['assumingRoles'] {
+  const roles = new Set(
+    files.filter(({ kind }) => kind === 'tasks' || kind === 'variables').map(({ role }) => role),
+  );
+  const assuming = new Set<string | undefined>();
+  for (const { stops, hosts, standIn } of playbooks)
+    for (const { step } of standIn === undefined ? stops.new : []) {
+      const { task, use, play, node } = step;
+      if (
+        task === undefined ||
+        !plays.has(play) ||
+        !(isInclude(task) || task.action === 'include_vars')
+      )
+        continue;
+      const text = node.source.text.slice(node.start, node.end);
+      const targets = task.action.endsWith('_role')
+        ? [...roles].filter((role) => role !== undefined && text.includes(basename(role)))
+        : [use?.role.path].filter((role) => roles.has(role));
+      const isOpen = targets.some((role) => !assuming.has(role));
+      if (
+        isOpen &&
+        hosts.some((host) => host !== otherHost && isAssumedSkipped(catalogs.new, step, host))
+      )
+        for (const role of targets) assuming.add(role);
+    }
+  return assuming;
+}

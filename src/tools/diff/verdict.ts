@@ -1,0 +1,111 @@
+/** Judges a comparison. The exit code, the field `equal` and the first line all come from here. */
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Comparison, Doubt, InventoryEntry, Remainder } from './comparison.js';
+
+/**
+ * What a doubt does to the verdict, from most to least:
+ * - `difference`: it gives the exit code 1.
+ * - `news`: the first line mentions it, in place of "no differences".
+ * - `assumption`: the first line becomes "no differences in what could be read".
+ * - `caveat`: no line says that nothing else changes, such as "no file on a host changes".
+ * - `remark`: it is only printed.
+ */
+export type Weight = 'difference' | 'news' | 'assumption' | 'caveat' | 'remark';
+
+export interface Verdict {
+  /** With `noteworthy`, nothing differs, but there is more to show than "no differences". */
+  readonly outcome: 'different' | 'noteworthy' | 'equal';
+  readonly exitCode: 0 | 1;
+  /** True if the lack of differences would hold only for what could be read. */
+  readonly restsOnAssumption: boolean;
+  /** False if a run may change in a way that the differences do not show. */
+  readonly isExhaustive: boolean;
+  /** True if it is certain that no file on a host changes. */
+  readonly sparesFiles: boolean;
+}
+
+export function weigh(doubt: Doubt, { depth, doubts }: Remainder, hasChanges: boolean): Weight {
+  const isOfTasks = depth === 'tasks';
+  switch (doubt.kind) {
+    case 'unexplained-edit':
+      return 'difference';
+    case 'uncompared-file':
+      return isOfTasks ? 'difference' : 'news';
+    // With `--tasks`, the tasks that these two may affect are among the differences.
+    case 'other-task':
+      return isOfTasks ? 'remark' : 'news';
+    case 'unread-values':
+      return isOfTasks ? 'remark' : 'caveat';
+    case 'assumed-undefined':
+      return 'assumption';
+    case 'missing-code':
+      if (hasUnclaimedContent(doubts)) return 'assumption';
+      return hasChanges && !isOfTasks ? 'caveat' : 'remark';
+    case 'left-out-source':
+    case 'own-lookup':
+    case 'unread-reader':
+      return 'caveat';
+    case 'other-file':
+    case 'unread-vault':
+      return 'remark';
+  }
+}
+
+type Findings = Pick<Comparison, 'changes' | 'notices' | 'files' | 'tasks' | 'taskNotices'>;
+
+export function judge(comparison: Remainder & Findings): Verdict {
+  const { depth, doubts, changes, notices, files, tasks, taskNotices } = comparison;
+  const weights = new Set(doubts.map((doubt) => weigh(doubt, comparison, changes.length > 0)));
+  const isDifferent = weights.has('difference') || changes.length + files.length + tasks.length > 0;
+  const isNoteworthy = weights.has('news') || notices.length + taskNotices.length > 0;
+  // With `--tasks`, what a notice is about has been followed to the tasks.
+  const isExhaustive =
+    [...weights].every((weight) => weight === 'remark') &&
+    (depth === 'tasks' || notices.length === 0);
+  const quiet = isNoteworthy ? 'noteworthy' : 'equal';
+  return {
+    outcome: isDifferent ? 'different' : quiet,
+    exitCode: isDifferent ? 1 : 0,
+    restsOnAssumption: weights.has('assumption'),
+    isExhaustive,
+    // Any task can change a file, as `lineinfile` does, and so can a new host, play or service.
+    sparesFiles:
+      depth === 'files' &&
+      files.length === 0 &&
+      isExhaustive &&
+      changes.every(({ subject }) => subject === 'variable'),
+  };
+}
+
+/** For the files that no inventory uses. */
+export function judgeRemainder(remainder: Remainder): Verdict {
+  return judge({ ...remainder, changes: [], notices: [], files: [], tasks: [], taskNotices: [] });
+}
+
+const documentation = /\.(?:md|rst|adoc)$|(?:^|\/)(?:README|LICENSE|CHANGELOG)[^/]*$|(?:^|\/)\.git/;
+
+/** Whether a changed file that no task is known to use could be one that a missing role finds by itself. */
+export const hasUnclaimedContent = oncePerObject((doubts: readonly Doubt[]): boolean =>
+  doubts.some((doubt) => {
+    if (doubt.kind === 'other-file') return !documentation.test(doubt.file);
+    if (doubt.kind !== 'uncompared-file') return false;
+    return doubt.uncompared.kind === 'content' && !documentation.test(doubt.uncompared.file);
+  }),
+);
+
+/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes, or with `--tasks` may have. */
+export function judgeSeveral(
+  entries: readonly InventoryEntry<Comparison>[],
+  rest: Remainder,
+): 0 | 1 | 2 {
+  const codes = entries.map(({ outcome, causes, isReached }) => {
+    if (outcome.status === 'compared') return judge(outcome.result).exitCode;
+    if (outcome.status === 'errors') return 2;
+    return outcome.status === 'not_compared' &&
+      rest.depth === 'tasks' &&
+      (causes.length > 0 || isReached)
+      ? 1
+      : 0;
+  });
+  return ([2, 1] as const).find((code) => codes.includes(code)) ?? judgeRemainder(rest).exitCode;
+}
