@@ -23,3 +23,22 @@ export function withoutQuotedWords(message: string): string {
     /^`[\p{L}\p{N}_]/u.test(quoted) && !keyword.test(quoted.slice(1, -1)) ? 'text' : quoted,
   );
 }
+
+/** A tag of up to this length is searched for its delimiters. */
+const maxTag = 400;
+
+/**
+ * Whether an offset lies in a tag that is closed and has a space, as in `{{ name upper }}`, and not in a string of it.
+ * Its words are code. Others may be parts of a password that happens to have `{{`.
+ */
+export function isInCode(text: string, offset: number): boolean {
+  const before = text.slice(Math.max(0, offset - maxTag), offset);
+  const start = Math.max(before.lastIndexOf('{{'), before.lastIndexOf('{%'));
+  if (start < 0) return false;
+  const after = text.slice(offset, offset + maxTag);
+  const end = after.indexOf(before[start + 1] === '{' ? '}}' : '%}');
+  const tag = before.slice(start) + after.slice(0, end);
+  // A quote too many or too few turns the words of a string into code.
+  const mayBeInString = /["']\S*$/.test(before.slice(start)) || /^\w+["']/.test(after);
+  return end >= 0 && /\s/.test(tag) && !mayBeInString;
+}

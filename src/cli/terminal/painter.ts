@@ -12,6 +12,7 @@ export function painter(system: System, flag: boolean | undefined): DiffPaint {
   const formats = {
     '+': ['green'],
     '-': ['red'],
+    x: ['red'],
     '~': ['yellow'],
     '?': ['yellow'],
     '@': ['cyan'],

@@ -34,6 +34,8 @@ export interface CallChange {
   readonly readers: readonly string[];
   /** True if its whole role starts or stops running, or if it only inherits another keyword. */
   readonly isOfRole: boolean;
+  /** The first of its lines, if it starts or stops running because a `when` around it is edited. */
+  readonly inheritedCondition?: string | undefined;
 }
 
 /** An edit that changes no call. */

@@ -1,4 +1,4 @@
-/** The conditions of a file in words. */
+/** The conditions of a file or task in words. */
 import { shorten } from '../../base/text/shorten.js';
 
 /** Empty if there are none. */
@@ -10,4 +10,21 @@ export function describeConditions(
     conditions.length > 1 && text.includes(' or ') ? `(${text})` : text,
   );
   return texts.length === 0 ? [] : [`if ${shorten(texts.join(' and '), maxLength)}`];
+}
+
+/** The conditions of a task that is reached in several ways. Those of each way must all hold, and one way is enough. */
+export function joinConditions(ways: readonly (readonly string[])[]): readonly string[] {
+  const [first = []] = ways;
+  const common = first.filter((condition) => ways.every((way) => way.includes(condition)));
+  const rests = ways.map((way) => way.filter((condition) => !common.includes(condition)));
+  if (rests.some((rest) => rest.length === 0)) return common;
+  const alternatives = rests.map((rest) => {
+    const text = rest
+      .map((condition) =>
+        rest.length > 1 && condition.includes(' or ') ? `(${condition})` : condition,
+      )
+      .join(' and ');
+    return text.includes(' and ') ? `(${text})` : text;
+  });
+  return [...common, [...new Set(alternatives)].join(' or ')];
 }

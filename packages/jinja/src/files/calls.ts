@@ -101,5 +101,8 @@ function readFile(
   if (!isDict(given)) return fail('type', '`template_vars` must be a dict');
   for (const { key, value } of given.entries.values())
     if (typeof key === 'string') inner.locals.set(key, value);
-  return [joinSegments(frame, renderWhole(inner, file, 'lookup'))];
+  const segments = renderWhole(inner, file, 'lookup');
+  const rendering = { segments, hasGivenVariables: given.entries.size > 0 };
+  frame.host.inputs().push({ kind: 'rendered', name: '', text: '', rendering });
+  return [joinSegments(frame, segments)];
 }

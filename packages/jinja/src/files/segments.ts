@@ -13,6 +13,7 @@ export interface Input {
    *   place of the other inputs of its list. Without an operation it is just its parts, or if these are empty its name.
    * - `unread`: a file that was not read may set a name.
    * - `secret`: a secret was read. `file`: the content of a file was read.
+   * - `rendered`: the lookup `template` has given `rendering`. It only serves to show that result in parts.
    * - `unset`: a name was looked up, and its text is the host that lacks it.
    * - `anything`: code that was not evaluated may read more than the other inputs.
    */
@@ -24,11 +25,19 @@ export interface Input {
     | 'unread'
     | 'secret'
     | 'file'
+    | 'rendered'
     | 'unset'
     | 'anything';
   readonly name: string;
   readonly text: string;
   readonly parts?: Inputs;
+  readonly rendering?: Rendering;
+}
+
+export interface Rendering {
+  readonly segments: readonly Segment[];
+  /** True with `template_vars`. What these have read is then missing from the inputs of the segments. */
+  readonly hasGivenVariables: boolean;
 }
 
 export function formula(text: string, parts: Inputs, name = ''): Input {

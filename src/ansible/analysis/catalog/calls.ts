@@ -1,5 +1,6 @@
 /** What one task does on one host: a call for each item of its loop, or the reason why there is none. */
 import { basename } from 'node:path';
+import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
@@ -215,12 +216,28 @@ function findFailingCondition(
   open: readonly Doubt[],
 ): string | undefined {
   const first = open.every(({ when }) => when?.step === step) ? open[0]?.when : undefined;
-  const expression = first && parseWhen(first.node);
-  if (expression === undefined) return undefined;
+  if (first === undefined) return undefined;
+  const expression = parseWhen(first.node);
+  if (expression === undefined) return findSyntaxError(renderer, scope, first.node);
   const result = renderer.engine.capture(scope, expression);
   const place = { name: '', text: expression.text, offset: 0 };
   return 'kind' in result && result.kind === 'undefined'
     ? describeFailure(renderer, { ...result, place })
+    : undefined;
+}
+
+/** For a condition without delimiters, which Ansible parses as one expression. */
+function findSyntaxError(
+  renderer: Renderer,
+  scope: TemplateScope,
+  condition: Node,
+): string | undefined {
+  if (condition.kind !== 'string' || isRedacted(condition)) return undefined;
+  if (condition.value.trim() === '' || /\{[{%#]|\}\}/.test(condition.value)) return undefined;
+  const file = { name: '', text: `{{ ${condition.value} }}` };
+  const result = renderer.engine.render(scope, file, 'argument');
+  return 'kind' in result && result.kind === 'syntax'
+    ? describeFailure(renderer, result)
     : undefined;
 }
 

@@ -22,7 +22,7 @@ import { listLeaves, textArgument, textOfArgument } from '../host-files/argument
 import type { Renderer } from '../host-files/contents.js';
 import { toHole, createInputTest, type Argument } from '../host-files/model.js';
 import { resultKeywords } from './keywords.js';
-import type { Call } from './model.js';
+import type { Call, Check } from './model.js';
 
 /** Evaluates the code that the module gets as text, such as that of `failed_when`. `locals` has the item of the loop. */
 export function forComparison(
@@ -44,8 +44,13 @@ export function forComparison(
       new Map(locals).set(textOf(nodeAt(step.node, 'register')) ?? '', result),
     ),
   );
-  const readCode = (nodes: readonly Node[]): Argument => {
+  const checks = new Map<string, readonly Check[]>();
+  const readCode = (key: string, nodes: readonly Node[]): Argument => {
     const verdicts = nodes.map((node) => scopes.decide(scope(), node));
+    checks.set(
+      key,
+      nodes.map((node, index) => toCheck(node, step, verdicts[index])),
+    );
     const inputs = verdicts.flatMap((verdict) => (typeof verdict === 'object' ? verdict : []));
     if (inputs.length === 0 || verdicts.includes(false))
       return textArgument(String(!verdicts.includes(false)));
@@ -58,9 +63,9 @@ export function forComparison(
   };
   const [args, keywords] = [new Map(call.args), new Map(call.keywords)];
   for (const key of resultKeywords)
-    if (keywords.has(key)) keywords.set(key, readCode(itemsOf(nodeAt(step.node, key))));
+    if (keywords.has(key)) keywords.set(key, readCode(key, itemsOf(nodeAt(step.node, key))));
   const that = module === 'assert' ? nodeAt(step.task?.args, 'that') : undefined;
-  if (that !== undefined) args.set('that', readCode(itemsOf(that)));
+  if (that !== undefined) args.set('that', readCode('that', itemsOf(that)));
   const shown = module === 'debug' ? textOfArgument(args.get('var')) : undefined;
   // What we cannot read may use any part of the item.
   const names = [
@@ -75,8 +80,14 @@ export function forComparison(
     item: readItem(renderer, scope, step),
     args,
     keywords,
+    checks,
     inputs: [call.inputs, inputs, traceHandlerName(call)],
   };
+}
+
+function toCheck(node: Node, step: Call['step'], verdict: boolean | Inputs | undefined): Check {
+  const holds = typeof verdict === 'boolean' ? verdict : undefined;
+  return { written: fromWhen(node, step).written, holds };
 }
 
 /** A computed name decides which tasks notify a handler. */

@@ -36,6 +36,8 @@ export interface Call extends Named {
   readonly inputs: Inputs;
   /** In a comparison: the item of its loop, if that is a text or an integer. */
   readonly item?: Argument | undefined;
+  /** In a comparison: the single conditions of `that` in `assert`, and of keywords such as `failed_when`. */
+  readonly checks?: ReadonlyMap<string, readonly Check[]>;
   /** The real paths of the files that it has read. */
   readonly used: ReadonlySet<string>;
   /** The names that its task has read, and that nothing visible sets. */
@@ -48,6 +50,13 @@ export interface Call extends Named {
   readonly isCaught: boolean;
   /** Sentences about why a run may have other arguments. */
   readonly notes: readonly string[];
+}
+
+/** A condition that a module or a keyword gets as code. */
+export interface Check {
+  readonly written: string;
+  /** Undefined if only a run decides it. */
+  readonly holds: boolean | undefined;
 }
 
 export interface Skipped extends Named {

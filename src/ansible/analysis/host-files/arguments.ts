@@ -170,8 +170,9 @@ function render({ renderer, scope, failures }: Job, text: string, raw?: Raw): re
   const lenient = isOurs ? strict : engine.leniently(attempt);
   if (!('kind' in lenient)) return lenient;
   const unknown = unknownFor(isOurs ? strict.kind : 'error', describeFailure(renderer, strict));
+  const isOneTag = text.lastIndexOf('{{') === 0 && text.endsWith('}}');
   return [
-    toHole(text.replaceAll(/^\{\{\s*|\s*\}\}$/g, ''), unknown, [
+    toHole(isOneTag ? text.slice(2, -2).trim() : text, unknown, [
       traceWords(renderer, scope, text),
       anything,
     ]),

@@ -13,7 +13,7 @@ import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { lineOf } from '../../playbooks/model.js';
 import { templateAt } from '../../playbooks/nodes.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import { isGoAt, withoutQuotedWords } from '../../templates/syntax-errors.js';
+import { isGoAt, isInCode, withoutQuotedWords } from '../../templates/syntax-errors.js';
 import { givenName, type Engine } from './engine.js';
 import {
   inBrackets,
@@ -153,8 +153,9 @@ export function describeFailure(
     place?.text.includes(name) === true || engine.isWritten(name);
   if (kind === 'limit') return 'it exceeds the limits on the work and size of templates';
   if (kind === 'syntax') {
-    const isGo = place !== undefined && isGoAt(place.text, place.offset);
-    return `syntax error: ${isGo ? 'this looks like a Go template, not Jinja' : withoutQuotedWords(message)}`;
+    const { text = '', offset = 0 } = place ?? {};
+    if (isGoAt(text, offset)) return 'syntax error: this looks like a Go template, not Jinja';
+    return `syntax error: ${isInCode(text, offset) ? message : withoutQuotedWords(message)}`;
   }
   if (isSafeToShow && subject === undefined) return message;
   if (kind !== 'undefined') return 'an expression fails';

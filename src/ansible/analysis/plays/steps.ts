@@ -176,3 +176,4 @@ export function listStepsIn(run: PlayRun, path: string): readonly Step[] {
     (source) => system.realPath(source.path) === path,
   ).filter(({ kind, node }) => kind !== 'file' && system.realPath(node.source.path) === path);
 }
+export { fromWhen, listChain } from '../../plays/open-conditions.js';

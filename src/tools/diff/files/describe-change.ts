@@ -22,6 +22,7 @@ import { showCode, showCondition } from '../../render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { splitLines } from './file-lines.js';
 import type { FileChange } from '../file-changes.js';
+import { openTemplates } from '../publish/looked-up-templates.js';
 import { publishLines, type Publicity } from '../publish/publish-lines.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines' | 'isHidden'>;
@@ -120,8 +121,13 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
   const unrendered = [current, old].find(({ kind }) => kind === 'not rendered');
   if (unrendered !== undefined)
     return remark(false, `not compared: ${nameOf(unrendered.segments, String)}`);
-  const contents = { old: old.segments, new: current.segments };
-  const isCertain = certainlyDiffer(texts.old, texts.new) || areOtherBytes(old, current);
+  const whole = { old: old.segments, new: current.segments };
+  const { shown: contents, exact } = openTemplates(whole, tools);
+  const isCertain =
+    certainlyDiffer(texts.old, texts.new) ||
+    areOtherBytes(old, current) ||
+    (exact !== whole &&
+      certainlyDiffer(digests.ofSegments(exact.old), digests.ofSegments(exact.new)));
   if (
     writes.old.isPrivate ||
     writes.new.isPrivate ||

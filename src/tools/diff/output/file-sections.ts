@@ -101,7 +101,7 @@ const signs: Readonly<Record<ShownFile['status'], ChangeLine['sign']>> = {
   'may change': '?',
   added: '+',
   'no longer written': '-',
-  fails: '-',
+  fails: 'x',
 };
 
 function fileBlock(group: Group): Block {

@@ -6,7 +6,7 @@ import type { Action, Review, ShownRemainder, ShownTask, Verdict } from '../revi
 import { summarizeDerived } from './derived-lines.js';
 import { selectDoubts } from './doubt-lines.js';
 import { summarizeFiles } from './file-sections.js';
-import { isCertain } from './task-sections.js';
+import { isCertain, isPlay } from './task-sections.js';
 
 /** One sentence, such as "212 of 4000 hosts touched, 3 changes". A change that several hosts share counts once. */
 export function summaryOf(review: Review, sections: readonly DiffSection[]): string {
@@ -72,10 +72,11 @@ function countTasksAndFiles({ tasks, files: hostFiles, hosts }: Review): string 
   );
   const counts = [
     ...countByStatus(
-      tasks.filter((task) => !isUnread(task)),
+      tasks.filter((task) => !isUnread(task) && !isPlay(task)),
       'task',
       ({ place }) => place.text,
     ),
+    ...countByStatus(tasks.filter(isPlay), 'play', ({ place }) => place.text),
     ...countByStatus(hostFiles, 'file', ({ path }) => path),
     ...unread,
   ];

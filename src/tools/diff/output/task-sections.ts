@@ -6,9 +6,10 @@ import { shorten } from '../../../base/text/shorten.js';
 import { describeConditions } from '../../render/describe-conditions.js';
 import { listSome, line, type Block, type ChangeLine, type DiffSection } from '../change-line.js';
 import { withinBound } from './bounded-lines.js';
+import { joinWays, type JoinedTask } from './join-ways.js';
 import type { Place, Review, ShownNotice, ShownTask } from '../review.js';
 
-type Group = readonly [ShownTask, ...ShownTask[]];
+type Group = readonly [JoinedTask, ...JoinedTask[]];
 
 /** Whether its hosts get the change in any run without flags. */
 export function isCertain({
@@ -35,7 +36,7 @@ export function listTaskSections(
         (change.hosts?.length ?? 0) >= hosts.length,
     );
   const shown = tasks.filter((task) => !isNamedAbove(task));
-  const groups = isUnfolded ? shown.map((task): Group => [task]) : fold(shown);
+  const groups = isUnfolded ? shown.map((task): Group => [task]) : fold(joinWays(shown));
   const kept = isUnfolded ? groups : groups.slice(0, maxBlocks);
   const blocks = Array.from(groupedBy(kept, headingOf), ([heading, own]) => [
     line('@', [heading.replace(/\n.*/s, '')]),
@@ -56,7 +57,7 @@ export function listTaskSections(
     {
       title: 'Tasks',
       count: 0,
-      label: counted(countTasks(shown), 'task'),
+      label: countTasksAndPlays(shown),
       blocks:
         rest === 0
           ? blocks
@@ -75,6 +76,21 @@ function countTasks(tasks: readonly ShownTask[]): number {
   return new Set(tasks.map(({ place }) => place.text)).size;
 }
 
+/** Such as "2 tasks and 1 play". */
+function countTasksAndPlays(entries: readonly ShownTask[]): string {
+  const plays = countTasks(entries.filter(isPlay));
+  const tasks = countTasks(entries.filter((entry) => !isPlay(entry)));
+  return [
+    ...(tasks === 0 ? [] : [counted(tasks, 'task')]),
+    ...(plays === 0 ? [] : [counted(plays, 'play')]),
+  ].join(' and ');
+}
+
+/** Whether an entry stands for the keywords and the connection of a play. */
+export function isPlay({ module }: ShownTask): boolean {
+  return module === 'play';
+}
+
 function lineOf({ file, line: number }: Place): string {
   return `${file}:${number}`;
 }
@@ -88,12 +104,14 @@ function isDoubt({ status, reason }: ShownTask): boolean {
 }
 
 /** What only may change comes last. */
-function fold(tasks: readonly ShownTask[]): readonly Group[] {
+function fold(tasks: readonly JoinedTask[]): readonly Group[] {
   const variants = groupedBy(tasks, ({ place, status }) => status + place.text);
   const groups = groupedBy(tasks, (task) => {
     const { status, place, role, lines, isOfRole, module } = task;
     if (isDoubt(task)) return task.isMissingRole ? 'missing roles' : task.reason;
     if (module === 'play' && lines.length > 0) return JSON.stringify([module, lines]);
+    if (task.inheritedCondition !== undefined)
+      return JSON.stringify([status, role, task.inheritedCondition]);
     if (isOfRole) return JSON.stringify([status, role, startsOrStops({ status }) ? [] : lines]);
     const same = variants.get(status + place.text);
     return same && same.length > maxVariants + 1 && !same.slice(0, maxVariants).includes(task)
@@ -122,7 +140,7 @@ const signs: Readonly<Record<ShownTask['status'], ChangeLine['sign']>> = {
   'may change': '?',
   added: '+',
   'no longer run': '-',
-  fails: '-',
+  fails: 'x',
 };
 
 const remarks: Readonly<Partial<Record<ShownTask['status'], string>>> = {
@@ -140,7 +158,7 @@ function groupLines(group: Group, isUnfolded: boolean): Block {
   if (isDoubt(first)) return [line('?', describeDoubts(group))];
   if (group.length === 1) return taskLines(first, isUnfolded);
   const count = countTasks(group);
-  if (count === 1 && !first.isOfRole && module !== 'play')
+  if (count === 1 && !first.isOfRole && first.inheritedCondition === undefined && module !== 'play')
     return [
       line(signs[status], [
         titleOf(first),
@@ -149,13 +167,14 @@ function groupLines(group: Group, isUnfolded: boolean): Block {
         '(with other values; -v lists them)',
       ]),
     ];
-  const what = group.every((task) => task.module === 'play')
-    ? counted(count, 'play')
-    : `${role === undefined ? '' : `${role} : `}${counted(count, 'task')}`;
+  const what = `${role === undefined ? '' : `${role} : `}${countTasksAndPlays(group)}`;
+  const shared = startsOrStops({ status })
+    ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)
+    : first.lines;
   const names = listSome([...new Set(group.map((task) => shorten(task.name ?? task.module, 50)))]);
   return [
     line(signs[status], [what, `${names} (-v lists all)`, remarks[status] ?? '']),
-    ...(startsOrStops({ status }) ? [] : first.lines.map(indented)),
+    ...shared.map(indented),
   ];
 }
 
@@ -181,21 +200,13 @@ function describeDoubts(group: Group): readonly string[] {
   ];
 }
 
-function taskLines(task: ShownTask, isUnfolded: boolean): Block {
-  const { status, module, place, lines, conditions, onlyWith, notifies, reason, readers } = task;
+function taskLines(task: JoinedTask, isUnfolded: boolean): Block {
+  const { status, module, lines, reason, readers } = task;
   const [only, second] = lines;
   const inline =
     startsOrStops({ status }) && second === undefined && (only?.text.length ?? 0) <= 60
       ? only?.text
       : undefined;
-  const details = [
-    lineOf(place),
-    ...describeConditions(conditions),
-    ...(onlyWith ? [`only with --tags ${onlyWith.join(',')}`] : []),
-    ...(notifies.length === 0 || signs[status] === '-'
-      ? []
-      : [`notifies ${listSome(notifies.map((name) => `"${name}"`))}`]),
-  ];
   const shown = isUnfolded ? lines : lines.slice(0, maxLines);
   const more = [
     ...(shown.length < lines.length
@@ -216,12 +227,31 @@ function taskLines(task: ShownTask, isUnfolded: boolean): Block {
       titleOf(task),
       module,
       inline ?? '',
-      details.join('; '),
+      listDetails(task).join('; '),
       remarks[status] ?? '',
     ]),
     ...[...(inline === undefined ? shown : []), ...more.map((text) => line(' ', [text]))].map(
       indented,
     ),
+  ];
+}
+
+function listDetails({
+  status,
+  place,
+  conditions,
+  caveat,
+  onlyWith,
+  notifies,
+}: JoinedTask): readonly string[] {
+  return [
+    lineOf(place),
+    ...describeConditions(conditions),
+    ...(caveat === undefined ? [] : [caveat]),
+    ...(onlyWith ? [`only with --tags ${onlyWith.join(',')}`] : []),
+    ...(notifies.length === 0 || status === 'fails' || status === 'no longer run'
+      ? []
+      : [`notifies ${listSome(notifies.map((name) => `"${name}"`))}`]),
   ];
 }
 

@@ -2,7 +2,7 @@
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import type { Argument } from '../../../ansible/analysis/host-files/model.js';
 import { textOf } from '../../../ansible/playbooks/fields.js';
-import { findLoop } from '../../../ansible/playbooks/tasks.js';
+import { findLoop, listLoopVariables } from '../../../ansible/playbooks/tasks.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { redacted } from '../../../base/secrecy/secrecy.js';
 import { shorten } from '../../../base/text/shorten.js';
@@ -13,10 +13,15 @@ import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import { showCode } from '../../render/show-content.js';
 import { findSecretLeaves, typedValue } from '../../tasks/show-arguments.js';
 import { mapBoth, type Both } from '../both.js';
-import { listSome, line, type ChangeLine } from '../change-line.js';
+import { contrast, listSome, line, maxValueLength, type ChangeLine } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
 import { publishLines, type Publicity } from './publish-lines.js';
+import { splitLines } from '../files/file-lines.js';
 import { actionOf, type SideKey } from '../model.js';
+import { listChain } from '../../../ansible/analysis/plays/steps.js';
+import { openTemplates } from './looked-up-templates.js';
+import { publishChecks, publishCondition } from './publish-conditions.js';
+import { findEditedTemplate, withEditedTemplates } from './written-items.js';
 import { listRenderedSecrets } from './rendered-secrets.js';
 import type { SecretPath } from '../secret-paths.js';
 import { partsOfCall, typeOfLeaf, type PartChange } from '../tasks/call-parts.js';
@@ -52,6 +57,9 @@ export function publishPart(
 ): readonly ChangeLine[] {
   const { old, new: current, keys } = change;
   const label = keys.join('.').replace('_raw_params', '');
+  const checks = mapBoth(calls, (call) => call.checks?.get(label) ?? []);
+  const ofChecks = publishChecks(label, checks, publicity);
+  if (ofChecks.length > 0) return ofChecks;
   const isSecret =
     (old !== undefined && secretsOf(calls.old).has(old)) ||
     (current !== undefined && secretsOf(calls.new).has(current));
@@ -61,15 +69,21 @@ export function publishPart(
     return [line(' ', [label, 'its items change their order'])];
   if (old?.kind === 'leaf' && current?.kind === 'leaf')
     return publishLeaves(label, { old: old.segments, new: current.segments }, publicity);
-  return (['old', 'new'] as const).flatMap((key) => {
-    const part = change[key];
-    return part
-      ? line(key === 'old' ? '-' : '+', [
-          label,
-          shorten(publishWhole(calls[key], part, key, publicity), 160),
-        ])
-      : [];
-  });
+  return publishWholes(
+    label,
+    mapBoth(change, (part, key) => part && publishWhole(calls[key], part, key, publicity)),
+  );
+}
+
+/** A value that only one side has, or two of different kinds. */
+function publishWholes(
+  label: string,
+  { old, new: current }: Both<string | undefined>,
+): readonly ChangeLine[] {
+  if (old === undefined || current === undefined)
+    return [line(old === undefined ? '+' : '-', [label, shorten(old ?? current ?? '', 160)])];
+  const [before, after] = contrast(old, current);
+  return [line('-', [label, before]), line('+', [label, after])];
 }
 
 /** Whether two leaves are holes that differ only in what they depend on. */
@@ -87,14 +101,15 @@ function publishLeaves(
   leaves: Both<readonly Segment[]>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  const { lines, hiddenChanges, hasMoved } = publishLines(mapBoth(leaves, asYaml), publicity);
+  const { shown } = openTemplates(mapBoth(leaves, asYaml), publicity);
+  const { lines, hiddenChanges, hasMoved } = publishLines(shown, publicity, maxValueLength);
   const types = mapBoth(leaves, typeOfLeaf);
   const hidden =
     hiddenChanges.length === 0 ? '' : `${listSome(hiddenChanges, 4)} changed (not shown)`;
   const [first, second, third] = lines;
   if (first === undefined) {
     if (types.old !== types.new) return [line(' ', [label, `${types.old} → ${types.new}`])];
-    return nameOf(leaves.old) === nameOf(leaves.new)
+    return nameOf(shown.old) === nameOf(shown.new)
       ? []
       : [
           line(' ', [
@@ -135,8 +150,24 @@ function publishWhole(call: Call, argument: Argument, key: SideKey, publicity: P
   if (argument.kind === 'map')
     return `{${Array.from(argument.entries, ([name, part]) => `${name}: ${inner(part)}`).join(', ')}}`;
   if (secretsOf(call).has(argument)) return redacted;
-  const { lines } = publishLines({ old: [], new: [], [key]: asYaml(argument.segments) }, publicity);
+  const text = publishLeaf(argument, key, publicity);
+  return text.includes('{{')
+    ? publishLeaf(withEditedTemplates(argument, key, publicity), key, publicity)
+    : text;
+}
+
+function publishLeaf(leaf: Argument, key: SideKey, publicity: Publicity): string {
+  const segments = asYaml(listLeaves(leaf).flat());
+  const { lines } = publishLines({ old: [], new: [], [key]: segments }, publicity);
   return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
+}
+
+/** Whether an argument has a secret by its label, as after `--password`. That may be the item of the loop. */
+function readsItemAsSecret(call: Call): boolean {
+  return [...call.args.values()]
+    .flatMap(listLeaves)
+    .flatMap(splitLines)
+    .some(({ pieces }) => pieces.some(({ secrets }) => secrets.length > 0));
 }
 
 /** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those with a value of the change. */
@@ -153,13 +184,21 @@ export function publishCall(
     ),
   );
   const isTouched = (segment: Segment): boolean =>
-    segment.kind === 'value' && /\w/.test(segment.text) && publicity.isEdited(segment.text, key);
+    segment.kind === 'value' &&
+    /\w/.test(segment.text) &&
+    (publicity.isEdited(segment.text, key) ||
+      findEditedTemplate(segment, key, publicity) !== undefined);
+  const isInLoop = listChain(call.step).some((step) => step.task && findLoop(step.task));
   const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
     const isFreeForm = name === 'cmd' || name === '_raw_params';
     const isShown = isEdited
       ? task === undefined || isFreeForm || written.has(name)
-      : task && findLoop(task) && listLeaves(value).flat().some(isTouched);
-    if (isShown !== true) return [];
+      : isInLoop && listLeaves(value).flat().some(isTouched);
+    if (!isShown) return [];
+    const checks = call.checks
+      ?.get(name)
+      ?.map((check) => publishCondition(check.written, key, publicity));
+    if (checks) return shorten(`${name}=[${checks.join(', ')}]`, 400);
     const [text, code] = [publishWhole(call, value, key, publicity), textOf(written.get(name))];
     const shown =
       value.kind !== 'leaf' && code !== undefined && text.includes('{{')
@@ -167,8 +206,16 @@ export function publishCall(
         : text;
     return shorten(isFreeForm ? shown : `${name}=${shown}`, 160);
   });
+  // An argument that stays as it is written does not tell the items apart.
+  const [itemName] = task ? listLoopVariables(task) : [];
+  const hidesItem = texts.some((text) =>
+    text
+      .split('{{')
+      .slice(1)
+      .some((code) => code.split(/\W+/).includes(itemName ?? ' ')),
+  );
   if (
-    texts.length === 0 &&
+    (texts.length === 0 || (hidesItem && !readsItemAsSecret(call))) &&
     call.item &&
     secretsOf(call).size === 0 &&
     listLeaves(call.item).flat().some(isTouched)

@@ -54,15 +54,17 @@ interface FileSide {
   readonly outlines: () => ReadonlySet<string>;
 }
 
-export function publishLines(contents: Both<readonly Segment[]>, publicity: Publicity): Published {
+/** A changed line that is longer than `maxWhole` is cut around its differences. */
+export function publishLines(
+  contents: Both<readonly Segment[]>,
+  publicity: Publicity,
+  maxWhole = maxWidth,
+): Published {
   const sides = mapBoth(contents, openSide);
   const { changed: all, hasMoved } = compareLines(sides.old.lines, sides.new.lines);
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
-  const [hiddenChanges, joined, values] = [
-    new Set<string>(),
-    new Set<string>(),
-    new Set<Segment>(),
-  ];
+  const [hiddenChanges, joined] = [new Set<string>(), new Set<string>()];
+  const values = new Set<Segment>();
   // One line stands for all that a hidden value fills.
   const changed = all.filter(({ key, index }) => {
     const [piece, other] = sides[key].lines[index]?.pieces ?? [];
@@ -98,7 +100,7 @@ export function publishLines(contents: Both<readonly Segment[]>, publicity: Publ
       hunk.filter((edited) => edited.key === key).slice(0, maxLines / 2),
     );
     [heading, shownCount] = [above, shownCount + first.length];
-    const shown = joinAlike(first.map(show), joined, ({ key, hidden }) => {
+    const shown = joinAlike(first.map(show), joined, maxWhole, ({ key, hidden }) => {
       for (const name of listChangedInputs(hidden, sides[otherOf(key)]))
         hiddenChanges.add(name.replace(/\[\d+\]$/, ''));
     });
@@ -245,6 +247,7 @@ interface ShownLine {
 function joinAlike(
   lines: readonly ShownLine[],
   joined: Set<string>,
+  maxWhole: number,
   noteHidden: (line: ShownLine) => void,
 ): readonly ChangeLine[] {
   const byKey = groupedBy(lines, ({ key }) => key);
@@ -258,13 +261,18 @@ function joinAlike(
       noteHidden(line);
       return joined.size < joined.add(text).size ? { sign: '~', text: escapeLine(text) } : [];
     }
-    const counterpart = others[texts[key].indexOf(text)];
-    const cut =
-      counterpart === undefined || text.length <= maxWidth ? text : contrast(text, counterpart)[0];
-    return { sign: key === 'old' ? '-' : '+', text: escapeLine(cut) };
+    const start = text.slice(0, maxWhole / 2);
+    const counterpart =
+      others.length === texts[key].length
+        ? others[texts[key].indexOf(text)]
+        : (others.find((other) => other.startsWith(start)) ?? others[texts[key].indexOf(text)]);
+    const sign = key === 'old' ? '-' : '+';
+    return counterpart === undefined || text.length <= maxWhole
+      ? { sign, text: escapeLine(text) }
+      : { sign, text: escapeLine(contrast(text, counterpart)[0], Infinity) };
   });
 }
 
-function escapeLine(text: string): string {
-  return escapeControls(shorten(text.replaceAll('\t', '    '), maxWidth));
+function escapeLine(text: string, width = maxWidth): string {
+  return escapeControls(shorten(text.replaceAll('\t', '    '), width));
 }

@@ -170,6 +170,38 @@ export function typeOfLeaf([only, second]: readonly Segment[]):
   return typeof value === 'bigint' || typeof value === 'number' ? 'number' : 'text';
 }
 
+/** A string, or a name that is no key, filter, test, function or word of Jinja. */
+const stringOrVariable =
+  /('[^']*'|"[^"]*")|(?<![\w.]|\| ?|\bis (?:not )?)(?!(?:and|or|not|in|is|if|else|[Tt]rue|[Ff]alse|[Nn]one)\b)[A-Za-z_]\w*\b(?!\()/g;
+
+/**
+ * The conditions of an `assert` that are decided without a run. They all give `true` or `false`, so their code tells them apart.
+ * The names of variables do not count, nor does it count whether `and` or a list joins the conditions.
+ */
+export function outlineAssertion({ checks }: Call): string {
+  return (checks?.get('that') ?? [])
+    .flatMap(({ written, holds }) => (holds === undefined ? [] : written.split(' and ')))
+    .map((code) =>
+      code
+        .replaceAll(stringOrVariable, (_all, text: string | undefined) => text ?? '_')
+        .replaceAll(/\[["'](\w+)["']\]/g, '.$1')
+        .replaceAll(/[\s()"']|ansible\.builtin\./g, ''),
+    )
+    .sort()
+    .join('\n');
+}
+
+/** Adds `that` to the changed parts of an `assert` whose conditions are edited, but give the same result. */
+export function withEditedAssertion(
+  calls: Both<Call>,
+  parts: readonly PartChange[],
+): readonly PartChange[] {
+  if (outlineAssertion(calls.old) === outlineAssertion(calls.new)) return parts;
+  if (parts.some(({ keys }) => keys[0] === 'that')) return parts;
+  const values = mapBoth(calls, ({ args }) => args.get('that'));
+  return [{ ...values, keys: ['that'], isKeyword: false }, ...parts];
+}
+
 /** Whether the tag `never` keeps the call out of a run without `--tags`. */
 export function hasNeverTag({ conditions }: Call): boolean {
   return conditions.some(({ kind }) => kind === 'never');

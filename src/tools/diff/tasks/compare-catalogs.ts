@@ -28,6 +28,7 @@ import {
   type Stop,
 } from '../../../ansible/analysis/catalog/stops.js';
 import type { CatalogDiff, Difference } from './differences.js';
+import { createConditionFinder, type ConditionFinder } from './edited-conditions.js';
 import { createEditTest } from './edited-tasks.js';
 import { openLoneCalls } from './lone-calls.js';
 
@@ -35,6 +36,7 @@ interface Job extends PlaybookPair, Reach {
   readonly edits: Edits;
   readonly result: CatalogDiff;
   readonly rows: readonly Row[];
+  readonly findEditedCondition: ConditionFinder;
   readonly comparer: CallComparer;
   readonly skips: boolean;
   readonly spend: (call: Call) => unknown;
@@ -77,7 +79,9 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
       rows,
       skips,
       spend,
-      comparer: createComparer(digests, alignment, isEdited),
+      findEditedCondition:
+        edits.extent === 'tasks' ? createConditionFinder(rows, catalogs) : () => undefined,
+      comparer: createComparer(digests, alignment, isEdited, edits.extent === 'tasks'),
     };
     const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== 0n);
     const compare =
@@ -212,7 +216,10 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
         : {
             ...difference,
             hiddenBy: findHiddenFile(job, causes),
-            ...(both === undefined && describeLone(calls)),
+            ...(both === undefined && {
+              ...describeLone(calls),
+              editedCondition: job.findEditedCondition(calls, host),
+            }),
           };
     if (pair.old?.row !== pair.new?.row) job.result.rewritten.set(both.new.step.node, both);
     const suspects =

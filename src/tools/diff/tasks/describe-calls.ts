@@ -5,16 +5,22 @@ import { listUnrendered } from '../../../ansible/analysis/catalog/unknown.js';
 import { certainlyDiffer, type Digests } from '../../../ansible/analysis/host-files/digests.js';
 import { knownText, type Argument } from '../../../ansible/analysis/host-files/model.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
-import { shorten } from '../../../base/text/shorten.js';
 import { showCondition, showCode } from '../../render/show-content.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, type Both } from '../both.js';
 import { listExposedSides } from '../publish/publicity.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { pairBy } from '../plays/pair-plays.js';
+import { openTemplates } from '../publish/looked-up-templates.js';
 import { publishPath } from '../publish/rendered-secrets.js';
 import { writtenName } from './align-stops.js';
-import { listChangedParts, hasNeverTag, haveSameModule, type PartChange } from './call-parts.js';
-import { listSome, line, contrast } from '../change-line.js';
+import {
+  listChangedParts,
+  hasNeverTag,
+  haveSameModule,
+  withEditedAssertion,
+  type PartChange,
+} from './call-parts.js';
+import { listSome, line } from '../change-line.js';
 import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { inputsOf, listInputs, type Inputs } from '../../../inventory/expr/template-files.js';
@@ -22,13 +28,15 @@ import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files
 import { compareContents, describeReason, type Description } from '../files/describe-change.js';
 import type { CallChange } from '../task-changes.js';
 import { publishCall, publishPart } from '../publish/publish-arguments.js';
+import { publishWhen } from '../publish/publish-conditions.js';
+import { findLoop } from '../../../ansible/playbooks/tasks.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import type { Difference } from './differences.js';
 
 export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
 
 type Finding = Pick<CallChange, 'status' | 'lines' | 'reason' | 'mayRead' | 'isMissingRole'> &
-  Partial<Pick<CallChange, 'isOfRole'>>;
+  Partial<Pick<CallChange, 'isOfRole' | 'inheritedCondition'>>;
 
 /** `isInFiles` says that the changes of its files are shown. Undefined if there is no more to say. */
 export function describeDifference(
@@ -88,9 +96,8 @@ function describeLone(
   isInFiles: boolean,
   publicity: Publicity,
 ): Finding | undefined {
-  const { calls, comparer, isOfRole = false } = difference;
-  const key = calls.new ? 'new' : 'old';
-  if (isInFiles) return undefined;
+  const { calls, editedCondition, isOfRole } = difference;
+  if (isInFiles && editedCondition === undefined) return undefined;
   if (call.gap && (call.gap.kind !== 'missing-role' || !isOfRole))
     return {
       status: 'may change',
@@ -103,16 +110,39 @@ function describeLone(
       lines: [],
       reason: 'the play has its role several times, and the tags of a run decide which entry runs',
     };
+  return describeStartOrStop(difference, call, isInFiles, publicity);
+}
+
+function describeStartOrStop(
+  difference: Difference,
+  call: Call,
+  isInFiles: boolean,
+  publicity: Publicity,
+): Finding {
+  const { calls, comparer, editedCondition, isOfRole = false } = difference;
+  const key = calls.new ? 'new' : 'old';
+  const condition = editedCondition && publishWhen(editedCondition, publicity);
   const isEdited = call.step.task ? comparer.isEdited(call.step, key) : call.module === 'meta';
-  const lines = isPrivate(call.keywords) ? [] : publishCall(call, key, isEdited, publicity);
+  const hasArguments =
+    !isInFiles && !isPrivate(call.keywords) && !isExplained(call, editedCondition);
+  const lines = [
+    ...(condition === undefined ? [] : [line(' ', [condition])]),
+    ...(hasArguments ? publishCall(call, key, isEdited, publicity) : []),
+  ];
   const failure = findNewFailure(difference);
   if (failure !== undefined) return { status: 'fails', lines, reason: failure };
   return {
     status: calls.new ? 'added' : 'no longer run',
     lines,
     isOfRole: isOfRole && !call.gap,
+    inheritedCondition: editedCondition?.isInherited && !isEdited ? condition : undefined,
     reason: call.gap?.message,
   };
+}
+
+/** Whether the edited condition says all about a call. Of a loop, the arguments say which items are concerned. */
+function isExplained({ step: { task } }: Call, condition: Difference['editedCondition']): boolean {
+  return condition?.isOnlyEdit === true && task !== undefined && !findLoop(task);
 }
 
 export function describeSuspects(call: Call, suspects: readonly string[]): string {
@@ -161,7 +191,7 @@ function describeUnequal(
 ): Finding | undefined {
   const { comparer, hasMoved } = difference;
   const { digests } = comparer;
-  const parts = listChangedParts(digests, calls).filter(
+  const parts = withEditedAssertion(calls, listChangedParts(digests, calls)).filter(
     ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
   );
   const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
@@ -178,7 +208,7 @@ function describeUnequal(
   const remarks = [
     ...certain,
     ...(hasMoved === 'may' ? ['it may also run in another order'] : []),
-    ...(isInFiles ? [] : compareConditions(digests, calls)),
+    ...(isInFiles ? [] : compareConditions(digests, calls, publicity)),
   ];
   const ofFiles = isInFiles ? [] : describeContents(calls, { ...publicity, digests });
   const lines = [
@@ -194,7 +224,7 @@ function describeUnequal(
   const isCertain =
     certain.length > 0 ||
     ofFiles.some(({ status }) => status === 'changed') ||
-    parts.some((part) => isCertainChange(digests, part));
+    parts.some((part) => isCertainChange(digests, part, publicity));
   return {
     status: isCertain ? 'changed' : 'may change',
     lines,
@@ -233,14 +263,23 @@ export function inputsOfArguments({ args, keywords }: Call): Inputs {
   return [...args.values(), ...keywords.values()].flatMap(listLeaves).map(inputsOf);
 }
 
-function isCertainChange(digests: Digests, { old, new: current, keys }: PartChange): boolean {
+function isCertainChange(
+  digests: Digests,
+  { old, new: current, keys }: PartChange,
+  publicity: Publicity,
+): boolean {
   if (/(?:_when|^until|^that)$/.test(keys[0] ?? '')) return true;
+  if (old?.kind === 'leaf' && current?.kind === 'leaf') {
+    const { exact } = openTemplates({ old: old.segments, new: current.segments }, publicity);
+    const { old: before, new: after } = mapBoth(exact, digests.ofSegments);
+    return before === after
+      ? digests.ofSegments(old.segments) === digests.ofSegments(current.segments)
+      : certainlyDiffer(before, after);
+  }
   // A hole as a whole may be any value, or `omit`.
   const isHole = (one: Argument | undefined): boolean =>
     one?.kind === 'leaf' && one.segments.length === 1 && knownText(one.segments) === undefined;
-  if (old?.kind !== 'leaf' || current?.kind !== 'leaf') return !isHole(old) && !isHole(current);
-  const [before, after] = [digests.ofSegments(old.segments), digests.ofSegments(current.segments)];
-  return before === after || certainlyDiffer(before, after);
+  return !isHole(old) && !isHole(current);
 }
 
 function listOtherChanges(
@@ -287,18 +326,15 @@ function listOtherChanges(
   ];
 }
 
-function compareConditions(digests: Digests, calls: Both<Call>): readonly string[] {
+function compareConditions(
+  digests: Digests,
+  calls: Both<Call>,
+  publicity: Publicity,
+): readonly string[] {
   if (digests.ofConditions(calls.old.conditions) === digests.ofConditions(calls.new.conditions))
     return [];
   const texts = mapBoth(calls, ({ conditions }) =>
-    conditions.flatMap(({ kind, written }) => (kind === 'never' ? [] : showCondition(written))),
+    conditions.flatMap(({ kind, written }) => (kind === 'never' ? [] : written)),
   );
-  const { old, new: current } = mapBoth(texts, (own, key) =>
-    own.filter((text) => !texts[otherOf(key)].includes(text)).join(' and '),
-  );
-  if (old === '' || current === '')
-    return old === current
-      ? []
-      : [`${old === '' ? 'now' : 'no longer'} only if ${shorten(old + current, 160)}`];
-  return [`when  ${contrast(old, current).join(' → ')}`];
+  return [publishWhen(texts, publicity) ?? []].flat();
 }

@@ -29,6 +29,16 @@ export interface Difference {
   readonly isOfRole?: boolean;
   /** True for a call with the tag `never`, if both sides also get to its task through another entry of its role. */
   readonly hasOtherEntry?: boolean;
+  /** Set for a call without a counterpart, if the other side has its task under another `when`. */
+  readonly editedCondition?: EditedCondition | undefined;
+}
+
+/** The conditions of a task on both sides, with those of the blocks, includes and role entries around it. */
+export interface EditedCondition extends Both<readonly string[]> {
+  /** True if the edit is in one of those around it. */
+  readonly isInherited: boolean;
+  /** True if nothing else in the task is edited. */
+  readonly isOnlyEdit: boolean;
 }
 
 export interface CatalogDiff {

@@ -25,6 +25,7 @@ import {
   type CallDescription,
 } from './describe-calls.js';
 import { type CallChange, type TaskNotice, toUnreadChange } from '../task-changes.js';
+import { joinConditions } from '../../render/describe-conditions.js';
 import { patternOf, createTextTest } from './pair-playbooks.js';
 import { resolve } from 'node:path';
 import { type Difference, type CatalogDiff, limitReason } from './differences.js';
@@ -60,27 +61,18 @@ export function listCallChanges(
   );
   for (const [host, own] of groupedBy(shown, (one) => one.host)) {
     const { kept, readers } = foldReaders(own.flatMap(describe));
-    for (const ofStep of groupedBy(kept, ({ call }) =>
-      call.step.task ? call.step : call,
+    // A playbook may lead a host to one task in several ways.
+    for (const ofTask of groupedBy(kept, ({ call }) =>
+      call.step.task ? call.step.node : call,
     ).values())
-      for (const items of groupedBy(ofStep, ({ description }) => description.status).values()) {
-        const [
-          {
-            description: { span, ...first },
-            call: { step },
-          },
-        ] = items;
-        const lines = [
-          ...new Map(
-            items
-              .flatMap(({ description }) => description.lines)
-              .map((one) => [one.sign + one.text, one]),
-          ).values(),
-        ];
+      for (const items of groupedBy(ofTask, ({ call, description: { status, onlyWith, role } }) =>
+        JSON.stringify([playbookOf(call.step.run), status, onlyWith, role]),
+      ).values()) {
+        const { step } = items[0].call;
+        const { span, ...description } = joinDescriptions(items);
         const change = {
-          ...first,
-          lines,
-          readers: [...(readers.get(step) ?? [])],
+          ...description,
+          readers: [...new Set(items.flatMap(({ call }) => [...(readers.get(call.step) ?? [])]))],
           standIn: host === otherHost ? patternOf(step.play) : undefined,
         };
         const { hosts, playbooks } = memo(
@@ -97,6 +89,18 @@ export function listCallChanges(
     ...change,
     hosts: inHostOrder(sides.new, change.hosts),
   }));
+}
+
+/** One description for all calls that a host makes at a task: for each item of its loop, and on each way to it. */
+function joinDescriptions(items: readonly [Described, ...Described[]]): CallDescription {
+  const all = items.map(({ description }) => description);
+  const lines = all.flatMap((description) => description.lines);
+  return {
+    ...items[0].description,
+    lines: [...new Map(lines.map((line) => [line.sign + line.text, line])).values()],
+    conditions: joinConditions(all.map(({ conditions }) => conditions)),
+    notifies: [...new Set(all.flatMap(({ notifies }) => notifies))],
+  };
 }
 
 /** Of two copies of a project, the newer one gives the name. Empty for a service. */
@@ -131,12 +135,12 @@ function createDescriber(
     oncePerObject((_other: Call) => new Map<string, CallDescription | undefined>()),
   );
   return (difference) => {
-    const { calls, hasMoved, suspects, isOfRole } = difference;
+    const { calls, hasMoved, suspects, isOfRole, editedCondition } = difference;
     const call = calls.new ?? calls.old;
     if (call === undefined) return [];
     const description = memo(
       descriptions(call)(calls.old ?? call),
-      [hasMoved, suspects, isOfRole, isInFiles(difference)].join(),
+      [hasMoved, suspects, isOfRole, isInFiles(difference), editedCondition !== undefined].join(),
       () =>
         describeDifference(
           difference,

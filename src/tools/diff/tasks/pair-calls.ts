@@ -18,6 +18,7 @@ import {
   hasNeverTag,
   haveSameModule,
   listChangedParts,
+  outlineAssertion,
 } from './call-parts.js';
 import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
 
@@ -33,10 +34,12 @@ export interface CallComparer {
   readonly isEdited: (step: Step, key: SideKey) => boolean;
 }
 
+/** With `countsAssertions`, an edited condition of `assert` is a difference even if it holds on both sides. */
 export function createComparer(
   digests: Digests,
   { resolve }: Alignment,
   isEdited: CallComparer['isEdited'],
+  countsAssertions: boolean,
 ): CallComparer {
   const handlersOf = ({ step, notifies }: Call): string => resolve(step, notifies);
   const digestOf = oncePerObject((call: Call) => {
@@ -55,6 +58,7 @@ export function createComparer(
         handlersOf(call),
         digests.ofInputs(call.inputs),
         files,
+        countsAssertions ? outlineAssertion(call) : '',
       ]),
     );
   });
@@ -121,6 +125,11 @@ export function pairCalls(
       : key;
   return pairBy(calls, [
     ({ call, row }) => `${row} ${digestOf(call)}`,
+    // Two assertions may differ in nothing but their variables.
+    ({ call }, key) =>
+      call.module === 'assert' && nameOf(call)
+        ? `${call.role ?? ''} ${nameOf(call)} ${subjectOf(call) ?? ''}`
+        : key,
     ({ call }) => digestOf(call),
     ({ call, row }) => `${row} ${moduleOf(call)} ${nameOf(call)} ${subjectOf(call) ?? ''}`,
     // A play can enter one role both with and without the tag `never`.

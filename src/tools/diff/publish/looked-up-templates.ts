@@ -1,0 +1,111 @@
+/**
+ * Replaces the result of `lookup('template', …)` with the parts of that template, so that its changed lines are shown
+ * by the rules for any template. As one value, it would be hidden like the content of a file.
+ */
+import {
+  createInputTest,
+  holdsSecret,
+  type Inputs,
+  type Segment,
+} from '../../../ansible/analysis/host-files/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { listInputs } from '../../../inventory/expr/template-files.js';
+import { mapBoth, type Both } from '../both.js';
+import { splitLines } from '../files/file-lines.js';
+import type { Publicity } from './publish-lines.js';
+
+type Contents = Both<readonly Segment[]>;
+
+export interface OpenedTemplates {
+  /** For the lines of the review. */
+  readonly shown: Contents;
+  /** The same, unless a filter may undo a difference. */
+  readonly exact: Contents;
+}
+
+/** The lookup alone, or with filters that keep its text readable. */
+const lookup =
+  /^lookup\( ?["'](?:ansible\.builtin\.)?template["'](?:[^()]|\([^()]*\))*\)((?: ?\| ?(?:trim|string|from_yaml(?:_all)?|from_json|list|indent)(?:\([^()]*\))?)*)$/;
+
+const maxCode = 400;
+
+const holdsRendering = createInputTest('rendered');
+
+export function openTemplates(contents: Contents, publicity: Publicity): OpenedTemplates {
+  const opened = mapBoth(contents, (segments) =>
+    segments.map((segment) => openTemplate(segment, segments, publicity)),
+  );
+  if (![...opened.old, ...opened.new].some(Boolean)) return { shown: contents, exact: contents };
+  const filters = mapBoth(opened, (parts) => parts.map((part) => part?.filters ?? '').join(''));
+  // Against nothing, every line of a template would be a changed one.
+  const isEmpty = [contents.old, contents.new].some(
+    (segments) => splitLines(segments).length === 0,
+  );
+  if (isEmpty || filters.old !== filters.new) return { shown: contents, exact: contents };
+  const shown = mapBoth(contents, (segments, key) =>
+    segments.flatMap((segment, index) => opened[key][index]?.segments ?? segment),
+  );
+  return { shown, exact: filters.new === '' ? shown : contents };
+}
+
+function openTemplate(
+  segment: Segment,
+  all: readonly Segment[],
+  { isSecret }: Publicity,
+): { readonly segments: readonly Segment[]; readonly filters: string } | undefined {
+  if (segment.kind !== 'value' && segment.kind !== 'hole') return undefined;
+  const isVariable = /^[\w.]+$/.test(segment.written);
+  if (!isVariable && !segment.written.startsWith('lookup(')) return undefined;
+  if (!holdsRendering(segment.inputs)) return undefined;
+  const inputs = listInputs(segment.inputs);
+  const rendering = inputs.find(({ kind }) => kind === 'rendered')?.rendering;
+  if (rendering === undefined || findLabelled(all).has(segment)) return undefined;
+  const definition = inputs.find(({ kind, name }) => kind === 'string' && name === segment.written);
+  if (
+    isVariable &&
+    (definition === undefined || isSecret(definition) || holdsSecret(segment.inputs))
+  )
+    return undefined;
+  const code = definition ? definition.text.trim().slice(2, -2).trim() : segment.written;
+  const filters =
+    code.length > maxCode ? undefined : lookup.exec(code.replaceAll(/\s+/g, ' '))?.[1];
+  if (filters === undefined) return undefined;
+  const { segments, hasGivenVariables } = rendering;
+  const parts = hasGivenVariables ? withInputs(segments, segment.inputs) : segments;
+  const names = filters.replaceAll(' ', '');
+  return names === '|trim'
+    ? { segments: trimEnds(parts), filters: '' }
+    : { segments: parts, filters: names };
+}
+
+/** The segments that the text before them labels as secrets, as `--password` does. */
+const findLabelled = oncePerObject((segments: readonly Segment[]): ReadonlySet<Segment> => {
+  const pieces = splitLines(segments).flatMap((fileLine) => fileLine.pieces);
+  return new Set(
+    Array.from(groupedBy(pieces, ({ segment }) => segment)).flatMap(([segment, [first]]) =>
+      first.secrets.some(({ start }) => start === 0 || segment.kind === 'hole') ? segment : [],
+    ),
+  );
+});
+
+function trimEnds(segments: readonly Segment[]): readonly Segment[] {
+  return segments.map((segment, index) => {
+    if (!('text' in segment)) return segment;
+    const text = index === 0 ? segment.text.trimStart() : segment.text;
+    return { ...segment, text: index === segments.length - 1 ? text.trimEnd() : text };
+  });
+}
+
+/** Each value then counts as having read all that the lookup has read, and so stays as it is written. */
+function withInputs(segments: readonly Segment[], inputs: Inputs): readonly Segment[] {
+  return segments.map((segment) => {
+    if (segment.kind === 'value') return { ...segment, inputs: [segment.inputs, inputs] };
+    if (segment.kind !== 'open') return segment;
+    const branches = segment.branches.map((branch) => ({
+      ...branch,
+      segments: withInputs(branch.segments, inputs),
+    }));
+    return { ...segment, branches };
+  });
+}
