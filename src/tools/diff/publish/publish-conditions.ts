@@ -67,10 +67,11 @@ export function publishChecks(
   const codes = mapBoth(checks, (list) => list.map(({ written }) => written));
   const before = new Map(checks.old.map(({ written, holds }) => [written, holds]));
   const results = checks.new.flatMap(({ written, holds }) => {
-    const isNews =
-      holds === false ? before.get(written) !== false : holds && before.get(written) === false;
+    const held = before.get(written);
+    const isNewlyViolated = label === 'that' && holds === false && held !== false;
+    const hasTurned = holds !== undefined && held === !holds;
     const code = shorten(publishCondition(written, 'new', publicity), maxLength);
-    return isNews === true ? line(' ', [label, code, `is now ${String(holds)}`]) : [];
+    return isNewlyViolated || hasTurned ? line(' ', [label, code, `is now ${String(holds)}`]) : [];
   });
   return [...listEdits(label, publishEdited(codes, publicity)), ...results];
 }
