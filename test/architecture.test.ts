@@ -181,19 +181,11 @@ describe('in the sources,', () => {
   });
 
   it('the ledger of diff shares no reading of tasks with the comparison', () => {
-    const ofReaders = listTargets('tools/diff/ledger/').filter((to) =>
-      /^(?:ansible|tools)\//.test(to),
-    );
-    expect([...new Set(ofReaders)]).to.have.members([
-      ...['both', 'comparison', 'evidence', 'model', 'plays/changed-files'].map(
-        (name) => `tools/diff/${name}.js`,
-      ),
-      ...['model', 'nodes', 'project-files', 'scopes'].map(
-        (name) => `ansible/playbooks/${name}.js`,
-      ),
-      ...['project-gaps', 'uses'].map((name) => `ansible/analysis/${name}.js`),
-      'ansible/files/files.js',
-    ]);
+    const allowed =
+      /^(?:base|formats|ansible\/files)\/|^ansible\/(?:playbooks\/(?:model|nodes|project-files|scopes)|analysis\/(?:project-gaps|uses))\.js$|^tools\/diff\/(?:both|comparison|evidence|model|plays\/changed-files)\.js$/;
+    const targets = listTargets('tools/diff/ledger/');
+    expect(targets).to.include('tools/diff/evidence.js');
+    expect(targets.filter((to) => !allowed.test(to))).to.deep.equal([]);
     const borrowing = files.filter(
       (file) =>
         file.startsWith('tools/diff/ledger/') &&

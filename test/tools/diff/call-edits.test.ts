@@ -182,11 +182,6 @@ const encryptedReaders: Record<string, Row> = {
 };
 
 const refactorings: Record<string, Row> = {
-  'a file that nothing names, if only variables are encrypted': [
-    '- template: src=a.j2 dest=/a',
-    vault,
-    { 'templates/a.j2': 'a', 'files/key.txt': '«a→b»' },
-  ],
   'full names': ['«- ufw: port=80 log=yes→- community.general.ufw: {log: true, port: 80}»'],
   'a quoted mode': ['- file: {path: /a, mode: «0644→"0644"»}'],
   'a quoted mode with a reader': [

@@ -8,7 +8,7 @@ import { withinBound } from './bounded-lines.js';
 
 type Group = readonly [ShownEdit, ...ShownEdit[]];
 
-/** A file with more edits than this takes one line, and so does a role with more files. */
+/** A file with more edits than this takes one line. So does a role with more files, and the whole files of a role share one. */
 const maxSingle = 2;
 
 export function listEditSections(
@@ -28,7 +28,8 @@ function fold(edits: readonly ShownEdit[]): readonly Group[] {
   const filesByRole = groupedBy([...byFile.values()], ([{ role }]) => role);
   const keyOf = (edit: ShownEdit): unknown => {
     const { role, place } = edit;
-    if (role !== undefined && (filesByRole.get(role)?.length ?? 0) > maxSingle) return role;
+    if (role !== undefined && (edit.key === '' || (filesByRole.get(role)?.length ?? 0) > maxSingle))
+      return role;
     return (byFile.get(place.file)?.length ?? 0) > maxSingle ? place.file : edit;
   };
   return [...groupedBy(edits, keyOf).values()];
