@@ -63,7 +63,8 @@ export const diffCommand = defineCommand({
     },
     verbose: {
       ...commonFlags.verbose,
-      description: 'with --tasks, list each task in place of one line for a role or a cause',
+      description:
+        'with --tasks, list each task in place of one line for a role or a cause, and the edits that reach no host',
     },
     ...unconvertedFlags,
     format: formatFlag('text', 'json', 'markdown'),
