@@ -160,6 +160,16 @@ export function listUnconvertedFiles({
   return format === 'typed' ? (merged?.sourceFiles ?? []) : sourceFiles;
 }
 
+/**
+ * The paths of the files that Ansible reads as inventories. Of a typed one, it sees only the main file.
+ * Empty if the sources are in several folders, since the settings may then list some that were not read.
+ */
+export function listInventoryPaths(inventory: OpenInventory): readonly string[] {
+  if (new Set(inventory.readSettings(undefined).inventoryFolders).size > 1) return [];
+  const others = listUnconvertedFiles(inventory).map(({ path }) => path);
+  return inventory.format === 'typed' ? [inventory.path, ...others] : others;
+}
+
 /** The parsed files of a typed inventory. Ansible has parsed the other sources, so these have only their text. */
 export function listDocuments(inventory: OpenInventory): readonly Document[] {
   const others = listUnconvertedFiles(inventory);

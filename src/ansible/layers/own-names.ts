@@ -47,13 +47,18 @@ export function isHiddenByAnsible(
   reader: Reader,
   listLayers: () => readonly Layer[],
 ): boolean {
-  if (!ofHost.has(name) && !ofSource.has(name)) return isSetOnTop(name, reader);
+  if (!isReplaceable(name)) return isSetOnTop(name, reader);
   const kind = findDecidingLayer(listLayers(), name)?.kind;
   return kind === undefined || belowHost.has(kind) || (ofHost.has(name) && inDefinition.has(kind));
 }
 
+/** Whether a name is one of Ansible's that a value of the project can replace. */
+export function isReplaceable(name: string): boolean {
+  return ofHost.has(name) || ofSource.has(name);
+}
+
 export function isOwnName(name: string): boolean {
-  return isSetOnTop(name, 'role') || ofHost.has(name) || ofSource.has(name);
+  return isSetOnTop(name, 'role') || isReplaceable(name);
 }
 
 export function listOwnNames(): readonly string[] {

@@ -2,39 +2,24 @@
 import { once } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { stopAt } from '../../inventory/expr/expressions.js';
-import { unknownBecause } from '../templates/convert-value.js';
-import type { HostVariables, OtherVariables } from '../templates/template-inventory.js';
+import { unknownMembers } from '../templates/members.js';
+import type { HostVariables, Members } from '../templates/template-inventory.js';
 import { undecidedAt } from './nodes.js';
-import {
-  unknownValue,
-  alsoUnknown,
-  notSet,
-  type Value,
-  type Verdict,
-  type UnknownValue,
-} from './value.js';
+import { unknownValue, alsoUnknown, notSet, type Value, type UnknownValue } from './value.js';
 
 /** What a template can read. The values are as they are written, and may be templates again. */
 export interface Lookups {
   readonly read: (name: string) => Value;
-  /** Ansible's own variables, such as `role_path`. Undefined for any other name. */
+  /** Ansible's own variables, such as `role_path`. Undefined for any other name, and for one that the project replaces. */
   readonly readMagic: (name: string) => Value | undefined;
-  /** An entry of `groups`. */
-  readonly readGroup?: (name: string) => Value;
+  /** Without them, `groups` is unknown. */
+  readonly members?: Members;
   /** What Ansible gives a name that nothing sets, such as `ansible_host`. */
   readonly readDefault?: (name: string) => Node | undefined;
   readonly facts?: HostVariables['facts'];
   readonly openFinder?: HostVariables['openFinder'];
-  readonly openHostvars?: (() => Hostvars) | undefined;
-}
-
-/** The hosts in `hostvars`. */
-export interface Hostvars {
-  readonly has: (host: string) => Verdict;
-  /** Undefined if only a run knows them. */
-  readonly list: () => readonly string[] | undefined;
-  readonly lookupsOf: (host: string) => Lookups;
+  /** What `hostvars` has for a host. Without it, `hostvars` is unknown. */
+  readonly lookupsOf?: ((host: string) => Lookups) | undefined;
 }
 
 const undecided = undecidedAt(nowhere);
@@ -81,15 +66,14 @@ export function openChoices(lookups: Lookups, triesOptions = true): Choices {
   };
 }
 
-const ofInventory = /^(?:hostvars|group_names|inventory_(?:hostname(?:_short)?|dir|file))$/;
-
 /** The evaluator has no inventory here, so it must not answer for Ansible's variables itself. */
 export function toVariables(
   lookups: Lookups,
   choose: Choices['choose'],
   isTask = true,
 ): HostVariables {
-  const { read, readMagic, readGroup, readDefault, facts, openFinder, openHostvars } = lookups;
+  const { read, readMagic, readDefault, facts, openFinder, lookupsOf } = lookups;
+  const { members = unknownMembers } = lookups;
   const unknown = (name: string): Node | undefined =>
     choose(name, unknownValue('run-time', nowhere, name));
   return {
@@ -98,29 +82,21 @@ export function toVariables(
     get: (name) =>
       choose(name, read(name)) ??
       (isTask && name === 'ansible_host' ? (readDefault?.(name) ?? unknown(name)) : undefined),
-    getGroup: (name) => (readGroup ? choose(`groups.${name}`, readGroup(name)) : unknown('groups')),
+    members,
     lacks: (name) => readMagic(name) === notSet,
+    replacesMagic: (name) => readMagic(name) === undefined,
     getMagic(name) {
       const value = readMagic(name);
       if (value !== undefined) return choose(name, value);
-      return ofInventory.test(name) && !(name === 'hostvars' && openHostvars)
-        ? unknown(name)
-        : undefined;
+      return name === 'hostvars' && lookupsOf === undefined ? unknown(name) : undefined;
     },
     // Each evaluation gets a new `hostvars`, because the evaluator reuses a result if it reads the same objects.
-    openOthers: openHostvars && once(() => toOthers(openHostvars(), choose)),
-  };
-}
-
-function toOthers({ has, list, lookupsOf }: Hostvars, choose: Choices['choose']): OtherVariables {
-  const stop = (): never =>
-    stopAt(unknownBecause({ kind: 'run-time', message: 'only a run knows all its hosts' }));
-  return {
-    hosts: {
-      has: (host) => (has(host) === 'may' ? stop() : has(host) === 'yes'),
-      list: () => list() ?? stop(),
-    },
-    variablesOf: (host) =>
-      toVariables(lookupsOf(host), (name, value) => choose(`${host} ${name}`, value), false),
+    openOthers:
+      lookupsOf &&
+      once(() => ({
+        members,
+        variablesOf: (host) =>
+          toVariables(lookupsOf(host), (name, value) => choose(`${host} ${name}`, value), false),
+      })),
   };
 }

@@ -10,6 +10,7 @@ import type { Controller } from '../templates/controller.js';
 import { containsTemplate, type Path } from '../templates/convert-value.js';
 import { dependsOnTypes, decideCondition } from '../templates/decide-condition.js';
 import { createEvaluator, type Evaluator } from '../templates/evaluator.js';
+import { unknownMembers } from '../templates/members.js';
 import { isOldCoreNote, type ResultNote } from '../templates/notes.js';
 import {
   type ParsedTemplates,
@@ -188,7 +189,7 @@ function createLevels(
     },
     files: [],
     variablesOf: () => ({ get: () => undecidedAt(nowhere) }),
-    read: () => ({ groups: new Map(), hosts: new Set(), membersOf: () => [] }),
+    read: unknownMembers.read,
   };
   const create = (notesReads: boolean): Evaluator => {
     const noteRead = (node: Node, path: Path, scope?: TemplateScope): void => {

@@ -4,12 +4,14 @@ import { byCodePoint } from '../../base/data/order.js';
 import { nowhere } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { everything } from '../../inventory/resolve/select.js';
-import type { OpenInventory } from '../layers/open-inventory.js';
+import { listInventoryPaths, type OpenInventory } from '../layers/open-inventory.js';
+import { carrierNames } from '../output/host-carriers.js';
 import { readBack, type ReadInventory } from '../output/read-back.js';
 import type { PlaybookFolder } from '../playbooks/model.js';
 import { keyOfValue, listAt, mapAt } from '../playbooks/nodes.js';
 import { knownValue, oneOf, unknownValue, type Value } from '../playbooks/value.js';
 import { containsTemplate } from '../templates/convert-value.js';
+import { unknownMembers } from '../templates/members.js';
 import type { ResultNote } from '../templates/notes.js';
 import { addLinks, rankGroups } from '../vars-files/precedence.js';
 import type { FolderViews, SeenHost } from './host-views.js';
@@ -26,6 +28,10 @@ export const noHost = '\0';
 
 export interface Hosts {
   readonly read: () => ReadInventory;
+  /** Whether Ansible also gets groups that carry shared values, which `read` leaves out. */
+  readonly hasCarriers: () => boolean;
+  /** The paths of the files that Ansible reads as inventories. */
+  readonly files: readonly string[];
   readonly matcher: () => Matcher;
   /** The implicit `localhost`, if its variables are known. It then takes the place of the other host. */
   readonly implicit?: string | undefined;
@@ -47,6 +53,8 @@ export interface HostView {
   /** Notes on its variables files that cannot be read. */
   readonly listNotes: (name: string) => readonly ResultNote[];
   readonly readGroupNames: () => Value;
+  /** Whether its value in the inventory takes the place of Ansible's, as for `inventory_dir`. */
+  readonly replacesMagic: (name: string) => boolean;
   readonly viewJoinable: () => JoinableView | undefined;
   readonly hasInHostVars: (name: string) => boolean;
   /** The paths of its variables files that cannot be read, each on a line. */
@@ -66,6 +74,7 @@ const unknownView: HostView = {
   get: () => undefined,
   listNotes: () => [],
   readGroupNames: () => unknown,
+  replacesMagic: () => false,
   viewJoinable: () => undefined,
   hasInHostVars: () => false,
   listUnread: () => '',
@@ -73,10 +82,12 @@ const unknownView: HostView = {
 
 /** For a project without an inventory. Its plays run for the other host alone, which has no variables. */
 export function openNoHosts(): Hosts {
-  const read: ReadInventory = { groups: new Map(), hosts: new Set(), membersOf: () => [] };
+  const { read } = unknownMembers;
   return {
-    read: () => read,
-    matcher: once(() => openMatcher(read)),
+    read,
+    hasCarriers: () => false,
+    files: [],
+    matcher: once(() => openMatcher(read())),
     listAll: () => [],
     isComplete: false,
     listGroups: () => [],
@@ -122,12 +133,15 @@ export function openHosts(
       get: (name) => seen().variables.get(name),
       listLayers: (name) => memo(layers, name, findLayers),
       readGroupNames: once(() => toValue(host, membership)),
+      replacesMagic: (name) => seen().variables.replacesMagic?.(name) === true,
       hasInHostVars: (name) => hasInHostVars(seen(), name),
       listUnread: once(() => listUnread(seen(), joinable())),
     };
   };
   const hosts: Hosts = {
     read,
+    hasCarriers: once(() => carrierNames(inventory.select(everything).value).length > 0),
+    files: listInventoryPaths(inventory),
     matcher: once(() => openMatcher(read())),
     implicit: inventory.implicitHost,
     listAll: once(() => [...read().hosts, ...(hosts.implicit ? [hosts.implicit] : [])]),

@@ -1,38 +1,30 @@
 /** What `hostvars` has at a step: the inventory, what tasks have set, and `-e`. Every command reads other hosts here. */
 import { oncePerObject } from '../../base/data/memo.js';
-import { controllerNames } from '../../base/text/ansible-names.js';
-import type { Hostvars } from '../playbooks/choices.js';
+import type { Lookups } from '../playbooks/choices.js';
 import { unknownValue, type Value } from '../playbooks/value.js';
-import { listGivenFacts, readMagic } from './magic.js';
-import { mayHaveGained, readGroup } from './membership.js';
-import { readRanks, inHostvars } from './ranks.js';
+import { isInHostvars } from '../templates/magic-variables.js';
+import { membersAt } from './membership.js';
+import { listGivenFacts } from './play-vars.js';
+import { aboveInHostvars, inHostvars, readMagic, readRanks } from './ranks.js';
 import { finderAt, outsideRoles } from './sources.js';
 import type { Viewpoint, Step, Write } from './trace.js';
 
 /** The reads of one task, for all its hosts. If each host reads all the others, that takes quadratic time. */
 const maxReads = 100_000;
 
-export function hostvarsAt(reader: Viewpoint): Hostvars {
+/** What a template reads in `hostvars[host]`. */
+export function lookupsOfHost(reader: Viewpoint, host: string): Lookups {
   const { step } = reader;
-  const { hosts, keep } = step.run.interpreter;
-  const mayHaveMore = (): boolean => !hosts.isComplete || mayHaveGained(step, 'all');
-  const budget = keep(step, hostvarsAt, () => ({ left: maxReads }));
+  const budget = step.run.interpreter.keep(step, lookupsOfHost, () => ({ left: maxReads }));
   return {
-    list: () => (mayHaveMore() ? undefined : [...hosts.read().hosts]),
-    has(host) {
-      if (hosts.read().hosts.has(host)) return 'yes';
-      return controllerNames.has(host) || mayHaveMore() ? 'may' : 'no';
-    },
-    lookupsOf: (host) => ({
-      read: (name) =>
-        budget.left-- > 0
-          ? readOfHost(reader, host, name)
-          : unknownValue('limit', step.node, 'hostvars'),
-      readMagic: (name) => readMagicOfHost(step, host, name),
-      readGroup: (name) => readGroup(step, name),
-      facts: listGivenFacts(step),
-      openFinder: finderAt(outsideRoles(step)),
-    }),
+    read: (name) =>
+      budget.left-- > 0
+        ? readOfHost(reader, host, name)
+        : unknownValue('limit', step.node, 'hostvars'),
+    readMagic: (name) => readMagicOfHost(step, host, name),
+    members: membersAt(step),
+    facts: listGivenFacts(step),
+    openFinder: finderAt(outsideRoles(step)),
   };
 }
 
@@ -57,14 +49,14 @@ export function readOfHost(
 
 /** Of Ansible's own variables, `hostvars` lacks those of the play and the role. */
 export function readMagicOfHost(step: Step, host: string, name: string): Value | undefined {
-  if (!/^(?:inventory_|group_names$|playbook_dir$)/.test(name)) return undefined;
+  if (!isInHostvars(name)) return undefined;
   return step.run.interpreter.sharing.apart(() =>
-    readMagic({ step: fromOutside(step), host }, name),
+    readMagic({ step: fromOutside(step), host }, name, aboveInHostvars),
   );
 }
 
 /** The step without its conditions. That the reader has got into a block does not mean that another host has. */
-const fromOutside = oncePerObject((step: Step): Step => ({
+export const fromOutside = oncePerObject((step: Step): Step => ({
   ...step,
   scope: { ...step.scope, conditions: [] },
 }));

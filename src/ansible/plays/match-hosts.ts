@@ -19,7 +19,7 @@ import { resolveOne } from '../playbooks/resolve-name.js';
 import { canCreate } from '../playbooks/run-time.js';
 import { lowest, negate, nodeOf, type Verdict } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
-import { hasFixedOrder } from '../templates/magic-variables.js';
+import { hasFixedOrder, hasKnownOrder } from '../templates/members.js';
 import { findParents } from '../vars-files/precedence.js';
 import type { Join } from './joins.js';
 
@@ -83,7 +83,7 @@ export function openMatcher(inventory: ReadInventory): Matcher {
       listFirst() {
         const end = added.findIndex((part) => !isPlain(part) || !hasFixedOrder(inventory, part));
         // A group that may have gained hosts has them before those of the next part.
-        const last = added.findIndex((part) => variables.readGroup?.(part).kind === 'unknown');
+        const last = added.findIndex((part) => variables.members?.mayHaveGained(part));
         const parts = added
           .slice(0, end < 0 ? undefined : end)
           .slice(0, last < 0 ? undefined : last + 1);
@@ -109,11 +109,14 @@ function mayShift(
   part: string,
   host: string,
   select: ReturnType<typeof hostSelector>,
-  { readGroup }: Variables,
+  { members }: Variables,
 ): boolean {
-  if (!/\[-\d+\]$/.test(part)) return false;
+  if (members === undefined || !/\[-\d+\]$/.test(part)) return false;
   const group = withoutSubscript(part);
-  return select(group).value.has(host) && readGroup?.(group).kind === 'unknown';
+  return (
+    select(group).value.has(host) &&
+    (members.mayHaveGained(group) || !hasKnownOrder(members, group))
+  );
 }
 
 function isPlain(part: string): boolean {

@@ -2,12 +2,12 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
-import { nowhere } from '../../base/source/source.js';
-import { listAt } from '../playbooks/nodes.js';
+import type { ReadInventory } from '../output/read-back.js';
+import type { NamePattern } from '../playbooks/name-pattern.js';
 import { canCreate, type Created } from '../playbooks/run-time.js';
-import { knownValue, notSet, unknownValue, type Value } from '../playbooks/value.js';
-import { hasFixedOrder } from '../templates/magic-variables.js';
+import type { Members } from '../templates/template-inventory.js';
 import type { ByHost } from './by-host.js';
+import type { HostView } from './hosts.js';
 import { keyOfJoin, noMembership, toJoined, type Join, type Membership } from './joins.js';
 import { countWrites, listOutOfOrder, visitChanges } from './state.js';
 import type { Interpreter, PlayRun, Step, Viewpoint } from './trace.js';
@@ -34,6 +34,17 @@ export function membershipAt({ step, isTesting }: Omit<Viewpoint, 'host'>): ByHo
     sharing.share((host) =>
       extend(run.joinedBefore(host), { step, host, isTesting: isTesting === true }),
     ),
+  );
+}
+
+/** Asks the inventory about the host, with the groups that it has at the step. */
+export function askView<T>(viewpoint: Viewpoint, question: (view: HostView) => T): T {
+  const { run, play } = viewpoint.step;
+  const { hosts, sharing } = run.interpreter;
+  const membership = membershipAt(viewpoint);
+  return sharing.ask(
+    (host) => question(hosts.see(play.folder, host, membership(host))),
+    viewpoint.host,
   );
 }
 
@@ -115,40 +126,69 @@ export function toMembership(
   }));
 }
 
-/** An entry of `groups`. The hosts of a group that an earlier task may have filled are unknown. */
-export function readGroup(step: Step, group: string): Value {
-  const { keep, hosts, takesVisible } = step.run.interpreter;
-  const read = hosts.read();
-  if (mayHaveGained(step, group)) return unknownValue('order', nowhere);
-  return keep(read, `members ${group}`, () => {
-    if (!takesVisible && !hasFixedOrder(read, group)) return unknownValue('order', nowhere);
-    return read.groups.has(group) ? knownValue(listAt(nowhere, read.membersOf(group))) : notSet;
-  });
+/** What `groups` and `hostvars` have at a step. */
+export function membersAt(step: Step): Members {
+  const { hosts, takesVisible } = step.run.interpreter;
+  return {
+    read: hosts.read,
+    mayHaveGained: (group) => mayHaveGained(step, group),
+    mayHaveMore(kind) {
+      if (!hosts.isComplete && !takesVisible) return true;
+      if (kind === 'host') return mayHaveGained(step, 'all');
+      return (
+        hosts.hasCarriers() ||
+        mayHaveCreated(step, 'new group', (created) => mayBeNewGroup(created, hosts.read()))
+      );
+    },
+    trustsOrder: takesVisible,
+  };
+}
+
+function mayBeNewGroup({ kind, isOpen, patterns }: Created, { groups }: ReadInventory): boolean {
+  const isNew = ([name = '', ...rest]: NamePattern): boolean =>
+    rest.length > 0 || !groups.has(name);
+  return kind === 'group' && (isOpen || patterns.some(isNew));
 }
 
 /** Whether an earlier task may have changed the hosts of a group. */
-export function mayHaveGained({ run, scope, time }: Step, group: string): boolean {
-  const { keep, hosts } = run.interpreter;
-  const { joins } = run.state;
+function mayHaveGained(step: Step, group: string): boolean {
+  const { keep, hosts } = step.run.interpreter;
   const read = hosts.read();
+  const mayName = (created: Created, name: string): boolean =>
+    created.isOpen
+      ? !created.isOfFacts ||
+        hosts.matcher().fits({ ...created, parents: [], isCertain: false }, name)
+      : canCreate(created, name);
+  return mayHaveCreated(step, `changed ${group}`, (created) => {
+    if (group === 'all') return created.kind === 'host';
+    if (group === 'ungrouped') return true;
+    const below = keep(read, `below ${group}`, () => [
+      ...reachableFrom([group], (name) => read.groups.get(name)?.children),
+    ]);
+    return created.kind === 'group' && below.some((name) => mayName(created, name));
+  });
+}
+
+/** Whether a task before the step may have created a host or group that passes the test. `key` names the test. */
+function mayHaveCreated(
+  { run, scope, time }: Step,
+  key: string,
+  test: (created: Created) => boolean,
+): boolean {
+  const { joins } = run.state;
+  if (joins.length === 0) return false;
   const count = countWrites(joins, time);
   const end = listOutOfOrder(scope.conditions)[0]?.end ?? 0;
   const early = joins.slice(count, countWrites(joins, end));
-  const below = keep(read, `below ${group}`, () => [
-    ...reachableFrom([group], (name) => read.groups.get(name)?.children),
-  ]);
-  const changes = (created: Created): boolean => {
-    if (group === 'all') return created.kind === 'host';
-    return (
-      group === 'ungrouped' ||
-      (created.kind === 'group' &&
-        (created.isOpen || below.some((name) => canCreate(created, name))))
-    );
-  };
   return (
-    early.some(({ written }) => written.some(changes)) ||
-    keep(run.state, `changed ${count} ${group}`, () =>
-      joins.slice(0, count).some(({ listCreated }) => listCreated().some(changes)),
+    early.some(({ written }) => written.some(test)) ||
+    run.interpreter.keep(run.state, `${count} ${key}`, () =>
+      joins.slice(0, count).some(({ listCreated }) => listCreated().some(test)),
     )
   );
+}
+
+/** Whether a task may add a host to a group while the tasks run for which the start of a play or role stands. */
+export function hasJoinsWithin({ run: { joins }, time, until }: Step): boolean {
+  return countWrites(joins, until) > countWrites(joins, time);
 }

@@ -2,6 +2,7 @@
 import { pushAll } from '../../base/data/arrays.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
+import { isReplaceable } from '../layers/own-names.js';
 import { itemsOf, mapsOf, textOf } from '../playbooks/fields.js';
 import { locateResolved, noteUnlocated } from '../playbooks/locate-files.js';
 import { mapAt, undecidedAt } from '../playbooks/nodes.js';
@@ -10,12 +11,13 @@ import { resolveName } from '../playbooks/resolve-name.js';
 import { dropRepeats, type VarsSource } from '../playbooks/role-order.js';
 import { unknownValue } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
-import { listExtraVars } from '../vars-files/extra-vars.js';
+import { isFact, nameOfFact } from '../templates/run-time-names.js';
+import { findExtraValue, listExtraVars } from '../vars-files/extra-vars.js';
 import { chooseValue, type Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
-import { askView, readMagic, listGivenFacts } from './magic.js';
-import { membershipAt } from './membership.js';
-import type { PlayRun, Viewpoint } from './trace.js';
+import { askView, membershipAt } from './membership.js';
+import { readAnsibleValue } from './situation.js';
+import type { PlayRun, Step, Viewpoint } from './trace.js';
 import { setsAny, type Names, type PlayLayer, type Stack } from './written-layers.js';
 
 export function listPlayVars({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
@@ -51,6 +53,24 @@ export function listGivenVars({ interpreter }: PlayRun, names: Names): readonly 
   )(names);
 }
 
+/** The facts in `-e`, in either spelling: `ansible_os_family`, or `os_family` in `ansible_facts`. */
+export function listGivenFacts({ run }: Step): ReadonlyMap<string, Node> {
+  const { project, keep } = run.interpreter;
+  return keep(project, listGivenFacts, () => {
+    const entries = listExtraVars(project.files.all).flatMap((vars) =>
+      typeof vars === 'string' ? [] : vars.entries,
+    );
+    const named = entries.flatMap(({ key, value }) =>
+      key === 'ansible_facts'
+        ? mapsOf(value).flatMap((map) =>
+            map.entries.map((fact) => [nameOfFact(fact.key), fact.value] as const),
+          )
+        : [[key, value] as const],
+    );
+    return new Map(named.filter(([name]) => isFact(name) && name !== 'ansible_facts'));
+  });
+}
+
 /** Ansible evaluates their names again at each task, so a group that the host joins can change them. */
 export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly PlayLayer[] {
   const { step, host } = viewpoint;
@@ -74,7 +94,7 @@ export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly Play
 function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   const { step, host } = viewpoint;
   const { run, play } = step;
-  const { templates, layers } = run.interpreter;
+  const { project, templates, layers } = run.interpreter;
   const sources: VarsSource[] = [];
   const ranks: readonly Rank<string>[] = [
     (name) => run.exposed().defaults([name]),
@@ -86,7 +106,10 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   ];
   const variables = templates.open({
     read: (name) => chooseValue(ranks, name, name),
-    readMagic: (name) => readMagic(viewpoint, name),
+    readMagic: (name) =>
+      isReplaceable(name) && findExtraValue(project.files.all, name)
+        ? undefined
+        : readAnsibleValue(viewpoint, name),
     facts: listGivenFacts(step),
   });
   for (const entry of itemsOf(nodeAt(play.node, 'vars_files')))

@@ -1,6 +1,7 @@
 /** The layers that a play puts below and above those of the inventory, in Ansible's order of precedence. */
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isReplaceable } from '../layers/own-names.js';
 import { lineOf, type RoleUse } from '../playbooks/model.js';
 import { mayBe } from '../playbooks/name-pattern.js';
 import { mapAt, undecidedAt } from '../playbooks/nodes.js';
@@ -14,8 +15,9 @@ import { isInclude, listLoopVariables } from '../playbooks/tasks.js';
 import type { Value } from '../playbooks/value.js';
 import { chooseValue, type Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
-import { askView } from './magic.js';
+import { askView } from './membership.js';
 import { listGivenVars, listPlayVars, listPrompts, listVarsFiles } from './play-vars.js';
+import { readAnsibleValue } from './situation.js';
 import { visitChanges } from './state.js';
 import type { Exposure, Log, PlayRun, Step, Viewpoint, Write } from './trace.js';
 import { keyOfNames, setsAny, type Names, type PlayLayer, type Stack } from './written-layers.js';
@@ -54,14 +56,14 @@ export const aboveInventory: readonly Rank<Question>[] = [
   ({ step, names }) => listGivenVars(step.run, names),
 ];
 
-/** All ranks of `hostvars`, which has nothing of a play or a role. */
-export const inHostvars: readonly Rank<Question>[] = [
-  listUnread,
-  askInventory,
+/** The ranks that `hostvars` has above the inventory. It has nothing of a play or a role. */
+export const aboveInHostvars: readonly Rank<Question>[] = [
   listAdded,
   ...ofTasks,
   ({ step, names }) => listGivenVars(step.run, names),
 ];
+
+export const inHostvars: readonly Rank<Question>[] = [listUnread, askInventory, ...aboveInHostvars];
 
 const withoutUnread = oncePerObject((ranks: readonly Rank<Question>[]) =>
   ranks.map(
@@ -78,6 +80,20 @@ export function readRanks(
   step.run.namesRead.add(name);
   const asked = step.run.interpreter.takesVisible ? withoutUnread(ranks) : ranks;
   return chooseValue(asked, { step, host, isTesting, names: [name], wants: 'value' }, name);
+}
+
+/** One of Ansible's own variables. Undefined if the host's own value, or a layer of the ranks `above` it, may replace it. */
+export function readMagic(
+  viewpoint: Viewpoint,
+  name: string,
+  above = aboveInventory,
+): Value | undefined {
+  if (!isReplaceable(name)) return readAnsibleValue(viewpoint, name);
+  const question: Question = { ...viewpoint, names: [name], wants: 'layers' };
+  const isReplaced =
+    above.some((rank) => rank(question).some(({ vars }) => setsAny(vars, [name]))) ||
+    (viewpoint.host !== noHost && askView(viewpoint, (view) => view.replacesMagic(name)));
+  return isReplaced ? undefined : readAnsibleValue(viewpoint, name);
 }
 
 export function askInventory(question: Question): readonly PlayLayer[] {

@@ -8,17 +8,20 @@ import { notSet, nodeOf, type Value } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import type { Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
-import { hostvarsAt } from './hostvars.js';
-import { readMagic, listGivenFacts } from './magic.js';
-import { readGroup } from './membership.js';
+import { lookupsOfHost } from './hostvars.js';
+import { membersAt } from './membership.js';
+import { listGivenFacts } from './play-vars.js';
 import {
+  aboveInHostvars,
   aboveInventory,
   askInventory,
   belowInventory,
   listUnread,
+  readMagic,
   readRanks,
   type Question,
 } from './ranks.js';
+import { readAnsibleValue } from './situation.js';
 import { finderAt } from './sources.js';
 import type { Interpreter, Step, Viewpoint } from './trace.js';
 import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
@@ -38,7 +41,7 @@ export function readDefault(viewpoint: Viewpoint, name: string): Node | undefine
   );
   if (name !== 'ansible_host' || isDelegated || read(viewpoint, 'ansible_ssh_host') !== notSet)
     return undefined;
-  return nodeOf(readMagic(viewpoint, 'inventory_hostname') ?? notSet);
+  return nodeOf(readAnsibleValue(viewpoint, 'inventory_hostname') ?? notSet);
 }
 
 /** Use it within one computation for one host, since it remembers what it has read. */
@@ -47,11 +50,11 @@ export function variablesAt(viewpoint: Viewpoint): Variables {
   return viewpoint.step.run.interpreter.templates.open({
     read: (name) => memo(values, name, () => read(viewpoint, name)),
     readMagic: (name) => readMagic(viewpoint, name),
-    readGroup: (name) => readGroup(viewpoint.step, name),
+    members: membersAt(viewpoint.step),
     readDefault: (name) => readDefault(viewpoint, name),
     facts: listGivenFacts(viewpoint.step),
     openFinder: finderAt(viewpoint.step),
-    openHostvars: viewpoint.host === noHost ? undefined : () => hostvarsAt(viewpoint),
+    lookupsOf: viewpoint.host === noHost ? undefined : (host) => lookupsOfHost(viewpoint, host),
   });
 }
 
@@ -86,12 +89,17 @@ export function listWrittenLayers(step: Step, host: string, names?: Names): Scop
   )(host);
 }
 
-function collect(question: Question): ScopeLayers {
+/** Like `listLayers`, but only those that `hostvars` has. */
+export function listHostvarsLayers(step: Step, host: string, names: Names): ScopeLayers {
+  return collect({ step, host, names, wants: 'layers' }, [], aboveInHostvars);
+}
+
+function collect(question: Question, below = belowInventory, above = aboveInventory): ScopeLayers {
   const ask = (ranks: readonly Rank<Question>[]): readonly PlayLayer[] => {
     const layers = ranks.flatMap((rank) => rank(question));
     return layers.length < 2 ? layers : dropRepeatsOf(layers, ({ vars }) => vars);
   };
-  return toScopeLayers(question.step.run.interpreter, ask(belowInventory), ask(aboveInventory));
+  return toScopeLayers(question.step.run.interpreter, ask(below), ask(above));
 }
 
 export function toScopeLayers(

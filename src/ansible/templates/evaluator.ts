@@ -367,6 +367,7 @@ function render(state: State, scope: TemplateScope, node: StringNode, frame: Fra
   const parsed = state.parse(node.value);
   if (parsed.obstacle !== undefined) return stopAt(unknownBecause(parsed.obstacle));
   if (parsed.usesSets) addNotes(frame, [setOrderNote]);
+  frame.ignoresGroupOrder = parsed.ignoresGroupOrder;
   const lookUp = (name: string): Raw | undefined =>
     state.scopes.lookUp(scope, name, node.variables?.get(name));
   const asked: LookedUp[] = [];

@@ -30,6 +30,8 @@ export interface Frame {
   hasSearched: boolean;
   /** True if it has read a value whose Python type this program does not model. */
   hasOpaqueType: boolean;
+  /** True if its own text only sorts or counts the hosts of groups. */
+  ignoresGroupOrder: boolean;
   /** Whether a template that it has read may return escaped text, and whether it may itself. */
   readsEscaped: boolean;
   isEscaped: boolean;
@@ -63,6 +65,7 @@ export function createFrame(path: Path, host: string | undefined): Frame {
     hasUnreadFiles: false,
     hasSearched: false,
     hasOpaqueType: false,
+    ignoresGroupOrder: false,
     readsEscaped: false,
     isEscaped: false,
     readsDiffering: false,

@@ -1,4 +1,8 @@
-/** The variables that Ansible derives from the inventory: the host's name, its file, and groups. */
+/**
+ * The table of the variables that Ansible sets itself, as far as they are known before a run. Every reader of
+ * templates gets them here. `members.ts` has `groups` and `hostvars`, and `../layers/own-names.ts` says which
+ * values of a project replace them.
+ */
 import { dirname } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -6,28 +10,103 @@ import { shortName } from '../../inventory/resolve/host-scope.js';
 import type { ReadInventory } from '../output/read-back.js';
 import type { TemplateInventory } from './template-inventory.js';
 
-/** The value of a variable that describes one host; undefined for other names. */
+/**
+ * Where a template is read. Each member is undefined if it is not known there. `Names` is the form in which
+ * the reader has the lists that may be long or undecided.
+ */
+export interface Situation<Names> {
+  readonly host: () => string | undefined;
+  readonly groupNames: () => Names | undefined;
+  /** The absolute paths of the files that Ansible reads as inventories. */
+  readonly inventoryFiles: readonly string[];
+  /** Takes the place of the folders of these files. */
+  readonly inventoryFolders?: readonly string[] | undefined;
+  readonly playbookDir: string | undefined;
+  readonly role?: { readonly path: string; readonly name: string | undefined } | undefined;
+  readonly play?: PlaySituation<Names> | undefined;
+  readonly flags?: CommandLine | undefined;
+}
+
+/** The names of roles include their collections. */
+export interface PlaySituation<Names> {
+  readonly name: () => string | undefined;
+  readonly hosts: () => Names | undefined;
+  readonly role: () => string | undefined;
+  readonly parentRoles: () => readonly string[] | undefined;
+}
+
+interface CommandLine {
+  readonly tags: readonly string[];
+  readonly skipTags: readonly string[];
+  readonly limit: { readonly text: string } | undefined;
+}
+
+/** Undefined if the value is not known, and null if Ansible certainly sets none. */
+export type MagicValue<Names> = Names | readonly string[] | string | boolean | null | undefined;
+
+type MagicVariable = <Names>(situation: Situation<Names>) => MagicValue<Names>;
+
+/** The variables that `hostvars` has too. */
+const ofHost: Readonly<Record<string, MagicVariable>> = {
+  inventory_hostname: ({ host }) => host(),
+  inventory_hostname_short: ({ host }) => {
+    const name = host();
+    return name && shortName(name);
+  },
+  inventory_file: ({ inventoryFiles }) => commonValue(inventoryFiles),
+  inventory_dir: ({ inventoryFiles, inventoryFolders }) =>
+    commonValue(inventoryFolders ?? inventoryFiles.map((file) => dirname(file))),
+  group_names: ({ groupNames }) => groupNames(),
+  playbook_dir: ({ playbookDir }) => playbookDir,
+  ansible_run_tags: ({ flags }) => flags?.tags,
+  ansible_skip_tags: ({ flags }) => flags?.skipTags,
+  ansible_limit: ({ flags }) => flags && (flags.limit?.text ?? null),
+  ansible_check_mode: ({ flags }) => flags && false,
+};
+
+const playHosts = [
+  'ansible_play_hosts',
+  'ansible_play_hosts_all',
+  'ansible_play_batch',
+  'play_hosts',
+];
+const readPlayHosts: MagicVariable = ({ play }) => play?.hosts();
+
+const ofTask: Readonly<Record<string, MagicVariable>> = {
+  role_path: ({ role }) => role?.path,
+  role_name: ({ role }) => role?.name,
+  ansible_role_name: ({ play }) => play?.role(),
+  ansible_parent_role_names: ({ play }) => play?.parentRoles(),
+  ansible_play_name: ({ play }) => play?.name(),
+  ...Object.fromEntries(playHosts.map((name) => [name, readPlayHosts])),
+};
+
+export const magicVariables: ReadonlyMap<string, MagicVariable> = new Map(
+  Object.entries({ ...ofHost, ...ofTask }),
+);
+
+export function isInHostvars(name: string): boolean {
+  return Object.hasOwn(ofHost, name);
+}
+
+export function namesPlayHosts(name: string): boolean {
+  return playHosts.includes(name);
+}
+
+/** The value for a host before any play. */
 export function findMagicValue(
   inventory: TemplateInventory,
   host: string,
   name: string,
 ): string | readonly string[] | undefined {
-  switch (name) {
-    case 'inventory_hostname':
-      return host;
-    case 'inventory_hostname_short':
-      return shortName(host);
-    case 'inventory_file':
-      return commonValue(inventory.files);
-    case 'inventory_dir':
-      return commonValue(inventory.files.map((file) => dirname(file)));
-    case 'playbook_dir':
-      return inventory.playbookDir;
-    case 'group_names':
-      return groupsByHost(inventory.read()).get(host) ?? [];
-    default:
-      return undefined;
-  }
+  const value = magicVariables.get(name)?.<readonly string[]>({
+    host: () => host,
+    groupNames: () => groupsByHost(inventory.read()).get(host) ?? [],
+    inventoryFiles: inventory.files,
+    playbookDir: inventory.playbookDir,
+  });
+  // Only a command line gives a boolean or null.
+  return typeof value === 'boolean' ? undefined : (value ?? undefined);
 }
 
 /** With several files, it is not known which of them first defines a host. */
@@ -44,20 +123,3 @@ export const groupsByHost = /* @__PURE__ */ oncePerObject(
     return groups;
   },
 );
-
-/**
- * Whether Ansible always lists the hosts of a group in the same order. It does not if two groups
- * on one level below it have children, because it keeps each level in a Python set.
- */
-export function hasFixedOrder({ groups }: ReadInventory, group: string): boolean {
-  const seen = new Set([group]);
-  const listUnseen = (name: string): readonly string[] =>
-    groups.get(name)?.children.filter((child) => !seen.has(child)) ?? [];
-  for (let level = [group]; level.length > 0;) {
-    const [children = [], ...others] = level.map(listUnseen).filter(({ length }) => length > 0);
-    if (others.length > 0) return false;
-    for (const child of children) seen.add(child);
-    level = [...children];
-  }
-  return true;
-}

@@ -18,6 +18,10 @@ export type ResultNote = { readonly text: string } & (
     }
 );
 
+export function assumption(subject: string, claim: string): ResultNote {
+  return { kind: 'assumption', subject, text: `the result assumes that ${claim}` };
+}
+
 export function isOldCoreNote({ kind }: Pick<ResultNote, 'kind'>): boolean {
   return kind === 'old-core';
 }

@@ -6,6 +6,7 @@ import { scanJinja } from '../../inventory/expr/scan-jinja.js';
 import { parseVariable, hasFilter } from '../../inventory/expr/template-files.js';
 import { listLookupReads } from './lookup-reads.js';
 import { dependsOnSetOrder } from './set-order.js';
+import { ignoresGroupOrder } from './members.js';
 import type { Obstacle } from './template-inventory.js';
 
 export type ParsedTemplate = {
@@ -13,6 +14,8 @@ export type ParsedTemplate = {
   readonly usesSets: boolean;
   /** True if it asks for Python types, which differ for encrypted strings and `hostvars`. */
   readonly inspectsTypes: boolean;
+  /** True if it only sorts or counts the hosts of groups. */
+  readonly ignoresGroupOrder: boolean;
 } & (
   | { readonly template: TemplateText; readonly obstacle?: undefined }
   | { readonly obstacle: Obstacle }
@@ -59,6 +62,7 @@ export function createTemplateReader({ trees, paths }: ParsedTemplates): {
 function parse(text: string): ParsedTemplate {
   const traits = {
     usesSets: /[|.'"]\s*(?:union|intersect|(?:symmetric_)?difference)\b/.test(text),
+    ignoresGroupOrder: ignoresGroupOrder(text),
     inspectsTypes: /\b(?:type_debug|vault_encrypted)\b/.test(text),
   };
   const parsed = parseVariable(text);

@@ -8,6 +8,7 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { listTemplates, type FoundTemplate, type Path } from './convert-value.js';
 import type { Evaluator } from './evaluator.js';
 import { findMagicValue } from './magic-variables.js';
+import { gainedHosts } from './members.js';
 import { describeUnset, globalNames, isMagic, type TemplateScope } from './scopes.js';
 import type { Obstacle } from './template-inventory.js';
 
@@ -92,6 +93,8 @@ function readEntry(
 
 function readGroup({ inventory }: Evaluator, scope: TemplateScope, group: string): Read {
   const [read, path] = [inventory.read(), ['groups', group]];
+  if (scope.variables.members?.mayHaveGained(group) === true)
+    return { kind: 'missing', scope, path, obstacle: gainedHosts };
   return read.groups.has(group)
     ? { kind: 'magic', scope, path, value: read.membersOf(group) }
     : { kind: 'missing', scope, path, obstacle: undefined };

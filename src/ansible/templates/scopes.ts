@@ -5,6 +5,7 @@
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { lazyDict, list, stopAt, type Raw, type Value } from '../../inventory/expr/expressions.js';
+import { anything, decisive } from '../../inventory/expr/template-files.js';
 import { isOwnName, isSetOnTop } from '../layers/own-names.js';
 import {
   isTemplate,
@@ -14,17 +15,17 @@ import {
   type Templates,
 } from './convert-value.js';
 import { addNotes, type Frame } from './frames.js';
-import { findMagicValue, hasFixedOrder } from './magic-variables.js';
+import { findMagicValue } from './magic-variables.js';
+import { createGroups, createHostvars, membersBeforePlays, stopAtRunTime } from './members.js';
 import { findRunTimeObstacle, hasAlias, isCommonFact, nameOfFact } from './run-time-names.js';
 import type {
   HostVariables,
-  Lookup,
+  Members,
   Obstacle,
   TemplateInventory,
   OtherVariables,
 } from './template-inventory.js';
-import { controllerNames } from '../../base/text/ansible-names.js';
-import type { ResultNote } from './notes.js';
+import { assumption } from './notes.js';
 
 /** One host, as a task or `hostvars` sees it. */
 export interface TemplateScope extends Templates {
@@ -66,7 +67,7 @@ interface Machinery {
 
 interface Context extends Machinery {
   readonly inventory: TemplateInventory;
-  readonly groups: Raw;
+  readonly groupsOf: (reader: TemplateScope) => Raw;
   readonly hostvarsOf: (reader: TemplateScope) => Raw;
 }
 
@@ -89,22 +90,24 @@ export function createScopes(inventory: TemplateInventory, machinery: Machinery)
     };
     return scope;
   };
-  const openHostvars = oncePerObject(({ variablesOf, hosts }: OtherVariables) => {
+  const openHostvars = oncePerObject(({ variablesOf, members }: OtherVariables) => {
     const scopes = new Map<string, TemplateScope>();
     const scopeOf = (host: string): TemplateScope =>
       memo(scopes, host, () => open(host, variablesOf(host), false));
     const entryOf = (host: string): Raw => allVariables(context, scopeOf(host));
-    const dict = hosts
-      ? lazyDict((host) => (hosts.has(host) ? entryOf(host) : undefined), hosts.list)
-      : createHostvars(inventory, machinery, entryOf);
-    return { scopeOf, dict };
+    return { scopeOf, dict: createHostvars(members, machinery, entryOf) };
   });
+  const openGroups = oncePerObject((members: Members) => createGroups(members, machinery));
+  const beforePlays: OtherVariables = {
+    variablesOf: inventory.variablesOf,
+    members: membersBeforePlays(inventory.read),
+  };
   const seenBy = (reader: TemplateScope | undefined): ReturnType<typeof openHostvars> =>
-    openHostvars(reader?.variables.openOthers?.() ?? inventory);
+    openHostvars(reader?.variables.openOthers?.() ?? beforePlays);
   const context: Context = {
     ...machinery,
     inventory,
-    groups: createGroups(inventory, machinery),
+    groupsOf: (reader) => openGroups(reader.variables.members ?? beforePlays.members),
     hostvarsOf: (reader) => seenBy(reader).dict,
   };
   return {
@@ -123,25 +126,13 @@ export function createScopes(inventory: TemplateInventory, machinery: Machinery)
   };
 }
 
-function record({ current }: Machinery, lookup: Lookup): void {
-  (current().indirect ??= []).push(lookup);
-}
-
 /** The variables that Ansible adds, which no variable of the user can replace. */
 function findMagic(context: Context, scope: TemplateScope, name: string): Raw | undefined {
-  const { getMagic, getGroup } = scope.variables;
-  const convert = (node: Node | undefined): Raw | undefined =>
-    node && context.convert(node, [name], scope);
-  const given = convert(getMagic?.(name));
-  if (given !== undefined) return given;
-  if (name === 'groups' && getGroup !== undefined)
-    return lazyDict(
-      (group) => convert(getGroup(group)),
-      () => stopAtRunTime('plays may add groups'),
-    );
+  const given = scope.variables.getMagic?.(name);
+  if (given !== undefined) return context.convert(given, [name], scope);
   if (name === 'groups' || name === 'group_names')
     addNotes(context.current(), scope.variables.listNotes?.(name) ?? []);
-  if (name === 'groups') return context.groups;
+  if (name === 'groups') return context.groupsOf(scope);
   if (scope.isTask && (name === 'hostvars' || name === 'vars')) {
     context.current().hasOpaqueType = true;
     return name === 'vars' ? allVariables(context, scope) : context.hostvarsOf(scope);
@@ -250,73 +241,20 @@ export function describeUnset(
     : findRunTimeObstacle(name, isTask ? variables : undefined);
 }
 
-function assumption(subject: string, claim: string): ResultNote {
-  return { kind: 'assumption', subject, text: `the result assumes that ${claim}` };
-}
-
 /** `vars`, or the entry of a host in `hostvars`. Its keys include facts, so it cannot be listed. */
 function allVariables(context: Context, scope: TemplateScope): Raw {
   const host = scope.isTask ? undefined : scope.host;
   return memo((scope.converted ??= new Map<string, Raw>()), '', () =>
     lazyDict(
       (name) => {
-        record(context, { name, host });
+        (context.current().indirect ??= []).push({ name, host });
         return find(context, scope, name, false);
       },
-      () => stopAtRunTime('the list of all variables of a host includes its facts'),
+      () => {
+        if (host !== undefined)
+          (context.current().inputs ??= []).push(anything, decisive('', host));
+        return stopAtRunTime('the list of all variables of a host includes its facts');
+      },
     ),
-  );
-}
-
-function stopAtRunTime(message: string): never {
-  return stopAt(unknownBecause({ kind: 'run-time', message }));
-}
-
-function createHostvars(
-  { read }: TemplateInventory,
-  { current, spend }: Machinery,
-  variablesOf: (host: string) => Raw,
-): Raw {
-  return lazyDict(
-    (host) => {
-      if (read().hosts.has(host)) return variablesOf(host);
-      if (controllerNames.has(host))
-        stopAtRunTime('the implicit `localhost` only exists while a play runs');
-      addNotes(current(), [assumption(host, `no play adds the host \`${host}\``)]);
-      return undefined;
-    },
-    () => {
-      spend(read().hosts.size);
-      return [...read().hosts];
-    },
-  );
-}
-
-function createGroups({ read }: TemplateInventory, machinery: Machinery): Raw {
-  const groups = new Map<string, { readonly hosts?: Raw; readonly notes: readonly ResultNote[] }>();
-  const describe = (group: string): { hosts?: Raw; notes: readonly ResultNote[] } => {
-    if (!read().groups.has(group))
-      return { notes: [assumption(group, `no play creates the group \`${group}\``)] };
-    const notes: readonly ResultNote[] = hasFixedOrder(read(), group)
-      ? []
-      : [
-          {
-            kind: 'run-time',
-            text: `Ansible may list the hosts of the group \`${group}\` in another order`,
-          },
-        ];
-    return { hosts: list(read().membersOf(group)), notes };
-  };
-  return lazyDict(
-    (group) => {
-      record(machinery, { name: 'groups', group });
-      const { hosts, notes } = memo(groups, group, describe);
-      addNotes(machinery.current(), notes);
-      return hosts;
-    },
-    () => {
-      machinery.spend(read().groups.size);
-      return [...read().groups.keys()];
-    },
   );
 }

@@ -17,8 +17,8 @@ export interface HostVariables {
   readonly getRaw?: ((name: string) => Raw | undefined) | undefined;
   /** Whether Ansible certainly does not set one of its own variables, such as `ansible_limit`. */
   readonly lacks?: ((name: string) => boolean) | undefined;
-  /** Gives the entries of `groups`, whose keys are then not known. */
-  readonly getGroup?: ((name: string) => Node | undefined) | undefined;
+  /** Takes the place of the inventory's `groups`, for a caller that knows what tasks may have added. */
+  readonly members?: Members | undefined;
   /** Takes the place of the inventory's `hostvars`, for a caller that knows what tasks have set. */
   readonly openOthers?: (() => OtherVariables) | undefined;
   /** Finds the files that lookups name. It passes what it reads to `note`. */
@@ -30,18 +30,28 @@ export interface HostVariables {
   /** True if a variables file of the host was not read, so that any variable may be set. */
   readonly hasUnreadFiles?: boolean;
   /** Whether a value takes the place of one that Ansible gives each host, such as `inventory_hostname`. */
-  readonly replacesMagic?: (name: string) => boolean;
+  readonly replacesMagic?: ((name: string) => boolean) | undefined;
   /** Where the values come from, for explanations. */
   readonly listLayers?: (name?: string) => readonly Layer[];
 }
 
-/** The entries of `hostvars`. Without `hosts`, they are those of the inventory. */
+/** The hosts and groups at one point of a run: those of the inventory, and what tasks may have added. */
+export interface Members {
+  readonly read: () => ReadInventory;
+  /** Whether a task may have created the group, or changed its hosts. */
+  readonly mayHaveGained: (group: string) => boolean;
+  /** Whether there may be hosts, or groups, that `read` lacks. */
+  readonly mayHaveMore: (kind: 'host' | 'group') => boolean;
+  /** True to take the hosts of a group in the written order, even where Ansible may choose another. */
+  readonly trustsOrder?: boolean;
+  /** True if no play was followed. A result then notes each missing host or group that it relies on. */
+  readonly isBeforePlays?: boolean;
+}
+
+/** The entries of `hostvars`. */
 export interface OtherVariables {
   readonly variablesOf: (host: string) => HostVariables;
-  readonly hosts?: {
-    readonly has: (host: string) => boolean;
-    readonly list: () => readonly string[];
-  };
+  readonly members: Members;
 }
 
 export interface TemplateInventory {

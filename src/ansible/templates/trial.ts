@@ -30,9 +30,9 @@ export function createTrial(
     }),
   );
   const mirror = oncePerObject(
-    ({ host, isTask, variables: { get, getMagic, getGroup } }: TemplateScope) =>
+    ({ host, isTask, variables: { get, getMagic, replacesMagic, members } }: TemplateScope) =>
       isTask
-        ? evaluator().openScope(host, { get, getMagic, getGroup })
+        ? evaluator().openScope(host, { get, getMagic, replacesMagic, members })
         : evaluator().scopeInHostvars(host),
   );
   const fails: Trial['fails'] = (scope, node, path) => {

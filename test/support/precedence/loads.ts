@@ -177,7 +177,6 @@ export const loadRows = [
     '{{ ansible_config_file }}',
     '{{ ansible_collection_path }}',
     "{{ lookup('dig', ansible_system) }}",
-    '{{ inventory_file | basename }}',
   ].map((name) =>
     loads(
       `\`${name}\` may lead to any file`,
@@ -185,6 +184,12 @@ export const loadRows = [
       'os/a',
       `include_vars: "os/${name}.yml", ${mayFail}`,
     ),
+  ),
+  loads(
+    'a name from `inventory_file` is known, and its file is missing',
+    'UNSET or UNREAD: UNSET',
+    'os/a',
+    `include_vars: "os/{{ inventory_file | basename }}.yml", ${mayFail}`,
   ),
   ...[
     '{{ ansible_system | lower }}',

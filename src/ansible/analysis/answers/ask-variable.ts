@@ -19,6 +19,7 @@ import { lookInInventory, openLooker, type Look } from './look.js';
 import type { Answer, Result } from './model.js';
 import type { Keys } from './origins.js';
 import { evaluateTemplate, evaluateUnset, findTemplate, type Secrecy } from './results.js';
+import { lookThroughHostvars } from './through-hostvars.js';
 
 /** The hosts in question, and what the user says about the plays. */
 export interface Subject {
@@ -31,7 +32,7 @@ export interface Subject {
 export interface Question extends Secrecy {
   /**
    * `inventory`: before any play. `starts`: in each play, outside its roles. `readers`: at each task or
-   * service that reads it.
+   * service that reads it, also through `hostvars`.
    */
   readonly at: 'inventory' | 'starts' | 'readers';
   /** True to give the answers their results. Of `readers`, only those with reads get one. */
@@ -101,6 +102,7 @@ function lookInPlays(
   if (at === 'readers')
     return [
       ...hosts.flatMap((host) => lookAtReaders(looker, host)),
+      ...hosts.flatMap((host) => lookThroughHostvars(plays, keys, host)),
       ...lookInServices(plays, shown, keys),
     ];
   return hosts.flatMap((host) =>
@@ -124,8 +126,13 @@ function createEvaluation(
 ): (look: Look) => Result | undefined {
   const openInPlay = question.at === 'starts' ? opener.atStart : opener.atStep;
   const templateOf = oncePerObject((whole: Node) => findTemplate(whole, keys, question));
-  return ({ step, host, origin: { whole } }) => {
-    const openTask = (): Task => (step ? openInPlay(step, host) : opener.inInventory(host));
+  return ({ step, host, isInHostvars, origin: { whole } }) => {
+    const openTask = (): Task => {
+      const task = step ? openInPlay(step, host) : opener.inInventory(host);
+      return isInHostvars === true
+        ? { ...task, scope: task.evaluator.scopeInHostvars(host.host.name, task.scope) }
+        : task;
+    };
     if (whole === undefined) return evaluateUnset(openTask, keys, question);
     const template = templateOf(whole);
     return template && evaluateTemplate(openTask(), template, question);

@@ -18,7 +18,9 @@ export interface Look {
   readonly place: Place | undefined;
   readonly origin: Origin;
   readonly uncertainty: Uncertainty;
-  readonly reads?: readonly Pick<Read, 'span' | 'through' | 'isAssumed'>[];
+  readonly reads?: readonly Pick<Read, 'span' | 'through' | 'isAssumed' | 'mayMeanOtherHost'>[];
+  /** True if the step reads the host through `hostvars`, and may run on another. */
+  readonly isInHostvars?: boolean;
   readonly isUsed?: boolean;
 }
 

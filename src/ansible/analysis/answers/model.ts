@@ -70,10 +70,12 @@ export interface Result extends EvaluatedValue {
 export interface Read {
   readonly span: Span;
   readonly place: Place;
-  /** The variable that is read there, if it is another whose template reads this one. */
+  /** The variable that is read there, if it is `hostvars`, or another whose template reads this one. */
   readonly through: string | undefined;
   /** True if the variable is only given to a role that is not installed. */
   readonly isAssumed: boolean;
+  /** True for a read through `hostvars` whose host only a run decides. */
+  readonly mayMeanOtherHost?: boolean;
   /** Set if the value has templates: their result for this reader. */
   readonly result: Result | undefined;
 }

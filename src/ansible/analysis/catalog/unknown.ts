@@ -8,7 +8,7 @@ import { noteWrongKind, type Gap } from '../../playbooks/project-files.js';
 import { findRoleFiles } from '../../playbooks/roles.js';
 import { notSet, unknownValue } from '../../playbooks/value.js';
 import { findEntryDoubts } from '../../plays/conditions.js';
-import { askView } from '../../plays/magic.js';
+import { askView } from '../../plays/membership.js';
 import { listVarsFiles } from '../../plays/play-vars.js';
 import { countWrites } from '../../plays/state.js';
 import type { PlayLayer } from '../../plays/written-layers.js';

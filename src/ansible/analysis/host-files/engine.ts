@@ -38,7 +38,7 @@ import { dependsOnSetOrder, setOrderNote } from '../../templates/set-order.js';
 import type { Input, Inputs, Segment } from './model.js';
 
 /** All but `evaluate` work only during it. */
-export interface Engine extends Pick<Evaluator, 'openScope' | 'isWritten'> {
+export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' | 'isWritten'> {
   readonly isOldCore: boolean;
   /** True if holes get all their inputs, so that they can be compared. */
   readonly isCompared: boolean;

@@ -1,21 +1,21 @@
 /** What the templates of a task can read on a host: its variables, those of other hosts, and the groups. */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { rawOfNode } from '../../../inventory/expr/convert.js';
-import { lazyDict, list, stopAt, type Raw } from '../../../inventory/expr/expressions.js';
-import { controllerNames } from '../../../base/text/ansible-names.js';
-import { anything, decisive } from '../../../inventory/expr/template-files.js';
+import { stopAt, type Raw } from '../../../inventory/expr/expressions.js';
+import { decisive } from '../../../inventory/expr/template-files.js';
 import { textOf } from '../../playbooks/fields.js';
 import { keyOf, nodeOf, knownValue, notSet, type Value } from '../../playbooks/value.js';
 import { readMagicOfHost, readOfHost } from '../../plays/hostvars.js';
-import { readMagic, listGivenFacts, namesPlayHosts } from '../../plays/magic.js';
-import { mayHaveGained } from '../../plays/membership.js';
+import { membersAt } from '../../plays/membership.js';
+import { listGivenFacts } from '../../plays/play-vars.js';
+import { readMagic } from '../../plays/ranks.js';
 import { read, readDefault } from '../../plays/read.js';
 import { outsideRoles } from '../../plays/sources.js';
 import type { Step, Viewpoint } from '../../plays/trace.js';
-import { deferred, unknownBecause, unknownFor } from '../../templates/convert-value.js';
-import { findRunTimeObstacle } from '../../templates/run-time-names.js';
+import { deferred, unknownFor } from '../../templates/convert-value.js';
+import { namesPlayHosts } from '../../templates/magic-variables.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import type { HostVariables } from '../../templates/template-inventory.js';
+import type { HostVariables, OtherVariables } from '../../templates/template-inventory.js';
 import type { Engine } from './engine.js';
 import type { Inputs } from './model.js';
 import type { Tracer } from './trace-writers.js';
@@ -68,8 +68,6 @@ function openTask(
     memo(values, name, () => read(viewpoint, name));
   const raws = new Map<string, Raw | undefined>();
   const findRaw = (name: string): Raw | undefined => {
-    if (name === 'hostvars')
-      return memo(hostvarsOf(engine), viewpoint.step, (step) => openHostvars(context, step));
     const magic = findMagic(engine, viewpoint, name, readMagic(viewpoint, name));
     if (magic !== undefined) return magic;
     const value = valueOf(name);
@@ -77,12 +75,17 @@ function openTask(
 
     return value.node === undefined ? findDefault(engine, viewpoint, name) : undefined;
   };
-  return engine.openScope('', {
+  const { step } = viewpoint;
+  const scope: TemplateScope = engine.openScope('', {
+    members: membersAt(step),
+    openOthers: () => memo(hostvarsOf(engine), step, () => openHostvars(context, step, scope)),
     get: (name) => nodeOf(valueOf(name)),
     facts: listGivenFacts(viewpoint.step),
     lacks: (name) => readMagic(viewpoint, name) === notSet,
+    replacesMagic: (name) => readMagic(viewpoint, name) === undefined,
     openFinder: context.finderOf(viewpoint.step),
     getRaw(name) {
+      if (isOfMembers(name)) return locals.get(name);
       const raw = locals.has(name) ? locals.get(name) : memo(raws, name, findRaw);
       if (raw !== undefined || nodeOf(valueOf(name)) !== undefined) return raw;
       scopes.unsetAt(viewpoint.step).add(name);
@@ -90,6 +93,12 @@ function openTask(
       return undefined;
     },
   });
+  return scope;
+}
+
+/** The evaluator answers for these itself. */
+function isOfMembers(name: string): boolean {
+  return name === 'groups' || name === 'hostvars';
 }
 
 /** The names of hosts, groups and folders are no secrets, and so no inputs. */
@@ -104,12 +113,13 @@ function findMagic(
     name === 'group_names' && engine.isCompared
       ? [sharing.ask((one) => hosts.listGroups(one).join(), host)]
       : [];
-  if (name === 'groups') return openGroups(engine, step);
   const node = value && nodeOf(value);
   if (value?.kind === 'known') return node && rawOfNode(node);
+  const reason =
+    name === 'group_names' ? 'a play may add the host to groups' : 'only a run sets it';
   return (
     value &&
-    holeOf(engine, 'a play may add the host to groups', [
+    holeOf(engine, reason, [
       decisive(name, name + (value.kind === 'unknown' ? listGroups().join() : keyOf(value))),
     ])
   );
@@ -142,79 +152,43 @@ function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | 
   ]);
 }
 
-function openGroups(engine: Engine, step: Step): Raw {
-  const inventory = step.run.interpreter.hosts.read();
-  const isOpen = step.run.state.joins.length > 0;
-  return lazyDict(
-    (group) => {
-      const hosts = inventory.groups.has(group) ? inventory.membersOf(group) : undefined;
-      return isOpen && mayHaveGained(step, group)
-        ? holeOf(engine, 'a play may add hosts to the group', [
-            decisive(`groups.${group}`, [group, hosts].join()),
-          ])
-        : hosts && list(hosts);
-    },
-    () => {
-      if (!isOpen) return [...inventory.groups.keys()];
-      engine.note(
-        decisive(
-          'groups',
-          [...inventory.groups.keys()].map((group) => [group, inventory.membersOf(group)]).join(),
-        ),
-      );
-      return stopAt(unknownFor('run-time', 'a play may add groups'));
-    },
-  );
-}
-
 /** All hosts that run a step see the same in `hostvars`. */
-const hostvarsOf = oncePerObject((_engine: Engine) => new Map<Step, Raw>());
-
-function openHostvars(context: Context, step: Step): Raw {
-  const { hosts } = step.run.interpreter.hosts.read();
-  const mayAdd = step.run.state.joins.some(({ written }) =>
-    written.some(({ kind }) => kind === 'host'),
-  );
-  const byHost = new Map<string, Raw>();
-  return lazyDict(
-    (host) => {
-      if (hosts.has(host)) return memo(byHost, host, () => openOtherHost(context, { step, host }));
-      const isAtRunTime = mayAdd || controllerNames.has(host);
-      return isAtRunTime ? unknownFor('run-time', 'only a run has this host') : undefined;
-    },
-    () => [...hosts],
-  );
-}
+const hostvarsOf = oncePerObject((_engine: Engine) => new Map<Step, OtherVariables>());
 
 /** A host in `hostvars` has the variables of the inventory, and those that tasks have set. */
-function openOtherHost({ engine, scopes, finderOf }: Context, viewpoint: Viewpoint): Raw {
-  const { step, host } = viewpoint;
-  const findRaw = (name: string): Raw | undefined => {
-    const magic = findMagic(engine, viewpoint, name, readMagicOfHost(step, host, name));
-    if (magic !== undefined) return magic;
-    const fact = listGivenFacts(step).get(name);
-    const value = fact ? knownValue(fact) : readOfHost({ step }, host, name);
-    if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
-    return value.node && engine.convert(value.node, ['hostvars', host, name], scope);
-  };
-  const raws = new Map<string, Raw | undefined>();
-  const getRaw = (name: string): Raw | undefined => {
-    const raw = memo(raws, name, findRaw);
-    if (raw !== undefined) return raw;
-    engine.noteUnset({ kind: 'unset', name, text: host }, () => listUnread(viewpoint, name, false));
-    const obstacle = findRunTimeObstacle(name, undefined);
-    return obstacle && unknownBecause(obstacle);
-  };
-  const scope = {
-    ...engine.openScope(host, {
+function openHostvars(
+  { engine, scopes, finderOf }: Context,
+  step: Step,
+  reader: TemplateScope,
+): OtherVariables {
+  const members = membersAt(step);
+  const variablesOf = (host: string): HostVariables => {
+    const viewpoint = { step, host };
+    const findRaw = (name: string): Raw | undefined => {
+      const magic = findMagic(engine, viewpoint, name, readMagicOfHost(step, host, name));
+      if (magic !== undefined) return magic;
+      const fact = listGivenFacts(step).get(name);
+      const value = fact ? knownValue(fact) : readOfHost({ step }, host, name);
+      if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
+      const scope = engine.scopeInHostvars(host, reader);
+      return value.node && engine.convert(value.node, ['hostvars', host, name], scope);
+    };
+    const raws = new Map<string, Raw | undefined>();
+    return {
+      members,
       get: () => undefined,
-      getRaw,
+      lacks: (name) => readMagicOfHost(step, host, name) === notSet,
       openFinder: finderOf(outsideRoles(step)),
-    }),
-    isTask: false,
+      getRaw(name) {
+        if (name === 'groups') return undefined;
+        const raw = memo(raws, name, findRaw);
+        if (raw === undefined)
+          engine.noteUnset({ kind: 'unset', name, text: host }, () =>
+            listUnread(viewpoint, name, false),
+          );
+        return raw;
+      },
+    };
   };
-  return lazyDict(getRaw, () => {
-    engine.note([anything, decisive('', host)]);
-    return stopAt(unknownFor('run-time', 'the variables of a host include its facts'));
-  });
+  return { members, variablesOf };
 }

@@ -21,7 +21,7 @@ import type { Value } from '../../playbooks/value.js';
 import { listWritesOf } from '../../plays/hostvars.js';
 import { isWork } from '../../plays/list-steps.js';
 import { findTaskDoubts, listLoopNames } from '../../plays/loops.js';
-import { askView } from '../../plays/magic.js';
+import { askView } from '../../plays/membership.js';
 import { describeDoubts, listChain } from '../../plays/open-conditions.js';
 import { listLayers } from '../../plays/read.js';
 import { findKeyword } from '../../plays/conditions.js';

@@ -15,7 +15,7 @@ import type { Project } from '../../playbooks/model.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { listDistinctScopes, listTasks } from '../../playbooks/scope-files.js';
 import { listAssigned } from '../../playbooks/tasks.js';
-import { askView } from '../../plays/magic.js';
+import { askView } from '../../plays/membership.js';
 import { listLayers } from '../../plays/read.js';
 import type { Inputs } from './model.js';
 

@@ -4,9 +4,11 @@ import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import { undecidedAt } from '../../playbooks/nodes.js';
 import { listCreated } from '../../playbooks/run-time.js';
-import { nodeOf, notSet } from '../../playbooks/value.js';
-import { readOfHost } from '../../plays/hostvars.js';
-import { listGivenFacts, readMagic } from '../../plays/magic.js';
+import { nodeOf, type Value } from '../../playbooks/value.js';
+import { readMagicOfHost, readOfHost } from '../../plays/hostvars.js';
+import { hasJoinsWithin, membersAt } from '../../plays/membership.js';
+import { listGivenFacts } from '../../plays/play-vars.js';
+import { readMagic } from '../../plays/ranks.js';
 import { finderAt, outsideRoles } from '../../plays/sources.js';
 import type { Step } from '../../plays/trace.js';
 import type { ResultNote } from '../../templates/notes.js';
@@ -61,16 +63,18 @@ export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePla
   };
   return {
     get,
-    getMagic: (name) => findMagic(step, hostName, name),
+    ...toMagic(step, hostName, (name) => readMagic({ step, host: hostName }, name)),
     facts: listGivenFacts(step),
     openFinder: finderAt(step),
     hasUnreadFiles: whole
       ? viewHost(step, hostName).listNotes('').length > 0
       : hasUnreadFiles(step, hostName),
     listLayers: (name = '') => explain(name)?.listLayers?.() ?? [],
-    replacesMagic: (name) =>
-      get(name) !== undefined && explain(name)?.replacesMagic?.(name) === true,
-    listNotes: (name) => (findParts(layersOf(name), name) ? [] : listNotes(name)),
+    listNotes(name) {
+      // `groups` has no value where an earlier task may have changed it.
+      if (name === 'groups') return hasJoinsWithin(step) ? listNotes(name) : [];
+      return findParts(layersOf(name), name) ? [] : listNotes(name);
+    },
   };
 }
 
@@ -122,23 +126,36 @@ function noteSetter(step: Step, host: string, name: string): readonly ResultNote
   return isOpen ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : [];
 }
 
-/** The variables that Ansible sets for the play and its role. Once tasks have changed the groups of a host, `group_names` has them. */
-function findMagic(step: Step, host: string, name: string): Node | undefined {
-  if (/(?:^|_)(?:role|play)_/.test(name)) return nodeOf(readMagic({ step, host }, name) ?? notSet);
-  return name === 'group_names' && findMembership(step, host).joined.groups.length > 0
-    ? (nodeOf(viewHost(step, host).readGroupNames()) ?? undecidedAt(step.node))
-    : undefined;
+/** Ansible's own variables. Until a task has certainly changed `group_names`, it is that of the inventory, with a note. */
+function toMagic(
+  step: Step,
+  host: string,
+  read: (name: string) => Value | undefined,
+): Pick<HostVariables, 'getMagic' | 'replacesMagic'> {
+  return {
+    replacesMagic: (name) => read(name) === undefined,
+    getMagic(name) {
+      const value = read(name);
+      if (value === undefined || name !== 'group_names') return value && nodeOf(value);
+      const hasJoined = findMembership(step, host).joined.groups.length > 0;
+      return hasJoined ? (nodeOf(value) ?? undecidedAt(step.node)) : undefined;
+    },
+  };
 }
 
 /** `hostvars` at a step. A value that only a run decides stays that of the inventory, with its note. */
 export function withWrites(inventory: TemplateInventory, step: Step): OtherVariables {
   const openFinder = finderAt(outsideRoles(step));
+  const members = membersAt(step);
   return {
+    members,
     variablesOf(host) {
       const listed = inventory.variablesOf(host);
       const find = (name: string): Node | undefined => nodeOf(readOfHost({ step }, host, name));
       return {
         ...listed,
+        ...toMagic(step, host, (name) => readMagicOfHost(step, host, name)),
+        members,
         openFinder,
         facts: listGivenFacts(step),
         get: (name) => find(name) ?? listed.get(name),

@@ -7,10 +7,12 @@ import { distinctGaps, type Gap } from '../../playbooks/project-files.js';
 import { listLoopVariables } from '../../playbooks/tasks.js';
 import { unknownValue, type Value } from '../../playbooks/value.js';
 import type { HostView } from '../../plays/hosts.js';
+import { fromOutside } from '../../plays/hostvars.js';
 import type { Membership } from '../../plays/joins.js';
 import { membershipAt } from '../../plays/membership.js';
 import {
   listCertainLayers,
+  listHostvarsLayers,
   listLayers,
   listWrittenLayers,
   read,
@@ -21,7 +23,15 @@ import type { PlayRun, Step, GapWrite } from '../../plays/trace.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import type { PlayLayer } from '../../plays/written-layers.js';
 
-export { listCertainLayers, listLayers, listWrittenLayers, type PlayLayer, type ScopeLayers };
+export {
+  fromOutside,
+  listCertainLayers,
+  listHostvarsLayers,
+  listLayers,
+  listWrittenLayers,
+  type PlayLayer,
+  type ScopeLayers,
+};
 
 export function findMembership(step: Step, host: string): Membership {
   return membershipAt({ step })(host);

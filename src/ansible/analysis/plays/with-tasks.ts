@@ -8,7 +8,7 @@ import { createFileInterpreter } from '../../../inventory/expr/template-files.js
 import { listAllFiles } from '../../../inventory/resolve/host-files.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { everything } from '../../../inventory/resolve/select.js';
-import { listUnconvertedFiles, type OpenInventory } from '../../layers/open-inventory.js';
+import { listInventoryPaths, type OpenInventory } from '../../layers/open-inventory.js';
 import { viewAsPlay, viewAsPlayDecrypted } from '../../layers/play-view.js';
 import { withWrites, variablesAtStep } from './step-variables.js';
 import type { Step } from './steps.js';
@@ -89,11 +89,9 @@ export async function withTasks<T>(
           const whole = toTemplateInventory(others.describe(folder), notes.inHostvars);
           return createEvaluator(whole, { decrypt, interpreter, reveals });
         });
-        const own = play
-          ? {
-              ...variables,
-              openOthers: () => memo(hostvars, play, () => withWrites(evaluator.inventory, play)),
-            }
+        const atStep = play && memo(hostvars, play, () => withWrites(evaluator.inventory, play));
+        const own = atStep
+          ? { ...variables, members: atStep.members, openOthers: () => atStep }
           : variables;
         return { play, evaluator, scope: evaluator.openScope(host.host.name, own) };
       };
@@ -143,9 +141,7 @@ interface OtherHosts {
 
 function createOtherHosts(start: OpenInventory, options: PlaybookOptions): OtherHosts {
   const { openKeyring } = options;
-  const { format, path } = start;
-  const others = listUnconvertedFiles(start).map((source) => source.path);
-  const files = format === 'typed' ? [path, ...others] : others;
+  const files = listInventoryPaths(start);
   let inventory = start;
   const selectAll = oncePerObject((own: OpenInventory) => own.select(everything).value);
   const listAll = (): ResolvedInventory => selectAll(inventory);

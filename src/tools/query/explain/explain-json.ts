@@ -115,6 +115,7 @@ export interface SeenJson extends Pick<LeavesJson, 'leaves'> {
     readonly place: PlaceJson;
     readonly through: string | undefined;
     readonly assumed?: true;
+    readonly may_mean_other_host?: true;
     readonly evaluation: EvaluationJson | undefined;
   }[];
   readonly more_reads: boolean;

@@ -210,6 +210,7 @@ function readRows({ headResult }: PlaysReport, own: Answer): readonly string[] {
         : []),
       ...(read.isAssumed ? [assumedRead] : []),
       ...(read.through ? [`through ${read.through}`] : []),
+      ...(read.mayMeanOtherHost === true ? [otherHostRead] : []),
       ...newsOf(read).map((text) => `evaluated there: ${shorten(text, 120)}`),
     ),
   );
@@ -219,6 +220,8 @@ function readRows({ headResult }: PlaysReport, own: Answer): readonly string[] {
 }
 
 export const assumedRead = 'presumably, by a role that is not installed';
+
+export const otherHostRead = 'if it means this host';
 
 function listPlays(answers: readonly Answer[]): readonly Play[] {
   return [...new Set(answers.flatMap(({ places }) => places.map(({ play }) => play)))];
@@ -260,12 +263,15 @@ export function playsData(report: PlaysReport): PlaysJson {
       seen_by: answer.places.map(viewerData),
       leaves: explainData(host, answer.leaves, true, {}).leaves,
       possible_values: answer.possible.map(possibleData),
-      reads: reads.slice(0, maxReads).map(({ span, through, isAssumed, result }) => ({
-        place: locationData(span),
-        through,
-        ...(isAssumed && { assumed: true }),
-        evaluation: result && resultData(result),
-      })),
+      reads: reads
+        .slice(0, maxReads)
+        .map(({ span, through, isAssumed, mayMeanOtherHost, result }) => ({
+          place: locationData(span),
+          through,
+          ...(isAssumed && { assumed: true }),
+          ...(mayMeanOtherHost === true && { may_mean_other_host: true }),
+          evaluation: result && resultData(result),
+        })),
       more_reads: reads.length > maxReads,
     };
   });

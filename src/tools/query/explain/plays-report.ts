@@ -71,11 +71,12 @@ export function focus(report: PlaysReport): PlaysReport {
   };
 }
 
-/** One for each file and result. */
+/** One for each file and result. A read through `hostvars` counts apart. */
 export function listDistinctReads({ reads }: Answer): readonly Read[] {
   const alike = groupedBy(
     reads,
-    ({ span, result }) => `${span.source.path}\n${result ? describeResult(result) : ''}`,
+    ({ span, through, result }) =>
+      `${span.source.path}\n${through === 'hostvars'}\n${result ? describeResult(result) : ''}`,
   );
   return [...alike.values()].map(([first]) => first);
 }

@@ -17,7 +17,7 @@ import { shorten } from '../../../base/text/shorten.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { findEntry } from '../../../formats/yaml/node.js';
 import { doubtLines } from './doubt-rows.js';
-import { listSome, partAt, assumedRead } from './explain-plays-text.js';
+import { listSome, partAt, assumedRead, otherHostRead } from './explain-plays-text.js';
 import {
   carrierIn,
   listRows,
@@ -36,7 +36,7 @@ import {
   hasValue,
   listValues,
 } from './list-values.js';
-import type { Place } from '../../../ansible/analysis/answers/model.js';
+import type { Place, Read } from '../../../ansible/analysis/answers/model.js';
 import { type PlaysReport, focus } from './plays-report.js';
 import { keyOfSpan, keyOfWinners } from '../../../ansible/analysis/answers/join-answers.js';
 import { toBrief } from './result-text.js';
@@ -276,15 +276,27 @@ function otherLine(
   return compose(compose(true).length <= lineWidth);
 }
 
+/** A read through `hostvars` has a line of its own, because it affects other hosts. */
 function readLines(value: EqualValues): readonly string[] {
   const reads = value.flatMap((listed) => listed.reads);
-  const first = reads.find(({ through }) => through === undefined) ?? reads[0];
+  return [
+    ...readLine(reads.filter(({ through }) => through !== 'hostvars')),
+    ...readLine(reads.filter(({ through }) => through === 'hostvars')),
+  ];
+}
+
+function readLine(reads: readonly Read[]): readonly string[] {
+  const first =
+    reads.find(({ through }) => through === undefined) ??
+    reads.find(({ mayMeanOtherHost }) => mayMeanOtherHost !== true) ??
+    reads[0];
   if (first === undefined) return [];
   const rest = new Set(reads.map(({ span }) => span.source.path)).size - 1;
   const remarks = [
     first.through ? ` through ${first.through}` : '',
     first.place.isHostless ? ', where Ansible has no host' : '',
     first.isAssumed ? `, ${assumedRead}` : '',
+    first.mayMeanOtherHost === true ? `, ${otherHostRead}` : '',
     rest > 0 ? ` and ${rest} more` : '',
   ];
   return [rowText('read in', lineOf(first.span) + remarks.join(''))];
