@@ -22,6 +22,8 @@ export interface Dict {
   readonly entries: ReadonlyMap<Key, Entry>;
   /** True for a `namespace` or an imported file, which have no methods. */
   readonly isNamespace?: true;
+  /** For a dict that may have keys which are not known, so that listing its entries ends the evaluation. */
+  readonly listKnownValues?: () => readonly Raw[];
 }
 export interface Range {
   readonly kind: 'range';

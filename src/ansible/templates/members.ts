@@ -98,7 +98,7 @@ export function createHostvars(
   reader: Reader,
   variablesOf: (host: string) => Raw,
 ): Raw {
-  return lazyDict(
+  const dict = lazyDict(
     (host) => {
       if (members.read().hosts.has(host)) return variablesOf(host);
       if (controllerNames.has(host))
@@ -116,6 +116,7 @@ export function createHostvars(
       return stopAtRunTime('a play may add hosts');
     },
   );
+  return { ...dict, listKnownValues: () => Array.from(members.read().hosts, variablesOf) };
 }
 
 function noteInput(

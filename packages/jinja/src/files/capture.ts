@@ -225,9 +225,12 @@ function reduceAccess(
   }
   if (object.type !== 'item' || !isName(object.object, 'hostvars'))
     return formula('item', [reduce(context, object), noteValue(context, '', key)]);
-  // With an unknown name, `hostvars[name].port` depends on the port of every host.
+  // With an unknown name, `hostvars[name].port` depends on the port of every known host.
   const hosts = evaluateNode(context, object.object);
-  const values = Array.from(isDict(hosts) ? hosts.entries.values() : [], ({ value }) =>
+  const known = isDict(hosts)
+    ? (hosts.listKnownValues?.() ?? Array.from(hosts.entries.values(), ({ value }) => value))
+    : [];
+  const values = known.map((value) =>
     lazily(() => getItem(context.run, force(context.run, value), key)),
   );
   return formula('of host', [

@@ -2,9 +2,9 @@
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { once } from '../../../base/data/memo.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
-import { isOwnName } from '../../layers/own-names.js';
 import type { Play } from '../../playbooks/model.js';
 import { findReaders, maySee } from '../plays/find-readers.js';
+import { mayBeHidden } from '../plays/hidden-values.js';
 import { appliesTo, type Plays } from '../plays/open-plays.js';
 import type { Step } from '../plays/steps.js';
 import { viewVariable, viewVariables } from '../plays/view-variable.js';
@@ -29,7 +29,7 @@ export function askWinnersInPlay(
   const placeOf = createPlaceFinder(plays);
   return (key, hosts) => {
     const name = plays.nameInAnsible(key);
-    const view = isOwnName(name) ? viewVariable(plays, key).view : sharedView();
+    const view = mayBeHidden(name) ? viewVariable(plays, key).view : sharedView();
     const findOrigin = createOriginFinder([key]);
     const looks = listReadingHosts(plays, play, hosts, name).flatMap(([step, readers]) =>
       view(step, readers).map(({ host, layers, playLayers, warnings }): Look => ({

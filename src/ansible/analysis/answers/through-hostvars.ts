@@ -8,7 +8,7 @@ import { fromOutside, listHostvarsLayers } from '../plays/values.js';
 import { createPlaceFinder, openLooker, type Look } from './look.js';
 import type { Keys } from './origins.js';
 
-/** Each look has the value without the variables of plays and roles. A read that only may mean the host needs a value to count. */
+/** Each look has the value without the variables of plays and roles. */
 export function lookThroughHostvars(plays: Plays, keys: Keys, host: ResolvedHost): readonly Look[] {
   const name = plays.nameInAnsible(keys[0]);
   if (isOwnName(name)) return [];
@@ -19,7 +19,9 @@ export function lookThroughHostvars(plays: Plays, keys: Keys, host: ResolvedHost
   return findHostvarsReaders(plays, host.host.name, name).flatMap(
     ({ step, runner, span, isCertain }): Look | [] => {
       const look = itemAt(lookAt(fromOutside(step), [host]), 0);
-      if (!isCertain && look.origin.whole === undefined) return [];
+      // A missing value counts only for a certain read by a task. A role's variable may be read once a task has set it.
+      const isExact = isCertain && step.task !== undefined;
+      if (!isExact && look.origin.whole === undefined) return [];
       return {
         ...look,
         place: placeOf(step, runner),

@@ -6,7 +6,7 @@ import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve
 import { findDecidingLayer } from '../../layers/fold.js';
 import { layersOf } from '../../layers/host-layers.js';
 import type { OpenInventory } from '../../layers/open-inventory.js';
-import { isHiddenByAnsible, listOwnNames, type Reader } from '../../layers/own-names.js';
+import { isHiddenByAnsible, isOwnName, listOwnNames, type Reader } from '../../layers/own-names.js';
 import type { TaskScope } from '../../playbooks/model.js';
 import { readController } from '../../templates/controller.js';
 import { unknownAt } from '../../templates/evaluate-value.js';
@@ -25,6 +25,11 @@ function isHidden(
     ? readController(inventory.files.system, inventory.readSettings(undefined)).oldCore !==
         undefined
     : isHiddenByAnsible(name, reader, () => layers);
+}
+
+/** Whether a variable of Ansible's own may hide a value of this name. */
+export function mayBeHidden(name: string): boolean {
+  return isOwnName(name) || name === 'omit';
 }
 
 /** Adds Ansible's value as the top layer, if it hides a value of this variable. */

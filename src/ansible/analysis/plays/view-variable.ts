@@ -6,8 +6,7 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
-import { isOwnName } from '../../layers/own-names.js';
-import { withOwnLayer } from './hidden-values.js';
+import { mayBeHidden, withOwnLayer } from './hidden-values.js';
 import { narrowTo, type Plays } from './open-plays.js';
 import { layersAt } from './possible-values.js';
 import type { Step } from './steps.js';
@@ -43,7 +42,7 @@ export function viewVariable(
 ): VariableViewer {
   const name = whole.nameInAnsible(key);
   const plays = adapt(narrowTo(whole, [name]));
-  return { name, plays, view: openView(plays, isOwnName(name) ? name : undefined) };
+  return { name, plays, view: openView(plays, mayBeHidden(name) ? name : undefined) };
 }
 
 /** One view for several variables, as Ansible spells them. It is not right for a name that Ansible sets itself. */
