@@ -88,6 +88,7 @@ function listSources({ plays: { project }, name, aliases }: Search, play: Play):
   );
 }
 
+/** Tries the host in question first, and the other hosts of the play until one certainly reads it. */
 function findInRun(
   search: Search,
   run: PlayRun,
@@ -95,7 +96,8 @@ function findInRun(
 ): readonly HostvarsReader[] {
   const byPlace = new Map<string, HostvarsReader>();
   const judge = createJudge(search, run);
-  for (const runner of run.listHosts()) {
+  const hosts = run.listHosts();
+  for (const runner of new Set([...(hosts.has(search.host) ? [search.host] : []), ...hosts])) {
     for (const { step, spans } of listCandidates(search, run, runner, sources))
       for (const span of spans) {
         const key = `${span.source.path}:${span.start}`;
@@ -103,6 +105,7 @@ function findInRun(
         if (verdict === 'yes' || (verdict === 'may' && !byPlace.has(key)))
           byPlace.set(key, { step, runner, span, isCertain: verdict === 'yes' });
       }
+    if (byPlace.size > 0 && [...byPlace.values()].every(({ isCertain }) => isCertain)) break;
   }
   return [...byPlace.values()];
 }
