@@ -227,10 +227,10 @@ function reduceAccess(
     return formula('item', [reduce(context, object), noteValue(context, '', key)]);
   // With an unknown name, `hostvars[name].port` depends on the port of every known host.
   const hosts = evaluateNode(context, object.object);
-  const known = isDict(hosts)
+  const entries = isDict(hosts)
     ? (hosts.listKnownValues?.() ?? Array.from(hosts.entries.values(), ({ value }) => value))
     : [];
-  const values = known.map((value) =>
+  const values = entries.map((value) =>
     lazily(() => getItem(context.run, force(context.run, value), key)),
   );
   return formula('of host', [
