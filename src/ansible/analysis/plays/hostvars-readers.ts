@@ -1,6 +1,6 @@
 /**
  * The steps that read a variable of one host through `hostvars`, in any play and for any host that runs it.
- * A file is parsed, and a play is run, only if its text has both `hostvars` and the name.
+ * A file is parsed, and a play is run, only if its text has such a read.
  */
 import { join } from 'node:path';
 import { oncePerObject } from '../../../base/data/memo.js';
@@ -16,7 +16,7 @@ import { listDistinctScopes } from '../../playbooks/scope-files.js';
 import { negate, lowest, nodeOf, verdictOf, type Verdict } from '../../playbooks/value.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import { findReaders, maySee, type Reader } from './find-readers.js';
-import { describeHostvarsRead, toHostTest } from './hostvars-reads.js';
+import { describeHostvarsRead, hasHostvarsRead, toHostTest } from './hostvars-reads.js';
 import type { Plays } from './open-plays.js';
 import { listRounds, type PlayRun, type Step } from './steps.js';
 import { readValue } from './values.js';
@@ -52,10 +52,6 @@ export function findHostvarsReaders(
   });
 }
 
-function mayRead(text: string, name: string): boolean {
-  return text.includes('hostvars') && text.includes(name);
-}
-
 const maxAliases = 20;
 
 function listAliases({ project, inventory }: Plays, name: string): ReadonlySet<string> {
@@ -64,10 +60,10 @@ function listAliases({ project, inventory }: Plays, name: string): ReadonlySet<s
   const roots = [...folders]
     .flatMap((folder) => ['group_vars', 'host_vars'].map((kind) => join(folder, kind)))
     .flatMap((folder) => files.listFiles(folder))
-    .map((path) => files.parseIf(path, (text) => mayRead(text, name)).root);
+    .map((path) => files.parseIf(path, (text) => hasHostvarsRead(text, name)).root);
   const aliases = new Set<string>();
   for (const root of [...roots, ...listDocuments(inventory).map((document) => document.root)])
-    if (root !== undefined && mayRead(root.source.text, name))
+    if (root !== undefined && hasHostvarsRead(root.source.text, name))
       walkNodes(root, (node, entry) => {
         if (entry === undefined || aliases.size >= maxAliases || !containsTemplate(node)) return;
         const spans = readsByName(readsIn(node), 'hostvars');
@@ -82,7 +78,7 @@ function listSources({ plays: { project }, name, aliases }: Search, play: Play):
     listFilesOfScope(project, scope),
   );
   const test = (text: string): boolean =>
-    mayRead(text, name) || [...aliases].some((alias) => text.includes(alias));
+    hasHostvarsRead(text, name) || [...aliases].some((alias) => text.includes(alias));
   return [...new Set([play.node.source.path, ...paths])].flatMap(
     (path) => project.files.readIf(path, test) ?? [],
   );

@@ -23,6 +23,16 @@ const extracted = /^hostvars(?: *, *\[? *|\)[^{}]*?\battribute *= *)["'](\w+)["'
 const extractedFrom =
   /(?:^|[{(,=%-]|\bin)\s*(\w+(?:\.\w+|\[[^[\]]*\])*(?:\s*\|\s*\w+(?:\([^()]*\))?)*)\s*\|\s*map\(["'](?:ansible\.builtin\.)?extract["'], *$/;
 
+/** Whether `describeHostvarsRead` finds anything in a text. */
+export function hasHostvarsRead(text: string, name: string): boolean {
+  for (const { index } of text.includes(name) ? text.matchAll(/\bhostvars\b/g) : []) {
+    const after = text.slice(index, index + maxLength);
+    const [, , , property, key = property] = subscript.exec(after) ?? [];
+    if (key === name || extracted.exec(after)?.[1] === name) return true;
+  }
+  return false;
+}
+
 /** `span` is the word `hostvars`. Undefined if it does not visibly lead to the variable. */
 export function describeHostvarsRead(
   { source: { text }, start }: Span,
