@@ -299,3 +299,17 @@ describe('a warning of diff that has no place', () => {
     expect(stderr).to.match(/^warning: the vars plugin `.*own\.py` was not run/m);
   });
 });
+
+describe('diff --tasks, when the file in an inventory folder gets another name', () => {
+  it('shows the task that reads inventory_file', async () => {
+    const files = {
+      'ansible.cfg': setting('inventory'),
+      'inventory/old': 'web1\n',
+      'site.yml': '- {hosts: all, tasks: [command: "note {{ inventory_file | basename }}"]}\n',
+    };
+    const edit = { 'inventory/old': undefined, 'inventory/new': 'web1\n' };
+    const { exitCode, stdout, stderr } = await diff(files, edit, 'HEAD~1 HEAD --tasks');
+    expect(stdout, stderr).to.include('1 task changed');
+    expect(exitCode).to.equal(1);
+  });
+});

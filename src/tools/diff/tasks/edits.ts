@@ -9,6 +9,7 @@ import {
   folderWord,
   wordOfPath,
 } from '../../../ansible/analysis/catalog/words.js';
+import { listInventoryPaths } from '../../../ansible/layers/open-inventory.js';
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
@@ -249,7 +250,9 @@ function findChangedVariables(
     for (const name of findChangedInMaps(maps)) add(name, kind === 'host_vars' ? [owner] : members);
   }
   for (const name of findChangedInMaps(mapBoth(sides, listGiven))) add(name, all);
-  const places = mapBoth(sides, ({ inventory, identify }) => identify(inventory.path));
+  const places = mapBoth(sides, ({ inventory, identify }) =>
+    [inventory.path, ...listInventoryPaths(inventory)].map(identify).join('\n'),
+  );
   if (places.old !== places.new)
     for (const name of ['inventory_dir', 'inventory_file']) add(name, all);
   return variables;
