@@ -36,6 +36,8 @@ export interface Evidence {
   readonly kinds: ReadonlyMap<string, FileUse['kind'] | 'inventory'>;
   /** Those of them that a followed play has loaded, on either side. */
   readonly loaded: ReadonlySet<string>;
+  /** The files whose variables become the keys of another one, as with `name` in `include_vars`. */
+  readonly nested: ReadonlySet<string>;
   /** The files of tasks that a playbook runs only on this side. */
   readonly gained: Both<ReadonlySet<string>>;
   /** The tasks, blocks, role entries and plays of the changed files, by `keyOfPlace`. */

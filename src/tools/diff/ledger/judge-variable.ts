@@ -23,6 +23,7 @@ export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fat
   const finding = evidence.ofVariable(unit.name);
   const task = unit.task && evidence.ofStep(unit);
   if (finding?.reach === 'differs' || evidence.isPrinted(unit.name)) return shown;
+  if (evidence.isNested(unit.path) && evidence.ofFile(unit.path)?.reach === 'differs') return shown;
   if (task?.reach === 'differs' && !isReadByAnsible(unit)) return shown;
   if (counterparts.survives(unit, leaf) || counterparts.isRenamed(unit)) return harmless;
   if (task?.reach === 'skipped') return task.isSkipAssumed ? hangsOnUndefined : skippedByAll;

@@ -13,6 +13,7 @@ export interface JoinedEvidence {
   readonly isSource: (path: string) => boolean;
   readonly kindOf: (path: string) => ReturnType<Evidence['kinds']['get']>;
   readonly isLoaded: (path: string) => boolean;
+  readonly isNested: (path: string) => boolean;
   /** For a variable, it is about the task that has it. */
   readonly ofStep: (unit: PlacedUnit) => Finding | undefined;
   readonly ofVariable: (name: string) => Finding | undefined;
@@ -40,6 +41,7 @@ export function openEvidence(all: readonly Evidence[]): JoinedEvidence {
     isSource: (path) => all.some(({ sources }) => sources.has(path)),
     kindOf: (path) => all.flatMap(({ kinds }) => kinds.get(path) ?? [])[0],
     isLoaded: (path) => all.some(({ loaded }) => loaded.has(path)),
+    isNested: (path) => all.some(({ nested }) => nested.has(path)),
     ofStep: (unit) => join(({ steps }) => steps[unit.side].get(placeOf(unit))),
     ofVariable: (name) => join(({ variables }) => variables.get(name)),
     ofFile: (path) => join(({ files }) => files.get(path)),

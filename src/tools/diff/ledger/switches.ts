@@ -44,6 +44,9 @@ const ofCollections = `
   tty unsafe_login_password unsafe_perm update_homebrew upgrade_all use_max use_min use_nfsv4_acls use_shell
   use_ssh_args user_cannot_change_password user_install verify_host wait warn_mpm_absent`;
 
+/** `state` is either a boolean, as in `seboolean`, or one of some words, to which Ansible maps a boolean. */
+const withChoices = 'state';
+
 export const switches: ReadonlySet<string> = new Set(
-  `${ofCore} ${ofCollections}`.trim().split(/\s+/),
+  `${ofCore} ${ofCollections} ${withChoices}`.trim().split(/\s+/),
 );

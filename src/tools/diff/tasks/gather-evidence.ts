@@ -68,6 +68,9 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     loaded: new Set(
       (['old', 'new'] as const).flatMap((key) => listLoaded(sides[key], traced[key])),
     ),
+    nested: new Set(
+      (['old', 'new'] as const).flatMap((key) => listNested(sides[key], traced[key])),
+    ),
     gained: findGained(sides, compared),
     steps,
     surroundings: mapBoth(inChangedFiles, ({ surroundings }) => surroundings),
@@ -152,6 +155,13 @@ function listLoaded({ inventory: { files } }: PlaySide, steps: readonly Step[]):
     [step.node.source.path, step.path ?? [], isWork(step) ? [] : listLoadedPaths(step).all].flat(),
   );
   return [...new Set(paths)].map((path) => files.system.realPath(path));
+}
+
+function listNested({ inventory: { files } }: PlaySide, steps: readonly Step[]): readonly string[] {
+  return steps
+    .filter(({ task }) => task?.action === 'include_vars')
+    .flatMap((step) => listLoadedPaths(step).holds)
+    .map((path) => files.system.realPath(path));
 }
 
 function findGained(sides: Both<PlaySide>, { playbooks }: CatalogDiff): Evidence['gained'] {
