@@ -3,7 +3,7 @@
  * template which reads them counts as reading what they have read.
  */
 import type { Node } from '../../formats/yaml/node.js';
-import { mapParts } from '../../formats/yaml/walk.js';
+import { listParts, mapParts } from '../../formats/yaml/walk.js';
 import type { Inputs } from '../../inventory/expr/expressions.js';
 import type { ResultNote } from './notes.js';
 
@@ -12,6 +12,8 @@ export interface Origin {
   readonly inputs?: Inputs | undefined;
   /** True if an unencrypted secret was read. */
   readonly readsHidden: boolean;
+  /** True if a task with `no_log` has set the value. */
+  readonly isUnlogged?: boolean;
   /** Why a play may get another value. */
   readonly notes: readonly ResultNote[];
 }
@@ -35,4 +37,19 @@ export function withOrigin(node: Node, origin: Origin): Node {
 export function withOwnOrigin(node: Node, origin: Origin): Node {
   const marks = { [originKey]: origin };
   return { ...node, ...marks };
+}
+
+/** A copy of what a task with `no_log` sets. Whatever reads it or one of its parts is hidden. */
+export function asUnlogged(node: Node): Node {
+  return withOwnOrigin(mapParts(node, asUnlogged), {
+    notes: [],
+    ...originOfResult(node),
+    readsHidden: true,
+    isUnlogged: true,
+  });
+}
+
+/** Whether a task with `no_log` has set the value or a part of it. */
+export function holdsUnlogged(node: Node): boolean {
+  return originOfResult(node)?.isUnlogged === true || listParts(node).some(holdsUnlogged);
 }

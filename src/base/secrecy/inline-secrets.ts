@@ -3,7 +3,10 @@
  * configuration file does. The rest of the line stays visible.
  */
 import type { OffsetRange } from '../source/ranges.js';
+import { formOf, maxRest, type CommandReader } from './command-values.js';
 import { mayBePlainSecret } from './plain-secrets.js';
+import { findProgramSecrets } from './program-secrets.js';
+import type { SecretRange } from './redact-text.js';
 import { classifyName, isSwitch, secretHint } from './secret-names.js';
 
 const quote = String.raw`\\?["']`;
@@ -28,36 +31,67 @@ const separator = new RegExp(
 /** How much of the text before a name is looked at. */
 const reach = 100;
 
-/** A template, a variable of the shell, another flag, the header of a block, or nothing. */
+/** A template, a variable of the shell, another flag, the header of a block or here-document, or nothing. */
 const notLiteral =
-  /\{[{%]|^(?:\w+ )?\$(?:[{(]|[A-Z_][A-Z\d_]*$)|^--|^[|>][-+]?$|^(?:null|[Nn]one)$/;
-/** Lines of `sudoers` and `nsswitch.conf`. */
-const systemLine = /^(?:(?:NO)?PASSWD:|passwd:\s+(?:files|compat)\b)/;
+  /\{[{%]|^(?:\w+ )?\$(?:[{(]|[A-Z_][A-Z\d_]*$)|^--|^<<|^[|>][-+]?$|^(?:null|[Nn]one)$/;
 
-export function findInlineSecrets(text: string): readonly OffsetRange[] {
-  const secrets = [...findByTools(text)];
+export function findInlineSecrets(text: string, commands: CommandReader): readonly SecretRange[] {
+  const secrets = findProgramSecrets(text, commands).filter((range) =>
+    listReadings(text, range).some((written) => !notLiteral.test(written)),
+  );
   if (!secretHint.test(text)) return secrets;
   const pattern = new RegExp(name);
   for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
     const key = match[0].replace(/^-+/, '');
     if (classifyName(key) === undefined) continue;
-    if (systemLine.test(text.slice(match.index, match.index + reach))) continue;
-    const value = findValue(text, { start: match.index, end: pattern.lastIndex });
+    const value = findValue(text, { start: match.index, end: pattern.lastIndex }, commands);
     if (value === undefined) continue;
-    const written = text.slice(value.start, value.end);
-    const isLiteral = !notLiteral.test(written) && !isSwitch(written);
-    if (isLiteral && mayBePlainSecret(key, { kind: 'string', value: written })) secrets.push(value);
-    pattern.lastIndex = value.end;
+    const isSecret = (written: string): boolean =>
+      !notLiteral.test(written) &&
+      !isSwitch(written) &&
+      mayBePlainSecret(key, { kind: 'string', value: written });
+    const isFound =
+      value.end - value.plainEnd > maxRest || listReadings(text, value).some(isSecret);
+    if (isFound) secrets.push(value);
+    pattern.lastIndex = isFound ? value.end : Math.min(value.end, value.plainEnd);
   }
   return secrets;
 }
 
-function findValue(text: string, key: OffsetRange): OffsetRange | undefined {
+/** The text of a value. If a template follows a blank or a quote in it, the part before that counts too. */
+function listReadings(text: string, { start, end }: OffsetRange): readonly string[] {
+  const written = text.slice(start, end);
+  const [, first] = /^["']?([^\s"']+)[\s"']/.exec(written) ?? [];
+  return first !== undefined && /\{[{%]/.test(written) && !/^(?:Bearer|Basic|[Tt]oken)$/.test(first)
+    ? [written, first]
+    : [written];
+}
+
+/** `plainEnd` is where it would end outside a command. */
+function findValue(
+  text: string,
+  key: OffsetRange,
+  commands: CommandReader,
+): (SecretRange & { readonly plainEnd: number }) | undefined {
   separator.lastIndex = key.end;
   const match = separator.exec(text);
   if (match === null) return undefined;
-  const { space, element, colon } = match.groups ?? {};
   const start = separator.lastIndex;
+  const plain = findPlainValue(text, key, match);
+  if (plain === undefined) return undefined;
+  const form = formOf(text, key, start);
+  const isOfOtherSyntax = form === 'other' && (match.groups?.space ?? match.groups?.element);
+  const value = isOfOtherSyntax ? plain : commands.delimit({ name: key.start, start, form, plain });
+  return { ...value, plainEnd: plain.end };
+}
+
+function findPlainValue(
+  text: string,
+  key: OffsetRange,
+  match: RegExpExecArray,
+): OffsetRange | undefined {
+  const { space, element, colon } = match.groups ?? {};
+  const start = match.index + match[0].length;
   const word = text.slice(key.start, key.end);
   const before =
     text
@@ -108,36 +142,6 @@ function until(text: string, start: number, ending: RegExp): OffsetRange {
 
 function untilQuote(text: string, start: number, closing: string): OffsetRange {
   if (closing.startsWith('\\')) return until(text, start, /\\["']|[\r\n]/g);
-  return until(text, start, closing === '"' ? /(?<!\\)"|[\r\n]/g : /['\r\n]/g);
-}
-
-const argument = String.raw`("[^"\r\n]{1,200}"|'[^'\r\n]{1,200}'|[^\s"']+)`;
-const flags = String.raw`\b[^\r\n|;&]{0,200}? `;
-
-/** Places where a program expects a password that nothing names. Each ends with the group for it. */
-const toolPatterns = [
-  String.raw`\b(?:mysql|mariadb)(?:dump|admin)?${flags}-p${argument}`,
-  String.raw`\b(?:sshpass |(?:docker|podman) login${flags})-p[ =]?${argument}`,
-  String.raw`\bredis-cli${flags}-a ${argument}`,
-  String.raw`\bldap(?:search|add|modify|delete)${flags}-w ${argument}`,
-  String.raw`\bcurl${flags}(?:-u ?|--user[ =])["']?[^\s:]{1,99}:${argument}`,
-  String.raw`\b(?:IDENTIFIED|identified) (?:\w{1,9} \w{1,40} )?(?:BY|by) ${argument}`,
-  String.raw`\bBearer (?=[a-z]{0,99}[A-Z\d])([\w.~+/=-]{8}[\w.~+/=-]*)`,
-  String.raw`(?<=^|["']|[:-] )(?:Bearer|Basic(?= \w[a-z]{0,99}[A-Z\d])) ([\w.~+/=-]+)(?![^\r\n"'])`,
-  String.raw`\bsmbclient${flags}-U ?[^\s%]{1,99}%${argument}`,
-  String.raw`\bjdbc:oracle:\w{1,9}:\w{1,99}/([^\s@]{1,200})(?=@)`,
-  String.raw`\b(?:Pwd|PWD|Password)=\{([^{}\r\n]{1,200})(?=\})`,
-  String.raw`\w:([^\s@:]{1,200})(?=@(?:tcp|unix)\()`,
-];
-const tool = new RegExp(toolPatterns.join('|'), 'g');
-
-function findByTools(text: string): readonly OffsetRange[] {
-  if (text.search(tool) < 0) return [];
-  return [...text.matchAll(tool)].flatMap((match) => {
-    const written = match.slice(1).join('');
-    const quotes = Number(/^["']/.test(written));
-    const end = match.index + match[0].length - quotes;
-    const start = end - written.length + 2 * quotes;
-    return notLiteral.test(text.slice(start, end)) ? [] : { start, end };
-  });
+  // SQL and YAML write a quote inside single quotes twice.
+  return until(text, start, closing === '"' ? /(?<!\\)"|[\r\n]/g : /(?<!\w')'(?!'\w)|[\r\n]/g);
 }

@@ -7,11 +7,12 @@ import { endOfLine, skipWhitespace } from '../yaml-tokens/characters.js';
 import { outlineTokens, type Outline } from '../yaml-tokens/outline.js';
 import type { Token } from '../yaml-tokens/token.js';
 import { scanTokens, streamTokens } from '../yaml-tokens/tokens.js';
+import type { SecretRange } from './redact-text.js';
 import { classifyName, secretHint } from './secret-names.js';
 import { holderBelow, isSecretAt, nameParts, type Place } from './secret-places.js';
 
 /** The value of a secret in a text, without its quotes. */
-export interface WrittenSecret extends OffsetRange {
+export interface WrittenSecret extends SecretRange {
   /** The name that makes it one; empty if it has none. */
   readonly key: string;
 }

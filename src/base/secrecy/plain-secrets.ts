@@ -4,7 +4,7 @@
  * and `written-secrets.ts` for text. Commands that print values on request hide nothing.
  */
 import { isSensitive, type InspectedValue } from './secrecy.js';
-import { classifyName, isDescription, isSwitch } from './secret-names.js';
+import { classifyName, isDescription, isSetting, isSwitch } from './secret-names.js';
 import { isVaultText } from './vault-text.js';
 
 export interface KeyedValue extends InspectedValue {
@@ -39,6 +39,7 @@ export function canBeSecret(node: InspectedValue, key = ''): boolean {
   if ((kind !== 'string' && kind !== 'unsafe') || typeof value !== 'string') return false;
   if (value === '' || (kind === 'string' && /\{[{%]/.test(value))) return false;
   if (key.startsWith('ansible_') && classifyName(key) === 'secret') return true;
+  if (isSetting(key, value)) return false;
   if (key.endsWith('_pass') && key.includes('proxy') && upstreamAddress.test(value)) return false;
   if (/^https?:/.test(value)) return classifyName(key) === 'vaulted';
   return !/^(?:[~/]|\.\.?\/)/.test(value) || isBase64(value);

@@ -41,12 +41,22 @@ export function textRedactor(
   };
 }
 
+/** A secret in a text. */
+export interface SecretRange extends OffsetRange {
+  /** True if its end is unclear, so that it may take in the rest of a command. */
+  readonly isRest?: boolean;
+}
+
+/** What follows a hidden range that may have more than the secret. */
+export const restNote = ' (rest not shown)';
+
 /** Replaces the given ranges of a string with `redacted`. */
-export function redactRanges(text: string, ranges: readonly OffsetRange[]): string {
+export function redactRanges(text: string, ranges: readonly SecretRange[]): string {
+  const unclearEnds = new Set(ranges.flatMap(({ end, isRest }) => (isRest === true ? end : [])));
   let result = '';
   let offset = 0;
   for (const { start, end } of mergeRanges(ranges)) {
-    result += text.slice(offset, start) + redacted;
+    result += text.slice(offset, start) + redacted + (unclearEnds.has(end) ? restNote : '');
     offset = end;
   }
   return result + text.slice(offset);

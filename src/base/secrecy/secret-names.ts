@@ -57,7 +57,7 @@ export const secretHint =
 export function classifyName(key: string): SecretName | undefined {
   if (!secretHint.test(key)) return undefined;
   const name = toSnakeCase(key);
-  if (upstream.test(name)) return undefined;
+  if (upstream.test(name) || /(?<![^_])nopassw(?:or)?d$/.test(name)) return undefined;
   if (one.test(name)) return 'secret';
   if (several.test(name)) return 'secrets';
   if (likely.test(name)) return 'likely';
@@ -73,8 +73,29 @@ export function isDescription(key: string): boolean {
   return descriptions.has(toSnakeCase(key).split('_').at(-1) ?? '');
 }
 
+/** The semicolon ends a directive, as in the files of nginx. */
 export function isSwitch(text: string): boolean {
-  return /^(?:yes|no|true|false|on|off)$/i.test(text);
+  return /^(?:yes|no|true|false|on|off);?$/i.test(text);
+}
+
+const nssService = String.raw`(?:files|compat|systemd|sss|ldap|nis|nisplus|db|winbind|cache|extrausers|mymachines|altfiles|usrfiles|hesiod|(?:cache_)?oslogin|\[!?\w+=\w+\])`;
+
+/** Settings that are named like secrets, each with the values that it takes. */
+const settings: readonly (readonly [name: RegExp, value: RegExp])[] = [
+  [/update_password$/, /^(?:always|on_create|on_new_username)$/],
+  [/server_?tokens$/i, /^(?:on|off|build|prod|productonly|major|minor|min|minimal|os|full);?$/i],
+  [/^passwd$/, new RegExp(String.raw`^${nssService}(?:[ \t]+${nssService}){0,9}["']?$`)],
+  [/^PASSWD$/, /^(?:ALL$|(?:NO)?(?:EXEC|SETENV):)/],
+  // The pattern with which `lineinfile` looks for the line of a password.
+  [/./, /^(?:\\s[*+]| )?\(?\.[*+]\)?\$?$/],
+];
+
+/** Whether a name and its value are a known setting, such as `update_password: always`. */
+export function isSetting(key: string, text: string): boolean {
+  return (
+    text.length <= 200 &&
+    settings.some(([name, value]) => name.test(key) && value.test(text.trim()))
+  );
 }
 
 function toSnakeCase(key: string): string {

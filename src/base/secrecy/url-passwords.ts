@@ -4,8 +4,8 @@ import { classifyName } from './secret-names.js';
 
 /** A password may contain `@`, or `/` if it does not look like a port with a path. */
 const afterUser = /:\/\/[^\s/:"]*:(?!\d+[/,;?'])([^\s/"]+|[^\s@"]{1,200})@/dg;
-/** A long user name without a password is a token. */
-const asUser = /https?:\/\/([\w-]{20,})@/dg;
+/** A user without a password is a token, unless it is a short name in lower case, such as `git`. */
+const asUser = /https?:\/\/(?![a-z][a-z.-]{0,9}:?@)([\w.~%+=-]+)(?::(?:x-oauth-basic)?)?@/dg;
 const parameter = /[?&;]([\w-]+)=([^\s&;#"']+)/dg;
 /** A template, or a reference to an export. */
 const placeholder = /^(?:\{[{%]|\$\{)/;

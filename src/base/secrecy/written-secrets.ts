@@ -1,8 +1,10 @@
 /** Recognises unencrypted secrets in text: in a file that may not parse, in a message, or inside a string. */
 import { overlappingRanges, type OffsetRange } from '../source/ranges.js';
+import { formOf, readCommands, type CommandReader } from './command-values.js';
 import { findInlineSecrets } from './inline-secrets.js';
 import { findNestedSecrets, isLiteralText, type WrittenSecret } from './nested-secrets.js';
 import { isPlainSecret } from './plain-secrets.js';
+import type { SecretRange } from './redact-text.js';
 import { classifyName, secretHint } from './secret-names.js';
 import { findEncodedSecrets, findShapedSecrets } from './shaped-secrets.js';
 import { findUrlPasswords } from './url-passwords.js';
@@ -21,45 +23,66 @@ const withoutSign = /(?:^[ \t]*|got: )(\w+_\w+)[ \t]+([^\s=:#]\S*)(?=[ \t]*$)/dg
 
 /**
  * Finds the secrets in YAML, JSON, INI or a message, from `NAME: VALUE` and `NAME=VALUE`, and inside
- * values. In case of doubt, a value extends to the end of its line.
+ * values. In case of doubt, a value extends to the end of its line. `isCommand` says that the text is known to be shell code.
  */
-export function findWrittenSecrets(text: string): readonly WrittenSecret[] {
-  const assigned = [...findWithoutSign(text), ...findAssigned(text)];
+export function findWrittenSecrets(text: string, isCommand = false): readonly WrittenSecret[] {
+  const commands = readCommands(text, isCommand);
+  const assigned = [...findWithoutSign(text), ...findAssigned(text, commands)];
   const named = [...assigned, ...withoutCovered(findNestedSecrets(text), assigned)];
-  const others = withoutCovered([...findOnLines(text), ...findInEscapedStrings(text)], named).map(
-    (range) => ({ ...range, key: '' }),
-  );
+  const others = withoutCovered(
+    [...findOnLines(text, commands), ...findInEscapedStrings(text, isCommand)],
+    named,
+  ).map((range) => ({ ...range, key: '' }));
   return [...named, ...others].sort((left, right) => left.start - right.start);
 }
 
 /** Finds the secrets inside a string, which may be a command or a whole file. The ranges may overlap. */
-export function findSecretsInString(text: string): readonly OffsetRange[] {
+export function findSecretsInString(text: string): readonly SecretRange[] {
   // Most strings are one short word.
   if (!/[^\w.-]|^.{20}/.test(text)) return [];
   const isStructured = /[\n[{]/.test(text) && secretHint.test(text);
-  if (!isStructured) return findOnLines(text);
-  const blocks = findAssigned(text).filter(({ isBelowKey }) => isBelowKey);
-  return [...findOnLines(text), ...blocks, ...findNestedSecrets(text)];
+  const commands = readCommands(text, false);
+  if (!isStructured) return findOnLines(text, commands);
+  const blocks = findAssigned(text, commands).filter(({ isBelowKey }) => isBelowKey);
+  return [...findOnLines(text, commands), ...blocks, ...findNestedSecrets(text)];
 }
 
-function findOnLines(text: string): readonly OffsetRange[] {
-  const findPlain = (plain: string): readonly OffsetRange[] => [
+function findOnLines(text: string, commands: CommandReader): readonly SecretRange[] {
+  const findPlain = (plain: string, reader: CommandReader): readonly SecretRange[] => [
     ...findUrlPasswords(plain),
     ...findShapedSecrets(plain),
-    ...findInlineSecrets(plain),
+    ...findInlineSecrets(plain, reader),
   ];
-  const encoded = findEncodedSecrets(text, (decoded) => findPlain(decoded).length > 0);
-  return [...findPlain(text), ...encoded];
+  const encoded = findEncodedSecrets(
+    text,
+    (decoded) => findPlain(decoded, readCommands(decoded, false)).length > 0,
+  );
+  return [...findPlain(text, commands), ...encoded];
 }
 
-/** The strings in double quotes whose escapes, such as `\n`, stand in the way of seeing a secret. */
-function findInEscapedStrings(text: string): readonly OffsetRange[] {
+/**
+ * The strings in double quotes whose escapes, such as `\n`, stand in the way of seeing a secret. Of a string in a
+ * command, only the secrets are taken.
+ */
+function findInEscapedStrings(text: string, isCommand: boolean): readonly SecretRange[] {
   if (!text.includes('\\')) return [];
   return [...text.matchAll(/(?<!\\)"(.*?)(?:(?<!\\)"|$)/gm)].flatMap(
     ({ 1: written = '', index }) => {
-      const value = written.replace(/\\([n"\\])/g, (_, own: string) => (own === 'n' ? '\n' : own));
-      const holdsSecret = value !== written && findSecretsInString(value).length > 0;
-      return holdsSecret ? { start: index + 1, end: index + 1 + written.length } : [];
+      const value = written.replace(/\\([n"\\])/g, (_, sign: string) =>
+        sign === 'n' ? '\n' : sign,
+      );
+      const secrets = value === written ? [] : findSecretsInString(value);
+      if (secrets.length === 0) return [];
+      const whole = { start: index + 1, end: index + 1 + written.length };
+      if (!isCommand) return whole;
+      const offsets = Array.from(
+        written.matchAll(/\\[n"\\]|[^]/g),
+        (match) => whole.start + match.index,
+      );
+      return secrets.map(({ start, end }) => ({
+        start: offsets[start] ?? whole.start,
+        end: offsets[end] ?? whole.end,
+      }));
     },
   );
 }
@@ -82,7 +105,7 @@ interface AssignedSecret extends WrittenSecret {
 }
 
 /** The scalars directly after the name of a secret, in text of any format. */
-function findAssigned(text: string): readonly AssignedSecret[] {
+function findAssigned(text: string, commands: CommandReader): readonly AssignedSecret[] {
   const secrets: AssignedSecret[] = [];
   const aliases = new Set(text.match(/&[\w-]+/g)?.map((anchor) => `*${anchor.slice(1)}`));
   const pattern = new RegExp(assignment);
@@ -90,11 +113,18 @@ function findAssigned(text: string): readonly AssignedSecret[] {
     const [, key = '', sign = '', properties = ''] = match;
     if (classifyName(key) === undefined || properties.includes('!vault')) continue;
     const kind = properties.includes('!unsafe') ? 'unsafe' : 'string';
-    const { start, end, isQuoted } = findValue(text, match.index, pattern.lastIndex, sign);
+    const { isQuoted, ...plain } = findValue(text, match.index, pattern.lastIndex, sign);
+    const name = { start: match.index, end: match.index + key.length };
+    const form = formOf(text, name, pattern.lastIndex);
+    const range =
+      plain.start > pattern.lastIndex + 1 || (sign === ':' && plain.end <= plain.start + 1)
+        ? plain
+        : commands.delimit({ name: name.start, start: pattern.lastIndex, form, plain });
+    const { start, end } = range;
     const value = text.slice(start, end);
     const isLiteral = isLiteralText(value, isQuoted) && (isQuoted || !aliases.has(value));
     if (isLiteral && isSecretAt({ name: key }, { kind, value }))
-      secrets.push({ key, start, end, isBelowKey: text.slice(match.index, start).includes('\n') });
+      secrets.push({ key, ...range, isBelowKey: text.slice(match.index, start).includes('\n') });
     pattern.lastIndex = Math.max(end, pattern.lastIndex);
   }
   return secrets;

@@ -1,8 +1,9 @@
 /** The content of a file as `render` and the preview show it: with its holes, and without its secrets. */
 import { inBrackets, holdsSecret, type Segment } from '../../ansible/analysis/host-files/model.js';
 import { obstacleOf } from '../../ansible/templates/obstacles.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
-import { redactRanges } from '../../base/secrecy/redact-text.js';
+import { redactRanges, restNote, type SecretRange } from '../../base/secrecy/redact-text.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import { findWrittenSecrets } from '../../base/secrecy/written-secrets.js';
 import { overlappingRanges, type OffsetRange } from '../../base/source/ranges.js';
@@ -21,8 +22,13 @@ export type Part =
       readonly branches: readonly { readonly written: string; readonly parts: readonly Part[] }[];
     };
 
-export function toParts(segments: readonly Segment[], reveals: boolean): readonly Part[] {
-  const findSecrets = reveals ? undefined : createSecretFinder(segments);
+/** `isCommand` says that the text is shell code. */
+export function toParts(
+  segments: readonly Segment[],
+  reveals: boolean,
+  isCommand = false,
+): readonly Part[] {
+  const findSecrets = reveals ? undefined : createSecretFinder(segments, isCommand);
   const convert = (all: readonly Segment[]): readonly Part[] =>
     joinTexts(
       all.flatMap((segment): readonly Part[] => {
@@ -102,9 +108,13 @@ export function showCondition(code: string): string {
 }
 
 /** Returns a function that gives the ranges of recognised secrets in the next text, value or hole. Call it for each, in order. */
-export function createSecretFinder(segments: readonly Segment[]): () => readonly OffsetRange[] {
-  const texts = listLeaves(segments).map(textOfLeaf);
-  const secrets = findWrittenSecrets(texts.join(''));
+export function createSecretFinder(
+  segments: readonly Segment[],
+  isCommand: boolean,
+): () => readonly SecretRange[] {
+  const leaves = listLeaves(segments);
+  const texts = leaves.map(textOfLeaf);
+  const secrets = findInLeaves(leaves, texts, isCommand);
   let [index, offset] = [0, 0];
   return () => {
     const start = offset;
@@ -113,14 +123,63 @@ export function createSecretFinder(segments: readonly Segment[]): () => readonly
   };
 }
 
+/**
+ * The blanks and quotes of a value do not tell where a secret ends. So a value in a secret is hidden as a whole, and
+ * the text is searched again without them.
+ */
+function findInLeaves(
+  leaves: readonly Leaf[],
+  texts: readonly string[],
+  isCommand: boolean,
+): readonly SecretRange[] {
+  const secrets = findWrittenSecrets(texts.join(''), isCommand);
+  const values = listSecretValues(leaves, texts, secrets);
+  if (values.size === 0) return secrets;
+  const masked = texts.map((text, index) =>
+    values.has(index) ? text.replaceAll(/[^\w\n]/g, '_') : text,
+  );
+  const later = findWrittenSecrets(masked.join(''), isCommand);
+  return [...later, ...values.values(), ...listSecretValues(leaves, texts, later).values()];
+}
+
+/** The values of one line that are the first in a secret, or in which a secret ends. The keys are their indexes. */
+function listSecretValues(
+  leaves: readonly Leaf[],
+  texts: readonly string[],
+  secrets: readonly SecretRange[],
+): ReadonlyMap<number, OffsetRange> {
+  const values = new Map<number, OffsetRange>();
+  if (secrets.length === 0) return values;
+  let previous: OffsetRange | undefined;
+  let offset = 0;
+  for (const [index, text] of texts.entries()) {
+    const start = offset;
+    offset += text.length;
+    if (leaves[index]?.kind !== 'value' || /^\w*$|\n./.test(text)) continue;
+    const [secret] = overlappingRanges(secrets, {
+      start,
+      end: start + (/^["']/.test(text) ? 2 : 1),
+    });
+    if (secret !== undefined && (secret !== previous || secret.end < offset))
+      values.set(index, { start, end: start + text.trimEnd().length });
+    previous = secret;
+  }
+  return values;
+}
+
+const listRests = oncePerObject((ranges: readonly SecretRange[]) =>
+  ranges.filter(({ isRest }) => isRest),
+);
+
 /** The parts of the ranges that lie in a window, counted from its start. */
 export function cutRanges(
-  ranges: readonly OffsetRange[],
+  ranges: readonly SecretRange[],
   window: OffsetRange,
-): readonly OffsetRange[] {
-  return (ranges.length === 0 ? [] : overlappingRanges(ranges, window)).map(({ start, end }) => ({
-    start: Math.max(start, window.start) - window.start,
-    end: Math.min(end, window.end) - window.start,
+): readonly SecretRange[] {
+  return (ranges.length === 0 ? [] : overlappingRanges(ranges, window)).map((range) => ({
+    start: Math.max(range.start, window.start) - window.start,
+    end: Math.min(range.end, window.end) - window.start,
+    isRest: overlappingRanges(listRests(ranges), range).length > 0,
   }));
 }
 
@@ -137,15 +196,23 @@ export function readsSecret({
   );
 }
 
-function hide(segment: Known, ranges: readonly OffsetRange[]): readonly Part[] {
+function hide(segment: Known, ranges: readonly SecretRange[]): readonly Part[] {
   const { text } = segment;
   const isWhole = ranges.some(({ start, end }) => end - start === text.length);
   if (segment.kind === 'value' && (isWhole || readsSecret(segment)))
     return [{ kind: 'hole', written: showCode(segment.written, true), cause: 'secret' }];
   return [...ranges, { start: text.length, end: text.length }].flatMap(
-    ({ start, end }, index): readonly Part[] => [
+    ({ start, end, isRest }: SecretRange, index): readonly Part[] => [
       { kind: 'text', text: text.slice(ranges[index - 1]?.end ?? 0, start) },
-      ...(start < end ? [{ kind: 'hole', written: 'secret', cause: 'secret' } as const] : []),
+      ...(start < end
+        ? [
+            {
+              kind: 'hole',
+              written: `secret${isRest === true ? restNote : ''}`,
+              cause: 'secret',
+            } as const,
+          ]
+        : []),
     ],
   );
 }

@@ -70,13 +70,15 @@ export function showArgument(
   keys: readonly string[] = [],
 ): Shown {
   const secrets = reveals ? undefined : findSecretLeaves(argument, keys);
-  const show = (own: Argument): Shown => {
-    if (own.kind === 'list') return own.items.map(show);
+  const show = (own: Argument, name = ''): Shown => {
+    if (own.kind === 'list') return own.items.map((item) => show(item));
     if (own.kind === 'map')
-      return Object.fromEntries(Array.from(own.entries, ([key, value]) => [key, show(value)]));
-    return secrets?.has(own) === true ? showSecret(own.segments) : showLeaf(own.segments, reveals);
+      return Object.fromEntries(Array.from(own.entries, ([key, value]) => [key, show(value, key)]));
+    return secrets?.has(own) === true
+      ? showSecret(own.segments)
+      : showLeaf(own.segments, reveals, isCommandKey(name));
   };
-  return show(argument);
+  return show(argument, keys.at(-1));
 }
 
 function showSecret([only, second]: readonly Segment[]): string {
@@ -85,8 +87,13 @@ function showSecret([only, second]: readonly Segment[]): string {
   );
 }
 
-function showLeaf(segments: readonly Segment[], reveals: boolean): Shown {
-  const parts = toParts(segments, reveals);
+/** Whether an argument of this name is shell code. */
+export function isCommandKey(key: string): boolean {
+  return /^(?:_raw_params|cmd|job)$/.test(key);
+}
+
+function showLeaf(segments: readonly Segment[], reveals: boolean, isCommand: boolean): Shown {
+  const parts = toParts(segments, reveals, isCommand);
   const typed = parts.every(({ kind }) => kind === 'text') ? typedValue(segments) : undefined;
   return typed === undefined ? textOfParts(parts) : typed;
 }

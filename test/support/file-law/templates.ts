@@ -77,6 +77,16 @@ export function buildSecret({ unique, below }: Draft): string {
 
 export const secretPattern = /hush\d+x\d+/i;
 
+/** Lines of a script, whose ends change with a variable. */
+const commands = [
+  `PGPASSWORD='SECRET "SECRET' psql -p`,
+  'mysql --password="SECRET SECRET" --port',
+  `curl -H "X-Api-Key: SECRET it's SECRET" --retry`,
+  'echo password=SECRET SECRET >',
+  "echo 'bob:SECRET SECRET' | chpasswd #",
+  "PGPASSWORD=SECRET's SECRET psql -p",
+];
+
 /** `hasRival` leaves out the secret that no name gives away, since all lines may change with the writer. */
 export function buildTemplate(draft: Draft, hasRival: boolean): string[] {
   const pieces = Array.from({ length: 2 + draft.below(4) }, () => buildPiece(draft));
@@ -84,5 +94,7 @@ export function buildTemplate(draft: Draft, hasRival: boolean): string[] {
   // An include ends without a line break, and a changed line shows all the text that its templates have.
   if (!hasRival) insert(`\nseed ${buildSecret(draft)}\n`);
   if (draft.chance(40)) insert(`password = ${buildSecret(draft)}\n`);
+  if (draft.chance(40))
+    insert(`\n${draft.pick(commands).replaceAll('SECRET', () => buildSecret(draft))} {{ port }}\n`);
   return pieces;
 }

@@ -250,6 +250,7 @@ function makeCall(
         target,
         notifies,
         isPrivate: isPrivate(keywords),
+        isUnlogged: isOn(keywords.get('no_log')) !== 'no',
         isWanted,
       })
     : [];

@@ -31,6 +31,7 @@ import { finderOf } from '../../templates/finder.js';
 import { createFrame, type Frame } from '../../templates/frames.js';
 import { includesNote, type ResultNote } from '../../templates/notes.js';
 import { addOldCoreNote } from '../../templates/old-cores.js';
+import { holdsUnlogged } from '../../templates/origin.js';
 import type { ParsedTemplate } from '../../templates/parse-template.js';
 import type { SecretOptions } from '../../templates/read-secret.js';
 import type { TemplateScope } from '../../templates/scopes.js';
@@ -239,10 +240,8 @@ function createInputs(parts: () => Evaluator['parts'], controller: Controller): 
     noteRead(node, path, scope) {
       inputs().push(describeRead(node, path, scope !== undefined));
       if (scope === undefined || node.kind !== 'string') return;
-      last.set(
-        current(),
-        isRedacted(node) || isPasswordName(path) ? undefined : [node.value, scope],
-      );
+      const isHidden = isRedacted(node) || isPasswordName(path) || holdsUnlogged(node);
+      last.set(current(), isHidden ? undefined : [node.value, scope]);
     },
     findLastTemplate() {
       const [text = '', scope] = last.get(current()) ?? [];

@@ -32,6 +32,8 @@ export interface FileWrite {
   readonly notifies: readonly string[];
   /** True with `no_log`, `diff: false` or `sensitive`. */
   readonly isPrivate: boolean;
+  /** True with `no_log`, which also hides the destination. */
+  readonly isUnlogged?: boolean;
   /** True for a config that is a secret as a whole. */
   readonly isSensitive?: boolean;
   /** The files that it has read. */

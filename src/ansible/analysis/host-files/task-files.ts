@@ -41,7 +41,7 @@ export function writesFiles(step: Step): step is TaskStep {
 
 /** One pass through the task, whose arguments and keywords are evaluated. */
 export interface WriteJob
-  extends Renderer, Pick<FileWrite, 'conditions' | 'notifies' | 'isPrivate'> {
+  extends Renderer, Pick<FileWrite, 'conditions' | 'notifies' | 'isPrivate' | 'isUnlogged'> {
   readonly step: TaskStep;
   readonly scope: TemplateScope;
   /** The variables that beat all others in `scope`. */
@@ -96,6 +96,7 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
     conditions: origin.condition ? [...conditions, origin.condition] : conditions,
     notifies: job.notifies,
     isPrivate: job.isPrivate,
+    isUnlogged: job.isUnlogged === true,
     used: job.sources.used,
     inputs: inputsOf([...dest, ...(target ?? [])].filter((part) => !('text' in part))),
   }));

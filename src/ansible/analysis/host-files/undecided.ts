@@ -17,6 +17,7 @@ import { inputsOf, anything, formula, decisive } from '../../../inventory/expr/t
 import { keyOfValue } from '../../playbooks/nodes.js';
 import { isInclude, findLoop } from '../../playbooks/tasks.js';
 import { optionsOf, type Value } from '../../playbooks/value.js';
+import { hasFlag } from '../../plays/conditions.js';
 import { recipeOf, type Recipe } from '../../plays/recipes.js';
 import type { Step, Viewpoint } from '../../plays/trace.js';
 import {
@@ -27,6 +28,7 @@ import {
 } from '../../templates/convert-value.js';
 import { decideCondition, dependsOnTypes, parseWhen } from '../../templates/decide-condition.js';
 import { isOldCoreNote } from '../../templates/notes.js';
+import { asUnlogged } from '../../templates/origin.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import type { Engine } from './engine.js';
 import { knownText, type Inputs } from './model.js';
@@ -229,7 +231,11 @@ function followRecipe(
 ): Raw | undefined {
   const { step } = recipe;
   if (recipe.kind === 'fact')
-    return reader.engine.convert(recipe.node, [name], reader.scopes.open({ step, host }));
+    return reader.engine.convert(
+      hasFlag(step, 'no_log') ? asUnlogged(recipe.node) : recipe.node,
+      [name],
+      reader.scopes.open({ step, host }),
+    );
   return readItems(reader, step, host)
     .passes.find(({ index, doubt }) => index === recipe.index && doubt === undefined)
     ?.locals.get(name);

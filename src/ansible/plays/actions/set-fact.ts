@@ -20,7 +20,7 @@ import {
 import type { Variables } from '../../playbooks/variables.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import { distinctNotes } from '../../templates/notes.js';
-import { originOfResult, withOwnOrigin } from '../../templates/origin.js';
+import { asUnlogged, originOfResult, withOwnOrigin } from '../../templates/origin.js';
 import { setOrderNote } from '../../templates/set-order.js';
 import { findEntryDoubts, ownDoubt, withDoubt, hasFlag } from '../conditions.js';
 import { findDoubtsIn, listIterations, overlayOf, type Iteration } from '../loops.js';
@@ -132,18 +132,27 @@ function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly C
     : { ...earlier, value: oneOf([next.value, earlier.value], next.entry) };
 }
 
-export function assign({ run }: TaskStep, variables: Variables, entry: Entry): Assignment {
+export function assign(step: TaskStep, variables: Variables, entry: Entry): Assignment {
   const { text: name, reach } = resolveOne(variables, entry.key, entry);
   if (reach !== 'known') return { entry, name, value: unknownValue('input', entry) };
-  const value = variables.compute(entry.value);
+  const value = hideUnlogged(step, variables.compute(entry.value));
   const node = nodeOf(value);
   const word = /^(?:(true|yes)|false|no)$/i.exec(textOf(node) ?? '');
   if (node === undefined || word === null) return { entry, name, value };
   // Up to 2.18, Ansible turns these words into booleans.
-  const { controller } = run.interpreter;
+  const { controller } = step.run.interpreter;
   if (controller !== undefined && controller.oldCore === undefined) return { entry, name, value };
   const flag = { ...node, kind: 'bool', value: word[1] !== undefined } as Node;
   return { entry, name, value: oneOf([value, knownValue(flag)], entry) };
+}
+
+/** What a task with `no_log` sets is hidden wherever it is read. */
+function hideUnlogged(step: TaskStep, value: Value): Value {
+  if (!hasFlag(step, 'no_log')) return value;
+  if (value.kind === 'known') return knownValue(value.node && asUnlogged(value.node));
+  return value.kind === 'several'
+    ? { ...value, options: value.options.map((node) => node && asUnlogged(node)) }
+    : { ...value, parts: value.parts && asUnlogged(value.parts) };
 }
 
 type Kind = 'set_fact' | 'register' | 'add_host';
@@ -151,7 +160,9 @@ type Kind = 'set_fact' | 'register' | 'add_host';
 /** What an entry sets if nothing is evaluated. */
 export function guessLayer(step: TaskStep, kind: Kind, entry: Entry): PlayLayer {
   const isPlain = !isTemplated(entry.key) && !containsTemplate(entry.value);
-  const value = isPlain ? knownValue(entry.value) : unknownValue('order', entry);
+  const value = isPlain
+    ? hideUnlogged(step, knownValue(entry.value))
+    : unknownValue('order', entry);
   return toLayer(step, kind, { entry, name: entry.key, value });
 }
 
@@ -162,14 +173,16 @@ export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assi
   const hasRecipe =
     node === undefined && kind === 'set_fact' && !isTemplated(name) && isRepeatable(step);
   const origin = keyOfOrigin(value.kind === 'unknown' ? value.parts : node);
-  const key = `${name} ${hasRecipe && sharing.numberOf(step)}\n${node === entry.value ? '' : keyOf(value) + origin}`;
+  const isUnlogged = hasFlag(step, 'no_log');
+  const key = `${name} ${isUnlogged} ${hasRecipe && sharing.numberOf(step)}\n${node === entry.value ? '' : keyOf(value) + origin}`;
   const result = hasRecipe ? withRecipe(value, { kind: 'fact', step, node: entry.value }) : value;
   return keep(entry, key, (): PlayLayer => {
     const toMap = (shown: Node): PlayLayer['vars'] => ({
       ...mapAt(entry, []),
       entries: [{ ...entry, key: name, value: shown }],
     });
-    const written = toMap(isTemplated(name) ? undecidedAt(entry.value) : entry.value);
+    const given = isUnlogged ? asUnlogged(entry.value) : entry.value;
+    const written = toMap(isTemplated(name) ? undecidedAt(entry.value) : given);
     const layer = { kind, name: undefined, order: undefined, combines: layers.combines, written };
     return node === undefined
       ? { ...layer, vars: written, condition: '', result, hidesLower: true }

@@ -22,6 +22,7 @@ import { showCode, showCondition } from '../../render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { splitLines } from './file-lines.js';
 import type { FileChange } from '../file-changes.js';
+import { publishName } from '../publish/rendered-secrets.js';
 import { publishLines, type Publicity } from '../publish/publish-lines.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines' | 'isHidden'>;
@@ -55,7 +56,7 @@ export function describeChange(
   const ofContent = compareContents(writes, tools);
   const all = [
     ofContent,
-    ...compareAttributes(writes, tools.digests),
+    ...compareAttributes(writes, tools),
     ...compareConditions(writes, tools.digests),
     ...compareNotes(writes, ofContent !== undefined),
   ].filter((one) => one !== undefined);
@@ -218,11 +219,17 @@ export function describeReason(inputs: Both<Inputs>): string {
 }
 
 /** Without `mode`, a file keeps the one that it has, so only two known values make a certain change. */
-function compareAttributes(writes: Both<FileWrite>, digests: Digests): readonly Finding[] {
+function compareAttributes(
+  writes: Both<FileWrite>,
+  { digests, isSecret }: Tools,
+): readonly Finding[] {
   return (['mode', 'owner', 'group'] as const).flatMap((key) => {
     const values = mapBoth(writes, ({ attributes }) => attributes.get(key) ?? []);
     if (digests.ofSegments(values.old) === digests.ofSegments(values.new)) return [];
-    const { old, new: current } = mapBoth(values, (own) => nameOf(own) || 'not set');
+    const { old, new: current } = mapBoth(
+      values,
+      (segments) => publishName(segments, isSecret) || 'not set',
+    );
     const isSymbolic = key === 'mode' && !/^\d+$/.test(old + current);
     const isCertain = !isSymbolic && [values.old, values.new].every((own) => knownText(own));
     return remark(

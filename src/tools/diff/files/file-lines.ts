@@ -1,6 +1,6 @@
 /** Splits the content of a file into lines, and finds those that differ between two. The work is linear. */
 import { inBrackets, type Segment } from '../../../ansible/analysis/host-files/model.js';
-import type { OffsetRange } from '../../../base/source/ranges.js';
+import type { SecretRange } from '../../../base/secrecy/redact-text.js';
 import { createSecretFinder, cutRanges } from '../../render/show-content.js';
 import type { SideKey } from '../model.js';
 import { oncePerObject } from '../../../base/data/memo.js';
@@ -10,7 +10,7 @@ export interface Piece {
   readonly text: string;
   readonly segment: Segment;
   /** The recognised secrets in `text`. A hole has one if it stands where a secret would. */
-  readonly secrets: readonly OffsetRange[];
+  readonly secrets: readonly SecretRange[];
 }
 
 export interface FileLine {
@@ -19,10 +19,16 @@ export interface FileLine {
   readonly pieces: readonly Piece[];
 }
 
-export const splitLines = /* @__PURE__ */ oncePerObject(split);
+/** `isCommand` says that the text is shell code, in which a secret ends with its word. */
+export function splitLines(segments: readonly Segment[], isCommand = false): readonly FileLine[] {
+  return isCommand ? splitCommand(segments) : splitText(segments);
+}
 
-function split(all: readonly Segment[]): readonly FileLine[] {
-  const findSecrets = createSecretFinder(all);
+const splitCommand = /* @__PURE__ */ oncePerObject((all: readonly Segment[]) => split(all, true));
+const splitText = /* @__PURE__ */ oncePerObject((all: readonly Segment[]) => split(all, false));
+
+function split(all: readonly Segment[], isCommand: boolean): readonly FileLine[] {
+  const findSecrets = createSecretFinder(all, isCommand);
   const lines: Piece[][] = [[]];
   const mark = (segment: Segment, written: string): void => {
     const secrets = segment.kind === 'hole' ? findSecrets() : [];

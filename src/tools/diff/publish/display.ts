@@ -7,6 +7,7 @@ import type { Data } from '../../../inventory/model/component-data.js';
 import { isSpecial } from '../../../inventory/model/component-data.js';
 import { holdsRedacted, isRedacted, redacted, secrecyOf } from '../../../base/secrecy/secrecy.js';
 import type { Node } from '../../../formats/yaml/node.js';
+import { holdsUnlogged } from '../../../ansible/templates/origin.js';
 import { mayBeSecret, mirrorSecrets } from './mirror-secrets.js';
 import { holdsPlainText, jsonOfNode } from '../inventory/compared-values.js';
 import type { Aspect, Change, ComparedValue } from '../model.js';
@@ -53,7 +54,7 @@ export function displayChange(change: Change): DisplayedChange {
   return { ...change, old: display(change.old), new: display(change.new) };
 }
 
-/** A value that is encrypted or sensitive on the other side is redacted here too. */
+/** A value that is encrypted or sensitive on the other side is redacted here too, and so is one that `no_log` hides on either side. */
 function displayValue(value: ComparedValue): DisplayValue {
   switch (value.kind) {
     case 'secret':
@@ -68,7 +69,8 @@ function displayValue(value: ComparedValue): DisplayValue {
     case 'data':
       return { ...displayData(value.data), holdsPlainText: value.holdsPlainText };
     case 'node':
-      return mayBeSecret(value.node, value.counterpart)
+      return mayBeSecret(value.node, value.counterpart) ||
+        [value.node, value.counterpart].some((node) => node && holdsUnlogged(node))
         ? redactedDisplay
         : displayNode(mirrorSecrets(value.node, value.counterpart), value.keys);
   }

@@ -12,6 +12,7 @@ import {
   type DisplayedChange,
   type DisplayValue,
 } from './display.js';
+import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
 import { otherOf } from '../both.js';
 import type { Diff, Side, SideKey, DerivedValue } from '../model.js';
 
@@ -49,13 +50,27 @@ function hideSide(
     const isEditedInPlace = change.isSameLayer === true && !composed.has(keys[0] ?? '');
     if (isEditedInPlace && exposed.every(isOrdinaryOn)) return change;
     let shown = change;
-    if (aspect.value?.holdsPlainText === true)
+    if (aspect.value?.holdsPlainText === true && !isHarmlessLoss(change, key))
       shown = { ...shown, [key]: { ...aspect, value: redactedDisplay } };
     if (subject === 'group' && computed.has(name)) shown = { ...shown, name: redacted };
     // A condition may compare a variable with the plain text.
     if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
     return shown;
   });
+}
+
+/** Whether a variable that the other side lacks is a quantity, such as `720h`. */
+function isHarmlessLoss(change: DisplayedChange, key: SideKey): boolean {
+  const aspect = change[key];
+  const counterpart = change[otherOf(key)];
+  if (
+    change.subject !== 'variable' ||
+    aspect?.value === undefined ||
+    counterpart?.value !== undefined
+  )
+    return false;
+  const { json, words } = aspect.value;
+  return json === words && /\d/.test(json) && losesNoSecret(json, successorOf(''));
 }
 
 /** A template may read the plain text, whichever change it is listed under. */
@@ -71,7 +86,7 @@ function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
   return { ...change, derived };
 }
 
-/** Whether `counterpart` is a literal of the same kind, and not just `value` with text cut out. */
+/** Whether `counterpart` is a literal of the same kind, and not just `value` with a possible secret cut out. */
 function isOrdinaryEdit(
   value: DisplayValue | undefined,
   counterpart: DisplayValue | undefined,
@@ -82,19 +97,11 @@ function isOrdinaryEdit(
   if (isSecret || json !== words || holdsTemplate(json)) return false;
   if (isNumber(json) && isNumber(value.json)) return true;
   // The first character tells strings, lists and maps apart.
-  return json.startsWith(value.json.charAt(0)) && !isSubsequence(json, value.json);
+  return json.startsWith(value.json.charAt(0)) && !isCutFrom(json, value.json);
 }
 
 function isNumber(json: string): boolean {
   return !Number.isNaN(Number(json));
-}
-
-/** Whether deleting characters from `text` can produce `part`. */
-function isSubsequence(part: string, text: string): boolean {
-  let matched = 0;
-  for (const character of text)
-    if (part.startsWith(character, matched)) matched += character.length;
-  return matched === part.length;
 }
 
 /** The groups whose names `keyed_groups` computes from values. */

@@ -8,6 +8,7 @@ import type { Diff, SideKey } from '../model.js';
 import { isSecretInput } from './rendered-secrets.js';
 import { hidePlainText } from './hide-plain-text.js';
 import { createSecretTest, type SecretPath } from '../secret-paths.js';
+import { createWithheldTest } from './withheld-inputs.js';
 import type { Publicity } from './publish-lines.js';
 
 export function openPublicity(
@@ -41,10 +42,13 @@ export function openPublicity(
       ),
   );
   const isSecret = createSecretTest(secrets);
-  const hidden = diff.exposedSides.length === 0 ? [] : hidePlainText(diff).hiddenSides;
+  const hidden = diff.exposedSides.length === 0 ? undefined : hidePlainText(diff);
+  const isWithheld = hidden && createWithheldTest(diff.changes, hidden.changes);
   return {
-    isSecret: oncePerObject((input) => isSecretInput(input, isSecret)),
-    hiddenSides: new Set([...hidden, ...exposed]),
+    isSecret: oncePerObject(
+      (input) => isSecretInput(input, isSecret) || isWithheld?.(input) === true,
+    ),
+    hiddenSides: new Set([...(hidden?.hiddenSides ?? []), ...exposed]),
     isEdited: (text, key) => count[key](text) > count[otherOf(key)](text),
     isName: (text) => names().has(text),
   };

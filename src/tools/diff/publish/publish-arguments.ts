@@ -11,7 +11,7 @@ import type { Segment } from '../../../inventory/expr/template-files.js';
 import { listLeaves } from '../../../ansible/analysis/host-files/arguments.js';
 import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import { showCode } from '../../render/show-content.js';
-import { findSecretLeaves, typedValue } from '../../tasks/show-arguments.js';
+import { findSecretLeaves, isCommandKey, typedValue } from '../../tasks/show-arguments.js';
 import { mapBoth, type Both } from '../both.js';
 import { listSome, line, type ChangeLine } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
@@ -37,9 +37,21 @@ export function listSecretsOfCall(call: Call): readonly SecretPath[] {
   const labelled = [...secretsOf(call)]
     .flatMap(listLeaves)
     .map((leaf): readonly Segment[] => [{ kind: 'text', text: 'password: ' }, ...leaf]);
-  return [...labelled, ...[...args.values(), ...keywords.values()].flatMap(listLeaves)].flatMap(
-    listRenderedSecrets,
-  );
+  return [
+    ...labelled.flatMap((leaf) => listRenderedSecrets(leaf)),
+    ...[...args, ...keywords].flatMap(([key, value]) =>
+      listLeaves(value).flatMap((leaf) => listRenderedSecrets(leaf, holdsCommand(key, value))),
+    ),
+  ];
+}
+
+function holdsCommand(key: string, value: Argument): boolean {
+  return value.kind === 'leaf' && isCommandKey(key);
+}
+
+/** The publicity for a value under a key. */
+function forArgument(publicity: Publicity, key: string, value: Argument): Publicity {
+  return { ...publicity, isCommand: holdsCommand(key, value) };
 }
 
 /** A longer pair of values takes a line for each. */
@@ -60,13 +72,20 @@ export function publishPart(
   if (old?.kind === 'list' && current?.kind === 'list')
     return [line(' ', [label, 'its items change their order'])];
   if (old?.kind === 'leaf' && current?.kind === 'leaf')
-    return publishLeaves(label, { old: old.segments, new: current.segments }, publicity);
+    return publishLeaves(
+      label,
+      { old: old.segments, new: current.segments },
+      forArgument(publicity, keys.join(), old),
+    );
   return (['old', 'new'] as const).flatMap((key) => {
     const part = change[key];
     return part
       ? line(key === 'old' ? '-' : '+', [
           label,
-          shorten(publishWhole(calls[key], part, key, publicity), 160),
+          shorten(
+            publishWhole(calls[key], part, key, forArgument(publicity, keys.join(), part)),
+            160,
+          ),
         ])
       : [];
   });
@@ -160,7 +179,10 @@ export function publishCall(
       ? task === undefined || isFreeForm || written.has(name)
       : task && findLoop(task) && listLeaves(value).flat().some(isTouched);
     if (isShown !== true) return [];
-    const [text, code] = [publishWhole(call, value, key, publicity), textOf(written.get(name))];
+    const [text, code] = [
+      publishWhole(call, value, key, forArgument(publicity, name, value)),
+      textOf(written.get(name)),
+    ];
     const shown =
       value.kind !== 'leaf' && code !== undefined && text.includes('{{')
         ? showCode(code, true)

@@ -6,7 +6,7 @@ import type { Input, Segment } from '../../../ansible/analysis/host-files/model.
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
-import { redactRanges } from '../../../base/secrecy/redact-text.js';
+import { redactRanges, restNote } from '../../../base/secrecy/redact-text.js';
 import { redacted } from '../../../base/secrecy/secrecy.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { escapeControls } from '../../../base/text/terminal.js';
@@ -22,6 +22,7 @@ import {
   type FileLine,
   type Piece,
 } from '../files/file-lines.js';
+import { isCutFrom, losesNoSecret, splitWords, type Successor } from './lost-words.js';
 
 export interface Publicity {
   /** The sides that may have the plain text of a secret of the other one. */
@@ -30,8 +31,10 @@ export interface Publicity {
   readonly isEdited: (text: string, key: SideKey) => boolean;
   /** The names of hosts and groups are no secrets. */
   readonly isName: (text: string) => boolean;
-  /** Whether any template uses it as a secret. */
+  /** Whether any template uses it as a secret, or the review hides it as the value of a variable. */
   readonly isSecret: (input: Input) => boolean;
+  /** True if the text is shell code. */
+  readonly isCommand?: boolean;
 }
 
 export interface Published {
@@ -50,12 +53,15 @@ type Value = Extract<Segment, { kind: 'value' }>;
 interface FileSide {
   readonly lines: readonly FileLine[];
   /** The names and texts of all that it has read. */
-  readonly read: () => Readonly<Record<'names' | 'texts' | 'pairs', ReadonlySet<string>>>;
+  readonly read: () => Readonly<Record<'texts' | 'pairs', ReadonlySet<string>>> & {
+    /** Maps each name to its text. */
+    readonly names: ReadonlyMap<string, string>;
+  };
   readonly outlines: () => ReadonlySet<string>;
 }
 
 export function publishLines(contents: Both<readonly Segment[]>, publicity: Publicity): Published {
-  const sides = mapBoth(contents, openSide);
+  const sides = mapBoth(contents, (segments) => openSide(segments, publicity.isCommand));
   const { changed: all, hasMoved } = compareLines(sides.old.lines, sides.new.lines);
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
   const [hiddenChanges, joined, values] = [
@@ -70,6 +76,15 @@ export function publishLines(contents: Both<readonly Segment[]>, publicity: Publ
       return true;
     return values.size < values.add(piece.segment).size;
   });
+  const successors = mapBoth(sides, ({ lines: ofSide }, key) =>
+    once(() =>
+      toSuccessor(
+        ofSide,
+        all.flatMap((edited) => (edited.key === key ? (ofSide[edited.index] ?? []) : [])),
+        shows[key],
+      ),
+    ),
+  );
   const show = ({ key, index }: ChangedLine): ShownLine => {
     const [fileLine, other] = [
       sides[key].lines[index] ?? { text: '', pieces: [] },
@@ -78,14 +93,15 @@ export function publishLines(contents: Both<readonly Segment[]>, publicity: Publ
     const hidden = fileLine.pieces.flatMap((piece) =>
       piece.segment.kind === 'value' && !shows[key](piece.segment, piece) ? piece.segment : [],
     );
+    const text = fileLine.pieces.map((piece) => textOfPiece(piece, hidden)).join('');
     const mayBeSecret =
       publicity.hiddenSides.has(key) &&
       /\w/.test(fileLine.text) &&
-      !other.outlines().has(outlineOf(fileLine));
-    const text = mayBeSecret
-      ? redacted
-      : fileLine.pieces.map((piece) => textOfPiece(piece, hidden)).join('');
-    return { key, text, hidden };
+      !other.outlines().has(outlineOf(fileLine)) &&
+      !losesNoSecret(text.replaceAll(redacted, ''), successors[otherOf(key)]());
+    if (mayBeSecret) return { key, text: redacted, hidden };
+    const hidesRest = fileLine.pieces.some(({ secrets }) => secrets.some(({ isRest }) => isRest));
+    return { key, text: hidesRest ? text + restNote : text, hidden };
   };
   const lines: ChangeLine[] = [];
   const findHeading = mapBoth(sides, ({ lines: ofSide }) => createHeadingFinder(ofSide));
@@ -113,17 +129,46 @@ export function publishLines(contents: Both<readonly Segment[]>, publicity: Publ
   return { lines, hiddenChanges: [...hiddenChanges], hasMoved };
 }
 
-function openSide(segments: readonly Segment[]): FileSide {
-  const lines = splitLines(segments);
+function openSide(segments: readonly Segment[], isCommand: boolean | undefined): FileSide {
+  const lines = splitLines(segments, isCommand);
   const read = once(() => {
     const inputs = listInputs(inputsOf(segments)).filter(isWritten);
     return {
-      names: new Set(inputs.map(({ name }) => name)),
+      names: new Map(inputs.map(({ name, text }) => [name, text])),
       texts: new Set(inputs.map(({ text }) => text)),
       pairs: new Set(inputs.map(({ name, text }) => `${name}\n${text}`)),
     };
   });
   return { lines, read, outlines: once(() => new Set(lines.map(outlineOf))) };
+}
+
+/** The words of a side that may be shown, for the lines that the other side loses. */
+function toSuccessor(
+  lines: readonly FileLine[],
+  changed: readonly FileLine[],
+  shows: (value: Value, piece: Piece) => boolean,
+): Successor {
+  const listWords = ({ pieces }: FileLine): readonly string[] => {
+    const hidden = pieces.flatMap((piece) =>
+      piece.segment.kind === 'value' && !shows(piece.segment, piece) ? piece.segment : [],
+    );
+    return splitWords(pieces.map((piece) => textOfPiece(piece, hidden)).join(''));
+  };
+  const labels = changed.flatMap(({ pieces }) => {
+    let label = '';
+    return pieces.flatMap((piece) => {
+      const { segment, text } = piece;
+      const isShown =
+        segment.kind === 'text' || (segment.kind === 'value' && shows(segment, piece));
+      if (isShown) label = splitWords(text).at(-1) ?? label;
+      return isShown ? [] : label;
+    });
+  });
+  return {
+    words: new Set(lines.flatMap(listWords)),
+    changedWords: new Set(changed.flatMap(listWords)),
+    labels: new Set(lines.length === 0 ? [''] : labels),
+  };
 }
 
 function isWritten({ kind }: Input): boolean {
@@ -141,7 +186,10 @@ function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]
   if (segment.kind === 'hole' || segment.kind === 'open') return showCode(text, secrets.length > 0);
   return segment.kind === 'value' && hidden.includes(segment)
     ? `{{ ${showCode(segment.written, secrets.length > 0 || readsSecret(segment))} }}`
-    : redactRanges(text, secrets);
+    : redactRanges(
+        text,
+        secrets.map(({ start, end }) => ({ start, end })),
+      );
 }
 
 function createValueTest(
@@ -151,11 +199,12 @@ function createValueTest(
 ): (value: Value, piece: Piece) => boolean {
   const isHidden = publicity.hiddenSides.has(key);
   // The items of a list move, so their places do not tell whether they were edited.
-  const isReplaced = ({ name, text }: Input): boolean =>
-    name !== '' &&
-    !/\[\d+\]/.test(name) &&
-    other.read().names.has(name) &&
-    !other.read().texts.has(text);
+  const isReplaced = ({ name, text }: Input): boolean => {
+    const successor =
+      name === '' || /\[\d+\]/.test(name) ? undefined : other.read().names.get(name);
+    if (successor === undefined || other.read().texts.has(text)) return false;
+    return !isHidden || !isCutFrom(successor, text);
+  };
   const isTouched = (input: Input): boolean =>
     isReplaced(input) || (!isHidden && publicity.isEdited(input.text, key));
   const mayBeShown = (input: Input): boolean => {

@@ -5,7 +5,9 @@ import {
   type Input,
   type Segment,
 } from '../../../ansible/analysis/host-files/model.js';
+import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
+import { lineOf } from '../../../ansible/playbooks/model.js';
 import type { Path } from '../../../ansible/templates/convert-value.js';
 import { unquoted } from '../../../base/yaml-tokens/scalars.js';
 import { splitLines } from '../files/file-lines.js';
@@ -13,8 +15,11 @@ import { unnamedLabel, type SecretPath, type SecretTest } from '../secret-paths.
 import { groupedBy } from '../../../base/data/grouped-by.js';
 
 /** The variables whose values stand where a file has a secret, also after a label that is computed. */
-export function listRenderedSecrets(segments: readonly Segment[]): readonly SecretPath[] {
-  const hidden = splitLines(segments).flatMap(({ pieces }) =>
+export function listRenderedSecrets(
+  segments: readonly Segment[],
+  isCommand = false,
+): readonly SecretPath[] {
+  const hidden = splitLines(segments, isCommand).flatMap(({ pieces }) =>
     pieces.filter(({ secrets }) => secrets.length > 0),
   );
   return [...groupedBy(hidden, ({ segment }) => segment)].flatMap(([leaf, pieces]) => {
@@ -47,7 +52,7 @@ export function isSecretInput(input: Input, isSecret: SecretTest): boolean {
 /** Gives the destination of a file as it may be printed. */
 export type ShowPath = (write: FileWrite) => string;
 
-/** With `hidesPrivate`, the destination of a task with `no_log` or `diff: false` shows no string that it reads. */
+/** With `hidesPrivate`, the destination of a task with `diff: false` shows no string that it reads. */
 export function createPathPrinter(
   { isSecret }: { readonly isSecret: (input: Input) => boolean },
   hidesPrivate: boolean,
@@ -59,13 +64,30 @@ export function createPathPrinter(
     );
 }
 
-/** The destination of a file, with the code in place of each value that reads a secret. */
+/** The destination of a file, with the code in place of each value that reads a secret. With `no_log`, only its task is named. */
 export function publishPath(
-  { path, dest = [] }: FileWrite,
+  { path, dest = [], isUnlogged, span }: FileWrite,
   isSecret: (input: Input) => boolean,
 ): string {
-  let shown = path;
-  for (const segment of dest)
+  if (isUnlogged === true) return inBrackets(`no_log: dest of ${lineOf(span)}`);
+  return hideValues(path, dest, isSecret);
+}
+
+/** The same for an attribute of a file, such as its owner. */
+export function publishName(
+  segments: readonly Segment[],
+  isSecret: (input: Input) => boolean,
+): string {
+  return hideValues(nameOf(segments), segments, isSecret);
+}
+
+function hideValues(
+  text: string,
+  segments: readonly Segment[],
+  isSecret: (input: Input) => boolean,
+): string {
+  let shown = text;
+  for (const segment of segments)
     if (
       segment.kind === 'value' &&
       segment.text !== '' &&
