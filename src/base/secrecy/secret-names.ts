@@ -85,6 +85,7 @@ const settings: readonly (readonly [name: RegExp, value: RegExp])[] = [
   [/update_password$/, /^(?:always|on_create|on_new_username)$/],
   [/server_?tokens$/i, /^(?:on|off|build|prod|productonly|major|minor|min|minimal|os|full);?$/i],
   [/^passwd$/, new RegExp(String.raw`^${nssService}(?:[ \t]+${nssService}){0,9}["']?$`)],
+  [/^passwd$/, /^(?:files|compat)(?:[ \t]+[a-z_]+){0,9}["']?$/],
   [/^PASSWD$/, /^(?:ALL$|(?:NO)?(?:EXEC|SETENV):)/],
   // The pattern with which `lineinfile` looks for the line of a password.
   [/./, /^(?:\\s[*+]| )?\(?\.[*+]\)?\$?$/],

@@ -103,7 +103,7 @@ export const secretForms: readonly Form[] = [
   ['a command of htpasswd', 'x', 'htpasswd -bc /etc/users bob s3cr'],
   ['a command of RabbitMQ', 'x', 'rabbitmqctl add_user bob s3cr'],
   ['a short token in a URL', 'x', 'https://s3cr@git.invalid/shop'],
-  ['a setting with an unknown value', 'x', { PASSWD: 'files s3cr' }],
+  ['a setting with an unknown value', 'x', 'passwd: files s3cr'],
   ['a template with a written password', 'x', 'backup --password=s3cr {{ inventory_hostname }}'],
 
   ['a URL', 'x', 'postgres://app:s3cr@db/shop'],

@@ -76,33 +76,7 @@ export function publishLines(contents: Both<readonly Segment[]>, publicity: Publ
       return true;
     return values.size < values.add(piece.segment).size;
   });
-  const successors = mapBoth(sides, ({ lines: ofSide }, key) =>
-    once(() =>
-      toSuccessor(
-        ofSide,
-        all.flatMap((edited) => (edited.key === key ? (ofSide[edited.index] ?? []) : [])),
-        shows[key],
-      ),
-    ),
-  );
-  const show = ({ key, index }: ChangedLine): ShownLine => {
-    const [fileLine, other] = [
-      sides[key].lines[index] ?? { text: '', pieces: [] },
-      sides[otherOf(key)],
-    ];
-    const hidden = fileLine.pieces.flatMap((piece) =>
-      piece.segment.kind === 'value' && !shows[key](piece.segment, piece) ? piece.segment : [],
-    );
-    const text = fileLine.pieces.map((piece) => textOfPiece(piece, hidden)).join('');
-    const mayBeSecret =
-      publicity.hiddenSides.has(key) &&
-      /\w/.test(fileLine.text) &&
-      !other.outlines().has(outlineOf(fileLine)) &&
-      !losesNoSecret(text.replaceAll(redacted, ''), successors[otherOf(key)]());
-    if (mayBeSecret) return { key, text: redacted, hidden };
-    const hidesRest = fileLine.pieces.some(({ secrets }) => secrets.some(({ isRest }) => isRest));
-    return { key, text: hidesRest ? text + restNote : text, hidden };
-  };
+  const show = createLinePrinter(sides, all, shows, publicity);
   const lines: ChangeLine[] = [];
   const findHeading = mapBoth(sides, ({ lines: ofSide }) => createHeadingFinder(ofSide));
   let [heading, shownCount] = ['', 0];
@@ -129,6 +103,43 @@ export function publishLines(contents: Both<readonly Segment[]>, publicity: Publ
   return { lines, hiddenChanges: [...hiddenChanges], hasMoved };
 }
 
+/** Whether the text of a value may be shown on a line. */
+type ValueTest = (value: Value, piece: Piece) => boolean;
+
+function createLinePrinter(
+  sides: Both<FileSide>,
+  changed: readonly ChangedLine[],
+  shows: Both<ValueTest>,
+  { hiddenSides }: Publicity,
+): (line: ChangedLine) => ShownLine {
+  const successors = mapBoth(sides, ({ lines }, key) =>
+    once(() => {
+      const ofSide = changed.flatMap((line) => (line.key === key ? (lines[line.index] ?? []) : []));
+      return toSuccessor(lines, ofSide, shows[key]);
+    }),
+  );
+  return ({ key, index }) => {
+    const fileLine = sides[key].lines[index] ?? { text: '', pieces: [] };
+    const { text, hidden } = hideValues(fileLine, shows[key]);
+    const mayBeSecret =
+      hiddenSides.has(key) &&
+      /\w/.test(fileLine.text) &&
+      !sides[otherOf(key)].outlines().has(outlineOf(fileLine)) &&
+      !losesNoSecret(text.replaceAll(redacted, ''), successors[otherOf(key)]());
+    if (mayBeSecret) return { key, text: redacted, hidden };
+    const hidesRest = fileLine.pieces.some(({ secrets }) => secrets.some(({ isRest }) => isRest));
+    return { key, text: hidesRest ? text + restNote : text, hidden };
+  };
+}
+
+/** A line without its secrets, and with the code in place of each value that may not be shown. */
+function hideValues({ pieces }: FileLine, shows: ValueTest): Omit<ShownLine, 'key'> {
+  const hidden = pieces.flatMap((piece) =>
+    piece.segment.kind === 'value' && !shows(piece.segment, piece) ? piece.segment : [],
+  );
+  return { text: pieces.map((piece) => textOfPiece(piece, hidden)).join(''), hidden };
+}
+
 function openSide(segments: readonly Segment[], isCommand: boolean | undefined): FileSide {
   const lines = splitLines(segments, isCommand);
   const read = once(() => {
@@ -146,14 +157,9 @@ function openSide(segments: readonly Segment[], isCommand: boolean | undefined):
 function toSuccessor(
   lines: readonly FileLine[],
   changed: readonly FileLine[],
-  shows: (value: Value, piece: Piece) => boolean,
+  shows: ValueTest,
 ): Successor {
-  const listWords = ({ pieces }: FileLine): readonly string[] => {
-    const hidden = pieces.flatMap((piece) =>
-      piece.segment.kind === 'value' && !shows(piece.segment, piece) ? piece.segment : [],
-    );
-    return splitWords(pieces.map((piece) => textOfPiece(piece, hidden)).join(''));
-  };
+  const listWords = (line: FileLine): readonly string[] => splitWords(hideValues(line, shows).text);
   const labels = changed.flatMap(({ pieces }) => {
     let label = '';
     return pieces.flatMap((piece) => {
@@ -192,11 +198,7 @@ function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]
       );
 }
 
-function createValueTest(
-  other: FileSide,
-  key: SideKey,
-  publicity: Publicity,
-): (value: Value, piece: Piece) => boolean {
+function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): ValueTest {
   const isHidden = publicity.hiddenSides.has(key);
   // The items of a list move, so their places do not tell whether they were edited.
   const isReplaced = ({ name, text }: Input): boolean => {
