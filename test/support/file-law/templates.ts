@@ -93,8 +93,12 @@ export function buildTemplate(draft: Draft, hasRival: boolean): string[] {
   const insert = (line: string): unknown => pieces.splice(draft.below(pieces.length + 1), 0, line);
   // An include ends without a line break, and a changed line shows all the text that its templates have.
   if (!hasRival) insert(`\nseed ${buildSecret(draft)}\n`);
-  if (draft.chance(40)) insert(`password = ${buildSecret(draft)}\n`);
-  if (draft.chance(40))
-    insert(`\n${draft.pick(commands).replaceAll('SECRET', () => buildSecret(draft))} {{ port }}\n`);
+  if (draft.chance(40)) insert(writeLogin(buildSecret(draft)));
   return pieces;
+}
+
+/** A setting and a command that have a password. Its last digits choose the command. */
+function writeLogin(secret: string): string {
+  const command = commands[Number(secret.slice(-4)) % commands.length] ?? '';
+  return `password = ${secret}\n${command.replaceAll('SECRET', secret)} {{ port }}\n`;
 }
