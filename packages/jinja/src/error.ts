@@ -39,6 +39,8 @@ export class JinjaError extends Error {
   isSafeToShow = false;
   /** The undefined variable, or the refused function, filter or test. The message quotes nothing else. */
   subject: string | undefined;
+  /** The variable or attribute that the filter `mandatory` has found undefined. */
+  missingName: string | undefined;
   /** Set if the limit that was exceeded is one on nesting. */
   isTooDeep = false;
   /** Set if the error is about a statement that an extension of Jinja could add. */

@@ -122,8 +122,9 @@ export function attempt<T>(context: Pick<Context, 'run' | 'host'>, action: () =>
 function toUnknown(host: FileHost, error: unknown): Unknown | undefined {
   if (error instanceof UnknownSignal) return error.unknown;
   if (!(error instanceof JinjaError)) return undefined;
-  const { kind, message, subject } = error;
+  const { kind, message, subject, missingName } = error;
   if (kind === 'unsupported') return { kind: 'unknown', reason: message, subject };
+  if (missingName !== undefined) return host.excuse(missingName);
   const name = subject ?? /has no attribute '(\w+)'$/.exec(message)?.[1];
   return kind === 'undefined' && name !== undefined ? host.excuse(name) : undefined;
 }

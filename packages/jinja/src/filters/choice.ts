@@ -1,7 +1,7 @@
 /** Filters for undefined values, truth values and types. */
 import type { BoundArguments, Definitions } from '../bind.js';
 import { equals, truthy } from '../compare.js';
-import { fail, failWithSafeMessage } from '../error.js';
+import { fail, JinjaError } from '../error.js';
 import { repr } from '../repr.js';
 import { requireDefined, type Run } from '../run.js';
 import { isUndefined, typeName, type Value } from '../values.js';
@@ -18,11 +18,15 @@ function orDefault(_run: Run, value: Value, args: BoundArguments): Value {
 function mandatory(_run: Run, value: Value, args: BoundArguments): Value {
   if (!isUndefined(value) || value.failure !== undefined) return value;
   const message = args.passed('msg');
-  if (message !== undefined && message !== null) return fail('value', args.asText('msg'));
-  if (value.name === undefined)
-    return failWithSafeMessage('value', 'Mandatory variable not defined.');
-  const report = value.isSafeToShow === true ? failWithSafeMessage : fail;
-  return report('value', `Mandatory variable '${value.name}' not defined.`);
+  const hasMessage = message !== undefined && message !== null;
+  const named = value.name === undefined ? '' : ` '${value.name}'`;
+  const error = new JinjaError(
+    'value',
+    hasMessage ? args.asText('msg') : `Mandatory variable${named} not defined.`,
+  );
+  error.isSafeToShow = !hasMessage && (named === '' || value.isSafeToShow === true);
+  error.missingName = value.subject ?? value.name;
+  throw error;
 }
 
 function ternary(_run: Run, value: Value, args: BoundArguments): Value {
