@@ -19,6 +19,7 @@ export interface Surroundings {
 
 /** Of more candidates, the rest count as changed without being evaluated. */
 const maxEvaluated = 300;
+/** So many edited variables are evaluated even if one is known to differ, in order to name them. */
 const maxNamed = 4;
 
 /** The changed variables and files that the call may read. `causes` are those that reach it on this host. */
@@ -36,24 +37,26 @@ export function listSuspects(
       ? mapBoth(calls, ({ step }) => listLayersAt(step, host))
       : undefined;
   const named = causes & ~origins.select(({ kind }) => kind === 'near file');
-  const candidates = new Set([
-    ...[...spread.variables].filter((name) => (spread.causesOf([name]) & named) !== 0n),
+  const isReached = (name: string): boolean => (spread.causesOf([name]) & named) !== 0n;
+  const edited = [
+    ...all.flatMap(({ kind, name }) => (kind === 'variable' && isReached(name) ? name : [])),
     ...(layers ? findChangedNames(layers.old, layers.new) : []),
-  ]);
-  const names: string[] = [];
-  for (const [index, name] of [...candidates]
-    .filter((one) => /^[A-Za-z_]\w*$/.test(one))
-    .entries()) {
+  ];
+  const differs = (name: string): boolean => {
     const values = mapBoth(calls, ({ step }, key) =>
-      index < maxEvaluated ? digests.ofInputs(traceName(catalogs[key], step, host, name)) : key,
+      digests.ofInputs(traceName(catalogs[key], step, host, name)),
     );
-    if (values.old !== values.new && names.push(name) === maxNamed) break;
-  }
+    return values.old !== values.new;
+  };
+  const names = findDiffering(edited, () => [...spread.variables].filter(isReached), differs);
   const files = all.filter(({ kind, role, name }) =>
     calls.new.gap
       ? kind === 'file' &&
         role === undefined &&
-        around.files.some((file) => file.name === name && file.listHosts().includes(host))
+        around.files.some(
+          (file) =>
+            file.name === name && file.kind !== 'playbook' && file.listHosts().includes(host),
+        )
       : kind === 'file' || (kind === 'near file' && isCodeUnread),
   );
   const ofOthers = calls.new.gap
@@ -68,4 +71,21 @@ export function listSuspects(
       ...ofOthers.map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name)),
     ]),
   ];
+}
+
+/** Evaluating a variable is slow. The edited ones come first, and those that read them only if none of these differs. */
+function findDiffering(
+  edited: readonly string[],
+  listReaders: () => readonly string[],
+  differs: (name: string) => boolean,
+): readonly string[] {
+  const listValid = (names: readonly string[]): readonly string[] =>
+    [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
+  const first = listValid(edited).slice(0, maxNamed);
+  const differing = first.filter(differs);
+  if (differing.length > 0) return differing;
+  const next = listValid([...edited, ...listReaders()])
+    .slice(first.length)
+    .find((name, index) => index >= maxEvaluated || differs(name));
+  return next === undefined ? [] : [next];
 }
