@@ -2,6 +2,7 @@
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { foldFindings } from '../../base/diagnostics/folding.js';
 import { someNames } from '../../base/text/some-names.js';
+import { passwordHelp } from '../vars-files/read-vars-file.js';
 
 const missingValueCodes = new Set([
   'upstream/no-state',
@@ -24,6 +25,14 @@ export function isMissingValue({ code }: Diagnostic): boolean {
 /** Of the unread files, only the encrypted ones have help, which says what is wrong with the password. */
 export function isOfEncryptedFile({ code, help }: Diagnostic): boolean {
   return code === 'ansible/unread-vars-file' && help !== undefined;
+}
+
+/** Whether a warning is about a variables file for which no password was given. One that does not fit, or is ignored, is news. */
+export function lacksPassword(warning: Diagnostic): boolean {
+  const { help, message } = warning;
+  return (
+    isOfEncryptedFile(warning) && help === passwordHelp && message.includes('` is encrypted, and ')
+  );
 }
 
 /** Folds them if there are more than `max`. */

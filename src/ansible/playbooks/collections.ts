@@ -65,7 +65,8 @@ export const listSourceCollections = oncePerFolder(
 /** Enough for the keys, which come first in every `galaxy.yml`. */
 const maxStart = 64 * 1024;
 
-function readCollectionName(system: System, folder: string): string | undefined {
+/** Such as `acme.web`, from the `galaxy.yml` in the folder. */
+export function readCollectionName(system: System, folder: string): string | undefined {
   const path = join(folder, 'galaxy.yml');
   const read = system.kindOf(path) === 'file' ? system.readFile(path) : undefined;
   if (read === undefined || !('bytes' in read)) return undefined;

@@ -89,6 +89,12 @@ export function foldGapWarnings(all: readonly Diagnostic[]): readonly Diagnostic
   return [folded, ...all.filter((one) => !own.includes(one))];
 }
 
+/** The encrypted files that a warning from `warnOfGaps` asks a password for. */
+export function listEncryptedOf(warning: Diagnostic): readonly Gap[] {
+  const gaps = warning.help === passwordHelp ? gapsOfWarnings.get(warning) : undefined;
+  return gaps?.filter(({ kind }) => kind === 'encrypted') ?? [];
+}
+
 export const namesHelp = '--verbose names them';
 
 export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {

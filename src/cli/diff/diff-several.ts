@@ -19,7 +19,7 @@ import { canReadNamed, findSkipReason } from '../../tools/discover/skip-unread.j
 import { accountForChange, type Claimant } from '../../tools/diff/account-for-change.js';
 import { compare, type CompareSettings } from '../../tools/diff/review-change.js';
 import type { SideOutcome } from '../../tools/diff/sides/load-sides.js';
-import { sideMessages } from './side-messages.js';
+import { noteIgnoredPassword, sideMessages } from './side-messages.js';
 
 export interface SeveralSettings extends CompareSettings {
   readonly colour: boolean | undefined;
@@ -81,13 +81,14 @@ export async function diffSeveral(
       pushAll(sides.counted, outcomes);
     }
   }
+  const comparisons = claimants.flatMap(({ comparison }) => comparison ?? []);
   const messages = [sides.counted, sides.advisory].map((outcomes) =>
     sideMessages(system, outcomes, settings.colour),
   );
   return ok({
     inventories,
     rest: accountForChange(system, claimants, settings.play.depth, []),
-    stderr: messages.join(''),
+    stderr: messages.join('') + noteIgnoredPassword(system, comparisons, settings),
   });
 }
 

@@ -51,7 +51,7 @@ import {
   type ComparedSides,
   type CompareSettings,
 } from '../../tools/diff/review-change.js';
-import { sideMessages } from './side-messages.js';
+import { noteIgnoredPassword, sideMessages } from './side-messages.js';
 import { diffSeveral } from './diff-several.js';
 import { findSides } from './find-sides.js';
 import { noteOtherEnvironments } from './note-other-environments.js';
@@ -134,12 +134,13 @@ async function runSingle(
   const stderr = sideMessages(system, compared.value.sides, request.colour);
   if (compared.value.compared === undefined) return { exitCode: 2, stdout: '', stderr };
   const printed = printReview(system, compared.value.compared, options, request.colour);
+  const ofPassword = noteIgnoredPassword(system, [compared.value.compared.comparison], options);
   const ofOthers =
     onDisk && inGit.ok ? await noteOtherEnvironments(machine, onDisk, inGit.value) : '';
   return {
     ...printed,
     exitCodeOnWriteError: 2,
-    stderr: stderr + noteMissing(system, origins.value) + ofOthers,
+    stderr: stderr + ofPassword + noteMissing(system, origins.value) + ofOthers,
   };
 }
 

@@ -2,6 +2,7 @@
  * The forms of `explain` that cover all hosts: `PATH --all` and `--group NAME`. If the inventory
  * has errors, they explain what could be resolved, print the errors and exit with 1.
  */
+import { lacksPassword } from '../../ansible/analysis/missing-values.js';
 import { findOrigins, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { readBack } from '../../ansible/output/read-back.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -22,7 +23,7 @@ import { nearest, didYouMean, suggestion } from '../../base/text/suggest.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
-import { notAppliedText, besideValuesText, lacksPassword } from '../terminal/beside-values.js';
+import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
 import {
   listUnmerged,

@@ -2,7 +2,7 @@
  * `explain HOST [PATH]`. A host with conflicting tags is still explained, but the errors are printed too.
  * The exit code is 1 then, and if only plays give the variable a value.
  */
-import { isOfEncryptedFile } from '../../ansible/analysis/missing-values.js';
+import { isOfEncryptedFile, lacksPassword } from '../../ansible/analysis/missing-values.js';
 import { resolve } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { describeLeafResults } from '../inventory/evaluate-templates.js';
@@ -29,7 +29,7 @@ import type { System } from '../../base/platform/system.js';
 import { nowhere } from '../../base/source/source.js';
 import { suggestion } from '../../base/text/suggest.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { notAppliedText, besideValuesText, lacksPassword } from '../terminal/beside-values.js';
+import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
 import { mentionIgnoredSetting } from '../inventory/passwords.js';
 import { failure } from '../terminal/report-failure.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';

@@ -1,11 +1,6 @@
 /** The warnings that a command prints beside values. Without `--verbose`, those of one kind share a line. */
-import {
-  foldEncryptedFiles,
-  isMissingValue,
-  isOfEncryptedFile,
-} from '../../ansible/analysis/missing-values.js';
+import { foldEncryptedFiles, isMissingValue } from '../../ansible/analysis/missing-values.js';
 import { foldGapWarnings } from '../../ansible/playbooks/gap-messages.js';
-import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
@@ -19,14 +14,6 @@ export function notAppliedText(
   colour?: boolean,
 ): string {
   return besideValuesText(system, diagnostics.filter(isMissingValue), colour);
-}
-
-/** Whether a warning is about a variables file for which no password was given. One that does not fit, or is ignored, is news. */
-export function lacksPassword(warning: Diagnostic): boolean {
-  const { help, message } = warning;
-  return (
-    isOfEncryptedFile(warning) && help === passwordHelp && message.includes('` is encrypted, and ')
-  );
 }
 
 /** Like `diagnosticsText`, for the messages of a command that prints values. */

@@ -7,11 +7,20 @@ import type { Project } from '../../ansible/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
 import { accountForRest } from './account/other-files.js';
 import { locateProject } from './account/reaches-environment.js';
 import type { Claims } from './account/unclaimed-files.js';
+import { listUnfoundFiles } from './account/unfound-roles.js';
 import { mapBoth, type Both } from './both.js';
-import type { Comparison, Depth, Doubt, Edit, Remainder } from './comparison.js';
+import {
+  doubtUncompared,
+  type Comparison,
+  type Depth,
+  type Doubt,
+  type Edit,
+  type Remainder,
+} from './comparison.js';
 import type { Evidence } from './evidence.js';
 import { accountForEdits } from './ledger/account-for-edits.js';
 import type { ChangedFile } from './plays/changed-files.js';
@@ -43,39 +52,42 @@ export function accountForChange(
   const unclaimed = distinct(claimants.flatMap(({ claims }) => claims.unclaimed)).filter(
     (file) => !claimed.has(file.new),
   );
-  const ofFiles = accountForRest(unclaimed, { files, hosts, openProjects: listProjects });
+  const followed = claimants.filter(({ evidence }) => evidence !== undefined);
+  const changed = distinct([...followed.flatMap(({ claims }) => claims.all), ...unclaimed]);
+  const listFollowed = (): readonly Project[] =>
+    followed.length === claimants.length
+      ? followed.flatMap(({ evidence }) => evidence?.projects.new ?? [])
+      : listProjects();
+  const named = new Set(
+    claimants.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
+  );
+  const search = { files, hosts, claimed, listProjects: listFollowed };
+  const unfound = listUnfoundFiles(changed, search).filter(({ file }) => !named.has(file));
+  const unfoundNames = new Set(unfound.map(({ file }) => file));
+  const rest = unclaimed.filter(
+    (file) => !unfoundNames.has(displayName(files.new.system, file.new)),
+  );
+  const ofRest = accountForRest(rest, { files, hosts, openProjects: listProjects });
+  const ofFiles = [...doubtUncompared(unfound), ...ofRest];
   // What the projects lack may read a file that nothing else uses.
   const missing =
-    depth !== 'values' && hasUnclaimedContent(ofFiles) ? listProjects().flatMap(listMissing) : [];
+    depth !== 'values' && hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
   const doubts = [
     ...ofFiles,
     ...missing.map(({ name }): Doubt => ({ kind: 'missing-code', name })),
   ];
   if (depth !== 'tasks') return { depth, comparesPlays: false, doubts, idleEdits: [] };
-  const followed = claimants.filter(({ evidence }) => evidence !== undefined);
   const ledger = accountForEdits({
     files,
-    changed: distinct([...followed.flatMap(({ claims }) => claims.all), ...unclaimed]),
+    changed,
     evidence: followed.flatMap(({ evidence }) => evidence ?? []),
-    listed: new Set([
-      ...listNamedFiles(ofFiles),
-      ...claimants.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
-    ]),
+    listed: new Set([...listNamedFiles(ofFiles), ...named]),
     // An inventory without evidence answers for its files with a line or an entry of its own.
     claimed: new Set(
       claimants.flatMap(({ claims, evidence }) => (evidence ? [] : [...claims.claimed])),
     ),
-    listProjects: () =>
-      followed.length === claimants.length
-        ? followed.flatMap(({ evidence }) => evidence?.projects.new ?? [])
-        : listProjects(),
+    listProjects: listFollowed,
   });
-  const notices = groupedBy(
-    claimants.flatMap(({ comparison }) => comparison?.taskNotices ?? []),
-    ({ span }) => span.source.path,
-  );
-  const isNoticed = ({ span: { source, start } }: Edit): boolean =>
-    notices.get(source.path)?.some(({ span }) => span.start <= start && start < span.end) === true;
   const unexplained = ledger.unexplained.map((edit): Doubt => ({
     kind: 'unexplained-edit',
     ...edit,
@@ -84,8 +96,19 @@ export function accountForChange(
     depth,
     comparesPlays: false,
     doubts: [...doubts, ...unexplained],
-    idleEdits: ledger.idle.filter((edit) => !isNoticed(edit)),
+    idleEdits: withoutNoticed(ledger.idle, claimants),
   };
+}
+
+/** Leaves out the edits inside the tasks that have a notice. */
+function withoutNoticed(edits: readonly Edit[], claimants: readonly Claimant[]): readonly Edit[] {
+  const notices = groupedBy(
+    claimants.flatMap(({ comparison }) => comparison?.taskNotices ?? []),
+    ({ span }) => span.source.path,
+  );
+  const isNoticed = ({ span: { source, start } }: Edit): boolean =>
+    notices.get(source.path)?.some(({ span }) => span.start <= start && start < span.end) === true;
+  return edits.filter((edit) => !isNoticed(edit));
 }
 
 function distinct(files: readonly ChangedFile[]): readonly ChangedFile[] {

@@ -2,18 +2,21 @@
  * What the comparison of the catalogs finds: the tasks, the files on hosts, and their shorter views.
  * Loads late: only `--tasks`, `--files`, and a change that other hosts may read, need it.
  */
+import type { Call } from '../../ansible/analysis/catalog/model.js';
 import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
 import { withoutCovered } from './account/covered-files.js';
 import { listAssumptions } from './account/assumptions.js';
-import type { Both } from './both.js';
+import { mapBoth, type Both } from './both.js';
 import { doubtUncompared, type Comparison, type Doubt } from './comparison.js';
 import type { Evidence } from './evidence.js';
 import type { Diff, UncomparedFile } from './model.js';
 import type { ChangedFile } from './plays/changed-files.js';
 import type { PlaySide } from './plays/play-side.js';
 import { listSecretsOfCall } from './publish/publish-arguments.js';
-import { openPublicity } from './publish/publicity.js';
+import { listExposedSides, openPublicity } from './publish/publicity.js';
 import { createPathPrinter } from './publish/rendered-secrets.js';
+import { findLabelledNames } from './secrets/find-labelled.js';
+import { listTemplates } from './secrets/list-templates.js';
 import {
   createFileTest,
   describeWrites,
@@ -23,11 +26,13 @@ import {
   pairChangedWrites,
 } from './tasks/changed-writes.js';
 import { compareCatalogs } from './tasks/compare-catalogs.js';
+import { inputsOfArguments } from './tasks/describe-calls.js';
 import { listWrites, type CatalogDiff } from './tasks/differences.js';
 import { findEdits, type EditRequest, type Edits } from './tasks/edits.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
 import { listLeftOut, listOtherTasks, listReaders } from './tasks/list-briefly.js';
 import { listCallChanges, listTaskNotices, listUnreadChanges } from './tasks/list-changes.js';
+import { findPlayVariables, type PlayVariables } from './tasks/play-variables.js';
 import { describeSkippedTasks } from './tasks/skipped-tasks.js';
 
 export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
@@ -101,22 +106,25 @@ function findFilesAndTasks(
     ...(hasTasks ? [] : differences.flatMap((difference) => listDoubtfulWrites(sides, difference))),
   ];
   const isInFiles = createFileTest(sides, pairs);
+  const playVariables: PlayVariables = hasTasks
+    ? findPlayVariables(compared, edits, request.diff.changes)
+    : new Map();
+  const ofPlays = [...playVariables.values()];
   const secrets = request.secrets && [
     ...request.secrets,
+    ...(hasTasks ? listSecretsOfRoles(sides, request.all, differences, ofPlays) : []),
     ...listPrintedSecrets(pairs, hasTasks ? differences : [], isInFiles),
   ];
-  const publicity = openPublicity(
-    sides,
-    { diff: request.diff, secrets },
-    request.all,
-    listExposedByFiles(pairs),
-  );
+  const publicity = openPublicity(sides, { diff: request.diff, secrets }, request.all, [
+    ...listExposedByFiles(pairs),
+    ...ofPlays.flatMap((calls) => listExposedSides(mapBoth(calls, inputsOfArguments))),
+  ]);
   const showPath = createPathPrinter(publicity, hasTasks);
   const files = describeWrites(sides, pairs, { ...publicity, digests, showPath });
   const skipped = hasTasks ? describeSkippedTasks(sides, compared) : undefined;
   const tasks = skipped
     ? [
-        ...listCallChanges(sides, compared, { publicity, isInFiles }),
+        ...listCallChanges(sides, compared, { publicity, isInFiles, playVariables }),
         ...skipped.changes,
         ...listUnreadChanges(sides, edits, compared),
       ]
@@ -143,6 +151,24 @@ function findFilesAndTasks(
         doubtful: skipped.doubtful,
       }),
   };
+}
+
+/** The secrets among the parameters of missing roles, and among the variables of their plays. */
+function listSecretsOfRoles(
+  sides: Both<PlaySide>,
+  changed: readonly ChangedFile[],
+  differences: CatalogDiff['differences'],
+  ofPlays: readonly Both<Call>[],
+): NonNullable<Comparison['secrets']> {
+  const variables = ofPlays.flatMap((calls) => [calls.old, calls.new]);
+  const roles = differences
+    .flatMap(({ calls, suspects }) => (suspects ? [] : [calls.old ?? [], calls.new ?? []].flat()))
+    .filter(({ gap }) => gap?.kind === 'missing-role');
+  const names = [...new Set([...roles, ...variables])].flatMap(({ args }) => [...args.keys()]);
+  return [
+    ...variables.flatMap(listSecretsOfCall),
+    ...findLabelledNames(names, () => listTemplates(sides, changed)),
+  ];
 }
 
 /** The secrets that the review would print with these files and calls. */

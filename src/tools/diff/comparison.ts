@@ -51,8 +51,12 @@ export type Doubt =
   | { readonly kind: 'unread-values'; readonly warning: string }
   /** A lookup plugin of the project, which may read what changed. */
   | { readonly kind: 'own-lookup'; readonly name: string }
-  /** A role or file of tasks that is missing. It is taken to read no file that nothing names. */
-  | { readonly kind: 'missing-code'; readonly name: string }
+  /** A role or file of tasks that is missing. It is taken to read no file that nothing names. `requirements` would install it. */
+  | {
+      readonly kind: 'missing-code';
+      readonly name: string;
+      readonly requirements?: string | undefined;
+    }
   /** A role or file that was not read, and may read the changed values of other hosts. */
   | { readonly kind: 'unread-reader'; readonly name: string }
   /** An encrypted file of variables, which is taken to override no visible value. */

@@ -287,7 +287,7 @@ export interface UncomparedFile {
   readonly reordered?: readonly string[];
   /** True if no play is known to load it. Its hosts are then all that it may reach. */
   readonly isUncertain?: boolean;
-  /** Why it cannot be read on a side. */
+  /** Why it cannot be read on a side, or why no play finds its role. */
   readonly reason?: string;
 }
 

@@ -4,8 +4,10 @@ import { ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
+import { isVerbose } from '../../base/platform/verbosity.js';
 import { isNowhere } from '../../base/source/source.js';
 import { accountForChange, type Claimant } from './account-for-change.js';
+import { listLockedFiles } from './account/locked-files.js';
 import { compareLoneInventory } from './account/lone-inventory.js';
 import { listOwnLookups } from './account/own-lookups.js';
 import { mapBoth, type Both } from './both.js';
@@ -80,41 +82,65 @@ export async function compare(
   const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
   const { old, new: current } = mapBoth(loaded, (side, key) => openSide(side, origins[key]));
-  const { value, diagnostics } =
-    old && current
-      ? await compareProjects(
-          system,
-          openPlaySides(system, { old, new: current }, settings.play.playbooks),
-          { listed: diff, names, inGit: inGit.value },
-          settings.play,
-        )
-      : {
-          value: compareLoneInventory(
-            toComparison(diff, names),
-            loaded,
-            inGit.value,
-            settings.play.depth,
-          ),
-          diagnostics: [],
-        };
+  const projects =
+    old && current && openPlaySides(system, { old, new: current }, settings.play.playbooks);
+  const { value, diagnostics } = projects
+    ? await compareProjects(
+        system,
+        projects,
+        { listed: diff, names, inGit: inGit.value },
+        settings.play,
+      )
+    : {
+        value: compareLoneInventory(
+          toComparison(diff, names),
+          loaded,
+          inGit.value,
+          settings.play.depth,
+        ),
+        diagnostics: [],
+      };
   const warnings = [
     ...diagnostics,
     ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
   ];
-  const sides = [
+  const all = [
     outcomeOf(loaded.old),
     outcomeOf(loaded.new),
     { name: loaded.new.name, valid: true, diagnostics: warnings, unreadSources: [] },
   ];
-  const unread = [
-    ...listLeftOut(system, origins, sides),
-    ...listMissingValues(distinctWarnings(sides)).map(doubtValues),
-  ];
+  const { sides, unread } = listUnread(system, { origins, projects }, all, settings.play);
   const comparison = { ...value.comparison, doubts: [...value.comparison.doubts, ...unread] };
   return ok({
     compared: { ...value, comparison, origins, hosts: loaded.new.inventory?.listHosts() ?? [] },
     sides,
   });
+}
+
+/** With `--tasks`, the closing note on encrypted files replaces their warnings. JSON and `--verbose` keep both. */
+function listUnread(
+  system: System,
+  {
+    origins,
+    projects,
+  }: { readonly origins: Origins; readonly projects: Both<PlaySide> | undefined },
+  all: readonly SideOutcome[],
+  { depth, audience }: DiffPlayOptions,
+): { readonly sides: readonly SideOutcome[]; readonly unread: readonly Doubt[] } {
+  const listLocked = (warning: Diagnostic): readonly Doubt[] =>
+    depth === 'tasks' ? listLockedFiles(origins.new.analysis.files.system, warning, projects) : [];
+  const others = all.map((side) => ({
+    ...side,
+    diagnostics: side.diagnostics.filter((warning) => listLocked(warning).length === 0),
+  }));
+  return {
+    sides: audience === 'programs' || isVerbose(system) ? all : others,
+    unread: [
+      ...listLeftOut(system, origins, all),
+      ...distinctWarnings(all).flatMap(listLocked),
+      ...listMissingValues(distinctWarnings(others)).map(doubtValues),
+    ],
+  };
 }
 
 /** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */

@@ -89,7 +89,9 @@ export const hasUnclaimedContent = oncePerObject((doubts: readonly Doubt[]): boo
   doubts.some((doubt) => {
     if (doubt.kind === 'other-file') return !documentation.test(doubt.file);
     if (doubt.kind !== 'uncompared-file') return false;
-    return doubt.uncompared.kind === 'content' && !documentation.test(doubt.uncompared.file);
+    const { kind, file, isUncertain } = doubt.uncompared;
+    // An uncertain one belongs to a role that is not found, which the review says.
+    return kind === 'content' && !isUncertain && !documentation.test(file);
   }),
 );
 

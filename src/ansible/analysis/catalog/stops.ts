@@ -12,6 +12,7 @@ import {
 } from '../../../inventory/expr/template-files.js';
 import { mapsOf, itemsOf, stringsIn, textOf } from '../../playbooks/fields.js';
 import type { Play } from '../../playbooks/model.js';
+import { isTemplated } from '../../playbooks/name-pattern.js';
 import { keyOfValue, templateAt } from '../../playbooks/nodes.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { listParameters } from '../../playbooks/roles.js';
@@ -195,6 +196,30 @@ export function traceName(
     );
   };
   return keep(step, `trace ${name}`, () => sharing.share(trace))(host);
+}
+
+/** The values of variables at a step, like the arguments of a call. A text with a template keeps its parts. */
+export function readVariables(
+  { access, engineOf }: Catalog,
+  step: Step,
+  host: string,
+  definitions: MapNode['entries'],
+): Call['args'] {
+  const { keep, sharing } = step.run.interpreter;
+  const readAll = (anyHost: string): Call['args'] => {
+    const renderer = openRenderer(access, engineOf(step.run), step);
+    const entries = renderer.engine.evaluate(() => {
+      const { read } = openArguments(renderer, renderer.scopes.open({ step, host: anyHost }));
+      return definitions.flatMap(({ key, value }) => {
+        const isTemplate = value.kind === 'string' && isTemplated(value.value);
+        const argument = read(isTemplate ? value : templateAt(nowhere, `{{ ${key} }}`), [key]);
+        return argument ? [[key, argument] as const] : [];
+      });
+    });
+    return new Map(entries);
+  };
+  const key = `read ${definitions.map(({ value }) => sharing.numberOf(value)).join()}`;
+  return keep(step, key, () => sharing.share(readAll))(host);
 }
 
 /** The layers that plays, roles and tasks give a step. */

@@ -10,6 +10,7 @@ import { listVaultsAt } from '../../../ansible/analysis/host-files/unread.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
+import { distinctGaps } from '../../../ansible/playbooks/project-files.js';
 import { isUnreadCode, listFilesOfPlays } from '../../../ansible/playbooks/reads.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { byCodePoint } from '../../../base/data/order.js';
@@ -20,6 +21,8 @@ import type { PlaySide } from '../plays/play-side.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import { findRespelled, identifyTask } from '../tasks/edited-tasks.js';
 import type { Edits } from '../tasks/edits.js';
+import { doubtVault } from './locked-files.js';
+import { findRequirements } from './requirements.js';
 
 /** `named` has the hosts of the tasks that the review lists. */
 export function listAssumptions(
@@ -31,12 +34,19 @@ export function listAssumptions(
   const hasTasks = edits.extent === 'tasks';
   const namesAll = hasTasks && sides.new.inventory.listHosts().every((host) => named.has(host));
   const names = [
-    ['missing-code', listMissing(sides.new.plays().project).map(({ name }) => name)],
     ['unread-reader', namesAll ? [] : listUnreadReaders(sides.new, edits)],
     ['assumed-undefined', listAssumingTasks(sides, compared, named)],
-    ['unread-vault', hasTasks ? listAssumedVaults(sides.new, compared) : []],
   ] as const;
-  return names.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name })));
+  const { project } = sides.new.plays();
+  return [
+    ...distinctGaps(listMissing(project)).map((gap): Doubt => ({
+      kind: 'missing-code',
+      name: gap.name,
+      requirements: hasTasks ? findRequirements(project, gap) : undefined,
+    })),
+    ...names.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name }))),
+    ...(hasTasks ? listAssumedVaults(sides.new, compared) : []),
+  ];
 }
 
 /** The roles and the encrypted code that may read a changed value or group from any host. */
@@ -81,7 +91,7 @@ function listAssumingTasks(
 function listAssumedVaults(
   { inventory }: PlaySide,
   { reached, catalogs }: CatalogDiff,
-): readonly string[] {
+): readonly Doubt[] {
   const steps = [...reached.new].flatMap(([step, byHost]) =>
     [...byHost.keys()].map((host) => ({ step, host })),
   );
@@ -90,6 +100,6 @@ function listAssumedVaults(
   ]);
   const paths = lasts.filter(({ host }) => catalogs.new.hasHost(host)).flatMap(listVaultsAt);
   return [...new Set(paths)]
-    .map((path) => displayName(inventory.files.system, path))
-    .sort(byCodePoint);
+    .sort(byCodePoint)
+    .map((path) => doubtVault(inventory.files.system, path));
 }

@@ -17,15 +17,9 @@ export function derivedLines(derived: ShownDerived | undefined): Block {
 }
 
 /** The number of values that change through templates, and whether one decides a connection. */
-export function summarizeDerived({
-  count,
-  connections,
-  note,
-}: ChangesForPeople['derived']): string {
+export function summarizeDerived({ count, connections }: ChangesForPeople['derived']): string {
   const among = connections.length === 0 ? '' : ` (including ${connections.join(', ')})`;
-  return count === 0
-    ? ''
-    : `; ${counted(count, 'value')} affected through templates${among}${note ? `; ${note}` : ''}`;
+  return count === 0 ? '' : `${counted(count, 'value')} affected through templates${among}`;
 }
 
 function resultLines({ name, words, hosts, exampleOf }: ShownResult): Block {

@@ -83,7 +83,8 @@ const wordings: { readonly [Each in Kind]: Wording<DoubtOf<Each>> } = {
   },
   'unread-vault': {
     as: 'assumption',
-    word: naming('Encrypted files are assumed to override no visible value'),
+    word: (doubts, quote) =>
+      `${naming('Encrypted files are assumed to override no visible value')(doubts, quote)} (${quote('--vault-password-file')} reads them)`,
   },
   'own-lookup': {
     as: 'note',
@@ -148,7 +149,7 @@ export function listSentences(
 
 /** The last lines of a review. `quote` marks a name. */
 export function listClosingLines(
-  review: ShownRemainder & Partial<Pick<Review, 'tasks' | 'files'>>,
+  review: ShownRemainder & Partial<Review>,
   quote: Quote = escapeControls,
 ): readonly string[] {
   const { depth, tasks = [], files = [] } = review;
@@ -161,9 +162,50 @@ export function listClosingLines(
           `${quote('{{ … }}')} is not filled in where it reads text that the change did not touch, since that may be a secret`,
         ]
       : []),
+    ...explainValues(review),
     ...listSentences(review, 'assumption', quote),
+    ...adviseToInstall(review, tasks, quote),
     ...listSentences(review, 'note', quote),
   ];
+}
+
+const secretChanges = { old: 'a secret was added', new: 'a secret was removed' };
+
+/** Why the values of a side are hidden, and why the results of templates may be others. */
+function explainValues({ changes, hiddenSides = [] }: Partial<Review>): readonly string[] {
+  // Such an edit may have added or removed a secret.
+  const hasUnreadEdit = changes?.others.some(
+    ({ subject, action }) => subject === 'file' && action === 'changed',
+  );
+  const reasons = hiddenSides.map((side) =>
+    hasUnreadEdit ? 'a file that cannot be read has changed' : secretChanges[side],
+  );
+  const note = changes?.derived.count ? changes.derived.note : undefined;
+  return [
+    ...(hiddenSides.length === 0
+      ? []
+      : [
+          `Some ${hiddenSides.join(' and ')} values are hidden because ${[...new Set(reasons)].join(' and ')}`,
+        ]),
+    ...(note === undefined ? [] : [`Note: ${note}`]),
+  ];
+}
+
+/** For the missing roles among the tasks, if the project has a file that would install them. */
+function adviseToInstall(
+  review: ShownRemainder,
+  tasks: Review['tasks'],
+  quote: Quote,
+): readonly string[] {
+  const roles = new Set(tasks.flatMap(({ module, name }) => (module === 'role' ? name : [])));
+  const commands = selectDoubts(review, 'missing-code').flatMap(({ name, requirements }) =>
+    requirements !== undefined && roles.has(name)
+      ? quote(`ansible-galaxy install -r ${requirements}`)
+      : [],
+  );
+  return commands.length === 0
+    ? []
+    : [`To compare the tasks of the missing roles, run ${[...new Set(commands)].join(' and ')}`];
 }
 
 const maxUnread = 12;

@@ -8,7 +8,7 @@ import { maxOf } from '../../../base/data/arrays.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { counted } from '../../../base/text/counted.js';
 import type { Review } from '../review.js';
-import { listClosingLines, listLeftOut, listUnreadSections } from './doubt-lines.js';
+import { listClosingLines, listLeftOut, listUnreadSections, selectDoubts } from './doubt-lines.js';
 import { sectionsOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
 import { lineText, sideText } from './render-text.js';
 import { summaryOf } from './summary.js';
@@ -51,7 +51,8 @@ export function renderDiffMarkdown(
   const caveat = without === '' ? '' : ` Not compared: ${without}.`;
   const ofChanges = sectionsOf(review, isUnfolded);
   const unread = isPart ? [] : listUnreadSections([review]);
-  const isWhole = without === '' && unread.length === 0 && !verdict.restsOnAssumption;
+  const hasUnread = unread.length + selectDoubts(review, 'unread-vault').length > 0;
+  const isWhole = without === '' && !hasUnread && !verdict.restsOnAssumption;
   const summary = summaryOf(review, ofChanges);
   const equal = isWhole ? 'No changes for Ansible' : summary.replace('no', 'No');
   const head = `${title}\n\n${verdict.outcome === 'equal' ? equal : summary}.${caveat}\n`;

@@ -61,14 +61,16 @@ export function renderSeveralText(
   isUnfolded: boolean,
 ): string {
   const { inventories, rest } = reviews;
-  const diffs = withNews(inventories).map((review) => renderDiffText(review, paint, isUnfolded));
+  const diffs = withNews(inventories)
+    .map(withoutVaults)
+    .map((review) => renderDiffText(review, paint, isUnfolded));
   const lines = inventories.map((inventory) =>
     escapeControls(summaryLine(inventory, (name) => name)),
   );
   const files = listDoubtSections(rest, isUnfolded).map(
     (section) => `${sectionText(section, paint)}\n`,
   );
-  const end = [totalOf(reviews), ...listClosingLines(rest)];
+  const end = [totalOf(reviews), ...listClosingLines(withAllVaults(reviews))];
   return `${[...diffs, ...files, ...lines, ...end].join('\n')}\n`;
 }
 
@@ -131,7 +133,7 @@ export function renderSeveralMarkdown(
   const head = `**${totalOf(reviews)}**\n\n${listed.join('')}${unlisted}`;
   const note = (count: number): string =>
     `\n… and the changes of ${counted(count, 'more inventory', 'more inventories')}. To see all changes, run ${quote(command)}.\n`;
-  const changed = withNews(inventories);
+  const changed = withNews(inventories).map(withoutVaults);
   const hasNotices = hasOpenParts(rest) || changed.some(({ verdict }) => verdict.exitCode === 0);
   const markers =
     (hasNotices ? noticeMarker : '') + (inventories.some(isIncomplete) ? incompleteMarker : '');
@@ -139,7 +141,10 @@ export function renderSeveralMarkdown(
   const shared = [...listDoubtSections(rest, isUnfolded), ...listUnreadSections(compared)].map(
     (section) => `\n${sectionMarkdown(section, maxMarkdownLength / 8).text}`,
   );
-  const end = shared.join('') + closingMarkdown(rest) + (markers === '' ? '' : `\n${markers}`);
+  const end =
+    shared.join('') +
+    closingMarkdown(withAllVaults(reviews)) +
+    (markers === '' ? '' : `\n${markers}`);
   const room = maxMarkdownLength - head.length - note(inventories.length).length - end.length;
   const section = (review: Review, limit: number): string =>
     `\n${renderDiffMarkdown(review, { limit, command, isUnfolded, isPart: true })}`;
@@ -159,6 +164,18 @@ export function renderSeveralMarkdown(
     (sections.length < texts.length ? note(texts.length - sections.length) : '') +
     end
   );
+}
+
+/** The encrypted files of all inventories share one note at the end. */
+function withAllVaults({ inventories, rest }: SeveralReviews): ShownRemainder {
+  const vaults = inventories
+    .flatMap((inventory) => reviewOf(inventory) ?? [])
+    .flatMap((review) => selectDoubts(review, 'unread-vault'));
+  return { ...rest, doubts: [...rest.doubts, ...vaults] };
+}
+
+function withoutVaults(review: Review): Review {
+  return { ...review, doubts: review.doubts.filter(({ kind }) => kind !== 'unread-vault') };
 }
 
 /** Whether the change affects an inventory that was not compared, or a source that was left out. */

@@ -8,43 +8,94 @@ import { selectDoubts } from './doubt-lines.js';
 import { summarizeFiles } from './file-sections.js';
 import { isCertain } from './task-sections.js';
 
-/** One sentence, such as "212 of 4000 hosts touched, 3 changes". A change that several hosts share counts once. */
+/** The first line takes the first of its forms that is no longer than this. The sections have the rest. */
+const maxLength = 90;
+
+const moreBelow = 'more to check below';
+
+/** One short sentence, such as "212 of 4000 hosts touched, 3 changes". A change that several hosts share counts once. */
 export function summaryOf(review: Review, sections: readonly DiffSection[]): string {
-  const { verdict, depth, tasks, files } = review;
-  if (verdict.outcome === 'equal') return noDifferences(verdict);
+  if (review.verdict.outcome === 'equal') return noDifferences(review.verdict);
   const inInventory = sections.some(({ count }) => count > 0)
     ? [countChanges(review, sections)]
     : [];
   const open = countOpen(review, selectDoubts(review, 'uncompared-file').length);
-  if (depth === 'tasks') {
-    const ofInventory = inInventory.map((text) => `in the inventory, ${text}`);
-    if (tasks.length + files.length > 0)
-      return [countTasksAndFiles(review), ...ofInventory, ...open].join('; ');
-    if (open.length > 0) {
-      const hasOnlyEdits =
-        ofInventory.length + selectDoubts(review, 'uncompared-file').length === 0;
-      return (hasOnlyEdits ? 'no task changes, but ' : '') + [...ofInventory, ...open].join('; ');
-    }
+  const listForms = review.depth === 'tasks' ? listFormsForTasks : listFormsForValues;
+  const forms = listForms(review, inInventory, open).map((parts) =>
+    parts.filter((part) => part !== '').join('; '),
+  );
+  return forms.find(({ length }) => length <= maxLength) ?? forms.at(-1) ?? '';
+}
+
+/** The parts of each form of the first line, from the longest form to the shortest. */
+type Forms = readonly (readonly string[])[];
+
+/** It says what changes on the hosts, and then what is not known. */
+function listFormsForTasks(
+  review: Review,
+  inInventory: readonly string[],
+  open: readonly string[],
+): Forms {
+  const { verdict, tasks, files } = review;
+  if (tasks.length + files.length > 0) {
+    const hosts = describeHosts(review);
+    const unknown = [...countUnread(tasks), ...open].join(', ');
+    const entries = { tasks: tasks.filter((task) => !isUnread(task)), files };
+    if (entries.tasks.length + files.length === 0)
+      return [
+        [`${hosts}: ${unknown}`],
+        [`${hosts}: ${countUnread(tasks).join(', ')}`, open.length > 0 ? moreBelow : ''],
+      ];
+    const full = `${hosts}: ${countTasksAndFiles(entries)}`;
+    const brief = `${hosts}: ${countBriefly(entries)}`;
     return [
-      verdict.isExhaustive
-        ? 'no task or file changes'
-        : 'the tasks and files that could be read are the same',
-      ...ofInventory,
-    ].join('; ');
+      [full, unknown],
+      [full, unknown && moreBelow],
+      [brief, unknown],
+      [brief, unknown && moreBelow],
+    ];
   }
-  const onHosts = summarizeFiles(review);
-  if (inInventory.length > 0)
+  const ofInventory = inInventory.map((text) => `in the inventory, ${text}`);
+  if (open.length === 0) {
+    const same = verdict.isExhaustive
+      ? 'no task or file changes'
+      : 'the tasks and files that could be read are the same';
     return [
-      ...inInventory,
-      ...(verdict.sparesFiles ? ['no file on a host changes'] : []),
-      ...onHosts,
-      ...open,
-    ].join('; ');
+      [same, ...ofInventory],
+      [same, ...ofInventory.map(() => 'the inventory changes')],
+    ];
+  }
+  const hasOnlyEdits = ofInventory.length + selectDoubts(review, 'uncompared-file').length === 0;
+  if (hasOnlyEdits) return [[`no task changes, but ${open.join(', ')}`]];
   return [
+    [...ofInventory, open.join(', ')],
+    [...ofInventory, moreBelow],
+  ];
+}
+
+function listFormsForValues(
+  review: Review,
+  inInventory: readonly string[],
+  open: readonly string[],
+): Forms {
+  const onHosts = summarizeFiles(review);
+  if (inInventory.length + onHosts.length === 0)
+    return [[...open, 'the compared values are the same']];
+  const { derived } = review.changes;
+  const effects = [
+    ...(review.verdict.sparesFiles && inInventory.length > 0 ? ['no file on a host changes'] : []),
     ...onHosts,
     ...open,
-    ...(onHosts.length === 0 ? ['the compared values are the same'] : []),
-  ].join('; ');
+  ];
+  const ofTemplates = inInventory.length > 0 ? summarizeDerived(derived) : '';
+  // A connection that moves matters more than anything else.
+  const [first = '', ...others] =
+    derived.connections.length > 0 ? [ofTemplates, ...effects] : effects;
+  return [
+    [...inInventory, ofTemplates, ...effects],
+    [...inInventory, first, others.join(', ')],
+    [...inInventory, first, others.length > 0 ? moreBelow : ''],
+  ];
 }
 
 export function noDifferences({ restsOnAssumption }: Verdict): string {
@@ -60,25 +111,48 @@ export function countOpen(review: ShownRemainder, files: number): readonly strin
   ];
 }
 
-/** Such as "3 of 48 hosts: 1 task changed, 1 added; 1 file changed; 1 role could not be read". */
-function countTasksAndFiles({ tasks, files: hostFiles, hosts }: Review): string {
-  const all = [...tasks, ...hostFiles];
-  const isUnread = ({ status, module }: ShownTask): boolean =>
-    status === 'may change' && (module === 'role' || module === 'unknown');
-  const unread = Array.from(
+function isUnread({ status, module }: ShownTask): boolean {
+  return status === 'may change' && (module === 'role' || module === 'unknown');
+}
+
+/** Such as "2 roles and 1 part could not be read". */
+function countUnread(tasks: readonly ShownTask[]): readonly string[] {
+  const counts = Array.from(
     groupedBy(tasks.filter(isUnread), ({ module }) => module),
-    ([module, own]) =>
-      `${counted(new Set(own.map(({ name }) => name)).size, module === 'role' ? 'role' : 'part')} could not be read`,
+    ([module, group]) =>
+      counted(new Set(group.map(({ name }) => name)).size, module === 'role' ? 'role' : 'part'),
   );
-  const counts = [
-    ...countByStatus(
-      tasks.filter((task) => !isUnread(task)),
-      'task',
-      ({ place }) => place.text,
-    ),
-    ...countByStatus(hostFiles, 'file', ({ path }) => path),
-    ...unread,
-  ];
+  return counts.length === 0 ? [] : [`${counts.join(' and ')} could not be read`];
+}
+
+type Entries = Pick<Review, 'tasks' | 'files'>;
+
+/** Such as "1 task changed, 1 added, 1 file changed". */
+function countTasksAndFiles({ tasks, files }: Entries): string {
+  return [
+    ...countByStatus(tasks, 'task', ({ place }) => place.text),
+    ...countByStatus(files, 'file', ({ path }) => path),
+  ].join(', ');
+}
+
+/** Such as "14 tasks and 3 files affected, 1 fails". */
+function countBriefly({ tasks, files }: Entries): string {
+  const keys = {
+    task: tasks.map(({ status, place }) => ({ status, key: place.text })),
+    file: files.map(({ status, path }) => ({ status, key: path })),
+  };
+  const count = (entries: readonly { readonly key: string }[]): number =>
+    new Set(entries.map(({ key }) => key)).size;
+  const counts = Object.entries(keys).flatMap(([noun, entries]) =>
+    entries.length === 0 ? [] : counted(count(entries), noun),
+  );
+  const failing = count([...keys.task, ...keys.file].filter(({ status }) => status === 'fails'));
+  return `${counts.join(' and ')} affected${failing === 0 ? '' : `, ${counted(failing, 'fails', 'fail')}`}`;
+}
+
+/** Such as "3 of 48 hosts, possibly 2 more". */
+function describeHosts({ tasks, files, hosts }: Review): string {
+  const all = [...tasks, ...files];
   const certain = new Set(all.flatMap((one) => (isCertain(one) ? one.hosts : []))).size;
   const possible = new Set(all.flatMap((one) => one.hosts)).size - certain;
   const total = counted(Math.max(hosts.old, hosts.new, certain + possible), 'host');
@@ -86,7 +160,7 @@ function countTasksAndFiles({ tasks, files: hostFiles, hosts }: Review): string 
     certain === 0
       ? `possibly ${possible} of ${total}`
       : `${certain} of ${total}${possible === 0 ? '' : `, possibly ${possible} more`}`;
-  return `${certain + possible === 0 ? 'no host of this inventory' : reached}: ${counts.join('; ')}`;
+  return certain + possible === 0 ? 'no host of this inventory' : reached;
 }
 
 const statuses = [
@@ -117,21 +191,11 @@ function countByStatus<T extends { readonly status: string }>(
   return texts.length === 0 ? [] : [texts.join(', ')];
 }
 
-function countChanges(
-  { changes, hosts, hiddenSides }: Review,
-  sections: readonly DiffSection[],
-): string {
+function countChanges({ changes, hosts }: Review, sections: readonly DiffSection[]): string {
   const count = (action: Action): number =>
     changes.hosts.flatMap((group) => group.changes).filter((change) => change.action === action)
       .length;
   const total = sections.reduce((sum, section) => sum + section.count, 0);
-  const hasUnreadEdit = changes.others.some(
-    ({ subject, action }) => subject === 'file' && action === 'changed',
-  );
-  const notes = hiddenSides.map(
-    (side) =>
-      `; some ${side} values are hidden because ${hasUnreadEdit ? unreadEdit : secretChanges[side]}`,
-  );
   const moves = (['added', 'removed', 'renamed'] as const).filter((action) => count(action) > 0);
   const others = Math.max(0, hosts.touched - count('added') - count('renamed'));
   const touched =
@@ -142,10 +206,5 @@ function countChanges(
             `${index === 0 ? counted(count(action), 'host') : count(action)} ${action}`,
         );
   if (moves.length > 0 && others > 0) touched.push(`${counted(others, 'other')} touched`);
-  return `${[...touched, counted(total, 'change')].join(', ')}${summarizeDerived(changes.derived)}${notes.join('')}`;
+  return [...touched, counted(total, 'change')].join(', ');
 }
-
-const secretChanges = { old: 'a secret was added', new: 'a secret was removed' };
-
-/** Such an edit may have added or removed a secret. */
-const unreadEdit = 'a file that cannot be read has changed';

@@ -169,7 +169,6 @@ function describeDoubts(group: Group): readonly string[] {
     ].map((own) => [...new Set(own)]);
     return [
       `${listSome(roles, 4)} ${roles.length === 1 ? 'is' : 'are'} not installed, and may read ${listSome(names, 3)}`,
-      '(ansible-galaxy install -r requirements.yml)',
     ];
   }
   if (module === 'role' || module === 'unknown') return [reason];

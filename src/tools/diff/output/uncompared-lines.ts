@@ -17,9 +17,15 @@ export function listUncomparedSections(
       (kind === 'variables' && reordered === undefined && !isUncertain) || kind === 'playbook',
   );
   const hint = line(' ', ['--all-playbooks compares the variables of plays and roles']);
-  const unreadable = uncompared.flatMap(({ file, reason }) =>
-    reason === undefined ? [] : [[line(' ', [file, reason])]],
+  const withReasons = groupedBy(
+    uncompared.filter(({ reason }) => reason !== undefined),
+    ({ file, role, reason, isUncertain }) => (isUncertain ? `${role} ${reason}` : file),
   );
+  const unreadable = Array.from(withReasons.values(), (group) => {
+    const [{ file, role = '', reason = '' }] = group;
+    const names = group.map((member) => member.file.slice(role.length + 1));
+    return [line(' ', [group.length === 1 ? file : `${role}/: ${listSome(names, 3)}`, reason])];
+  });
   const readable = uncompared.filter(({ reason }) => reason === undefined);
   const blocks = [
     ...withinBound(unreadable, 'file', (block) => block),

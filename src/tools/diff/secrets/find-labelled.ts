@@ -20,7 +20,15 @@ export function findLabelledVariables(
   changes: readonly Change[],
   listTemplates: () => readonly Source[],
 ): readonly SecretPath[] {
-  const names = new Set(changes.flatMap(listShownNames));
+  return findLabelledNames(changes.flatMap(listShownNames), listTemplates);
+}
+
+/** The same for the names of variables. `listTemplates` is called only if there are any. */
+export function findLabelledNames(
+  shown: readonly string[],
+  listTemplates: () => readonly Source[],
+): readonly SecretPath[] {
+  const names = new Set(shown);
   if (names.size === 0) return [];
   const sources = listTemplates().flatMap(splitFile);
   const { search } = wordSearcher(sources.map(({ text }) => text));

@@ -22,6 +22,7 @@ import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files
 import { compareContents, describeReason, type Description } from '../files/describe-change.js';
 import type { CallChange } from '../task-changes.js';
 import { publishCall, publishPart } from '../publish/publish-arguments.js';
+import { publishParameters } from '../publish/publish-role-inputs.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import type { Difference } from './differences.js';
 
@@ -104,7 +105,11 @@ function describeLone(
       reason: 'the play has its role several times, and the tags of a run decide which entry runs',
     };
   const isEdited = call.step.task ? comparer.isEdited(call.step, key) : call.module === 'meta';
-  const lines = isPrivate(call.keywords) ? [] : publishCall(call, key, isEdited, publicity);
+  const publish = (): Finding['lines'] =>
+    call.gap
+      ? publishParameters(call, key, publicity)
+      : publishCall(call, key, isEdited, publicity);
+  const lines = isPrivate(call.keywords) ? [] : publish();
   const failure = findNewFailure(difference);
   if (failure !== undefined) return { status: 'fails', lines, reason: failure };
   return {

@@ -26,6 +26,7 @@ import {
 } from './describe-calls.js';
 import { type CallChange, type TaskNotice, toUnreadChange } from '../task-changes.js';
 import { patternOf, createTextTest } from './pair-playbooks.js';
+import { describePlayVariables, type PlayVariables } from './play-variables.js';
 import { resolve } from 'node:path';
 import { type Difference, type CatalogDiff, limitReason } from './differences.js';
 
@@ -33,6 +34,7 @@ export interface Presentation {
   readonly publicity: Publicity;
   /** Whether the files of hosts show a difference. */
   readonly isInFiles: (difference: Difference) => boolean;
+  readonly playVariables: PlayVariables;
 }
 
 interface Described {
@@ -117,7 +119,7 @@ export function namePlaybook(
 
 function createDescriber(
   all: readonly Difference[],
-  { publicity, isInFiles }: Presentation,
+  { publicity, isInFiles, playVariables }: Presentation,
 ): (difference: Difference) => Described | [] {
   // A task that is removed may have the plain text of a secret that an added one reads.
   const inputs = mapBoth({ old: all, new: all }, (own, key) =>
@@ -144,7 +146,12 @@ function createDescriber(
           calls.old && calls.new ? publicity : ofLone,
         ),
     );
-    return description ? { difference, call, description } : [];
+    if (description === undefined) return [];
+    const lines = [
+      ...description.lines,
+      ...describePlayVariables(playVariables, difference, ofLone),
+    ];
+    return { difference, call, description: { ...description, lines } };
   };
 }
 

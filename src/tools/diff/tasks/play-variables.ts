@@ -1,0 +1,112 @@
+/**
+ * Finds the variables that a change sets in a play to which it adds a role that is not installed. No task is known to
+ * read them, so nothing else would show them. The result holds secrets.
+ */
+import { madeUpCall } from '../../../ansible/analysis/catalog/calls.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { listLayersAt, readVariables } from '../../../ansible/analysis/catalog/stops.js';
+import type { PlayRun, Step } from '../../../ansible/analysis/plays/steps.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import type { Span } from '../../../base/source/source.js';
+import type { MapNode } from '../../../formats/yaml/node.js';
+import type { Layer } from '../../../inventory/resolve/layer.js';
+import { mapBoth, type Both } from '../both.js';
+import type { ChangeLine } from '../change-line.js';
+import type { Change, SideKey } from '../model.js';
+import { findChangedInMaps } from '../plays/changed-names.js';
+import { pairBy } from '../plays/pair-plays.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import { publishPlayVariables } from '../publish/publish-role-inputs.js';
+import { listChangedParts } from './call-parts.js';
+import type { CatalogDiff, Difference } from './differences.js';
+import type { Edits } from './edits.js';
+import { patternOf } from './pair-playbooks.js';
+
+/** Two made-up calls whose arguments are the changed variables. Only the first role of a play that gets a variable has it. */
+export type PlayVariables = ReadonlyMap<Difference, Both<Call>>;
+
+const layersOfPlays: ReadonlySet<Layer['kind']> = new Set([
+  'play_vars',
+  'import_vars',
+  'vars_files',
+  'task vars',
+] as const);
+
+/** The variables in `listed` are left out, because the review shows them already. */
+export function findPlayVariables(
+  compared: CatalogDiff,
+  edits: Edits,
+  listed: readonly Change[],
+): PlayVariables {
+  const editedPaths = new Set(edits.files.flatMap(({ paths }) => [paths.old, paths.new]));
+  const isEdited = ({ run }: Step, { source }: Span): boolean =>
+    editedPaths.has(run.interpreter.project.files.system.realPath(source.path));
+  const inReview = new Set(
+    listed.flatMap(({ subject, keys: [name] }) => (subject === 'variable' ? name : [])),
+  );
+  const shownIn = oncePerObject((_run: PlayRun) => new Map<string, Set<string>>());
+  const variables = new Map<Difference, Both<Call>>();
+  for (const difference of compared.differences) {
+    const { host, calls } = difference;
+    const role = calls.old ? undefined : calls.new;
+    if (role?.gap?.kind !== 'missing-role' || !isEdited(role.step, role.span)) continue;
+    const start = findOldStarts(compared).get(role.step.run);
+    const steps = { old: compared.catalogs.old.hasHost(host) ? start : undefined, new: role.step };
+    const maps = mapBoth(steps, (step) =>
+      step ? listMapsOfPlay(step, host).filter((map) => isEdited(step, map)) : [],
+    );
+    const shown = memo(shownIn(role.step.run), host, () => new Set());
+    const names = findChangedInMaps(maps).filter(
+      (name) => !inReview.has(name) && !shown.has(name) && !role.args.has(name),
+    );
+    if (names.length === 0) continue;
+    for (const name of names) shown.add(name);
+    const read = (step: Step | undefined, key: SideKey): Call => {
+      const entries = maps[key].flatMap((map) => map.entries);
+      const winners = new Map(entries.map((entry) => [entry.key, entry]));
+      const definitions = names.flatMap((name) => winners.get(name) ?? []);
+      const args = step && readVariables(compared.catalogs[key], step, host, definitions);
+      return madeUpCall(role, { args: args ?? new Map() });
+    };
+    variables.set(difference, mapBoth(steps, read));
+  }
+  return variables;
+}
+
+/** With the `vars` of the blocks around a task. */
+function listMapsOfPlay(step: Step, host: string): readonly MapNode[] {
+  const { below, above } = listLayersAt(step, host);
+  return [...below, ...above].flatMap(({ kind, vars }) => (layersOfPlays.has(kind) ? vars : []));
+}
+
+/** The lines below the role. Empty for any other difference. */
+export function describePlayVariables(
+  variables: PlayVariables,
+  difference: Difference,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const calls = variables.get(difference);
+  const role = difference.calls.new;
+  if (calls === undefined || role === undefined) return [];
+  const parts = listChangedParts(difference.comparer.digests, calls);
+  return publishPlayVariables(role, calls, parts, publicity);
+}
+
+/** For each run of a play on the new side, the start of the same play on the old side. */
+const findOldStarts = oncePerObject(({ playbooks }: CatalogDiff): ReadonlyMap<PlayRun, Step> => {
+  const pairs = playbooks.flatMap(({ stops }) =>
+    pairBy(
+      mapBoth(stops, (list) =>
+        list.flatMap(({ kind, step }) => (kind === 'step' && step.kind === 'play' ? step : [])),
+      ),
+      [
+        ({ play }) => `${play.name ?? ''}\n${patternOf(play)}`,
+        ({ play }, key) => play.name ?? key,
+        ({ play }) => patternOf(play),
+      ],
+    ),
+  );
+  return new Map(
+    pairs.flatMap(({ old, new: current }) => (old && current ? [[current.run, old] as const] : [])),
+  );
+});
