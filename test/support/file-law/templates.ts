@@ -77,12 +77,28 @@ export function buildSecret({ unique, below }: Draft): string {
 
 export const secretPattern = /hush\d+x\d+/i;
 
+/** Lines of a script, whose ends change with a variable. */
+const commands = [
+  `PGPASSWORD='SECRET "SECRET' psql -p`,
+  'mysql --password="SECRET SECRET" --port',
+  `curl -H "X-Api-Key: SECRET it's SECRET" --retry`,
+  'echo password=SECRET SECRET >',
+  "echo 'bob:SECRET SECRET' | chpasswd #",
+  "PGPASSWORD=SECRET's SECRET psql -p",
+];
+
 /** `hasRival` leaves out the secret that no name gives away, since all lines may change with the writer. */
 export function buildTemplate(draft: Draft, hasRival: boolean): string[] {
   const pieces = Array.from({ length: 2 + draft.below(4) }, () => buildPiece(draft));
   const insert = (line: string): unknown => pieces.splice(draft.below(pieces.length + 1), 0, line);
   // An include ends without a line break, and a changed line shows all the text that its templates have.
   if (!hasRival) insert(`\nseed ${buildSecret(draft)}\n`);
-  if (draft.chance(40)) insert(`password = ${buildSecret(draft)}\n`);
+  if (draft.chance(40)) insert(writeLogin(buildSecret(draft)));
   return pieces;
+}
+
+/** A setting and a command that have a password. Its last digits choose the command. */
+function writeLogin(secret: string): string {
+  const command = commands[Number(secret.slice(-4)) % commands.length] ?? '';
+  return `password = ${secret}\n${command.replaceAll('SECRET', secret)} {{ port }}\n`;
 }

@@ -122,8 +122,9 @@ export function attempt<T>(context: Pick<Context, 'run' | 'host'>, action: () =>
 function toUnknown(host: FileHost, error: unknown): Unknown | undefined {
   if (error instanceof UnknownSignal) return error.unknown;
   if (!(error instanceof JinjaError)) return undefined;
-  const { kind, message, subject } = error;
+  const { kind, message, subject, missingName } = error;
   if (kind === 'unsupported') return { kind: 'unknown', reason: message, subject };
+  if (missingName !== undefined) return host.excuse(missingName);
   const name = subject ?? /has no attribute '(\w+)'$/.exec(message)?.[1];
   return kind === 'undefined' && name !== undefined ? host.excuse(name) : undefined;
 }
@@ -225,9 +226,12 @@ function reduceAccess(
   }
   if (object.type !== 'item' || !isName(object.object, 'hostvars'))
     return formula('item', [reduce(context, object), noteValue(context, '', key)]);
-  // With an unknown name, `hostvars[name].port` depends on the port of every host.
+  // With an unknown name, `hostvars[name].port` depends on the port of every known host.
   const hosts = evaluateNode(context, object.object);
-  const values = Array.from(isDict(hosts) ? hosts.entries.values() : [], ({ value }) =>
+  const entries = isDict(hosts)
+    ? (hosts.listKnownValues?.() ?? Array.from(hosts.entries.values(), ({ value }) => value))
+    : [];
+  const values = entries.map((value) =>
     lazily(() => getItem(context.run, force(context.run, value), key)),
   );
   return formula('of host', [

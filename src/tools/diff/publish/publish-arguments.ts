@@ -11,7 +11,7 @@ import type { Segment } from '../../../inventory/expr/template-files.js';
 import { listLeaves } from '../../../ansible/analysis/host-files/arguments.js';
 import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import { showCode } from '../../render/show-content.js';
-import { findSecretLeaves, typedValue } from '../../tasks/show-arguments.js';
+import { findSecretLeaves, isCommandKey, typedValue } from '../../tasks/show-arguments.js';
 import { mapBoth, type Both } from '../both.js';
 import { contrast, listSome, line, maxValueLength, type ChangeLine } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
@@ -42,9 +42,21 @@ export function listSecretsOfCall(call: Call): readonly SecretPath[] {
   const labelled = [...secretsOf(call)]
     .flatMap(listLeaves)
     .map((leaf): readonly Segment[] => [{ kind: 'text', text: 'password: ' }, ...leaf]);
-  return [...labelled, ...[...args.values(), ...keywords.values()].flatMap(listLeaves)].flatMap(
-    listRenderedSecrets,
-  );
+  return [
+    ...labelled.flatMap((leaf) => listRenderedSecrets(leaf)),
+    ...[...args, ...keywords].flatMap(([key, value]) =>
+      listLeaves(value).flatMap((leaf) => listRenderedSecrets(leaf, holdsCommand(key, value))),
+    ),
+  ];
+}
+
+function holdsCommand(key: string, value: Argument): boolean {
+  return value.kind === 'leaf' && isCommandKey(key);
+}
+
+/** The publicity for a value under a key. */
+function forArgument(publicity: Publicity, key: string, value: Argument): Publicity {
+  return { ...publicity, isCommand: holdsCommand(key, value) };
 }
 
 /** A longer pair of values takes a line for each. */
@@ -68,10 +80,18 @@ export function publishPart(
   if (old?.kind === 'list' && current?.kind === 'list')
     return [line(' ', [label, 'its items change their order'])];
   if (old?.kind === 'leaf' && current?.kind === 'leaf')
-    return publishLeaves(label, { old: old.segments, new: current.segments }, publicity);
+    return publishLeaves(
+      label,
+      { old: old.segments, new: current.segments },
+      forArgument(publicity, keys.join(), old),
+    );
   return publishWholes(
     label,
-    mapBoth(change, (part, key) => part && publishWhole(calls[key], part, key, publicity)),
+    mapBoth(
+      change,
+      (part, key) =>
+        part && publishWhole(calls[key], part, key, forArgument(publicity, keys.join(), part)),
+    ),
   );
 }
 
@@ -199,7 +219,10 @@ export function publishCall(
       ?.get(name)
       ?.map((check) => publishCondition(check.written, key, publicity));
     if (checks) return shorten(`${name}=[${checks.join(', ')}]`, 400);
-    const [text, code] = [publishWhole(call, value, key, publicity), textOf(written.get(name))];
+    const [text, code] = [
+      publishWhole(call, value, key, forArgument(publicity, name, value)),
+      textOf(written.get(name)),
+    ];
     const shown =
       value.kind !== 'leaf' && code !== undefined && text.includes('{{')
         ? showCode(code, true)

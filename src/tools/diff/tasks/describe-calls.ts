@@ -30,6 +30,7 @@ import type { CallChange } from '../task-changes.js';
 import { publishCall, publishPart } from '../publish/publish-arguments.js';
 import { publishWhen } from '../publish/publish-conditions.js';
 import { findLoop } from '../../../ansible/playbooks/tasks.js';
+import { publishParameters } from '../publish/publish-role-inputs.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import type { Difference } from './differences.js';
 
@@ -123,11 +124,15 @@ function describeStartOrStop(
   const key = calls.new ? 'new' : 'old';
   const condition = editedCondition && publishWhen(editedCondition, publicity);
   const isEdited = call.step.task ? comparer.isEdited(call.step, key) : call.module === 'meta';
+  const publish = (): Finding['lines'] =>
+    call.gap
+      ? publishParameters(call, key, publicity)
+      : publishCall(call, key, isEdited, publicity);
   const hasArguments =
     !isInFiles && !isPrivate(call.keywords) && !isExplained(call, editedCondition);
   const lines = [
     ...(condition === undefined ? [] : [line(' ', [condition])]),
-    ...(hasArguments ? publishCall(call, key, isEdited, publicity) : []),
+    ...(hasArguments ? publish() : []),
   ];
   const failure = findNewFailure(difference);
   if (failure !== undefined) return { status: 'fails', lines, reason: failure };
