@@ -110,7 +110,7 @@ export function entryOf({ isRole, span }: Gap, { task }: Step): Node | undefined
 }
 
 /** The parameters, `vars` and loop of a role's entry, or else of the task. */
-function listGiven({ task }: Step, entry: Node | undefined): MapNode['entries'] {
+export function listGiven({ task }: Step, entry: Node | undefined): MapNode['entries'] {
   const args = (task?.args.entries ?? []).filter(({ key }) => key !== 'name' && key !== 'role');
   return [
     ...(entry ? listParameters(entry) : args),

@@ -186,7 +186,7 @@ function publishLeaf(leaf: Argument, key: SideKey, publicity: Publicity): string
 function readsItemAsSecret(call: Call): boolean {
   return [...call.args.values()]
     .flatMap(listLeaves)
-    .flatMap(splitLines)
+    .flatMap((segments) => splitLines(segments))
     .some(({ pieces }) => pieces.some(({ secrets }) => secrets.length > 0));
 }
 

@@ -2,10 +2,12 @@
 import { basename } from 'node:path';
 import { isAssumedSkipped } from '../../../ansible/analysis/catalog/assumed-undefined.js';
 import { listLoadedPaths } from '../../../ansible/analysis/catalog/flows.js';
+import { entryOf, listGiven } from '../../../ansible/analysis/catalog/stops.js';
 import { isWork, otherHost, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { isInclude } from '../../../ansible/playbooks/tasks.js';
 import { inheritedKeywords } from '../../../ansible/playbooks/written-call.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../../base/source/source.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
@@ -14,6 +16,7 @@ import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../eviden
 import type { SideKey } from '../model.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
 import type { ChangedFile } from '../plays/changed-files.js';
+import { findChangedInMaps } from '../plays/changed-names.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { CatalogDiff } from './differences.js';
 import type { EditedFile, Edits } from './edits.js';
@@ -51,8 +54,10 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
   const lines = [...entries.tasks, ...entries.files].flatMap((entry) =>
     entry.lines.map(({ text }) => text),
   );
+  const followed = followCauses(sides, edits, compared, request.diff.changes);
   return {
-    ...followCauses(sides, edits, compared, request.diff.changes),
+    ...followed,
+    variables: new Map([...followed.variables, ...findMissingRoleInputs(compared)]),
     projects: mapBoth(sides, (side) => side.plays().project),
     sources: new Set(
       [
@@ -82,16 +87,18 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
   };
 }
 
-/** Whether both sides could decrypt a file of variables, and it has the same plain text. */
+/** Whether both sides could decrypt a file of variables, and it has the same values. */
 function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: EditedFile): boolean {
   if (kind !== 'variables' || hidden !== undefined || paths.old === '' || paths.new === '')
     return false;
-  const texts = mapBoth(paths, (path, key) => {
+  const { old, new: current } = mapBoth(paths, (path, key) => {
     const { inventory, plays } = sides[key];
-    return (inventory.varsFiles.get(path)?.vars ?? plays().project.files.parseIf(path).root)?.source
-      .text;
+    const source = inventory.files.read(path);
+    if (!source.ok || !isVaultText(source.value.text)) return undefined;
+    return inventory.varsFiles.get(path)?.vars ?? plays().project.files.parseIf(path).root;
   });
-  return texts.old !== undefined && texts.old === texts.new;
+  if (old?.kind !== 'map' || current?.kind !== 'map') return false;
+  return findChangedInMaps({ old: [old], new: [current] }).length === 0;
 }
 
 function findKinds(sides: Both<PlaySide>, { edits, owners }: EvidenceRequest): Evidence['kinds'] {
@@ -147,7 +154,24 @@ function traceNodes(
         memo(surroundings, place ?? '', () => new Set()).add(outer);
     }
   }
+  // The entry of a role that is not installed has no steps.
+  for (const { calls } of compared.differences) {
+    const call = calls[key];
+    const entry = call?.gap && entryOf(call.gap, call.step);
+    const place = entry && keyOf(entry);
+    if (place !== undefined) findings.set(place, findingOf('differs'));
+  }
   return { findings, surroundings };
+}
+
+/** A role that is not installed may read all that its entry gives it. */
+function findMissingRoleInputs({ differences }: CatalogDiff): readonly [string, Finding][] {
+  const calls = new Set(differences.flatMap(({ calls: both }) => [both.old, both.new]));
+  return [...calls]
+    .flatMap((call) =>
+      call?.gap?.isRole ? listGiven(call.step, entryOf(call.gap, call.step)) : [],
+    )
+    .map(({ key }) => [key, findingOf('differs')]);
 }
 
 function listLoaded({ inventory: { files } }: PlaySide, steps: readonly Step[]): readonly string[] {
