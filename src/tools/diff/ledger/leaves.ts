@@ -40,6 +40,8 @@ export function readKeyword(
   if (key === 'name') return flatten(scope, [key], value, 'label');
   if (key === 'tags') return readEach(scope, key, value, 'label').map(markSpecialTag);
   if (key === 'notify' || key === 'listen') return readEach(scope, key, value, 'plumbing');
+  const [pattern, otherPattern] = key === 'hosts' ? listItems(value) : [];
+  if (pattern && !otherPattern) return flatten(scope, [key], pattern, 'value');
   const isName =
     key === 'register' && value.kind === 'string' && /^[A-Za-z_]\w*$/.test(value.value);
   return flatten(scope, [key], value, isName ? 'plumbing' : 'value');
