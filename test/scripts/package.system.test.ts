@@ -6,7 +6,8 @@ import { expect } from 'chai';
 import manifest from '../../package.json' with { type: 'json' };
 import { projectRoot as root, temporaryFolder } from '../support/ansible.js';
 
-const maxFiles = 400;
+/** Each part that loads late adds a few files to `dist/`. */
+const maxFiles = 450;
 const maxUnpackedBytes = 14e6;
 
 const inventory = `#!/usr/bin/env inventory-script
