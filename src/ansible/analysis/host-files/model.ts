@@ -113,14 +113,23 @@ export const holdsSecret = /* @__PURE__ */ createInputTest('secret');
 
 /** Returns a function that says whether complete inputs have one of a kind. All items of a loop share long lists, which are searched once. */
 export function createInputTest(kind: Input['kind']): (inputs: Inputs) => boolean {
-  const without = new WeakSet<Inputs>();
+  const answers = new WeakMap<Inputs, boolean>();
   return (inputs) => {
-    const lists = new Set([inputs]);
-    for (const list of lists)
-      for (const part of without.has(list) ? [] : list)
-        if (!('kind' in part)) lists.add(part);
-        else if (part.kind === kind) return true;
-    for (const list of lists) if (list.length > 8) without.add(list);
+    /** Each list that is reached, with the one that has it. */
+    const parents = new Map<Inputs, Inputs | undefined>([[inputs, undefined]]);
+    const isWanted = (part: Inputs[number]): boolean =>
+      'kind' in part ? part.kind === kind : answers.get(part) === true;
+    for (const list of parents.keys())
+      for (const part of answers.get(list) === false ? [] : list) {
+        if (isWanted(part)) {
+          for (let outer: Inputs | undefined = list; outer; outer = parents.get(outer))
+            answers.set(outer, true);
+          return true;
+        }
+        if (!('kind' in part) && !parents.has(part)) parents.set(part, list);
+      }
+    for (const list of parents.keys())
+      if (list.length > 8 || parents.size > 64) answers.set(list, false);
     return false;
   };
 }
