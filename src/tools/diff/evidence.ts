@@ -42,7 +42,9 @@ export interface Evidence {
   readonly gained: Both<ReadonlySet<string>>;
   /** The tasks, blocks, role entries and plays of the changed files, by `keyOfPlace`. */
   readonly steps: Both<ReadonlyMap<string, Finding>>;
-  /** For the tasks and blocks among them: the blocks, role entries and plays whose keywords they inherit. */
+  /** The tasks and plays that a host runs only on this side, by `keyOfPlace`. */
+  readonly lone: Both<ReadonlySet<string>>;
+  /** For the tasks and blocks of `steps`: the blocks, role entries and plays whose keywords they inherit. */
   readonly surroundings: Both<ReadonlyMap<string, ReadonlySet<Node>>>;
   readonly variables: ReadonlyMap<string, Finding>;
   readonly files: ReadonlyMap<string, Finding>;

@@ -25,6 +25,7 @@ export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fat
   if (finding?.reach === 'differs' || evidence.isPrinted(unit.name)) return shown;
   if (evidence.isNested(unit.path) && evidence.ofFile(unit.path)?.reach === 'differs') return shown;
   if (task?.reach === 'differs' && !isReadByAnsible(unit)) return shown;
+  if (belongsToLoneStep(change, unit)) return shown;
   if (counterparts.survives(unit, leaf) || counterparts.isRenamed(unit)) return harmless;
   if (task?.reach === 'skipped') return task.isSkipAssumed ? hangsOnUndefined : skippedByAll;
   return judgeByReaders(change, unit, leaf);
@@ -49,6 +50,17 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (finding.reach === 'overridden') return overridden;
   const isRewritten = !isEditedInPlace || isExtractedOrTemplate(counterparts, unit, leaf);
   return isRewritten ? rewritten : describeUnexplained(change, unit, leaf);
+}
+
+/** A variable that comes or goes with its play or task has no value on the other side to be compared with. */
+function belongsToLoneStep({ evidence, counterparts }: Change, unit: PlacedUnit): boolean {
+  const { side, name } = unit;
+  if (counterparts.variables[otherOf(side)].has(name) || !evidence.isInLoneStep(unit)) return false;
+  return (
+    side === 'old' ||
+    isReadByAnsible(unit) ||
+    evidence.projects.new.some((project) => findWrittenUses(project, name).length > 0)
+  );
 }
 
 /** Ansible itself reads such a variable, so it needs no reader in the project. */

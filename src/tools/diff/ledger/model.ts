@@ -10,6 +10,8 @@ export interface Unit {
   readonly span: Span;
   /** For a variable that a task sets, or has in its `vars`: that task. */
   readonly task?: Span | undefined;
+  /** The play in whose text it stands. */
+  readonly play?: Span;
   readonly leaves: readonly Leaf[];
 }
 

@@ -16,6 +16,8 @@ export interface JoinedEvidence {
   readonly isNested: (path: string) => boolean;
   /** For a variable, it is about the task that has it. */
   readonly ofStep: (unit: PlacedUnit) => Finding | undefined;
+  /** Whether the review lists the task or the play of a variable as added, or as no longer run. */
+  readonly isInLoneStep: (unit: PlacedUnit) => boolean;
   readonly ofVariable: (name: string) => Finding | undefined;
   readonly ofFile: (path: string) => Finding | undefined;
   readonly listSurroundings: (unit: PlacedUnit) => readonly Node[];
@@ -43,6 +45,10 @@ export function openEvidence(all: readonly Evidence[]): JoinedEvidence {
     isLoaded: (path) => all.some(({ loaded }) => loaded.has(path)),
     isNested: (path) => all.some(({ nested }) => nested.has(path)),
     ofStep: (unit) => join(({ steps }) => steps[unit.side].get(placeOf(unit))),
+    isInLoneStep: ({ side, path, task, play }) =>
+      [task, play].some(
+        (span) => span && all.some(({ lone }) => lone[side].has(keyOfPlace(path, span.start))),
+      ),
     ofVariable: (name) => join(({ variables }) => variables.get(name)),
     ofFile: (path) => join(({ files }) => files.get(path)),
     listSurroundings: (unit) =>

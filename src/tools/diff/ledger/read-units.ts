@@ -57,7 +57,7 @@ function readPlay(play: MapNode): readonly Unit[] {
     } else pushAll(leaves, readKeyword('play', entry));
   }
   const name = textOf(nodeAt(play, 'name')) || textOf(nodeAt(play, 'hosts'));
-  return [{ kind, name, span: play, leaves }, ...inner];
+  return [{ kind, name, span: play, leaves }, ...inner.map((unit) => ({ ...unit, play }))];
 }
 
 /** An item of `roles` or `dependencies`. Its keys that are no keywords are parameters. */

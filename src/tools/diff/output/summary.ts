@@ -157,7 +157,8 @@ function countBriefly({ tasks, files }: Entries): string {
     entries.length === 0 ? [] : counted(count(entries), noun),
   );
   const failing = count([...keys.task, ...keys.file].filter(({ status }) => status === 'fails'));
-  return `${counts.join(' and ')} affected${failing === 0 ? '' : `, ${counted(failing, 'fails', 'fail')}`}`;
+  const listed = counts.join(', ').replace(/, (?=[^,]*$)/, ' and ');
+  return `${listed} affected${failing === 0 ? '' : `, ${counted(failing, 'fails', 'fail')}`}`;
 }
 
 /** Such as "3 of 48 hosts, possibly 2 more". */

@@ -78,6 +78,7 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     ),
     gained: findGained(sides, compared),
     steps,
+    lone: mapBoth(realPaths, (realPath, key) => findLone(compared, key, realPath)),
     surroundings: mapBoth(inChangedFiles, ({ surroundings }) => surroundings),
     assumingRoles: findAssumingRoles(compared, edits),
     comparedKeywords: new Set(inheritedKeywords.filter((keyword) => keyword !== 'collections')),
@@ -162,6 +163,17 @@ function traceNodes(
     if (place !== undefined) findings.set(place, findingOf('differs'));
   }
   return { findings, surroundings };
+}
+
+function findLone(
+  { differences }: CatalogDiff,
+  key: SideKey,
+  realPath: (source: Source) => string,
+): ReadonlySet<string> {
+  const nodes = new Set(
+    differences.flatMap(({ calls }) => (calls[otherOf(key)] ? [] : (calls[key]?.step.node ?? []))),
+  );
+  return new Set(Array.from(nodes, ({ source, start }) => keyOfPlace(realPath(source), start)));
 }
 
 /** A role that is not installed may read all that its entry gives it. */
