@@ -42,7 +42,7 @@ export interface Evidence {
   readonly gained: Both<ReadonlySet<string>>;
   /** The tasks, blocks, role entries and plays of the changed files, by `keyOfPlace`. */
   readonly steps: Both<ReadonlyMap<string, Finding>>;
-  /** The tasks and plays that a host runs only on this side, by `keyOfPlace`. */
+  /** The tasks and plays that a host runs only on this side, and the `vars` of the imports of those plays, by `keyOfPlace`. */
   readonly lone: Both<ReadonlySet<string>>;
   /** For the tasks and blocks of `steps`: the blocks, role entries and plays whose keywords they inherit. */
   readonly surroundings: Both<ReadonlyMap<string, ReadonlySet<Node>>>;

@@ -55,11 +55,23 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
 /** A variable that comes or goes with its play or task has no value on the other side to be compared with. */
 function belongsToLoneStep({ evidence, counterparts }: Change, unit: PlacedUnit): boolean {
   const { side, name } = unit;
-  if (counterparts.variables[otherOf(side)].has(name) || !evidence.isInLoneStep(unit)) return false;
+  // A play may be new for one host, while its variable is edited for all.
+  if (unit.task === undefined && counterparts.variables[otherOf(side)].has(name)) return false;
+  if (!evidence.isInLoneStep(unit) && !isOfLonePlays(evidence, unit)) return false;
   return (
     side === 'old' ||
     isReadByAnsible(unit) ||
     evidence.projects.new.some((project) => findWrittenUses(project, name).length > 0)
+  );
+}
+
+/** As in the `vars_files` of a new play: its file causes a difference, and no play that both sides have gets another value. */
+function isOfLonePlays(evidence: Change['evidence'], unit: PlacedUnit): boolean {
+  return (
+    unit.task === undefined &&
+    !isReadByAnsible(unit) &&
+    evidence.ofVariable(unit.name) === undefined &&
+    evidence.ofFile(unit.path)?.reach === 'differs'
   );
 }
 

@@ -45,9 +45,9 @@ export function openEvidence(all: readonly Evidence[]): JoinedEvidence {
     isLoaded: (path) => all.some(({ loaded }) => loaded.has(path)),
     isNested: (path) => all.some(({ nested }) => nested.has(path)),
     ofStep: (unit) => join(({ steps }) => steps[unit.side].get(placeOf(unit))),
-    isInLoneStep: ({ side, path, task, play }) =>
-      [task, play].some(
-        (span) => span && all.some(({ lone }) => lone[side].has(keyOfPlace(path, span.start))),
+    isInLoneStep: ({ side, path, span, task, play }) =>
+      [span, task, play].some(
+        (part) => part && all.some(({ lone }) => lone[side].has(keyOfPlace(path, part.start))),
       ),
     ofVariable: (name) => join(({ variables }) => variables.get(name)),
     ofFile: (path) => join(({ files }) => files.get(path)),

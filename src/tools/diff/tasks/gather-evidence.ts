@@ -170,10 +170,13 @@ function findLone(
   key: SideKey,
   realPath: (source: Source) => string,
 ): ReadonlySet<string> {
-  const nodes = new Set(
-    differences.flatMap(({ calls }) => (calls[otherOf(key)] ? [] : (calls[key]?.step.node ?? []))),
+  const steps = new Set(
+    differences.flatMap(({ calls }) => (calls[otherOf(key)] ? [] : (calls[key]?.step ?? []))),
   );
-  return new Set(Array.from(nodes, ({ source, start }) => keyOfPlace(realPath(source), start)));
+  const nodes = [...steps].flatMap(({ node, task, play }): readonly Span[] =>
+    task ? [node] : [node, ...play.importVars.flatMap(({ entries }) => entries)],
+  );
+  return new Set(nodes.map(({ source, start }) => keyOfPlace(realPath(source), start)));
 }
 
 /** A role that is not installed may read all that its entry gives it. */
