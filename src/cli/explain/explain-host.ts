@@ -173,7 +173,7 @@ function render(
       answerText({ keys, leaves, context, unreadFiles, report }, isVerbose(system)) + inPlays.text,
     warnings: isVerbose(system)
       ? warnings
-      : mentionIgnoredSetting(system, warnings).filter((one) => !lacksPassword(one)),
+      : mentionIgnoredSetting(system, warnings).filter((warning) => !lacksPassword(warning)),
   };
 }
 

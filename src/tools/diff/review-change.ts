@@ -1,4 +1,7 @@
-/** The whole way from two sides to a review. `README.md` in this folder draws it. */
+/**
+ * The whole way from two sides to a review. `compare` loads the sides and finds their differences, which may hold
+ * secrets. `review` accounts for the changed files and edits, and publishes the result without those secrets.
+ */
 import { listMissingValues } from '../../ansible/analysis/missing-values.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';

@@ -70,13 +70,15 @@ export function showArgument(
   keys: readonly string[] = [],
 ): Shown {
   const secrets = reveals ? undefined : findSecretLeaves(argument, keys);
-  const show = (own: Argument, name = ''): Shown => {
-    if (own.kind === 'list') return own.items.map((item) => show(item));
-    if (own.kind === 'map')
-      return Object.fromEntries(Array.from(own.entries, ([key, value]) => [key, show(value, key)]));
-    return secrets?.has(own) === true
-      ? showSecret(own.segments)
-      : showLeaf(own.segments, reveals, isCommandKey(name));
+  const show = (part: Argument, name = ''): Shown => {
+    if (part.kind === 'list') return part.items.map((item) => show(item));
+    if (part.kind === 'map')
+      return Object.fromEntries(
+        Array.from(part.entries, ([key, value]) => [key, show(value, key)]),
+      );
+    return secrets?.has(part) === true
+      ? showSecret(part.segments)
+      : showLeaf(part.segments, reveals, isCommandKey(name));
   };
   return show(argument, keys.at(-1));
 }

@@ -90,10 +90,10 @@ export async function withTasks<T>(
           return createEvaluator(whole, { decrypt, interpreter, reveals });
         });
         const atStep = play && memo(hostvars, play, () => withWrites(evaluator.inventory, play));
-        const own = atStep
+        const visible = atStep
           ? { ...variables, members: atStep.members, openOthers: () => atStep }
           : variables;
-        return { play, evaluator, scope: evaluator.openScope(host.host.name, own) };
+        return { play, evaluator, scope: evaluator.openScope(host.host.name, visible) };
       };
       const opener: TaskOpener = {
         inInventory: (host) => open(undefined, host, variablesOfHost(shown, host, notes.inAnyPlay)),

@@ -58,11 +58,12 @@ function belongsToLoneStep({ evidence, counterparts }: Change, unit: PlacedUnit)
   // A play may be new for one host, while its variable is edited for all.
   if (unit.task === undefined && counterparts.variables[otherOf(side)].has(name)) return false;
   if (!evidence.isInLoneStep(unit) && !isOfLonePlays(evidence, unit)) return false;
-  return (
-    side === 'old' ||
-    isReadByAnsible(unit) ||
-    evidence.projects.new.some((project) => findWrittenUses(project, name).length > 0)
-  );
+  return side === 'old' || isReadByAnsible(unit) || isNamed(evidence, name);
+}
+
+/** Whether the new side reads a variable by its name. */
+function isNamed({ projects }: Change['evidence'], name: string): boolean {
+  return projects.new.some((project) => findWrittenUses(project, name).length > 0);
 }
 
 /** As in the `vars_files` of a new play: its file causes a difference, and no play that both sides have gets another value. */
@@ -91,8 +92,7 @@ function judgeUnread(
     const isComputed = projects.some((project) =>
       findUses(project, name).uses.some(({ how }) => how === 'computed'),
     );
-    const isNamed = projects.some((project) => findWrittenUses(project, name).length > 0);
-    if (!isComputed && !isNamed) return idle('it is removed, and nothing names it');
+    if (!isComputed && !isNamed(evidence, name)) return idle('it is removed, and nothing names it');
   }
   const readers = evidence.projects[side].flatMap((project) => findWrittenUses(project, name));
   if (!isNoticed || readers.length === 0) return unread;

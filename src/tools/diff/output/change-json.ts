@@ -10,6 +10,7 @@ import type {
   ShownAspect,
 } from '../review.js';
 
+/** The fields of an object, each with its value as finished JSON text. */
 export type Pairs = readonly (readonly [string, string])[];
 
 /** Returns the index of a set of hosts. */
@@ -123,6 +124,7 @@ export function placeJson({ path, line, column }: Place): string {
   ]);
 }
 
+/** One field, or none if the value is undefined. */
 export function optional<T>(key: string, value: T | undefined, text: (value: T) => string): Pairs {
   return value === undefined ? [] : [[key, text(value)]];
 }

@@ -1,6 +1,7 @@
 /** The verdict in words: the first line of a review, the line of an environment, and the heading of a comment. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted } from '../../../base/text/counted.js';
+import { joinWithAnd } from '../../../base/text/some-names.js';
 import type { DiffSection } from '../change-line.js';
 import type { Action, Review, ShownRemainder, ShownTask, Verdict } from '../review.js';
 import { summarizeDerived } from './derived-lines.js';
@@ -127,38 +128,41 @@ function countUnread(tasks: readonly ShownTask[]): readonly string[] {
 
 type Entries = Pick<Review, 'tasks' | 'files'>;
 
-/** Such as "1 task changed, 1 added, 1 file changed". */
-function countTasksAndFiles({ tasks, files }: Entries): string {
+/** An entry as it is counted. Those with the same key count once. */
+interface Countable {
+  readonly status: string;
+  readonly key: string;
+}
+
+function sortByNoun({ tasks, files }: Entries): readonly [noun: string, readonly Countable[]][] {
+  const byPlace = ({ status, place }: ShownTask): Countable => ({ status, key: place.text });
   return [
-    ...countByStatus(
-      tasks.filter((task) => !isPlay(task)),
-      'task',
-      ({ place }) => place.text,
-    ),
-    ...countByStatus(tasks.filter(isPlay), 'play', ({ place }) => place.text),
-    ...countByStatus(files, 'file', ({ path }) => path),
-  ].join(', ');
+    ['task', tasks.filter((task) => !isPlay(task)).map(byPlace)],
+    ['play', tasks.filter(isPlay).map(byPlace)],
+    ['file', files.map(({ status, path }) => ({ status, key: path }))],
+  ];
+}
+
+/** Such as "1 task changed, 1 added, 1 file changed". */
+function countTasksAndFiles(entries: Entries): string {
+  return sortByNoun(entries)
+    .flatMap(([noun, items]) => countByStatus(items, noun, ({ key }) => key))
+    .join(', ');
 }
 
 /** Such as "14 tasks and 3 files affected, 1 fails". */
-function countBriefly({ tasks, files }: Entries): string {
-  const byPlace = ({ status, place }: ShownTask): Pick<ShownTask, 'status'> & { key: string } => ({
-    status,
-    key: place.text,
-  });
-  const keys = {
-    task: tasks.filter((task) => !isPlay(task)).map(byPlace),
-    play: tasks.filter(isPlay).map(byPlace),
-    file: files.map(({ status, path }) => ({ status, key: path })),
-  };
-  const count = (entries: readonly { readonly key: string }[]): number =>
-    new Set(entries.map(({ key }) => key)).size;
-  const counts = Object.entries(keys).flatMap(([noun, entries]) =>
-    entries.length === 0 ? [] : counted(count(entries), noun),
+function countBriefly(entries: Entries): string {
+  const byNoun = sortByNoun(entries);
+  const count = (items: readonly Countable[]): number => new Set(items.map(({ key }) => key)).size;
+  const counts = byNoun.flatMap(([noun, items]) =>
+    items.length === 0 ? [] : counted(count(items), noun),
   );
-  const failing = count([...keys.task, ...keys.file].filter(({ status }) => status === 'fails'));
-  const listed = counts.join(', ').replace(/, (?=[^,]*$)/, ' and ');
-  return `${listed} affected${failing === 0 ? '' : `, ${counted(failing, 'fails', 'fail')}`}`;
+  const failing = count(
+    byNoun
+      .flatMap(([noun, items]) => (noun === 'play' ? [] : items))
+      .filter(({ status }) => status === 'fails'),
+  );
+  return `${joinWithAnd(counts)} affected${failing === 0 ? '' : `, ${counted(failing, 'fails', 'fail')}`}`;
 }
 
 /** Such as "3 of 48 hosts, possibly 2 more". */

@@ -46,11 +46,11 @@ export function listTaskSections(
   const notices = [
     ...groupedBy(taskNotices, (notice) => (isUnfolded ? notice : notice.reason)).values(),
   ];
-  const noticeLines = (own: readonly [ShownNotice, ...ShownNotice[]]): Block => [
+  const noticeLines = (alike: readonly [ShownNotice, ...ShownNotice[]]): Block => [
     line(' ', [
-      listSome(own.map(({ name }) => shorten(name, 60))),
-      own[0].reason,
-      lineOf(own[0].place),
+      listSome(alike.map(({ name }) => shorten(name, 60))),
+      alike[0].reason,
+      lineOf(alike[0].place),
     ]),
   ];
   return [

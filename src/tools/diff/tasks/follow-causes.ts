@@ -1,4 +1,7 @@
-/** What has become of each changed variable and file in the comparison, as findings for the ledger. */
+/**
+ * What has become of each changed variable and file in the comparison, as findings for the ledger. Each of them is
+ * a *cause*, and a set of causes is a bit mask. A *visit* is one host at a task that a cause reaches.
+ */
 import { resolve } from 'node:path';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import type { Segment } from '../../../ansible/analysis/host-files/model.js';
@@ -75,6 +78,7 @@ export function followCauses(
   return { variables, files, renderings };
 }
 
+/** For a variable that causes no difference: its readers are skipped, get another value, or make equal calls. */
 function followVariable(
   sides: Both<PlaySide>,
   name: string,

@@ -1,4 +1,8 @@
-/** Writes down what the comparison of the catalogs has done with each changed file, for the ledger. */
+/**
+ * Writes down what the comparison of tasks has done with each changed file. The ledger, which must explain every
+ * edit, learns the results only from this. `Evidence` describes each field. A *step* is one task or play in the
+ * trace of a playbook, and a *difference* is a call that the two sides do not make alike.
+ */
 import { basename } from 'node:path';
 import { isAssumedSkipped } from '../../../ansible/analysis/catalog/assumed-undefined.js';
 import { listLoadedPaths } from '../../../ansible/analysis/catalog/flows.js';
@@ -102,6 +106,7 @@ function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: Ed
   return findChangedInMaps({ old: [old], new: [current] }).length === 0;
 }
 
+/** What each changed file is used as, by its real path on either side. */
 function findKinds(sides: Both<PlaySide>, { edits, owners }: EvidenceRequest): Evidence['kinds'] {
   const ofOwners = new Set(
     owners.flatMap(({ paths }) =>
@@ -165,6 +170,7 @@ function traceNodes(
   return { findings, surroundings };
 }
 
+/** The places of the tasks and plays whose calls only this side makes, and of the variables that imports give those plays. */
 function findLone(
   { differences }: CatalogDiff,
   key: SideKey,
@@ -196,6 +202,7 @@ function listLoaded({ inventory: { files } }: PlaySide, steps: readonly Step[]):
   return [...new Set(paths)].map((path) => files.system.realPath(path));
 }
 
+/** The files that `include_vars` loads under a `name`. */
 function listNested({ inventory: { files } }: PlaySide, steps: readonly Step[]): readonly string[] {
   return steps
     .filter(({ task }) => task?.action === 'include_vars')
@@ -203,6 +210,7 @@ function listNested({ inventory: { files } }: PlaySide, steps: readonly Step[]):
     .map((path) => files.system.realPath(path));
 }
 
+/** For each side, the files with tasks that a playbook reaches only there. */
 function findGained(sides: Both<PlaySide>, { playbooks }: CatalogDiff): Evidence['gained'] {
   const byPlaybook = playbooks.map(({ stops }) =>
     mapBoth(stops, (list, key) => {
