@@ -2,7 +2,7 @@
  * Finds the files that a play or task names. A template in a name matches any text within one segment
  * of the path, so a templated name has candidates.
  */
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { looksLikePlaybook } from '../files/file-kind.js';
 import { stringsIn } from './fields.js';
 import type { PlaybookFolder, Project, Role, RoleUse } from './model.js';
@@ -67,10 +67,9 @@ export function locate(place: Place, subfolder: string, name: string): Located {
 }
 
 /** Ansible also looks for variables beside a task, where `{{ system }}_{{ version }}.yml` fits other files of tasks. */
-function holdsTasks({ files }: Project, path: string): boolean {
-  return (
-    /[/\\](?:tasks|handlers)[/\\].*\.ya?ml$/.test(path) && files.parseIf(path).root?.kind === 'list'
-  );
+function holdsTasks({ files, root }: Project, path: string): boolean {
+  const isBesideTasks = /(?:^|[/\\])(?:tasks|handlers)[/\\].*\.ya?ml$/.test(relative(root, path));
+  return isBesideTasks && files.parseIf(path).root?.kind === 'list';
 }
 
 /** The folders in which Ansible looks for a relative path, in order. */

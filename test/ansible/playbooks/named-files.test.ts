@@ -7,7 +7,11 @@ import { openFiles } from '../../../src/ansible/files/files.js';
 import { textOf } from '../../../src/ansible/playbooks/fields.js';
 import { listNamesInYaml } from '../../../src/ansible/playbooks/file-names.js';
 import { listIncludeTasks, listLoadedFiles } from '../../../src/ansible/playbooks/loaded-files.js';
-import { expandPattern, locateResolved } from '../../../src/ansible/playbooks/locate-files.js';
+import {
+  expandPattern,
+  locate,
+  locateResolved,
+} from '../../../src/ansible/playbooks/locate-files.js';
 import { lineOf, type Project } from '../../../src/ansible/playbooks/model.js';
 import { wildcard } from '../../../src/ansible/playbooks/name-pattern.js';
 import { maxEntries, openProjectFiles } from '../../../src/ansible/playbooks/project-files.js';
@@ -55,6 +59,22 @@ describe('the name of a file', () => {
     const project = open(play('tasks: [{include_tasks: "{{ item }}", loop: [a.yml]}]'));
     expect(listGaps(project)).to.deep.equal(['templated {{ item }}']);
   });
+
+  for (const root of ['/p', '/home/tasks/p'])
+    it(`fits a list of variables, but no file of tasks, in a project at ${root}`, () => {
+      const project = open(
+        {
+          ...play('tasks: [include_vars: "{{ folder }}/linux.yml", import_tasks: tasks/linux.yml]'),
+          'settings/linux.yml': '- a: 1',
+          'tasks/linux.yml': '- ping:',
+        },
+        root,
+      );
+      const [{ place }] = listIncludes(project);
+      expect(locate(place, 'vars', '{{ folder }}/linux.yml').paths).to.deep.equal([
+        `${root}/settings/linux.yml`,
+      ]);
+    });
 
   it('is certain in a lookup if it is written out', () => {
     const project = open({
