@@ -76,7 +76,7 @@ function checkTask(task: MapNode, form: Form): readonly Refusal[] {
   );
   return [
     ...checkArguments(module, task),
-    ...checkQuotes(module),
+    ...checkPairs(module),
     ...[...ofKeys, ...checkLoops(keywords)].map((refusal) => ({ ...refusal, isOptional: true })),
     ...checkValues(task, 'task'),
     ...(/^(?:import|include)_(?:tasks|role)$/.test(name) ? checkInclude(module, task, form) : []),
@@ -147,15 +147,48 @@ function checkArguments(module: Entry, task: MapNode): readonly Refusal[] {
     .map((entry) => ({ span: entry, message: `${quoteKey(entry.key)} must be a map or a text` }));
 }
 
-/** Ansible splits arguments that are written as one text at its quotes, and knows nothing of a script's comments. */
-function checkQuotes(module: Entry): readonly Refusal[] {
+/** Ansible splits arguments that are written as one text at its quotes and templates, and knows nothing of a script's syntax. */
+function checkPairs(module: Entry): readonly Refusal[] {
   const text = module.value.kind === 'string' ? module.value.value : '';
+  const refuse = (what: string, help?: string): readonly Refusal[] => [
+    {
+      span: module,
+      message: `the text of ${quoteKey(module.key)} has ${what} that is not closed`,
+      help,
+    },
+  ];
+  if (hasOpenQuote(text))
+    return refuse('a quote', 'an apostrophe in a comment of a script counts too');
+  const [open] = templateMarks.find((marks) => staysOpen(text, marks)) ?? [];
+  if (open === undefined) return [];
+  return refuse(
+    `a \`${open}\``,
+    open === '{#' ? 'Jinja takes it for the start of a comment, also in a script' : undefined,
+  );
+}
+
+function hasOpenQuote(text: string): boolean {
   let open: string | undefined;
   for (const [quote] of text.matchAll(/(?<!\\)["']/g))
     open = quote === open ? undefined : (open ?? quote);
-  if (open === undefined) return [];
-  const message = `the text of ${quoteKey(module.key)} has a quote that is not closed`;
-  return [{ span: module, message, help: 'an apostrophe in a comment of a script counts too' }];
+  return open !== undefined;
+}
+
+type Marks = readonly [open: string, close: string];
+
+const templateMarks: readonly Marks[] = [
+  ['{{', '}}'],
+  ['{%', '%}'],
+  ['{#', '#}'],
+];
+
+/** Ansible counts the marks word by word, also inside quotes, and forgets those that close nothing. */
+function staysOpen(text: string, [open, close]: Marks): boolean {
+  if (!text.includes(open)) return false;
+  let depth = 0;
+  for (const word of text.split(/[ \n]/))
+    depth = Math.max(0, depth + word.split(open).length - word.split(close).length);
+  return depth > 0;
 }
 
 /** Checks an include or import. Its options are only checked if they are written as a map. */

@@ -763,8 +763,8 @@ lint/unlisted-host:
 lint/refused-file:
   cause: >-
     Ansible refuses to load a playbook, a file of tasks or the metadata of a role. A keyword is misspelled, stands in the wrong
-    place or has a value of the wrong kind, a task has two modules or none, or a quote is not closed. It is a hint if the installed
-    version may accept it.
+    place or has a value of the wrong kind, a task has two modules or none, or a quote or template is not closed. It is a hint if the
+    installed version may accept it.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
