@@ -2,7 +2,7 @@
 import { maxOf } from '../../base/data/arrays.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import type { ListedTask } from './list-tasks.js';
+import type { ListedTask } from './describe-entry.js';
 import {
   describeUnknown,
   fitArgument,

@@ -3,7 +3,8 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { describeConditions } from '../render/describe-conditions.js';
-import type { ListedPlay, ListedTask, TaskStatus } from './list-tasks.js';
+import type { ListedTask, TaskStatus } from './describe-entry.js';
+import type { ListedPlay } from './list-tasks.js';
 import { shownText, subjectKeys, type Shown } from './show-arguments.js';
 
 /** The items of one task that have the same status. */

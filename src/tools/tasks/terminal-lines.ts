@@ -12,7 +12,7 @@ import { maxOf } from '../../base/data/arrays.js';
 import { textWidth } from '../../base/text/columns.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { phrasesOf, wrap, type Phrase } from '../../base/text/wrap.js';
-import type { ListedTask, TaskStatus } from './list-tasks.js';
+import type { ListedTask, TaskStatus } from './describe-entry.js';
 import {
   describeUnknown,
   fitArgument,

@@ -68,8 +68,8 @@ export function readEditedText(
     files,
     roles: new Set(roles.map((path) => basename(path))),
     variables,
-    readWords: new Set(code.flatMap(listWords)),
-    conditionWords: new Set(conditions.flatMap(listWords)),
+    readWords: new Set(code.flatMap(listIdentifiers)),
+    conditionWords: new Set(conditions.flatMap(listIdentifiers)),
   };
 }
 
@@ -112,6 +112,6 @@ export function listCode(text: string, keyword = /^/): readonly string[] {
   );
 }
 
-export function listWords(code: string): readonly string[] {
+export function listIdentifiers(code: string): readonly string[] {
   return code.match(/[A-Za-z_]\w*/g) ?? [];
 }

@@ -15,7 +15,7 @@ import type { Entry } from '../../../formats/yaml/node.js';
 import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { createTextTest } from '../tasks/pair-playbooks.js';
-import { listCode, listWords, type EditedText } from './edited-text.js';
+import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
 import type { Owner } from './owners.js';
 
 interface Request {
@@ -85,7 +85,7 @@ function addReaders(names: readonly string[], entries: readonly Entry[]): readon
   for (const { key, value } of entries)
     for (const word of stringsIn([value])
       .flatMap((text) => listCode(text))
-      .flatMap(listWords))
+      .flatMap(listIdentifiers))
       memo(readers, word, () => []).push(key);
   return [...reachableFrom(names, (name) => readers.get(name))].sort();
 }

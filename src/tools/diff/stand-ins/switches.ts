@@ -15,7 +15,7 @@ import type { Node } from '../../../formats/yaml/node.js';
 import { collectFromNodes, listParts } from '../../../formats/yaml/walk.js';
 import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { listCode, listWords, type EditedText } from './edited-text.js';
+import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
 import type { Owner } from './owners.js';
 
 /**
@@ -35,7 +35,7 @@ export function findSwitches(
   const names = [...new Set([...ofOwners, ...edited.variables.old, ...edited.variables.new])];
   const changed = new Set([...ofOwners, ...edited.variables.old]);
   const words = new Set(
-    [...inEditedFiles, ...listGuardsAround(project, edited.roles, names)].flatMap(listWords),
+    [...inEditedFiles, ...listGuardsAround(project, edited.roles, names)].flatMap(listIdentifiers),
   );
   const deciding = new Set([...inEditedFiles.flatMap(listComparedNames), ...edited.conditionWords]);
   const candidates = new Set([...words, ...edited.readWords]);
