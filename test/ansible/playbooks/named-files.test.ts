@@ -70,10 +70,10 @@ describe('the name of a file', () => {
         },
         root,
       );
-      const [{ place }] = listIncludes(project);
-      expect(locate(place, 'vars', '{{ folder }}/linux.yml').paths).to.deep.equal([
-        `${root}/settings/linux.yml`,
-      ]);
+      const paths = listIncludes(project).flatMap(
+        ({ place }) => locate(place, 'vars', '{{ folder }}/linux.yml').paths,
+      );
+      expect([...new Set(paths)]).to.deep.equal([`${root}/settings/linux.yml`]);
     });
 
   it('is certain in a lookup if it is written out', () => {
