@@ -31,6 +31,11 @@ function statusOf(old: RealFile | undefined, current: RealFile | undefined): str
   return current === undefined ? 'no_longer_written' : 'changed';
 }
 
+/** A hole stands for any text. `no_log` makes the whole destination one. */
+function fits(realPlace: string, listedPlace: string): boolean {
+  return new RegExp(`^${listedPlace.replaceAll(/⟦.*?⟧/g, '.*')}$`).test(realPlace);
+}
+
 /** `system` has the edit in its working tree. */
 export async function judgeDiff(
   system: System,
@@ -58,23 +63,24 @@ export async function judgeDiff(
   const listReal = (place: string): readonly string[] =>
     before.map((run, world) => statusOf(run.files[place], after[world]?.files[place]));
   const differs = (place: string): boolean => listReal(place).some((one) => one !== 'the same');
-  for (const place of new Set(
-    [...before, ...after].flatMap((run) => Object.keys(run.files)).filter(differs),
-  )) {
-    const isListed = listed.some((one) =>
-      new RegExp(`^${one.place.replaceAll(/⟦.*?⟧/g, '.*')}$`).test(place),
-    );
+  const differing = [
+    ...new Set([...before, ...after].flatMap((run) => Object.keys(run.files))),
+  ].filter(differs);
+  for (const place of differing) {
+    const isListed = listed.some((one) => fits(place, one.place));
     verdict.count('law 2: files that differ');
     if (!isListed) verdict.fail('law 2: a changed file is not listed', `${edit}: ${place}`);
   }
   for (const { place, status, certain } of listed) {
+    const meant = place.includes('⟦no_log') ? differing.filter((one) => fits(one, place)) : [place];
     verdict.count(
-      `law 2: ${certain ? 'certain changes' : `possible changes that are ${differs(place) ? 'real' : 'not seen'}`}`,
+      `law 2: ${certain ? 'certain changes' : `possible changes that are ${meant.some(differs) ? 'real' : 'not seen'}`}`,
     );
-    if (certain && listReal(place).some((real) => real !== status))
+    const isReal = before.every((_, world) => meant.some((one) => listReal(one)[world] === status));
+    if (certain && !isReal)
       verdict.fail(
         'law 2: a certain change is not real',
-        `${edit}: ${place} is ${status}, not ${show(listReal(place))}`,
+        `${edit}: ${place} is ${status}, not ${show(meant.map(listReal))}`,
       );
   }
 }

@@ -76,7 +76,12 @@ export function buildProject(seed: number): Project {
   const isExposed = draft.sites.some(
     ({ idiom, vars }) => /^(?:import|include)_role\.vars$/.test(idiom) && 'size' in vars,
   );
-  const isDecided = draft.isDecided && !isMixed && !isShared && !isRenamed && !isExposed;
+  // The parent that one `group_by` gives a group is only possible for the hosts that another adds to that group.
+  const groupings =
+    JSON.stringify([...draft.documents]).match(/"group_by":\{"key":"[^"]*"(?:,"parents")?/g) ?? [];
+  const isLinked = new Set(groupings.map((text) => text.endsWith('"parents"'))).size > 1;
+  const isDecided =
+    draft.isDecided && ![isMixed, isShared, isRenamed, isExposed, isLinked].includes(true);
   return { seed, draft: { ...draft, isDecided }, inventory, hosts, settings, playbooks };
 }
 
