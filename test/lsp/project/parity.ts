@@ -15,6 +15,7 @@ import {
   typedInventory,
   type Project,
 } from '../../support/law/project.js';
+import { show } from '../../support/law/verdict.js';
 import { createDisk, type Disk, type ProjectEditor } from '../../support/project-editor.js';
 
 type Files = Readonly<Record<string, string | undefined>>;
@@ -98,14 +99,16 @@ async function compareValues(
       const column = lines[Number(line) - 1]?.indexOf(`'${name}': ${name}`) ?? -1;
       if (column < 0) continue;
       const offset = lines.slice(0, Number(line) - 1).join('\n').length + column + 7;
-      const shown = valuesOf((await editor.hover(file, offset)) ?? '', host);
+      const texts = listValueTexts((await editor.hover(file, offset)) ?? '', host);
       // A block lists only its first reads in a file, and only its first files.
       const inFile = blocks.filter(
         ({ reads, hasMoreReads }) =>
           hasMoreReads || reads.some((read) => read.startsWith(`${file}:`)),
       );
       const title = `${name} of ${host} at ${place}`;
-      expect(inFile.flatMap(listChoices), title).to.include.members(shown);
+      const choices = inFile.flatMap(listChoices);
+      const shown = texts.flatMap((text) => listMeant(text, choices));
+      expect(choices, title).to.include.members(shown);
       for (const block of inFile.filter(({ reads }) => reads.includes(place)))
         expect(
           listChoices(block).some((value) => shown.includes(value)),
@@ -124,7 +127,14 @@ function listChoices({ value, possible }: Block): unknown[] {
     : [value];
 }
 
-function valuesOf(hover: string, host: string): unknown[] {
+/** A hover shortens a long value, which then stands for each choice that starts like it. */
+function listMeant(text: string | undefined, choices: readonly unknown[]): unknown[] {
+  if (!text?.endsWith('…')) return [text && JSON.parse(text)];
+  const meant = choices.filter((value) => show(value).startsWith(text.slice(0, -1)));
+  return meant.length > 0 ? meant : [text];
+}
+
+function listValueTexts(hover: string, host: string): (string | undefined)[] {
   const isListed = (names: string): boolean =>
     names.split(', ').some((own) => {
       const [, from = '', to = from] = /^h\[?(\d)(?::(\d))?/.exec(own) ?? [];
@@ -134,7 +144,7 @@ function valuesOf(hover: string, host: string): unknown[] {
     ...hover.matchAll(/^(?:`(.*)`|not set.*|decided by a run) on \d+ hosts?: `([^`]*)`/gm),
   ]
     .filter(([, , names = '']) => isListed(names))
-    .map(([, json]): unknown => json && JSON.parse(json));
+    .map(([, json]) => json);
   return [...new Set(values)];
 }
 
