@@ -18,7 +18,7 @@ describe('the parts of the release tests', () => {
         Number(count),
       ]),
     );
-    expect(counts.get('diff-law')).to.equal(1);
+    expect(counts.get('diff-law')).to.equal(2);
     expect([...counts.values()]).to.not.include(0);
     counts.delete('other-nodes');
     const search = spawnSync(

@@ -1,0 +1,254 @@
+/**
+ * `diff --tasks`, with real plays as the judge, on random projects before and after one edit. Each is also reviewed without its hosts.
+ * `DIFF_PROJECTS` sets their number, and `SEED` the seed of the first. A project that fails is written to `build/failures/review-law/VERSION/SEED/`.
+ */
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { projectRoot, type Ansible } from '../ansible.js';
+import { startAnsible, type AnsibleServer } from '../ansible-server.js';
+import { runCommandLine, type CommandOutput } from '../command-line.js';
+import { callEdits, veil } from './call-edits.js';
+import { buildProjectWithCalls } from './calls.js';
+import { editProject } from './edits.js';
+import { hideHosts } from './hide-hosts.js';
+import { describeMachine } from './machine.js';
+import { hostNames, renderProject } from './project.js';
+import { jobOf, recordCalls, type RealCalls } from './real-calls.js';
+import { secretPattern } from './templates.js';
+import { show, startVerdicts, type Verdict } from '../law/verdict.js';
+import { testRepository } from '../repository.js';
+
+const editCount = Number(process.env.DIFF_PROJECTS ?? 3);
+const firstSeed = Number(process.env.SEED ?? 1);
+
+type Sides = readonly Record<string, string>[];
+type Diff = (flags: readonly string[], env?: object) => Promise<CommandOutput>;
+
+interface Review extends Record<
+  'tasks' | 'host_files' | 'not_compared' | 'changes',
+  { host_set: number; certain?: boolean; module?: string; subject?: string }[]
+> {
+  host_sets: string[][];
+  assumptions: string[];
+  unexplained: unknown[];
+  hosts_known?: boolean;
+  equal: boolean;
+}
+
+/** With `server`, no command has to wait for Ansible to start. */
+function openDiff(ansible: Ansible, [old = {}, current]: Sides, server?: AnsibleServer): Diff {
+  const { root, write, system } = testRepository(old);
+  const machine = describeMachine(ansible);
+  write({ ...Object.fromEntries(Object.keys(old).map((path) => [path, undefined])), ...current });
+  return async (flags, more) => {
+    const env = { ...machine, ...more };
+    const args = ['diff', '--playbook', 'site.yml', ...flags];
+    const output = await runCommandLine({ ...(server?.systemIn(root) ?? system()), env }, args);
+    if (output.stdout === '') throw new Error(`exit code ${output.exitCode}: ${output.stderr}`);
+    return output;
+  };
+}
+
+function hostsOf({ host_sets: sets }: Review, entries: Review['tasks']): readonly string[] {
+  return entries.flatMap((entry) => sets[entry.host_set] ?? []);
+}
+
+async function judgeReview(
+  diff: Diff,
+  edit: string,
+  changed: readonly string[],
+  verdict: Verdict,
+): Promise<void> {
+  const { stdout: json } = await diff(['--tasks', '--json']);
+  const review = JSON.parse(json) as Review;
+  const entries = [...review.tasks, ...review.host_files];
+  // Ansible records neither the start of a play nor `meta`.
+  const certain = hostsOf(
+    review,
+    entries.filter((one) => one.certain && one.module !== 'play' && one.module !== 'meta'),
+  );
+  for (const host of hostNames) {
+    const [isNamed, differs] = [hostsOf(review, entries).includes(host), changed.includes(host)];
+    verdict.count(
+      `hosts that ${differs ? 'differ' : 'are the same'}, ${certain.includes(host) ? 'certain' : `named: ${isNamed}`}`,
+    );
+    if (differs && !isNamed) verdict.fail('a change is missed', `${edit}: ${host}`);
+    if (!differs && certain.includes(host))
+      verdict.fail('a certain change is not real', `${edit}: ${host}`);
+  }
+  if (json !== (await diff(['--tasks', '--json'], { INVENTORY_SCRIPT_COMPARE_ALL: '1' })).stdout)
+    verdict.fail('skipping changes the output', edit);
+  for (const flag of ['--verbose', '--markdown']) {
+    const line = findLine(await diff(['--tasks', flag]), secretPattern);
+    if (line !== undefined) verdict.fail('a secret is shown', `${edit}: ${line}`);
+  }
+}
+
+/** Ansible rejects an ordinary inventory whose own variables are broken. `diff` then names the file, and stops. */
+const rejection =
+  /^Error: exit code 2: [^]*(?:group|host)_vars\/\S+ error: Ansible reports: .*YAML/;
+
+/** Whether a file that the veil has removed sets a name which the rest reads with `is defined` or `default`. */
+function hidesGuardedName(sides: Sides, veiled: Sides): boolean {
+  return sides.some((files, index) => {
+    const rest = veiled[index] ?? {};
+    const guarded = Object.values(rest)
+      .join('\n')
+      .match(/\w+(?= is (?:not )?defined| \| default)/g);
+    return Object.entries(files).some(
+      ([path, text]) =>
+        !(path in rest) && guarded?.some((name) => new RegExp(`^ *${name}:`, 'm').test(text)),
+    );
+  });
+}
+
+async function judgeVeiled(
+  diff: Diff,
+  { what, hidesName }: { what: string; hidesName: boolean },
+  runs: readonly RealCalls[],
+  verdict: Verdict,
+): Promise<void> {
+  const output = await diff(['--tasks', '--json']).catch((error: unknown) => {
+    if (what.endsWith('variables are broken') && rejection.test(String(error))) return undefined;
+    throw error;
+  });
+  if (output === undefined) {
+    verdict.count('edits in which Ansible rejects the inventory');
+    return;
+  }
+  const review = JSON.parse(output.stdout) as Review;
+  if (hidesName && review.assumptions.some((text) => text.includes('undefined variables'))) {
+    verdict.count('edits in which a missing role breaks a stated assumption');
+    return;
+  }
+  const named = hostsOf(review, [...review.tasks, ...review.host_files, ...review.not_compared]);
+  const touched = hostsOf(
+    review,
+    review.changes.filter(({ subject }) => subject === 'variable'),
+  );
+  const isAssumed = (host: string): boolean =>
+    !touched.includes(host) && review.assumptions.some((text) => text.includes('of other hosts'));
+  for (const host of listChanged(runs))
+    if (review.equal || (!named.includes(host) && !isAssumed(host)))
+      verdict.fail('knowing less gives an all-clear', `${what}: ${host}`);
+  if (await clearsChangedFiles(diff, runs, [])) verdict.fail('--files gives an all-clear', what);
+}
+
+async function clearsChangedFiles(
+  diff: Diff,
+  runs: readonly RealCalls[],
+  flags: readonly string[],
+): Promise<boolean> {
+  const [before, after] = runs.map(describeFiles);
+  const allClear = /no file on a host changes|^no differences/;
+  return before !== after && findLine(await diff(['--files', ...flags]), allClear) !== undefined;
+}
+
+/** A hole such as `⟦port⟧` has the same brackets, but no variable has the name of a group. */
+const standInName = /⟦(?:all|web|db|\*|stand-ins)(?:⟧|:&)/;
+
+async function judgeWithoutHosts(
+  diff: Diff,
+  edit: string,
+  runs: readonly RealCalls[],
+  verdict: Verdict,
+): Promise<void> {
+  const fail = (kind: string, detail = ''): void => {
+    verdict.fail(`without hosts, ${kind}`, `${edit}: ${detail}`);
+  };
+  const flags = ['--tasks', '--without-hosts'];
+  const { exitCode, stdout } = await diff([...flags, '--json']);
+  const review = JSON.parse(stdout) as Review;
+  const entries = review.tasks.length + review.host_files.length;
+  const doubts = review.not_compared.length + review.unexplained.length;
+  const answer = (entries > 0 && 'an entry') || (doubts > 0 && 'a doubt') || 'neither';
+  const differs = listChanged(runs).length > 0;
+  verdict.count(`without hosts, edits that ${differs ? 'change a' : 'change no'} call: ${answer}`);
+  if (review.hosts_known !== false) fail('the hosts count as known');
+  if (differs && (exitCode !== 1 || answer === 'neither')) fail('a change is missed');
+  for (const flag of ['--verbose', '--markdown']) {
+    const output = await diff([...flags, flag]);
+    const [secret, name] = [secretPattern, standInName].map((text) => findLine(output, text));
+    if (secret !== undefined) fail('a secret is shown', secret);
+    if (name !== undefined) fail('a stand-in is named', name);
+  }
+  if (await clearsChangedFiles(diff, runs, ['--without-hosts'])) fail('--files gives an all-clear');
+}
+
+function findLine({ stdout }: CommandOutput, pattern: RegExp): string | undefined {
+  return stdout.split('\n').find((line) => pattern.test(line));
+}
+
+/** Of several texts for one destination, the last stays. */
+function describeFiles({ calls }: RealCalls): string {
+  const texts = Object.entries(calls).flatMap(([host, own]) =>
+    own
+      .filter(({ module }) => module === 'template' || module === 'copy')
+      .map(({ args, text }) => [`${host} ${show(args.dest)}`, text ?? args.content] as const),
+  );
+  return show([...new Map(texts)].map(show).sort());
+}
+
+function listChanged([before, after]: readonly RealCalls[]): readonly string[] {
+  return hostNames.filter((host) => show(before?.calls[host]) !== show(after?.calls[host]));
+}
+
+async function judgeBatch(
+  seeds: readonly number[],
+  ansible: Ansible,
+  server: AnsibleServer,
+  verdicts: ReturnType<typeof startVerdicts>,
+): Promise<void> {
+  const cases = seeds.map((seed) => {
+    const edited = buildProjectWithCalls(seed);
+    return {
+      seed,
+      edit: editProject(edited, callEdits),
+      projects: [buildProjectWithCalls(seed), edited],
+    };
+  });
+  const all = await recordCalls(
+    ansible,
+    cases.flatMap(({ seed, projects }) => projects.map((one) => jobOf(one, seed % 2))),
+  );
+  for (const [index, { seed, edit, projects }] of cases.entries()) {
+    const [runs, verdict] = [all.slice(index * 2, index * 2 + 2), verdicts.about(seed)];
+    const sides = projects.map((project) => renderProject(project, 0));
+    try {
+      const error = runs.find((run) => run.error)?.error;
+      if (error !== undefined) throw new Error(`${edit}: Ansible says ${error}`);
+      await judgeReview(openDiff(ansible, sides), edit, listChanged(runs), verdict);
+      await judgeWithoutHosts(openDiff(ansible, hideHosts(sides), server), edit, runs, verdict);
+      const veiled = listChanged(runs).length === 0 ? undefined : veil(sides, seed);
+      if (veiled) verdict.count(`edits in which ${veiled.name}`);
+      if (veiled)
+        await judgeVeiled(
+          openDiff(ansible, veiled.sides),
+          { what: `${edit}, and ${veiled.name}`, hidesName: hidesGuardedName(sides, veiled.sides) },
+          runs,
+          verdict,
+        );
+    } catch (error) {
+      verdict.fail('a command fails', String(error instanceof Error ? error.stack : error));
+    }
+    verdicts.keep(seed, sides[0] ?? {}, sides[1] ?? {});
+  }
+}
+
+export function testReviewLaw(ansible: Ansible): void {
+  it(`diff --tasks names each host whose real calls differ, in ${editCount} edits from SEED=${firstSeed} on ansible-core ${ansible.version}`, async function () {
+    this.timeout(120_000 + editCount * 60_000);
+    const verdicts = startVerdicts(join(projectRoot, 'build/failures/review-law', ansible.version));
+    const seeds = Array.from({ length: editCount }, (_, index) => firstSeed + index);
+    const server = await startAnsible(ansible);
+    try {
+      while (seeds.length > 0) await judgeBatch(seeds.splice(0, 10), ansible, server, verdicts);
+    } finally {
+      server.stop();
+    }
+    for (const what of [...verdicts.counts.keys()].sort())
+      console.log(`${String(verdicts.counts.get(what)).padStart(12)}  ${what}`);
+    expect(verdicts.describeFailures().join('\n')).to.equal('');
+    expect([...verdicts.counts.keys()].join()).to.contain('hosts that differ');
+  });
+}
