@@ -32,7 +32,7 @@ import { findProjectAbove, findPlaybooksAbove } from '../../tools/discover/proje
 import { guessInventory, hasInventorySetting } from '../inventory/guess-inventory.js';
 import { assumeInventories, hasPlaybooks } from './assume-inventory.js';
 import type { Choice, DiffRequest } from './choice.js';
-import { completePair, dropEmptyFolder } from './complete-pair.js';
+import { completePair, dropEmptyFolders } from './complete-pair.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
 
 export async function chooseInventory(machine: Machine, request: DiffRequest): Promise<Choice> {
@@ -116,7 +116,7 @@ async function search(
   const recursive = { ...request, options: { ...options, recursive: true } };
   const listed = await findPairs(machine, recursive, sorted, request);
   if ('kind' in listed) return listed.kind === 'again' ? listed : undefined;
-  const pairs = listed.map(dropEmptyFolder);
+  const pairs = listed.map(dropEmptyFolders);
   const [only, other] = pairs;
   if (only === undefined || (forbidsSearch(request) && !pairs.every(isAbsent))) return undefined;
   if (other !== undefined)

@@ -1,6 +1,10 @@
 /** Gives sources to an inventory that a search has come across, and that cannot be compared as the sides have it. */
 import { join } from 'node:path';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
+import { patternOf } from '../../ansible/playbooks/model.js';
+import type { System } from '../../base/platform/system.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
+import { locateProject } from '../../tools/diff/account/reaches-environment.js';
 import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
 import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
 import { isAbsent } from '../../tools/diff/sides/side-environments.js';
@@ -30,22 +34,36 @@ export function takePrivateSources(
 }
 
 /**
- * A folder that has only `group_vars` on both sides lacks its hosts, so it counts as a missing source. Compared as it
- * is, it would pass with no host at all.
+ * Folders that have only `group_vars` on both sides lack their hosts, so they count as missing sources. Compared as
+ * they are, they would pass with no host at all.
  */
-export function dropEmptyFolder(pair: InventoryPair): InventoryPair {
-  const [folder = '', other] = pair.member.environment.sources;
-  const isEmpty = ({ analysis: { files } }: SideOrigin): boolean =>
-    files.system.kindOf(folder) === undefined ||
-    listSourceFiles(files.system, [folder]).length === 0;
-  if (other !== undefined || isAbsent(pair) || !isEmpty(pair.old) || !isEmpty(pair.new))
-    return pair;
-  const sources = [join(folder, noInventory)];
+export function dropEmptyFolders(pair: InventoryPair): InventoryPair {
+  if (!hasOnlyEmptyFolders(pair)) return pair;
+  const isFolder = (path: string): boolean =>
+    [pair.old, pair.new].some(({ analysis }) => analysis.files.system.kindOf(path) === 'folder');
   return {
     ...pair,
     ...mapBoth(pair, (origin) => ({ ...origin, environment: undefined })),
-    expected: mapBoth(pair.expected, (environment) => ({ ...environment, sources })),
+    expected: mapBoth(pair.expected, (environment) => ({
+      ...environment,
+      sources: environment.sources.map((path) => (isFolder(path) ? join(path, noInventory) : path)),
+    })),
   };
+}
+
+/** Whether its folders have no source. That is no lack if all plays are for `localhost`, which needs none. */
+export function lacksHosts(system: System, pair: InventoryPair): boolean {
+  if (!hasOnlyEmptyFolders(pair)) return false;
+  const plays = [pair.old, pair.new].flatMap(({ analysis, environment }) =>
+    environment ? locateProject(system, analysis.files, environment).open().plays : [],
+  );
+  return plays.length === 0 || plays.some((play) => !controllerNames.has(patternOf(play)));
+}
+
+function hasOnlyEmptyFolders(pair: InventoryPair): boolean {
+  const hasSource = ({ analysis, environment }: SideOrigin): boolean =>
+    listSourceFiles(analysis.files.system, environment?.sources ?? []).length > 0;
+  return !isAbsent(pair) && !hasSource(pair.old) && !hasSource(pair.new);
 }
 
 /** Leaves an inventory as it is if a side has it. */

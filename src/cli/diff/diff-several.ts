@@ -29,7 +29,12 @@ import {
 } from '../../tools/diff/review-change.js';
 import type { SideOutcome } from '../../tools/diff/sides/load-sides.js';
 import type { DiffOptions, SeveralInventories } from './choice.js';
-import { takePrivateSources, withMissingSources } from './complete-pair.js';
+import {
+  dropEmptyFolders,
+  lacksHosts,
+  takePrivateSources,
+  withMissingSources,
+} from './complete-pair.js';
 import { noteIgnoredPassword, sideMessages } from './side-messages.js';
 
 export interface SeveralSettings
@@ -62,12 +67,9 @@ export async function diffSeveral(
     ),
   );
   const claimants: Claimant[] = [];
-  for (const given of pairs) {
-    const pair = needsPrivate(system, given, settings)
-      ? takePrivateSources(machine, given, settings)
-      : given;
-    const entry = await compareEntry(machine, pair ?? given, settings, {
-      isMain: given === main,
+  for (const pair of pairs) {
+    const entry = await compareEntry(machine, chooseSources(machine, pair, settings), settings, {
+      isMain: pair === main,
       maySkip,
     });
     if (!entry.ok) return entry;
@@ -93,6 +95,19 @@ interface ComparedEntry {
   /** The sides whose errors fail the command, and those whose errors are only printed. */
   readonly counted: readonly SideOutcome[];
   readonly advisory: readonly SideOutcome[];
+}
+
+/** Folders without hosts count as missing only where that matters: if the change affects them, or stand-ins are accepted. */
+function chooseSources(
+  machine: Machine,
+  given: InventoryPair,
+  settings: SeveralSettings,
+): InventoryPair {
+  const { system } = machine;
+  const needsHosts = given.causes !== undefined || settings.standIns === 'accepted';
+  const pair = needsHosts && lacksHosts(system, given) ? dropEmptyFolders(given) : given;
+  if (!needsPrivate(system, pair, settings)) return pair;
+  return takePrivateSources(machine, pair, settings) ?? pair;
 }
 
 /**
