@@ -20,6 +20,8 @@ interface Comparison {
 
 export interface Edited {
   readonly edit: string;
+  /** The texts of the project, by their paths. */
+  readonly sides: Record<'old' | 'new', Record<string, string>>;
   /** For each world. */
   readonly before: readonly RealRun[];
   readonly after: readonly RealRun[];
@@ -31,7 +33,18 @@ function statusOf(old: RealFile | undefined, current: RealFile | undefined): str
   return current === undefined ? 'no_longer_written' : 'changed';
 }
 
-/** A hole stands for any text. `no_log` makes the whole destination one. */
+/** `no_log` names a file by its task. This finds the `dest` there, with a hole for the item of a loop. */
+function revealPath(path: string, texts: Record<string, string>): string {
+  const [, file, line] = /^⟦no_log: dest of (.+):(\d+)⟧$/.exec(path) ?? [];
+  if (file === undefined) return path;
+  const lines = texts[file]?.split('\n').slice(Number(line) - 1) ?? [];
+  const [task = ''] = lines.join('\n').split('\n- ');
+  const dest = /^ +dest: (.+)/m.exec(task)?.[1];
+  if (dest === undefined || !task.includes('no_log: true')) throw new Error(`no task fits ${path}`);
+  return dest.replaceAll(/\{\{.*?\}\}/g, '⟦no_log⟧');
+}
+
+/** A hole stands for any text. */
 function fits(realPlace: string, listedPlace: string): boolean {
   return new RegExp(`^${listedPlace.replaceAll(/⟦.*?⟧/g, '.*')}$`).test(realPlace);
 }
@@ -39,7 +52,7 @@ function fits(realPlace: string, listedPlace: string): boolean {
 /** `system` has the edit in its working tree. */
 export async function judgeDiff(
   system: System,
-  { edit, before, after }: Edited,
+  { edit, sides, before, after }: Edited,
   verdict: Verdict,
 ): Promise<void> {
   const diff = async (format: string): Promise<string> => {
@@ -57,9 +70,11 @@ export async function judgeDiff(
     if (line !== undefined) verdict.fail(`law 3: ${format} shows a secret`, `${edit}: ${line}`);
   }
   const { host_files: files, host_sets: sets } = JSON.parse(await diff('json')) as Comparison;
-  const listed = files.flatMap((file) =>
-    (sets[file.host_set] ?? []).map((host) => ({ ...file, place: `${host} ${file.path}` })),
-  );
+  const listed = files.flatMap((file) => {
+    const path = revealPath(file.path, file.status === 'no_longer_written' ? sides.old : sides.new);
+    if (path !== file.path) verdict.count('law 2: destinations that no_log hides');
+    return (sets[file.host_set] ?? []).map((host) => ({ ...file, place: `${host} ${path}` }));
+  });
   const listReal = (place: string): readonly string[] =>
     before.map((run, world) => statusOf(run.files[place], after[world]?.files[place]));
   const differs = (place: string): boolean => listReal(place).some((one) => one !== 'the same');

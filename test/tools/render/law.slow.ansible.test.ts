@@ -46,7 +46,8 @@ async function judgeBatch(
         ...Object.fromEntries(Object.keys(files).map((path) => [path, undefined])),
         ...newFiles,
       });
-      await judgeDiff(system, { edit, before, after }, verdict);
+      const sides = { old: files, new: newFiles };
+      await judgeDiff(system, { edit, sides, before, after }, verdict);
     } catch (error) {
       verdict.fail('a command fails', String(error instanceof Error ? error.stack : error));
     }
