@@ -36,9 +36,12 @@ export interface ListedTask {
   readonly failingCode?: string | undefined;
 }
 
+/** How paths and secrets are shown. */
 export interface Display {
   readonly from: Viewpoint;
+  /** The folder in which the paths of files that templates read start. */
   readonly root: string;
+  /** True if the user has asked to see secrets. */
   readonly reveals: boolean;
 }
 
@@ -48,6 +51,7 @@ export function statusOf(entry: Entry): TaskStatus {
   return entry.failure === undefined ? 'runs' : 'fails';
 }
 
+/** The defaults of all fields, so that each item has the same keys in JSON. */
 export const emptyTask: ListedTask = {
   playbook: null,
   play: null,
@@ -108,12 +112,17 @@ function describeCall(call: Call, { from, root, reveals }: Display): Partial<Lis
       keywords,
       (key) => (isHidden && mayHoldData(key)) || (!reveals && key.includes('_pass')),
     ),
-    conditions: conditions.map(({ written }) => (reveals ? written : showCondition(written))),
+    conditions: conditions.map(({ written }) => quoteCode(written, reveals)),
     notifies,
     reason: failure ?? null,
-    failingCode: isHidden ? undefined : code && (reveals ? code : showCondition(code)),
+    failingCode: isHidden ? undefined : code && quoteCode(code, reveals),
     sources: isHidden ? [] : [...new Set(paths)].map((path) => displayName(from, path)),
   };
+}
+
+/** The text of a condition or loop may hold a secret itself. */
+function quoteCode(code: string, reveals: boolean): string {
+  return reveals ? code : showCondition(code);
 }
 
 /** False for the keywords that only say how a task runs, where, and as whom. */
@@ -140,5 +149,5 @@ function describeSkip({ reason, tags }: Skipped, reveals: boolean): string {
     const text = value ? shownText(showArgument(value, reveals, path.split('.'))) : 'not defined';
     return text.includes('⟦') ? [] : `${path} is ${shorten(text, 60)}`;
   });
-  return `\`${reveals ? reason.written : showCondition(reason.written)}\` is false${values.length === 0 ? '' : `: ${values.join(', ')}`}`;
+  return `\`${quoteCode(reason.written, reveals)}\` is false${values.length === 0 ? '' : `: ${values.join(', ')}`}`;
 }

@@ -59,15 +59,16 @@ export function buildProject(seed: number): Project {
     { name: 'h3', tags: ['db'], vars: {} },
   ];
   const settings = { mergesMaps: chance(25) };
+  const json = JSON.stringify([...draft.documents]);
   // The versions of Ansible disagree if the `_from` files of a role differ between its hosts.
-  const isMixed = JSON.stringify([...draft.documents]).includes('_from":"other_{{ size');
+  const isMixed = json.includes('_from":"other_{{ size');
   // A role that some hosts import reaches the others too, if those hosts take part in the run.
   const isShared = [...draft.documents].some(
     ([path, data]) => isAlternative({ path }) && JSON.stringify(data).includes('import_role'),
   );
   // A name in `vars_files` is not followed if a group that the play fills changes its variable.
   const isRenamed =
-    /vars_files":[^}]*\{\{ size/.test(JSON.stringify([...draft.documents])) &&
+    /vars_files":[^}]*\{\{ size/.test(json) &&
     [...draft.documents].some(
       ([path, data]) =>
         /group_vars\/(?!all|web|db)/.test(path) && JSON.stringify(data).includes('"size"'),
@@ -77,8 +78,7 @@ export function buildProject(seed: number): Project {
     ({ idiom, vars }) => /^(?:import|include)_role\.vars$/.test(idiom) && 'size' in vars,
   );
   // The parent that one `group_by` gives a group is only possible for the hosts that another adds to that group.
-  const groupings =
-    JSON.stringify([...draft.documents]).match(/"group_by":\{"key":"[^"]*"(?:,"parents")?/g) ?? [];
+  const groupings = json.match(/"group_by":\{"key":"[^"]*"(?:,"parents")?/g) ?? [];
   const isLinked = new Set(groupings.map((text) => text.endsWith('"parents"'))).size > 1;
   const isDecided =
     draft.isDecided && ![isMixed, isShared, isRenamed, isExposed, isLinked].includes(true);
