@@ -1,10 +1,10 @@
 /** What the action and the GitLab job publish about a project whose hosts are not in Git. */
-import { cpSync, existsSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { ansibleVersions, projectRoot } from '../support/ansible.js';
-import { documentsOf, expand, inputValues, textOf } from '../support/ci-jobs.js';
-import type { Inputs, Values } from '../support/ci-jobs.js';
+import { ansibleVersions } from '../support/ansible.js';
+import { expand, inputValues, prepareGitlabJob, textOf } from '../support/ci-jobs.js';
+import type { Values } from '../support/ci-jobs.js';
 import { createJobRunner } from '../support/job-runner.js';
 import { testRepository, writeFiles, type TestRepository } from '../support/repository.js';
 import { startReviewServer, type ReviewServer } from '../support/review-server.js';
@@ -76,14 +76,7 @@ describe('without hosts in Git,', function () {
   });
 
   it('GitLab passes --without-hosts, and has no artifact of a private inventory', async () => {
-    const sources = testRepository();
-    for (const path of ['bin', 'scripts/action'])
-      cpSync(join(projectRoot, path), join(sources.root, path), { recursive: true });
-    sources.commit({});
-    const [{ spec }, { 'inventory-script': job }] = documentsOf('templates/gitlab.yml') as [
-      { spec: { inputs: Inputs } },
-      { 'inventory-script': { variables: Values; script: string[] } },
-    ];
+    const { sources, spec, job } = prepareGitlabJob();
     const machine = await editTaskIn({
       '.gitignore': 'hosts.ini\n',
       'ansible.cfg': '[defaults]\ninventory = hosts.ini\n',

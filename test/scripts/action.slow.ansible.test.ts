@@ -6,7 +6,7 @@ import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
-import { documentsOf, expand, inputValues, textOf } from '../support/ci-jobs.js';
+import { documentsOf, expand, inputValues, prepareGitlabJob, textOf } from '../support/ci-jobs.js';
 import type { Inputs, Step, Values } from '../support/ci-jobs.js';
 import { runCommandLine } from '../support/command-line.js';
 import { createJobRunner } from '../support/job-runner.js';
@@ -254,14 +254,7 @@ describe('in the CI of examples/company,', function () {
   });
 
   it('GitLab does the same for a merge request', async () => {
-    const sources = testRepository();
-    for (const path of ['bin', 'scripts/action'])
-      cpSync(join(projectRoot, path), join(sources.root, path), { recursive: true });
-    sources.commit({});
-    const [{ spec }, { 'inventory-script': job }] = documentsOf('templates/gitlab.yml') as [
-      { spec: { inputs: Inputs } },
-      { 'inventory-script': { variables: Values; script: string[] } },
-    ];
+    const { sources, spec, job } = prepareGitlabJob();
     expect(job, 'these would start a second pipeline').to.not.have.any.keys('rules', 'only');
     const [{ include }] = documentsOf('examples/company/.gitlab-ci.yml') as [
       { include: [{ inputs: Values }] },

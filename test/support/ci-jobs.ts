@@ -1,9 +1,10 @@
 /** Reads the definitions of jobs for GitHub and GitLab, and fills in their inputs. */
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { parseAllDocuments } from 'yaml';
 import { projectRoot } from './ansible.js';
+import { testRepository } from './repository.js';
 
 export type Values = Readonly<Record<string, string>>;
 export type Inputs = Readonly<Record<string, { readonly default?: string }>>;
@@ -44,4 +45,17 @@ export function inputValues(inputs: Inputs, values: Values): Values {
       values[name] ?? input.default ?? '',
     ]),
   );
+}
+
+/** The template for GitLab, and a repository from which its job can install the program. */
+export function prepareGitlabJob() {
+  const sources = testRepository();
+  for (const path of ['bin', 'scripts/action'])
+    cpSync(join(projectRoot, path), join(sources.root, path), { recursive: true });
+  sources.commit({});
+  const [{ spec }, { 'inventory-script': job }] = documentsOf('templates/gitlab.yml') as [
+    { spec: { inputs: Inputs } },
+    { 'inventory-script': { variables: Values; script: string[] } },
+  ];
+  return { sources, spec, job };
 }

@@ -2,44 +2,21 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { overlay } from '../../../src/base/platform/system.js';
 import { temporaryFolder } from '../../support/ansible.js';
-import { runCommandLine, type CommandOutput } from '../../support/command-line.js';
+import type { CommandOutput } from '../../support/command-line.js';
 import { importServers } from '../../support/import.js';
 import { testRepository, writeFiles, type Files } from '../../support/repository.js';
+import { below, plays, reviewWith, setting, task } from '../../support/review-project.js';
 
 const [server] = await importServers(1);
+const { runIn, project } = reviewWith(server);
 
-const setting = (sources: string): Files => ({
-  'ansible.cfg': `[defaults]\ninventory = ${sources}\n`,
-});
-const task = (verb: string): Files => ({
-  'roles/app/tasks/main.yml': `- {name: Register, command: "${verb} {{ size }}", when: site is defined}\n`,
-});
-const plays = { 'site.yml': '- {hosts: web, roles: [app]}\n', ...task('register') };
 const plugin = 'plugin: amazon.aws.aws_ec2\n';
 const planted = {
   hosts: '[web]\nplanted1 ansible_host=192.0.2.77\n',
   'group_vars/web.yml': 'site: planted-site\nsize: 76001\n',
   'host_vars/planted1.yml': 'size: 76007\n',
 };
-const below = (folder: string, files: Files): Files =>
-  Object.fromEntries(Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text]));
-
-function runIn(folder: string, line: string): Promise<CommandOutput> {
-  const system = server.systemIn(folder);
-  const env = { ...system.env, ANSIBLE_CONFIG: undefined };
-  return runCommandLine(overlay(system, { env }), ['diff', ...line.split(' ').filter(Boolean)]);
-}
-
-/** A project with the plays and two commits. `diff` compares their tasks, in the root or a folder of it. */
-function project(files: Files, edit: Files = task('enrol')) {
-  const repository = testRepository({ ...plays, ...files });
-  repository.commit(edit);
-  const diff = (flags = '', folder = '.'): Promise<CommandOutput> =>
-    runIn(join(repository.root, folder), `main~1 main --tasks ${flags}`);
-  return { ...repository, diff };
-}
 
 function expectStandIns({ exitCode, stdout, stderr }: CommandOutput, opening: string): void {
   expect(exitCode, stderr).to.equal(2);
@@ -334,59 +311,5 @@ describe('stand-ins take the place of', () => {
     expect(exitCode).to.equal(1);
     expect(stdout).to.include('1 host: web1');
     expect(stderr).to.include('using `hosts`');
-  });
-});
-
-describe('an inventory whose folder has only group_vars', () => {
-  const size = (value: number): Files => ({
-    'inventory/group_vars/all.yml': `site: here\nsize: ${value}\n`,
-  });
-  const files = { ...setting('inventory'), ...size(1) };
-  const rows: readonly (readonly [title: string, more: Files])[] = [
-    ['alone', {}],
-    ['beside a missing file', setting('hosts.ini,inventory')],
-    [
-      'beside another such folder',
-      { ...setting('common,inventory'), 'common/group_vars/all.yml': 'size: 9\n' },
-    ],
-  ];
-  for (const [title, more] of rows)
-    it(`gets stand-ins for an edited variable: ${title}`, async () => {
-      const { diff } = project({ ...files, ...more }, size(2));
-      for (const flags of ['', '-r', '-r --markdown', '-r --without-hosts']) {
-        const { exitCode, stdout } = await diff(flags);
-        expect(exitCode, flags).to.equal(flags.endsWith('--without-hosts') ? 1 : 2);
-        expect(stdout).to.include('register 1 → register 2').and.include('a host of web');
-      }
-    });
-
-  it('gets stand-ins in two folders', async () => {
-    const folder = temporaryFolder('copies');
-    writeFiles(folder, {
-      ...below('old', { ...plays, ...files }),
-      ...below('new', { ...plays, ...files, ...size(2) }),
-    });
-    const { exitCode, stdout } = await runIn(folder, '-r old new --tasks');
-    expect(exitCode).to.equal(2);
-    expect(stdout).to.include('register 1 → register 2');
-  });
-
-  it('gets stand-ins for an edited role with --without-hosts', async () => {
-    const { exitCode, stdout } = await project(files).diff('-r --without-hosts --json');
-    expect(exitCode).to.equal(1);
-    expect(JSON.parse(stdout)).to.include({ hosts_known: false });
-  });
-
-  it('does not fail a search if the change leaves it alone', async () => {
-    const { diff } = project(files, { 'README.md': 'About\n' });
-    for (const flags of ['', '--json', '--without-hosts'])
-      expect(await diff(`-r ${flags}`), flags).to.include({ exitCode: 0 });
-  });
-
-  it('needs no hosts in a search if all plays are for localhost', async () => {
-    const local = { 'site.yml': '- {hosts: localhost, roles: [app]}\n' };
-    const { exitCode, stdout } = await project({ ...files, ...local }, size(2)).diff('-r');
-    expect(exitCode).to.equal(1);
-    expect(stdout).to.include('1 host: localhost').and.include('register 1 → register 2');
   });
 });

@@ -1,0 +1,63 @@
+/** Ansible reads a folder without sources as an inventory with no host, for which any edit would pass. */
+import { expect } from 'chai';
+import { temporaryFolder } from '../../support/ansible.js';
+import { importServers } from '../../support/import.js';
+import { writeFiles, type Files } from '../../support/repository.js';
+import { below, plays, reviewWith, setting } from '../../support/review-project.js';
+
+const [server] = await importServers(1);
+const { runIn, project } = reviewWith(server);
+
+describe('an inventory whose folder has only group_vars', () => {
+  const size = (value: number): Files => ({
+    'inventory/group_vars/all.yml': `site: here\nsize: ${value}\n`,
+  });
+  const files = { ...setting('inventory'), ...size(1) };
+  const rows: readonly (readonly [title: string, more: Files])[] = [
+    ['alone', {}],
+    ['beside a missing file', setting('hosts.ini,inventory')],
+    [
+      'beside another such folder',
+      { ...setting('common,inventory'), 'common/group_vars/all.yml': 'size: 9\n' },
+    ],
+  ];
+  for (const [title, more] of rows)
+    it(`gets stand-ins for an edited variable: ${title}`, async () => {
+      const { diff } = project({ ...files, ...more }, size(2));
+      for (const flags of ['', '-r', '-r --markdown', '-r --without-hosts']) {
+        const { exitCode, stdout } = await diff(flags);
+        expect(exitCode, flags).to.equal(flags.endsWith('--without-hosts') ? 1 : 2);
+        expect(stdout).to.include('register 1 → register 2').and.include('a host of web');
+      }
+    });
+
+  it('gets stand-ins in two folders', async () => {
+    const folder = temporaryFolder('copies');
+    writeFiles(folder, {
+      ...below('old', { ...plays, ...files }),
+      ...below('new', { ...plays, ...files, ...size(2) }),
+    });
+    const { exitCode, stdout } = await runIn(folder, '-r old new --tasks');
+    expect(exitCode).to.equal(2);
+    expect(stdout).to.include('register 1 → register 2');
+  });
+
+  it('gets stand-ins for an edited role with --without-hosts', async () => {
+    const { exitCode, stdout } = await project(files).diff('-r --without-hosts --json');
+    expect(exitCode).to.equal(1);
+    expect(JSON.parse(stdout)).to.include({ hosts_known: false });
+  });
+
+  it('does not fail a search if the change leaves it alone', async () => {
+    const { diff } = project(files, { 'README.md': 'About\n' });
+    for (const flags of ['', '--json', '--without-hosts'])
+      expect(await diff(`-r ${flags}`), flags).to.include({ exitCode: 0 });
+  });
+
+  it('needs no hosts in a search if all plays are for localhost', async () => {
+    const local = { 'site.yml': '- {hosts: localhost, roles: [app]}\n' };
+    const { exitCode, stdout } = await project({ ...files, ...local }, size(2)).diff('-r');
+    expect(exitCode).to.equal(1);
+    expect(stdout).to.include('1 host: localhost').and.include('register 1 → register 2');
+  });
+});
