@@ -109,11 +109,12 @@ function involvesSecret(evaluation: Evaluation): boolean {
 }
 
 function toResult(
-  { evaluation, ...written }: EvaluatedValue,
-  around: Omit<ResultOrigin, keyof WrittenValue>,
+  { evaluation, pair, node, path }: EvaluatedValue,
+  { side, readsHidden, evaluated }: Omit<ResultOrigin, keyof WrittenValue>,
 ): TemplateResult {
   if (evaluation.kind === 'omit') return omitted;
-  const origin = { ...written, ...around };
+  // This runs for each host and template, and spreading the two objects is many times slower.
+  const origin = { pair, node, path, side, readsHidden, evaluated };
   if (evaluation.kind === 'value') return { kind: 'value', node: evaluation.value, origin };
   const { obstacle } = evaluation;
   return { kind: 'unknown', reason: obstacle.message, obstacle, origin };
