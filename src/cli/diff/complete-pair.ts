@@ -1,6 +1,6 @@
 /** Gives sources to an inventory that a search has come across, and that cannot be compared as the sides have it. */
 import { join } from 'node:path';
-import { listSourceFiles } from '../../ansible/environments/source-folders.js';
+import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { patternOf } from '../../ansible/playbooks/model.js';
 import type { System } from '../../base/platform/system.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
@@ -61,9 +61,14 @@ export function lacksHosts(system: System, pair: InventoryPair): boolean {
 }
 
 function hasOnlyEmptyFolders(pair: InventoryPair): boolean {
-  const hasSource = ({ analysis, environment }: SideOrigin): boolean =>
-    listSourceFiles(analysis.files.system, environment?.sources ?? []).length > 0;
   return !isAbsent(pair) && !hasSource(pair.old) && !hasSource(pair.new);
+}
+
+function hasSource({ analysis: { files }, environment }: SideOrigin): boolean {
+  if (environment === undefined) return false;
+  const { sources, config } = environment;
+  const settings = (config === undefined ? files : files.withConfig(config)).config();
+  return listSourceFiles(files.system, sources, readIgnoredNames(settings)).length > 0;
 }
 
 /** Leaves an inventory as it is if a side has it. */

@@ -1,6 +1,8 @@
 /** Ansible reads a folder without sources as an inventory with no host, for which any edit would pass. */
 import { expect } from 'chai';
-import { temporaryFolder } from '../../support/ansible.js';
+import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { describeMachine } from '../../support/file-law/machine.js';
 import { importServers } from '../../support/import.js';
 import { writeFiles, type Files } from '../../support/repository.js';
 import { below, plays, reviewWith, setting } from '../../support/review-project.js';
@@ -52,6 +54,20 @@ describe('an inventory whose folder has only group_vars', () => {
     const { diff } = project(files, { 'README.md': 'About\n' });
     for (const flags of ['', '--json', '--without-hosts'])
       expect(await diff(`-r ${flags}`), flags).to.include({ exitCode: 0 });
+  });
+
+  it('keeps the hosts of a file that Ansible ignores only by default', async () => {
+    const more = {
+      ...setting('inventory\ninventory_ignore_extensions = .bak'),
+      'inventory/hosts.txt': '[web]\nweb1\n',
+    };
+    // The server has loaded its settings already, so this starts Ansible anew.
+    const [env = {}] = (await ansibleVersions()).slice(-1).map(describeMachine);
+    const system = { ...project({ ...files, ...more }, size(2)).system(), env };
+    const args = ['diff', 'main~1', 'main', '-r', '--tasks'];
+    const { exitCode, stdout } = await runCommandLine(system, args);
+    expect(exitCode).to.equal(1);
+    expect(stdout).to.include('1 host: web1');
   });
 
   it('needs no hosts in a search if all plays are for localhost', async () => {
