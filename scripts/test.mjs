@@ -164,7 +164,7 @@ function listFiles(...wanted) {
 
 /** A test process grows with each file, and the larger it is, the longer it takes to start another program. */
 function usesGit(path) {
-  return mentions(path, /testRepository|testReviewLaw|support\/diff-edits\.js/);
+  return mentions(path, /testRepository|testReviewLaw|reviewWith|support\/diff-edits\.js/);
 }
 
 function putFirst(files, isFirst) {

@@ -52,8 +52,8 @@ export interface Files {
   change(path: string, text?: string): Files;
   /** Without unsaved texts. This is what another program, such as Ansible, reads. */
   saved(): Files;
-  /** As Ansible sees them if it is started with this `ansible.cfg`. */
-  withConfig(path: string): Files;
+  /** As Ansible sees them if it is started with this `ansible.cfg`. Without one, they stay as they are. */
+  withConfig(path: string | undefined): Files;
   /** The files of a revision, which share the syntax trees of equal files with these. */
   atRevision(tree: RevisionTree): Files;
 }
@@ -136,7 +136,10 @@ function present(state: State): Files {
       ) as T,
     change: (path, text) => present(applyChange(state, saved, path, text)),
     saved: once(() => (unsaved.size === 0 ? files : present({ ...state, unsaved: new Map() }))),
-    withConfig: (path) => files.keep(present, path, () => present(nameConfig(state, path))),
+    withConfig: (path) =>
+      path === undefined
+        ? files
+        : files.keep(present, path, () => present(nameConfig(state, path))),
     atRevision: (tree) =>
       present({ ...start(tree.system, texts), revision: { tree, machine: files.machine } }),
   };

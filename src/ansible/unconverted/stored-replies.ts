@@ -95,7 +95,7 @@ async function mayStore(
   // A file may have changed while Ansible was reading.
   const now = openFiles(system);
   const config = files.config().file?.path;
-  return digestInputs(config ? now.withConfig(config) : now, request)?.digest === digest;
+  return digestInputs(now.withConfig(config), request)?.digest === digest;
 }
 
 /** Whether only its owner can read one of the paths, or a folder of the project that holds one. */

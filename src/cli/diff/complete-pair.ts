@@ -67,7 +67,7 @@ function hasOnlyEmptyFolders(pair: InventoryPair): boolean {
 function hasSource({ analysis: { files }, environment }: SideOrigin): boolean {
   if (environment === undefined) return false;
   const { sources, config } = environment;
-  const settings = (config === undefined ? files : files.withConfig(config)).config();
+  const settings = files.withConfig(config).config();
   return listSourceFiles(files.system, sources, readIgnoredNames(settings)).length > 0;
 }
 

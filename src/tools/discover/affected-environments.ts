@@ -123,9 +123,7 @@ function listInventoryFiles(
   { sources, config }: Environment,
 ): readonly string[] {
   const { system } = files;
-  const ignored = readIgnoredNames(
-    (config === undefined ? files : files.withConfig(config)).config(),
-  );
+  const ignored = readIgnoredNames(files.withConfig(config).config());
   return listSourceFiles(system, sources.filter(isAbsolute), ignored).filter(
     (path) => hasRemovals || sources.includes(path) || system.kindOf(path) !== undefined,
   );
@@ -152,7 +150,7 @@ function listFilesIn({ files, hasRemovals }: Search, folder: string): readonly s
 }
 
 function listVarsFolders(files: Files, { sources, typed, config }: Environment): readonly string[] {
-  const own = config === undefined ? files : files.withConfig(config);
+  const own = files.withConfig(config);
   const play = readPlaySettings(own.system, sources, undefined, own.config());
   // Without settings, `ansible-inventory` takes the working directory for that of the playbooks.
   const playbookFolder =

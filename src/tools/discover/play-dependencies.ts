@@ -59,7 +59,7 @@ export function playDependencyLister(
     sources,
     config,
   }: Environment): { own: Files; folder: string; root: string } => {
-    const own = config === undefined ? all : all.withConfig(config);
+    const own = all.withConfig(config);
     const folder = machine.realPath(findSourceFolders(system, sources)[0] ?? system.cwd);
     const root = findRoot(machine, folder, config === undefined ? machineConfig : own.config());
     return { own, folder, root };
@@ -106,7 +106,7 @@ export function hasPlaybooks(all: Files, environments: readonly Environment[]): 
   const { system } = all;
   const roots = environments.map(({ sources, config }) => {
     const folder = system.realPath(findSourceFolders(system, sources)[0] ?? system.cwd);
-    return findRoot(system, folder, (config === undefined ? all : all.withConfig(config)).config());
+    return findRoot(system, folder, all.withConfig(config).config());
   });
   return [...new Set(roots)].some((root) =>
     outlineProject(all, root).files.some((path) => isPlaybook(all, path)),

@@ -62,7 +62,7 @@ export function locateProject(
   files: Files,
   { sources, config }: Environment,
 ): { readonly root: string; readonly open: () => Project } {
-  const own = config === undefined ? files : files.withConfig(config);
+  const own = files.withConfig(config);
   const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
   const root = findRoot(system, folder, own.config());
   return { root, open: () => openProject(own, { inventories: sources, root }) };
