@@ -30,6 +30,7 @@ describe('an inventory whose folder has only group_vars', () => {
         const { exitCode, stdout } = await diff(flags);
         expect(exitCode, flags).to.equal(flags.endsWith('--without-hosts') ? 1 : 2);
         expect(stdout).to.include('register 1 → register 2').and.include('a host of web');
+        expect(stdout).not.to.include('no inventory, merged');
       }
     });
 

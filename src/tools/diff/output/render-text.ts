@@ -46,8 +46,8 @@ export function lineText(sign: ChangeLine['sign'], text: string): string {
 /** "HEAD~1 (3f2a9c1)  fleet/inventory.yaml". */
 export function sideText(side: SideName): string {
   const { kind, name, commit, otherSources = 0, exists } = side;
-  const first = side.path || 'no inventory';
-  const path = otherSources > 0 ? `${first}, merged with ${otherSources} more` : first;
+  const others = otherSources > 0 ? `, merged with ${otherSources} more` : '';
+  const path = side.path === '' ? 'no inventory' : side.path + others;
   const labels = {
     revision: `${name} (${commit?.slice(0, 10) ?? ''})  ${path}`,
     'working tree': `working tree  ${path}`,
