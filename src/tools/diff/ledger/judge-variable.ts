@@ -17,7 +17,6 @@ import {
 } from './model.js';
 import { readFlag } from './spelling.js';
 
-const overridden = idle('another value wins on every host');
 const unread = unexplained('no task that runs reads it');
 
 export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
@@ -41,8 +40,8 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (evidence.kindOf(unit.path) === 'inventory') {
     if (!evidence.areHostsKnown) return unexplained('its effect on the tasks is not known');
     // The review lists each value of the inventory that changes on any host.
-    if (!isEditedInPlace) return idle('every host keeps its value');
-    if (finding !== undefined && finding.reach !== 'equal') return overridden;
+    if (!isEditedInPlace || (finding !== undefined && finding.reach !== 'equal'))
+      return idle('every host keeps its value');
   } else if (!evidence.isLoaded(unit.path))
     return evidence.mayBeIncluded(unit.path) ? hangsOnUndefined : skippedByAll;
   if (isReadByAnsible(unit)) return unread;
@@ -50,7 +49,7 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
     return judgeUnread(change, unit, finding !== undefined);
   if (finding.isSkipAssumed || namesAny(leaf, finding.assumedNames)) return hangsOnUndefined;
   if (finding.reach === 'skipped') return idle('every host skips the tasks that read it');
-  if (finding.reach === 'overridden') return overridden;
+  if (finding.reach === 'overridden') return idle('another value wins on every host');
   const isRewritten =
     !isEditedInPlace ||
     isExtractedOrTemplate(counterparts, unit, leaf) ||

@@ -92,10 +92,25 @@ export function* pairPlaybooks(
     yield { catalogs, hosts, stops: mapBoth(runs, (own) => own.flatMap(listStops)) };
   }
   yield pairComponents(sides);
-  for (const pair of edits.extent === 'tasks' ? pairPlays(sides, (play) => !isDeploy(play)) : []) {
+  if (edits.extent === 'tasks') yield* pairPlaysWithoutHosts(sides, edits, played);
+}
+
+/**
+ * Pairs the plays that no host runs, each for an imagined host, if they use an edited file. In an inventory with no host
+ * at all, a changed variable counts too, since nothing else would show it.
+ */
+function* pairPlaysWithoutHosts(
+  sides: Both<PlaySide>,
+  edits: Edits,
+  played: ReadonlySet<Play>,
+): Generator<PlaybookPair> {
+  const reachesAll =
+    edits.changedVariables.length > 0 &&
+    [sides.old, sides.new].every(({ inventory }) => inventory.listHosts().length === 0);
+  for (const pair of pairPlays(sides, (play) => !isDeploy(play))) {
     const plays = [pair.new ?? [], pair.old ?? []].flat();
-    if (plays.some((play) => played.has(play)) || !plays.some((play) => edits.plays.has(play)))
-      continue;
+    if (plays.some((play) => played.has(play))) continue;
+    if (!reachesAll && !plays.some((play) => edits.plays.has(play))) continue;
     const [own, standIn] = [mapBoth(sides, openWithLocalhost), patternOf(itemAt(plays, 0))];
     const groups = listGroupsOfPlay(own[pair.new ? 'new' : 'old'], itemAt(plays, 0));
     const stops = mapBoth(pair, (play, key) =>
