@@ -150,8 +150,8 @@ function listFilesIn({ files, hasRemovals }: Search, folder: string): readonly s
 }
 
 function listVarsFolders(files: Files, { sources, typed, config }: Environment): readonly string[] {
-  const own = files.withConfig(config);
-  const play = readPlaySettings(own.system, sources, undefined, own.config());
+  const configured = files.withConfig(config);
+  const play = readPlaySettings(configured.system, sources, undefined, configured.config());
   // Without settings, `ansible-inventory` takes the working directory for that of the playbooks.
   const playbookFolder =
     play.playbookFolder ?? (typed.length === 0 ? runFolder(files.system) : undefined);

@@ -55,14 +55,10 @@ export function playDependencyLister(
       .varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
       .some((folder) => isChanged(folder) || files.listFiles(folder).some(isChanged));
   };
-  const locate = ({
-    sources,
-    config,
-  }: Environment): { own: Files; folder: string; root: string } => {
-    const own = all.withConfig(config);
+  const locate = ({ sources, config }: Environment): { folder: string; root: string } => {
     const folder = machine.realPath(findSourceFolders(system, sources)[0] ?? system.cwd);
-    const root = findRoot(machine, folder, config === undefined ? machineConfig : own.config());
-    return { own, folder, root };
+    const settings = config === undefined ? machineConfig : all.withConfig(config).config();
+    return { folder, root: findRoot(machine, folder, settings) };
   };
   return {
     among(paths) {
@@ -80,11 +76,12 @@ export function playDependencyLister(
     },
     ofPlaybooks(environment) {
       const { sources, config } = environment;
-      const { own, folder, root } = locate(environment);
+      const { folder, root } = locate(environment);
       const skipped = pathAndParents(folder).find((parent) => isSkippedFolder(system, parent));
       return memo(results, [root, skipped, config].join('\n'), () => {
         if (playbooks.length === 0 && !hasChangedVars(root)) return { variables: [], others: [] };
-        const project = openProject(own, { inventories: sources, root, playbooks });
+        const configured = all.withConfig(config);
+        const project = openProject(configured, { inventories: sources, root, playbooks });
         return {
           variables: listVariables(project),
           others: project.isNamed ? listPlayFiles(project) : [],

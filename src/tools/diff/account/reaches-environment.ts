@@ -62,8 +62,8 @@ export function locateProject(
   files: Files,
   { sources, config }: Environment,
 ): { readonly root: string; readonly open: () => Project } {
-  const own = files.withConfig(config);
+  const configured = files.withConfig(config);
   const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
-  const root = findRoot(system, folder, own.config());
-  return { root, open: () => openProject(own, { inventories: sources, root }) };
+  const root = findRoot(system, folder, configured.config());
+  return { root, open: () => openProject(configured, { inventories: sources, root }) };
 }
