@@ -36,6 +36,7 @@ const digests = {
   '42e0bf04': '51b5144b887c7bc0a7b4704938180d01',
   bc254e18: 'd2eb961046c67a28c05f81a8828a239e',
   '5ed37c89': '11413bc7675cdb1147254c7a769382c9',
+  '0595ac76': '30752b89a66e32adf64804079d519802',
 };
 
 const newest = Object.keys(digests).at(-1);
