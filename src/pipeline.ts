@@ -12,7 +12,6 @@ import {
   type Diagnostic,
   type Outcome,
 } from './base/diagnostics/diagnostic.js';
-import { checkInventory } from './inventory/check/rules.js';
 import { checkTypes, type Declarations } from './inventory/check/types.js';
 import {
   loadWorkspace,
@@ -31,13 +30,13 @@ import type { StateSources } from './inventory/upstream/state-sources.js';
 import { runSteps, type Steps } from './base/data/steps.js';
 import {
   addSourceHosts,
-  amendHosts,
   type SourcedDefinitions,
 } from './inventory/host-sources/add-source-hosts.js';
-import type { HostSources, SnapshotOptions } from './inventory/model/host-source.js';
+import type { HostSources } from './inventory/model/host-source.js';
 import { findOmittedFromGroups } from './ansible/output/group-variables.js';
-import { combineDefinitions } from './inventory/model/combine-definitions.js';
-import { addHostDefaults } from './inventory/model/host-defaults.js';
+import { includesDisabled } from './base/platform/include-disabled.js';
+import { assembleInventory } from './inventory/hosts/assemble-inventory.js';
+import { withoutDisabled } from './inventory/model/disabled-hosts.js';
 import { type Silencing, addWarnings } from './inventory/resolve/add-warnings.js';
 
 /** An inventory that was loaded and checked. */
@@ -65,7 +64,7 @@ export function loadInventory(
   path: string,
   options: LoadOptions = {},
 ): Outcome<LoadedInventory> {
-  return check(readHostSources(system, loadWorkspace(system, path, options), options.snapshots));
+  return check(readHostSources(system, loadWorkspace(system, path, options), options));
 }
 
 /**
@@ -81,15 +80,17 @@ export function loadApplied(
 ): Outcome<LoadedInventory> | Promise<Outcome<LoadedInventory>> {
   const { upstreams, resume } = startLoading(system, path, options);
   return upstreams === undefined
-    ? check(readHostSources(system, resume(), options.snapshots))
+    ? check(readHostSources(system, resume(), options))
     : upstreams
         .readStates(outside, { files, drafts })
-        .then((states) => check(readHostSources(system, resume(states), options.snapshots)));
+        .then((states) => check(readHostSources(system, resume(states), options)));
 }
 
 /** Overrides how files are parsed and stored, and where states are read from. */
 export interface AppliedOptions
-  extends Pick<LoadOptions, 'parse' | 'store' | 'snapshots'>, Pick<StateSources, 'drafts'> {
+  extends
+    Pick<LoadOptions, 'parse' | 'store' | 'snapshots' | 'includeDisabled'>,
+    Pick<StateSources, 'drafts'> {
   readonly states?: System | undefined;
 }
 
@@ -123,13 +124,14 @@ interface Definitions {
   readonly workspace: Workspace;
   readonly declarations: Declarations | undefined;
   readonly sourced: SourcedDefinitions | undefined;
+  readonly includeDisabled: boolean;
 }
 
 /** Reads the records of host sources. Their fields can have declared types, so those come first. */
 function readHostSources(
   system: System,
   loaded: Outcome<Workspace>,
-  snapshots: SnapshotOptions | undefined,
+  { snapshots, includeDisabled = includesDisabled(system) }: LoadOptions,
 ): Outcome<Definitions> {
   const workspace = loaded.value;
   const { path, files, complete, upstreams } = workspace;
@@ -141,28 +143,8 @@ function readHostSources(
     ? addSourceHosts(workspace, { system, inventory: path, ...snapshots }, types)
     : undefined;
   return {
-    value: { workspace, declarations: declared?.value, sourced: sourced?.value },
+    value: { workspace, declarations: declared?.value, sourced: sourced?.value, includeDisabled },
     diagnostics: [loaded, sourced, declared].flatMap((step) => step?.diagnostics ?? []),
-  };
-}
-
-/** Joins the files, applies `host_defaults` and then the amendments, and runs the rules on the result. */
-function assemble({ workspace, sourced }: Definitions): Outcome<Inventory> {
-  const { files } = sourced ?? workspace;
-  const completed = files.some((file) => file.hostDefaults !== undefined)
-    ? addHostDefaults(files, workspace.inclusions)
-    : { value: files, diagnostics: [] };
-  const combined = combineDefinitions(workspace.path, completed.value);
-  const amended =
-    sourced && amendHosts(combined.value.hosts, sourced.amendments, sourced.completeSources);
-  const inventory = amended ? { ...combined.value, hosts: amended.value } : combined.value;
-  const hasAllHosts = workspace.complete && sourced?.hostSources.isComplete !== false;
-  const diagnostics = checkInventory(inventory, completed.value, workspace, hasAllHosts);
-  return {
-    value: inventory,
-    diagnostics: [combined, completed, amended, { diagnostics }].flatMap(
-      (step) => step?.diagnostics ?? [],
-    ),
   };
 }
 
@@ -172,8 +154,8 @@ function check({
 }: Outcome<Definitions>): Outcome<LoadedInventory> {
   const { workspace, declarations, sourced } = definitions;
   const { upstreams } = workspace;
-  const checked = assemble(definitions);
-  const inventory = checked.value;
+  const checked = assembleInventory(workspace, sourced);
+  const inventory = definitions.includeDisabled ? checked.value : withoutDisabled(checked.value);
   const exports =
     inventory.exports.length === 0
       ? noExports
@@ -204,7 +186,9 @@ function check({
 
 function usesHostSources({ hostSources, amendments, hosts }: FileDefinitions): boolean {
   return (
-    hostSources.length + amendments.length > 0 || hosts.some(({ entry }) => entry !== undefined)
+    hostSources.length > 0 ||
+    hosts.some(({ entry }) => entry !== undefined) ||
+    amendments.some(({ entry }) => entry?.each ?? entry?.amends)
   );
 }
 
@@ -319,7 +303,10 @@ export function* validateSteps(
   const workspace = loadWorkspace(system, path, options);
   yield;
   const loaded = check(
-    readHostSources(system, workspace, { areOptional: true, ...options.snapshots }),
+    readHostSources(system, workspace, {
+      ...options,
+      snapshots: { areOptional: true, ...options.snapshots },
+    }),
   );
   yield;
   const resolution = resolve(loaded, selection);

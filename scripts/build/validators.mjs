@@ -27,6 +27,8 @@ export async function buildValidators(build) {
   const { definitions = {}, ...inventory } = withoutDescriptions(
     JSON.parse(readFileSync(fromRoot('src/inventory/schema/inventory.schema.json'), 'utf8')),
   );
+  for (const [name, schema] of Object.entries(definitions))
+    definitions[name] = withUntypedApart(schema);
   delete inventory.$schema; // only allowed at the root of a schema
   const files = [
     'inventory',
@@ -58,6 +60,26 @@ function withoutDescriptions(schema) {
       delete value.description;
     return value;
   });
+}
+
+/**
+ * ajv's `discriminator` needs a `type` in every variant. If one variant has none, it is split off, and
+ * judges the maps that have no field of the other variants only.
+ */
+function withUntypedApart(schema) {
+  const { oneOf = [], discriminator, ...rest } = schema;
+  const untyped = oneOf.find(({ properties }) => properties.type === undefined);
+  if (untyped === undefined) return schema;
+  const typed = oneOf.filter((variant) => variant !== untyped);
+  const fields = new Set(typed.flatMap(({ properties }) => Object.keys(properties)));
+  const typedOnly = [...fields].filter((field) => !(field in untyped.properties));
+  return {
+    ...rest,
+    if: { type: 'object', minProperties: 1, propertyNames: { not: { enum: typedOnly } } },
+    // oxlint-disable-next-line unicorn/no-thenable -- a keyword of JSON Schema
+    then: untyped,
+    else: { required: ['type'], properties: { type: {} }, discriminator, oneOf: typed },
+  };
 }
 
 /** The schema of a file, changed to accept any value for these sections. */

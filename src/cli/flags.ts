@@ -53,6 +53,11 @@ export const selection = {
   },
 } as const satisfies Flags;
 
+/** `program.ts` applies it to the `System` of the command. */
+export const disabledFlag = {
+  'include-disabled': { kind: 'switch', description: 'treat disabled hosts like the others' },
+} as const satisfies Flags;
+
 /** The selection made by these flags. */
 export function selected({
   host,

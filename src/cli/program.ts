@@ -2,6 +2,7 @@
  * The full command line: parses the arguments as `commands.ts` defines them, runs the command and
  * returns its result. Incorrect usage exits with code 2.
  */
+import { includingDisabled } from '../base/platform/include-disabled.js';
 import { collectNotices } from '../base/platform/notices.js';
 import type { System } from '../base/platform/system.js';
 import { asVerbose } from '../base/platform/verbosity.js';
@@ -145,6 +146,11 @@ async function runInFormat(
   return wrapResult(system, result, command.prose);
 }
 
+interface DisabledOptions {
+  readonly 'include-disabled'?: boolean;
+  readonly disabled?: boolean;
+}
+
 /** Prints remarks such as the age of live snapshots, except to Ansible. */
 async function runWithNotices(
   command: Command,
@@ -155,11 +161,20 @@ async function runWithNotices(
   const system = command.name === '' ? context.system : collectNotices(context.system, notices);
   const options = readOptions(command, parsed);
   const result = await command.run(
-    { ...context, system: await addExtraVars(addReplyStore(system, options), options) },
+    {
+      ...context,
+      system: await addExtraVars(addReplyStore(addDisabled(system, options), options), options),
+    },
     options,
   );
   const lines = [...notices].map((notice) => `inventory-script: ${notice}\n`);
   return { ...result, stderr: lines.join('') + result.stderr };
+}
+
+/** `hosts --disabled` needs the disabled hosts too. */
+function addDisabled(system: System, options: DisabledOptions): System {
+  const isAsked = options['include-disabled'] === true || options.disabled === true;
+  return isAsked ? includingDisabled(system) : system;
 }
 
 /** The commands that read ordinary inventories keep Ansible's replies. */

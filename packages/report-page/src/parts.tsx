@@ -69,9 +69,11 @@ function describeLayer({ kind, name, order }: Pick<Part, 'kind' | 'name' | 'orde
     case 'tag':
       return `tag ${name ?? ''}`;
     case 'host':
-      return 'the host itself';
+      return order === undefined ? 'the host itself' : 'an amendment';
+    case 'tag_transport':
+      return `transport of tag ${name ?? ''}`;
     case 'transport':
-      return 'its transport';
+      return order === undefined ? 'its transport' : 'transport in an amendment';
     case 'host_defaults':
     case 'host_vars':
       return kind;
@@ -106,7 +108,9 @@ export function Layer({
       ) : (
         describeLayer(part)
       )}
-      {part.kind === 'tag' && <span class="order"> order {part.order}</span>}
+      {(part.kind === 'tag' || part.kind === 'tag_transport') && (
+        <span class="order"> order {part.order}</span>
+      )}
     </span>
   );
 }

@@ -49,6 +49,8 @@ export interface PageData {
   readonly tables: readonly (readonly number[])[];
   readonly kinds: readonly PageKind[];
   readonly hosts: readonly PageHost[];
+  /** The selected hosts that are disabled, and so are not among `hosts`. Absent if there are none. */
+  readonly disabled?: readonly PageDisabledHost[];
   /** Groups that carry variables on behalf of their hosts; empty with `variables: hosts`. */
   readonly carriers: readonly PageCarrier[];
   /** Sorted by order, then by name. */
@@ -77,6 +79,7 @@ export type LayerKind =
   | 'tag'
   | 'host'
   | 'host_defaults'
+  | 'tag_transport'
   | 'transport'
   | 'compose'
   | 'groups'
@@ -129,6 +132,8 @@ export type PageHost = readonly [
   variables?: readonly number[],
 ];
 
+export type PageDisabledHost = readonly [name: string, reason: string | null, location: number];
+
 /** A group that carries variables: its name, their paths, and its hosts. */
 export type PageCarrier = readonly [
   name: string,
@@ -150,6 +155,8 @@ export interface PageTag {
   readonly includes: readonly string[];
   readonly services: readonly (readonly [name: string, state: 'present' | 'absent'])[];
   readonly vars: readonly PageSetting[];
+  /** The fields of its transport. Empty for `transport: null`, and absent if it has none. */
+  readonly transport?: readonly PageSetting[];
 }
 
 /** A field of a component. Its value is a string or a list of nested fields. */

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { queryProps } from './filter.js';
 import { HostList } from './host-list.js';
-import { TagChip } from './parts.js';
+import { Section, TagChip } from './parts.js';
 import type { ViewProps } from './view.js';
 
 export function Hosts({ model, route }: ViewProps): JSX.Element {
@@ -12,7 +12,24 @@ export function Hosts({ model, route }: ViewProps): JSX.Element {
     <>
       <h1 tabIndex={-1}>Hosts</h1>
       <HostList model={model} hosts={allHosts} {...queryProps(route)} />
+      <DisabledHosts model={model} />
     </>
+  );
+}
+
+export function DisabledHosts({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
+  const { disabled } = model.data;
+  if (disabled === undefined) return null;
+  return (
+    <Section title="Disabled hosts" note="Ansible does not get them">
+      <ul class="plain">
+        {disabled.map(([name, reason, location]) => (
+          <li key={name}>
+            <strong>{name}</strong> {reason} <span class="place">{model.location(location)}</span>
+          </li>
+        ))}
+      </ul>
+    </Section>
   );
 }
 

@@ -6,6 +6,7 @@ import { Bar, counted, Empty, Section, TagChip } from './parts.js';
 import { linkTo } from './route.js';
 import type { PageKind } from './shape.js';
 import { StateLine } from './view-exchange.js';
+import { DisabledHosts } from './view-hosts.js';
 import type { ViewProps } from './view.js';
 
 const maxRows = 15;
@@ -34,6 +35,7 @@ export function Overview({ model }: ViewProps): JSX.Element {
         <Tags model={model} />
         <Services model={model} />
         <Kinds model={model} />
+        <DisabledHosts model={model} />
         {data.upstreams.length > 0 && (
           <Section title="Upstreams">
             <ul class="plain">

@@ -94,6 +94,7 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
       {tag.description !== undefined && <p>{tag.description}</p>}
       <Includes data={model.data} tag={tag} />
       {tag.services.length > 0 && <AssignedServices services={tag.services} />}
+      {tag.transport && <TagTransport model={model} fields={tag.transport} />}
       <TagValues model={model} tag={tag} hosts={hosts.length} />
       <Section title="Hosts" note={counted(hosts.length, 'host')}>
         {hosts.length === 0 ? (
@@ -155,6 +156,27 @@ function AssignedServices({ services }: { readonly services: PageTag['services']
           <li key={service}>
             <a href={linkTo('service', service)}>{service}</a>{' '}
             {state === 'absent' && <span class="badge">absent</span>}
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function TagTransport({
+  model,
+  fields,
+}: {
+  readonly model: Model;
+  readonly fields: PageTag['vars'];
+}): JSX.Element {
+  return (
+    <Section title="Transport" note="how Ansible reaches its hosts">
+      {fields.length === 0 && <Empty>This tag removes the transport of the lower layers.</Empty>}
+      <ul class="plain">
+        {model.settings(fields).map(({ path, value, location }) => (
+          <li key={path}>
+            <strong>{path}</strong> <code>{value}</code> <span class="place">{location}</span>
           </li>
         ))}
       </ul>

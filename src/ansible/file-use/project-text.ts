@@ -4,7 +4,7 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { memo, once } from '../../base/data/memo.js';
-import type { Span } from '../../base/source/source.js';
+import type { Source, Span } from '../../base/source/source.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Project } from '../playbooks/model.js';
 
@@ -24,6 +24,13 @@ export function isNotForAnsible(path: string): boolean {
   return [documentation, sample, backup].some((pattern) => pattern.test(basename(path)));
 }
 
+/** The lines of one file that contain a match of `pattern`, and are no comments. */
+export function findLinesIn(source: Source, pattern: RegExp): readonly Span[] {
+  return [...source.text.matchAll(/^.+/gm)]
+    .filter(([line]) => pattern.test(line) && !/^\s*#/.test(line))
+    .map(({ 0: line, index }) => ({ source, start: index, end: index + line.length }));
+}
+
 export function openProjectText(project: Project): ProjectText {
   const { files } = project;
   const { system } = files;
@@ -32,10 +39,7 @@ export function openProjectText(project: Project): ProjectText {
       if (documentation.test(basename(path)) || path.includes('/ansible_collections/')) return [];
       if (paths?.test(path) === false) return [];
       const source = files.readIf(path, (text) => pattern.test(text));
-      if (source === undefined) return [];
-      return [...source.text.matchAll(/^.+/gm)]
-        .filter(([line]) => pattern.test(line) && !/^\s*#/.test(line))
-        .map(({ 0: line, index }) => ({ source, start: index, end: index + line.length }));
+      return source === undefined ? [] : findLinesIn(source, pattern);
     });
   const listLinks = once(() => {
     const paths = new Set(listProjectFiles(project));

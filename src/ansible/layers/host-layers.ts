@@ -6,13 +6,12 @@ import { tagGroup } from '../../inventory/model/safe-name.js';
 import type { Membership } from '../../inventory/resolve/constructed-groups.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import type { Assignment } from '../../inventory/resolve/services.js';
-import { transportVariables, type TransportVariable } from '../../inventory/resolve/transport.js';
-import { isWrittenBy } from '../../inventory/model/host-owner.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
+import { transportLayersOf } from './transport-layers.js';
 
 export type { Layer } from '../../inventory/resolve/layer.js';
 
@@ -27,8 +26,6 @@ export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly
   if (files !== undefined) return files.listLayers();
   const { definition } = host;
   const span = definition.name;
-  const isSetOnHost = ({ value }: TransportVariable): boolean => isWrittenBy(definition, value);
-  const transport = transportVariables(host);
   const tagGroups = new Set(tags.map((tag) => tagGroup(tag.name, inventory.ansible)));
   const layers: (Layer | undefined)[] = [
     ...listSharedLayers(inventory, tags),
@@ -37,12 +34,7 @@ export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly
       ({ vars, entry }) =>
         vars && { kind: 'host' as const, name: entry?.amends?.value, order: 1, vars },
     ),
-    transportLayer(
-      'host_defaults',
-      span,
-      transport.filter((variable) => !isSetOnHost(variable)),
-    ),
-    transportLayer('transport', span, transport.filter(isSetOnHost)),
+    ...transportLayersOf(host),
     composed.length === 0
       ? undefined
       : layer(
@@ -107,7 +99,9 @@ export function describeLayer({
     case 'tag':
       return `tag ${name ?? ''} (order ${order ?? 0})`;
     case 'host':
-      return name === undefined ? "the host's vars" : `an amendment of ${name}`;
+      return order === undefined ? "the host's vars" : describeAmendment(name);
+    case 'tag_transport':
+      return `transport of tag ${name ?? ''} (order ${order ?? 0})`;
     case 'host_defaults':
     case 'host_vars':
     case 'vars_files':
@@ -119,7 +113,9 @@ export function describeLayer({
     case 'unattributed':
       return 'an origin that cannot be determined';
     case 'transport':
-      return "the host's transport";
+      return order === undefined
+        ? "the host's transport"
+        : `transport in ${describeAmendment(name)}`;
     case 'compose':
     case 'groups':
     case 'keyed_groups':
@@ -127,6 +123,10 @@ export function describeLayer({
     default:
       return `${otherLayers[kind]}${name === undefined ? '' : ` ${name}`}`;
   }
+}
+
+function describeAmendment(sourceName: string | undefined): string {
+  return sourceName === undefined ? 'an amendment' : `an amendment of ${sourceName}`;
 }
 
 const otherLayers = {
@@ -147,22 +147,6 @@ const otherLayers = {
   register: 'register',
   add_host: 'add_host',
 };
-
-function transportLayer(
-  kind: 'host_defaults' | 'transport',
-  span: Span,
-  variables: readonly TransportVariable[],
-): Layer | undefined {
-  return variables.length === 0
-    ? undefined
-    : layer(
-        kind,
-        mapNode(
-          span,
-          variables.map(({ name, value }) => entry(name, value)),
-        ),
-      );
-}
 
 /** One layer for `groups`, one for `keyed_groups`. */
 function groupLayers(span: Span, memberships: readonly Membership[]): (Layer | undefined)[] {

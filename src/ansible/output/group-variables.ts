@@ -6,6 +6,7 @@
  */
 import { byCodePoint } from '../../base/data/order.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { withDisabled } from '../../inventory/model/disabled-hosts.js';
 import type { Inventory, Tag } from '../../inventory/model/inventory.js';
 import { tagGroup, variableName } from '../../inventory/model/safe-name.js';
 import { settle } from '../../inventory/resolve/overlay.js';
@@ -98,7 +99,8 @@ export function findOmittedFromGroups(resolved: ResolvedInventory): Diagnostic[]
 }
 
 /** Variable → its first `!unset`, at any depth. */
-function findUnset({ vars, tags, hosts }: Inventory): ReadonlyMap<string, Entry> {
+function findUnset(inventory: Inventory): ReadonlyMap<string, Entry> {
+  const { vars, tags, hosts } = withDisabled(inventory);
   const owners = [...tags.values(), ...new Set(hosts.map(({ definition }) => definition))];
   const unset = new Map<string, Entry>();
   for (const layer of [...vars, ...owners.map((owner) => owner.vars)])

@@ -10,6 +10,8 @@ import type { Inventory } from '../../inventory/model/inventory.js';
 import { definitionVariables } from '../../inventory/model/definition-variable.js';
 import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { isDisabled } from '../../inventory/model/disabled-hosts.js';
+import type { Assignment } from '../../inventory/resolve/services.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { definitionData } from '../../inventory/model/definition-data.js';
@@ -30,6 +32,7 @@ export function buildGroups({
   inventory,
   hosts,
   groups: expressionGroups,
+  withDisabled,
 }: ResolvedInventory): Group[] {
   const children = childGroups(inventory);
   const tags = new Map<string, Group>();
@@ -60,12 +63,17 @@ export function buildGroups({
       grouped = true;
       if (group.hosts.at(-1) !== host.name) group.hosts.push(host.name);
     }
-    for (const { service, tagService } of assigned)
-      services.get(`${tagService.state} ${service.name}`)?.hosts.push(host.name);
+    for (const assignment of assigned) services.get(keyOfGroup(assignment))?.hosts.push(host.name);
     if (!grouped && !placed.has(host.name)) ungrouped.hosts.push(host.name);
   }
+  // The groups of a disabled host stay.
+  const kept = new Set(
+    withDisabled?.hosts.flatMap(({ host, services: assigned }) =>
+      isDisabled(host) ? assigned.map(keyOfGroup) : [],
+    ),
+  );
   const present = [...services]
-    .filter(([key, group]) => !key.startsWith('absent ') || group.hosts.length > 0)
+    .filter(([key, group]) => !key.startsWith('absent ') || group.hosts.length > 0 || kept.has(key))
     .map(([, group]) => group);
   const constructedGroups = constructed.map((group): Group => ({
     name: group.name,
@@ -119,6 +127,10 @@ function childGroups({ tags, ansible }: Inventory): ReadonlyMap<string, Readonly
     }
   }
   return children;
+}
+
+function keyOfGroup({ service, tagService }: Assignment): string {
+  return `${tagService.state} ${service.name}`;
 }
 
 /** `<state> <service>` → its group, which carries the components. */

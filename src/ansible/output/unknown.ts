@@ -9,12 +9,8 @@
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { componentData, isSpecial, type Data } from '../../inventory/model/component-data.js';
-import type {
-  Host,
-  HostDefinition,
-  Transport,
-  Inventory,
-} from '../../inventory/model/inventory.js';
+import type { Host, HostDefinition, Inventory } from '../../inventory/model/inventory.js';
+import type { Transport } from '../../inventory/model/transport.js';
 import { settingOf } from '../../inventory/model/read.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ComposedVariable } from '../../inventory/resolve/resolved-host.js';

@@ -15,6 +15,8 @@ interface Request {
    * not loaded.
    */
   readonly commandNames?: readonly string[];
+  /** True for `--include-disabled`. The environment can ask for that too. */
+  readonly includeDisabled?: boolean;
 }
 
 export interface ListRequest extends Request {
@@ -45,7 +47,14 @@ interface HotFlags {
   readonly values: Map<string, string[]>;
 }
 
-const switches = new Set(['--list', '--compact', '--no-cache', '--refresh-cache', '--renew']);
+const switches = new Set([
+  '--list',
+  '--compact',
+  '--no-cache',
+  '--refresh-cache',
+  '--renew',
+  '--include-disabled',
+]);
 const flagsWithValue = new Set([
   '--host',
   '--inventory',
@@ -67,6 +76,7 @@ export function parseHotArguments(args: readonly string[]): HotRequest | undefin
     file: files[0],
     compact: flags.switches.has('--compact'),
     cache: chooseCacheFlag((name) => flags.switches.has(`--${name}`)),
+    ...(flags.switches.has('--include-disabled') && { includeDisabled: true }),
   };
   const plugin = readPluginFlags(
     flags.values.get('--plugin-format')?.join(),

@@ -16,6 +16,13 @@ import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from 
 import type { LoadedSource } from '../../inventory/model/host-source.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { everything, suggestHost } from '../../inventory/resolve/select.js';
+import { includesDisabled } from '../../base/platform/include-disabled.js';
+import {
+  describeDisabled,
+  listLeftOut,
+  locateDisabling,
+} from '../../inventory/model/disabled-hosts.js';
+import { formatLocation } from '../../base/source/position.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { findNewerStates } from '../../tools/refresh/newer-states.js';
@@ -49,7 +56,8 @@ export function answerAnsible(
   const located = locateForAnsible(system, { file, scriptPath, commandNames });
   if (!located.ok) return failure(system, [located.error]);
   if (hasPluginFailed(system, located.value)) return afterPluginFailure;
-  const call: Call = { system, request, path: located.value, disk };
+  const includeDisabled = request.includeDisabled ?? includesDisabled(system);
+  const call: Call = { system, request, path: located.value, disk, includeDisabled };
   const startedAt = system.now();
   const isForced = request.cache !== undefined;
   return load(call, undefined, (loaded, observer) => {
@@ -91,20 +99,24 @@ interface Call {
   readonly request: HotRequest;
   readonly path: string;
   readonly disk: Disk;
+  readonly includeDisabled: boolean;
 }
 
 type Answer = CommandResult | Promise<CommandResult>;
 
 /** Loads the inventory. If its output can be cached, an observer records what is read. */
 function load(
-  { system, request, path }: Call,
+  { system, request, path, includeDisabled }: Call,
   liveFolder: string | undefined,
   use: (loaded: Outcome<LoadedInventory>, observer: Observer | undefined) => Answer,
 ): Answer {
   const mayCache = request.kind === 'list' && planCache(system, request.cache) !== undefined;
   const observer = mayCache ? observe(system) : undefined;
   const snapshots = { liveFolder, outside: system };
-  const loaded = loadApplied(observer?.system ?? system, path, system, { snapshots });
+  const loaded = loadApplied(observer?.system ?? system, path, system, {
+    snapshots,
+    includeDisabled,
+  });
   return loaded instanceof Promise
     ? loaded.then((outcome) => use(outcome, observer))
     : use(loaded, observer);
@@ -141,7 +153,7 @@ function findExpiry(loaded: LoadedInventory): number {
 }
 
 function answer(
-  { system, request, path, disk }: Call,
+  { system, request, path, disk, includeDisabled }: Call,
   loaded: Outcome<LoadedInventory>,
   observer: Observer | undefined,
 ): CommandResult {
@@ -171,8 +183,8 @@ function answer(
   };
   // A cached output would lose the warnings.
   const plan = warnings.length === 0 ? planCache(system, cache) : undefined;
-  const recording =
-    plan && recordList(system, { disk, plan }, { path, compact, tags, services, plugin }, run);
+  const options = { path, compact, tags, services, includeDisabled, plugin };
+  const recording = plan && recordList(system, { disk, plan }, options, run);
   if (recording === undefined)
     return {
       exitCode: 0,
@@ -238,13 +250,17 @@ function host(
     return failure(system, inReadingOrder(loaded.value, [...diagnostics, ...unknown]));
   const [resolvedHost] = resolved.value.hosts;
   if (!isKnown || resolvedHost === undefined) {
-    const help = suggestHost(name, loaded.value.inventory);
-    const file = displayName(system, loaded.value.workspace.path);
-    return {
-      exitCode: 0,
-      stdout: '{}\n',
-      stderr: `${escapeControls(`inventory-script: unknown host ${JSON.stringify(name)} in ${file}${help === undefined ? '' : `; ${help.replaceAll('`', '')}`}`)}\n`,
-    };
+    const reason = escapeControls(explainAbsence(system, name, loaded.value));
+    return { exitCode: 0, stdout: '{}\n', stderr: `inventory-script: ${reason}\n` };
   }
   return { exitCode: 0, stdout: emitHost(resolved.value, resolvedHost, compact), stderr: '' };
+}
+
+function explainAbsence(system: System, name: string, loaded: LoadedInventory): string {
+  const disabled = listLeftOut(loaded.inventory).find((host) => host.name === name);
+  if (disabled !== undefined)
+    return `${describeDisabled(disabled)} (${formatLocation(locateDisabling(disabled).span)}); add --include-disabled to get its variables`;
+  const help = suggestHost(name, loaded.inventory);
+  const file = displayName(system, loaded.workspace.path);
+  return `unknown host ${JSON.stringify(name)} in ${file}${help === undefined ? '' : `; ${help.replaceAll('`', '')}`}`;
 }

@@ -5,6 +5,7 @@
 import { planCache, storedHost, storedList } from '../../tools/cache/cache.js';
 import { nodeDisk, type Disk } from '../../tools/cache/disk.js';
 import type { Delivery } from '../../tools/cache/write-entry.js';
+import { includesDisabled } from '../../base/platform/include-disabled.js';
 import type { System } from '../../base/platform/system.js';
 import type { HotRequest } from './hot-arguments.js';
 import { findInventory } from '../../tools/discover/find-inventory.js';
@@ -32,6 +33,7 @@ export function answerFromCache(
   if (!('path' in located)) return undefined;
   const { compact } = request;
   const { path } = located;
+  const includeDisabled = request.includeDisabled ?? includesDisabled(system);
   if (request.kind === 'list')
     return success(
       storedList(
@@ -42,11 +44,14 @@ export function answerFromCache(
           compact,
           tags: request.tags,
           services: request.services,
+          includeDisabled,
           plugin: request.plugin,
         },
       ),
     );
-  return success(storedHost(system, { disk, plan }, { path, compact }, request.host));
+  return success(
+    storedHost(system, { disk, plan }, { path, compact, includeDisabled }, request.host),
+  );
 }
 
 function success(stored: Delivery | undefined): CommandResult | undefined {

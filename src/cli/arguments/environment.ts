@@ -11,6 +11,10 @@ interface Variable {
 export const environment: readonly Variable[] = [
   { name: 'INVENTORY_SCRIPT_FILE', description: 'the inventory to use if none is given' },
   {
+    name: 'INVENTORY_SCRIPT_INCLUDE_DISABLED',
+    description: '1: treat disabled hosts like the others, also when Ansible reads the inventory',
+  },
+  {
     name: 'INVENTORY_SCRIPT_COMPARE_ALL',
     description:
       '1: diff also evaluates the tasks that a change cannot reach, with the same result',

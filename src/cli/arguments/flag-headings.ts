@@ -6,7 +6,7 @@ import { ownFlags } from './known-flags.js';
 const namesByHeading = {
   Flags: [],
   'Choose inventories': ['recursive', 'affected', 'changed'],
-  'Choose hosts': ['host', 'tag', 'service', 'limit', 'where'],
+  'Choose hosts': ['host', 'tag', 'service', 'limit', 'where', 'disabled', 'include-disabled'],
   Plays: ['playbook', 'all-playbooks', 'tags', 'skip-tags', 'extra-vars', 'playbook-dir'],
   Output: ['format', 'output'],
   Vault: [

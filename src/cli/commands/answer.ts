@@ -11,7 +11,7 @@ import { isVerbose } from '../../base/platform/verbosity.js';
 import { Misuse } from '../arguments/misuse.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { shellWord } from '../../base/text/shell-word.js';
-import { operands, selection } from '../flags.js';
+import { disabledFlag, operands, selection } from '../flags.js';
 import type { CommandResult } from '../terminal/output.js';
 
 export const answerCommand = defineCommand({
@@ -26,6 +26,7 @@ export const answerCommand = defineCommand({
     host: { ...selection.host, description: 'print the variables of this host' },
     tag: selection.tag,
     service: selection.service,
+    ...disabledFlag,
     compact: { kind: 'switch', description: 'print JSON on one line' },
     'no-cache': {
       kind: 'switch',

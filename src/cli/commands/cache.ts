@@ -179,6 +179,7 @@ function entryJson(system: System, { file, header }: CacheFile): object {
     compact,
     tags,
     services,
+    ...(options.includeDisabled === true && { include_disabled: true }),
     ...(plugin && { plugin: true }),
     file: file.path,
     size: file.size,
@@ -198,6 +199,7 @@ function entryText(system: System, { file, header }: CacheFile): string {
     ...tags.map((tag) => ` --tag ${tag}`),
     ...services.map((service) => ` --service ${service}`),
     compact ? ' --compact' : '',
+    header.options.includeDisabled === true ? ' --include-disabled' : '',
   ].join('');
   const until = header.timeout === null ? '' : `, for ${header.timeout} s`;
   const age = durationText(ageOf(system, header));

@@ -6,7 +6,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { DiffOptions } from '../diff/choice.js';
 import { runDiff } from '../diff/run-diff.js';
-import { flags, formatFlag, printsByJson, commonFlags } from '../flags.js';
+import { disabledFlag, flags, formatFlag, printsByJson, commonFlags } from '../flags.js';
 import { filesOperand, targetFlags } from '../several/targets.js';
 import { openPasswords } from '../inventory/passwords.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
@@ -75,6 +75,7 @@ export const diffCommand = defineCommand({
       description:
         'with --tasks, list each task in place of one line for a role or a cause, and the edits that reach no host',
     },
+    ...disabledFlag,
     ...unconvertedFlags,
     format: formatFlag('text', 'json', 'markdown'),
     json: flags.json,

@@ -8,7 +8,7 @@ import { failure } from '../terminal/report-failure.js';
 import { screenWidth } from '../terminal/screen.js';
 import { Misuse } from '../arguments/misuse.js';
 import { defineCommand } from '../arguments/define-command.js';
-import { flags, printsByJson } from '../flags.js';
+import { disabledFlag, flags, printsByJson } from '../flags.js';
 import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
 import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
@@ -61,6 +61,7 @@ export const explainCommand = defineCommand({
       offers: 'files',
     },
     ...playbooksFlag,
+    ...disabledFlag,
     ...unconvertedFlags,
     json: flags.json,
   },

@@ -5,7 +5,7 @@ import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../../base/source/source.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
-import { flags, printsByFormat, formatFlag } from '../flags.js';
+import { disabledFlag, flags, printsByFormat, formatFlag } from '../flags.js';
 import { besideValuesText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
 import { withHostHelp } from '../inventory/suggest-host.js';
@@ -43,6 +43,7 @@ export const getCommand = defineCommand({
     reveal: { kind: 'switch', description: 'print the value even if it is sensitive' },
     ...evaluateFlag,
     ...playbooksFlag,
+    ...disabledFlag,
     ...unconvertedFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,

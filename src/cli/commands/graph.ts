@@ -30,7 +30,7 @@ import { notAppliedText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
 import { writeOutput } from '../files/write-output.js';
 import { defineCommand } from '../arguments/define-command.js';
-import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
+import { disabledFlag, flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import type { Selection } from '../../inventory/resolve/select.js';
 import { originOf } from '../files/derived-file.js';
 import {
@@ -62,6 +62,7 @@ export const graphCommand = defineCommand({
       offers: 'members',
     },
     ...selection,
+    ...disabledFlag,
     ...unconvertedFlags,
     format: formatFlag('text', 'mermaid', 'dot', 'svg', 'json'),
     output: flags.output,

@@ -34,7 +34,7 @@ import { failure } from '../terminal/report-failure.js';
 import { writeOutput } from '../files/write-output.js';
 import { evaluateShownHosts } from '../inventory/evaluate-templates.js';
 import { defineCommand } from '../arguments/define-command.js';
-import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
+import { disabledFlag, flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { originOf } from '../files/derived-file.js';
 import { listUnmerged, withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
@@ -43,7 +43,8 @@ import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-i
 import { viewAsNamed, type PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import { findUsed } from '../../tools/query/hosts/used-variables.js';
 import { once } from '../../base/data/memo.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { isDisabled } from '../../inventory/model/disabled-hosts.js';
+import { disabledHostsText, hostNamesText } from '../../tools/query/hosts/hosts-names.js';
 import type { Subject } from '../../ansible/analysis/answers/ask-variable.js';
 
 export const hostsCommand = defineCommand({
@@ -83,8 +84,18 @@ export const hostsCommand = defineCommand({
       value: 'NAMES',
       formats: ['table', 'csv'],
       description:
-        'columns of a table or CSV: host, address, port, user, connection, tags, groups, services, vars.PATH',
-      offers: ['host', 'address', 'port', 'user', 'connection', 'tags', 'groups', 'services'],
+        'columns of a table or CSV: host, address, port, user, connection, tags, groups, services, disabled, vars.PATH',
+      offers: [
+        'host',
+        'address',
+        'port',
+        'user',
+        'connection',
+        'tags',
+        'groups',
+        'services',
+        'disabled',
+      ],
     },
     port: {
       kind: 'text',
@@ -99,6 +110,8 @@ export const hostsCommand = defineCommand({
     },
     ...evaluateFlag,
     ...playbooksFlag,
+    disabled: { kind: 'switch', description: 'only the disabled hosts, with their reasons' },
+    ...disabledFlag,
     ...unconvertedFlags,
     output: flags.output,
     force: flags.force,
@@ -146,6 +159,7 @@ interface HostsOptions {
   readonly pattern: string | undefined;
   readonly limit: string | undefined;
   readonly where: string | undefined;
+  readonly disabled: boolean;
   readonly columns: readonly string[];
   readonly port: string | undefined;
   readonly variables: boolean;
@@ -262,6 +276,7 @@ async function chooseHosts(
     names = first.filter((name) => byName.has(name) && limitedNames?.has(name) !== false);
   }
   let hosts = names.flatMap((name) => byName.get(name) ?? []);
+  if (options.disabled) hosts = hosts.filter(({ host }) => isDisabled(host));
   if (request.services.length > 0) hosts = hosts.filter((host) => host.services.length > 0);
   let shown: ResolvedInventory = { ...resolved, hosts };
   if (isValid && usesValues(request, options))
@@ -277,7 +292,7 @@ async function chooseHosts(
     notes: filtered.notes ?? '',
     read: once(() => readBack(resolved)),
     resolveAll: () => (selectsAll || hasPattern ? resolved : inventory.select(everything).value),
-    isFiltered: hasPattern || !selectsAll || where !== undefined,
+    isFiltered: hasPattern || !selectsAll || where !== undefined || options.disabled,
     diagnostics,
     warnings,
   };
@@ -302,13 +317,10 @@ async function applyValues(
 function render(
   { resolved, read, resolveAll, hosts }: FilteredHosts,
   { format, unconverted }: HostsRequest,
-  { columns, port, variables, output }: HostsOptions,
+  { columns, port, variables, output, disabled }: HostsOptions,
 ): HostList {
   if (format === 'names')
-    return {
-      text: hosts.map(({ host }) => `${escapeControls(host.name)}\n`).join(''),
-      omissions: [],
-    };
+    return { text: (disabled ? disabledHostsText : hostNamesText)(hosts), omissions: [] };
   return listHosts({
     format,
     resolved,

@@ -3,7 +3,7 @@ import { openNamedPlays } from '../../ansible/analysis/plays/named-plays.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
-import { flags, formatFlag, printsByFormat } from '../flags.js';
+import { disabledFlag, flags, formatFlag, printsByFormat } from '../flags.js';
 import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
 import {
   detectUnconverted,
@@ -38,6 +38,7 @@ export const renderCommand = defineCommand({
       description: 'show secrets, and with a vault password the encrypted values',
     },
     ...playbooksFlag,
+    ...disabledFlag,
     ...unconvertedFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,

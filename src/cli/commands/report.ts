@@ -29,7 +29,7 @@ import { version } from '../../base/platform/version.js';
 import { notWritten, writeText } from '../files/write-output.js';
 import { openResults } from '../inventory/evaluate-templates.js';
 import { defineCommand } from '../arguments/define-command.js';
-import { flags, selected, selection } from '../flags.js';
+import { disabledFlag, flags, selected, selection } from '../flags.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { chooseInventories } from '../several/choose-inventories.js';
@@ -70,6 +70,7 @@ export const reportCommand = defineCommand({
       offers: 'folders',
     },
     recursive: targetFlags.recursive,
+    ...disabledFlag,
     ...unconvertedFlags,
     force: { kind: 'switch', description: 'replace a file even if it is not a report' },
   },

@@ -10,8 +10,20 @@ import { notAppliedText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
-import { flags, formatFlag, operands, printsByFormat, selected, selection } from '../flags.js';
+import {
+  disabledFlag,
+  flags,
+  formatFlag,
+  operands,
+  printsByFormat,
+  selected,
+  selection,
+} from '../flags.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
+import { counted } from '../../base/text/counted.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { describeDisabled, isDisabled } from '../../inventory/model/disabled-hosts.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { Selection } from '../../inventory/resolve/select.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 
@@ -19,7 +31,12 @@ export const showCommand = defineCommand({
   name: 'show',
   summary: 'print the resolved hosts: merged variables, transports and services',
   operands: { FILE: operands.file },
-  flags: { ...selection, watch: flags.watch, format: formatFlag('json', 'yaml', 'text') },
+  flags: {
+    ...selection,
+    ...disabledFlag,
+    watch: flags.watch,
+    format: formatFlag('json', 'yaml', 'text'),
+  },
   examples: ['inventory-script show --host web1 --format yaml'],
   prints: printsByFormat({ json: 'json', yaml: 'verbatim' }),
   run: (context, options) =>
@@ -33,11 +50,24 @@ interface ShowRequest extends CommandRequest, Selection {
   readonly format: 'json' | 'yaml' | 'text';
 }
 
+/** One line for each of the first selected hosts that are disabled. */
+function describeLeftOut({ withDisabled }: ResolvedInventory): string {
+  const hosts = (withDisabled?.hosts ?? []).map(({ host }) => host).filter(isDisabled);
+  if (hosts.length === 0) return '';
+  const lines = [
+    ...hosts.slice(0, maxNamed).map(describeDisabled),
+    `${counted(hosts.length, 'disabled host is', 'disabled hosts are')} left out; add --include-disabled to show ${hosts.length === 1 ? 'it' : 'them'}`,
+  ];
+  return lines.map((line) => `inventory-script: ${escapeControls(line)}\n`).join('');
+}
+
+const maxNamed = 5;
+
 async function runShow(system: System, request: ShowRequest): Promise<CommandResult> {
   return await withResolvedInventory(system, request, request, (resolution) => {
     const { resolved, diagnostics, valid, inventory } = resolution;
     if (!valid) return failure(system, diagnostics, request.colour);
-    const stderr = notAppliedText(system, diagnostics, request.colour);
+    const stderr = notAppliedText(system, diagnostics, request.colour) + describeLeftOut(resolved);
     if (request.format === 'text')
       return {
         exitCode: 0,

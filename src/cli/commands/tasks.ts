@@ -1,7 +1,7 @@
 /** `tasks HOST`: lists what will run on a host, and why the rest will not. */
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
-import { flags, formatFlag, commonFlags, printsByFormat } from '../flags.js';
+import { disabledFlag, flags, formatFlag, commonFlags, printsByFormat } from '../flags.js';
 import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
 import {
   unconvertedFlags,
@@ -54,6 +54,7 @@ export const tasksCommand = defineCommand({
       ...playbooksFlag.playbook,
       description: 'list the run of this playbook, and exit with 1 if a task certainly fails',
     },
+    ...disabledFlag,
     ...unconvertedFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,

@@ -188,8 +188,9 @@ function summary({ resolved, loaded }: Resolution, diagnostics: readonly Diagnos
   const errors = withSeverity(diagnostics, 'error').length;
   if (loaded.workspace.files.length === 0)
     return `NOT valid, cannot be read (${counted(errors, 'error')})`;
+  const disabled = (resolved.withDisabled ?? resolved).hosts.length - resolved.hosts.length;
   const size = [
-    counted(resolved.hosts.length, 'host'),
+    counted(resolved.hosts.length, 'host') + (disabled === 0 ? '' : ` and ${disabled} disabled`),
     counted(tags.size, 'tag'),
     counted(services.size, 'service'),
   ];

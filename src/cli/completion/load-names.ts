@@ -15,7 +15,9 @@ export function loadNames(system: System, path: string): InventoryNames {
   const sources = files.flatMap((file) => file.hostSources.map(({ key }) => key));
   const hosts =
     sources.length > 0
-      ? loadInventory(system, path).value.inventory.hosts.map(({ name }) => name)
+      ? loadInventory(system, path, { includeDisabled: true }).value.inventory.hosts.map(
+          ({ name }) => name,
+        )
       : files.flatMap((file) =>
           file.hosts.flatMap(({ name }) => {
             const expansion = expandRange(name.name);

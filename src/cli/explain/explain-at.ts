@@ -176,11 +176,10 @@ function describe(subject: UseTarget): string {
         host: `host ${name ?? ''}`,
         host_defaults: 'host_defaults',
         transport: `the transport of ${name ?? ''}`,
+        tag_transport: `the transport of tag ${name ?? ''}`,
       };
       if (keys.length > 0) return `${pathText(keys)} of ${owner[layer]}`;
-      return layer === 'transport' || layer === 'inventory' || layer === 'host_defaults'
-        ? owner[layer]
-        : `the vars of ${owner[layer]}`;
+      return layer === 'tag' || layer === 'host' ? `the vars of ${owner[layer]}` : owner[layer];
     }
   }
 }

@@ -23,6 +23,7 @@ import {
   type MembershipKind,
 } from '../../tools/query/explain/membership.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
+import { transportKinds } from '../../ansible/layers/transport-layers.js';
 import { parsePath, pathText } from '../../base/text/path-text.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { System } from '../../base/platform/system.js';
@@ -280,9 +281,8 @@ function helpForPath(
   if (keys === undefined) return 'join keys with dots, and put keys that contain dots in `["…"]`';
   const [first] = keys;
   if (first !== 'transport') return undefined;
-  const names =
-    layers.find(({ kind }) => kind === 'transport')?.vars.entries.map(({ key }) => `\`${key}\``) ??
-    [];
+  const ofTransport = layers.filter(({ kind }) => transportKinds.has(kind));
+  const names = spelledKeys(ofTransport, []).map((name) => `\`${name}\``);
   return names.length === 0
     ? 'the host does not have a transport'
     : `a transport is converted to variables: use ${names.join(', ')}`;

@@ -1,8 +1,8 @@
 /** Checks that `proxy_jump: {host: NAME}` names an ssh host of the inventory and forms no cycle. */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { jumpHostOf, jumpsThroughHost, ownJump } from '../model/default-jumps.js';
+import { jumpHostOf, jumpsThroughHost, ownJump } from '../model/jumps.js';
 import { identifyPlugin, usesSsh } from '../model/connection.js';
-import { isWrittenBy } from '../model/host-owner.js';
+import { describeTransportOwner } from '../model/host-owner.js';
 import type { Host, Inventory, Name } from '../model/inventory.js';
 import { unknownNameHelp } from '../../formats/yaml/advice.js';
 import { pushAll } from '../../base/data/arrays.js';
@@ -46,7 +46,7 @@ export function checkJumpHosts(
       next,
     ).map((cycle) =>
       diagnostic('check/jump-cycle', cycle.span, `jump hosts form a cycle: ${cycle.text}`, {
-        help: 'connect to one of them directly: remove its `proxy_jump`, or set it to `null` if it comes from `host_defaults`',
+        help: 'connect to one of them directly: remove its `proxy_jump`, or set it to `null` if it comes from `host_defaults` or a tag',
       }),
     ),
   ];
@@ -63,8 +63,9 @@ function checkConnection(jump: Name, { name, definition }: Host): Diagnostic[] {
     transport?.type === 'plugin' && transport.connection?.kind === 'string'
       ? transport.connection.value
       : transport?.type;
-  if (transport === undefined || connection === undefined || usesSsh(identifyPlugin(connection)))
+  if (transport === undefined || connection === undefined || transport.type === 'untyped')
     return [];
+  if (usesSsh(identifyPlugin(connection))) return [];
   return [
     diagnostic(
       'check/jump-host',
@@ -74,9 +75,7 @@ function checkConnection(jump: Name, { name, definition }: Host): Diagnostic[] {
         related: [
           {
             span: transport,
-            message: isWrittenBy(definition, transport)
-              ? 'its transport is set here'
-              : 'its default transport is set here',
+            message: `${describeTransportOwner(definition, transport)} sets it here`,
           },
         ],
         help: 'use a host that has an ssh transport',

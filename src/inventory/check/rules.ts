@@ -1,6 +1,7 @@
 /** Runs every rule that needs no resolved host, on the whole inventory. Reads no file. */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { FileDefinitions, Inventory } from '../model/inventory.js';
+import { checkAmendedAndDisabled } from './amendments.js';
 import { checkExpressions } from './expressions.js';
 import { checkGroupNames, checkGroupVariables } from './groups.js';
 import { checkDefaultTags, checkHostTags } from './hosts.js';
@@ -15,7 +16,7 @@ import type { Workspace } from '../load/load.js';
 import { checkRemovals } from './unit-owners.js';
 
 /**
- * `withDefaults` are the files after `host_defaults` were applied. `hasAllHosts` is false if a
+ * `withDefaults` are the files with the hosts of sources, and with default tags. `hasAllHosts` is false if a
  * missing file or an unread source may have more hosts.
  */
 export function checkInventory(
@@ -31,7 +32,10 @@ export function checkInventory(
   return [
     ...checkHostTags(hosts, inventory.tags, complete),
     ...checkDefaultTags(defaults, inventory.tags, complete),
-    ...checkTransports(hosts, defaults),
+    ...checkTransports(hosts, files, inventory),
+    ...(hosts.some(({ entry, disabled }) => entry ?? disabled)
+      ? checkAmendedAndDisabled(hosts, inventory.hosts)
+      : []),
     ...checkJumpHosts(inventory, hasAllHosts),
     ...checkTags(inventory, complete),
     ...checkServices(inventory.services),

@@ -3,12 +3,8 @@
  * may clash with the host's `vars`.
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type {
-  HostDefaults,
-  HostDefinition,
-  Transport,
-  TransportField,
-} from '../model/inventory.js';
+import type { FileDefinitions, HostDefinition, Inventory } from '../model/inventory.js';
+import { findField, hasFields, type Transport, type TransportField } from '../model/transport.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { textOf } from '../model/read.js';
 import { safeName } from '../model/safe-name.js';
@@ -18,41 +14,72 @@ import { suggestName } from '../../formats/yaml/advice.js';
 import type { Entry, MapNode } from '../../formats/yaml/node.js';
 import { isIPv6 } from '../../base/text/address.js';
 import { pushAll } from '../../base/data/arrays.js';
+import { memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { isReservedKey } from '../../base/text/reserved-keys.js';
 import { faultOfAccount } from './accounts.js';
-import { describeHost, isWrittenBy } from '../model/host-owner.js';
+import {
+  asWritten,
+  describeHost,
+  describeTransportOwner,
+  isAmendment,
+  isWrittenBy,
+} from '../model/host-owner.js';
 
-/**
- * Checks the transports of hosts and of `host_defaults`. `definitions` already include the
- * defaults.
- */
+/** Checks the transports of the entries of `hosts`, of tags and of `host_defaults`. */
 export function checkTransports(
-  definitions: readonly HostDefinition[],
-  defaults: readonly HostDefaults[],
+  entries: readonly HostDefinition[],
+  files: readonly FileDefinitions[],
+  { hosts, tags }: Inventory,
 ): Diagnostic[] {
-  const diagnostics: Diagnostic[] = [];
-  const check = (transport: Transport | undefined, allowsNull = true): void => {
-    if (transport?.type === 'ssh') checkFields(transport.fields, allowsNull, diagnostics);
-    if (transport?.type === 'plugin') pushAll(diagnostics, checkOptions(transport.options));
+  const shared = [
+    ...files.flatMap((file) => file.hostDefaults ?? []),
+    ...[...tags.values()].flatMap((tag) => tag.transportLayer ?? []),
+  ];
+  const diagnostics = shared.flatMap(({ transport }) => checkTransport(transport, true));
+  const clashes = new Map<string, Diagnostic>();
+  const addClashes = (definition: HostDefinition): void => {
+    for (const clash of findClashes(definition))
+      memo(clashes, `${clash.span.start} ${clash.span.source.path}`, () => clash);
   };
-  for (const definition of definitions) {
-    const { transport, optOut } = definition.written ?? definition;
-    const allowsNull = defaults.length > 0 || definition.entry?.amends !== undefined;
+  for (const entry of entries) {
+    const written = asWritten(entry);
+    const { transport, optOut } = written;
+    const allowsNull = shared.length > 0 || isAmendment(entry);
     if (optOut?.transport !== undefined && !allowsNull)
       diagnostics.push(missingValue('transport', optOut.transport));
-    if (transport !== undefined) check(transport, allowsNull);
-    if (definition.vars !== undefined && definition.transport !== undefined)
-      pushAll(diagnostics, checkClash(definition));
+    if (transport === undefined) continue;
+    pushAll(diagnostics, checkTransport(transport, allowsNull));
+    const address = findField(transport, 'host');
+    if (address?.value.kind === 'null' && !isAmendment(entry))
+      diagnostics.push(missingAddress(address));
+    addClashes(written);
   }
-  for (const { transport } of defaults) check(transport);
+  for (const { definition } of hosts)
+    if ((definition.written ?? definition.amended) !== undefined) addClashes(definition);
+  return [...diagnostics, ...clashes.values()];
+}
+
+export function checkTransport(
+  transport: Transport | undefined,
+  allowsNull: boolean,
+): Diagnostic[] {
+  if (transport?.type === 'plugin') return checkOptions(transport.options);
+  const diagnostics: Diagnostic[] = [];
+  if (hasFields(transport)) checkFields(transport.fields, allowsNull, diagnostics);
   return diagnostics;
 }
 
-/** Null disables a default. Without defaults, the user has probably forgotten the value. */
+/** Null removes an inherited value. If there can be none, the user has probably forgotten the value. */
 function missingValue(name: string, span: Span): Diagnostic {
   return diagnostic('schema/wrong-type', span, `\`${name}\` has no value`, {
-    help: `write a value or remove \`${name}\`: null is only allowed to disable a value from \`host_defaults\``,
+    help: `write a value or remove \`${name}\`: null is only allowed to remove a value of \`host_defaults\` or of a tag`,
+  });
+}
+
+function missingAddress(span: Span): Diagnostic {
+  return diagnostic('schema/wrong-type', span, '`host` has no value', {
+    help: "write the address, or remove `host` to connect to the host's name",
   });
 }
 
@@ -196,7 +223,7 @@ function checkOptions(options: MapNode | undefined): Diagnostic[] {
 }
 
 /** Finds variables that both the `vars` and the transport of a host set. */
-export function checkClash(definition: HostDefinition): Diagnostic[] {
+function findClashes(definition: HostDefinition): Diagnostic[] {
   const { transport, vars } = definition;
   if (transport === undefined || !vars?.entries.some((entry) => entry.key.startsWith('ansible')))
     return [];
@@ -214,7 +241,7 @@ export function checkClash(definition: HostDefinition): Diagnostic[] {
           related: [
             {
               span: transportSpan,
-              message: isDefault ? '`host_defaults` sets it here' : 'the transport sets it here',
+              message: `${describeTransportOwner(definition, transportSpan)} sets it here`,
             },
           ],
           help: isDefault

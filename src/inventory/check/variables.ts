@@ -5,7 +5,8 @@
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Advice } from '../../base/diagnostics/suggestion.js';
-import type { FileDefinitions, Transport } from '../model/inventory.js';
+import type { FileDefinitions } from '../model/inventory.js';
+import type { Transport } from '../model/transport.js';
 import { variableLayers } from '../model/variable-layers.js';
 import { safeName } from '../model/safe-name.js';
 import { anyOf, writeName, writeText } from '../../formats/yaml/advice.js';
@@ -110,14 +111,16 @@ function composedEntries(files: readonly FileDefinitions[]): Entry[] {
  * Returns the options of plugin transports, which are variables too. The option names are checked
  * with the transport.
  */
-function pluginOptions(files: readonly FileDefinitions[]): MapNode[] {
+export function pluginOptions(files: readonly FileDefinitions[]): MapNode[] {
   const options: MapNode[] = [];
   const add = (transport: Transport | undefined): void => {
     if (transport?.type === 'plugin' && transport.options !== undefined)
       options.push(transport.options);
   };
-  for (const { hosts, hostDefaults } of files) {
+  for (const { hosts, amendments, tags, hostDefaults } of files) {
     for (const { transport } of hosts) add(transport);
+    for (const { transport, entry } of amendments) if (entry?.amendsWritten) add(transport);
+    for (const { transportLayer } of tags) add(transportLayer?.transport);
     add(hostDefaults?.transport);
   }
   return options;

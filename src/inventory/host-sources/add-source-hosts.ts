@@ -36,7 +36,6 @@ export interface SourcedDefinitions {
   readonly hostSources: HostSources;
 }
 
-export { amendHosts } from './amend-hosts.js';
 export { listSourceWarnings } from './source-warnings.js';
 
 interface Expansion {

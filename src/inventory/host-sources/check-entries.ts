@@ -1,7 +1,6 @@
 /** Checks how `hosts` uses the sources: their names, unused sources, and references in wrong places. */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Workspace } from '../load/load.js';
-import type { SourceEntry } from '../model/host-source.js';
 import type { Spanned } from '../../base/source/source.js';
 import { unknownNameHelp } from '../../formats/yaml/advice.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
@@ -41,23 +40,7 @@ export function checkEntries(workspace: Workspace, sources: DeclaredSources): Di
           if (key !== 'hosts' || part.kind !== 'map' || findEntry(part, 'each') === undefined)
             findMisplaced(part, sources, misplaced);
       }
-  return [...unknown, ...entries.flatMap(checkAmendment), ...unused, ...misplaced];
-}
-
-function checkAmendment({ node, amends }: SourceEntry): Diagnostic[] {
-  const defaultTags = amends && findEntry(node, 'default_tags');
-  return defaultTags === undefined
-    ? []
-    : [
-        diagnostic(
-          'source/entry',
-          defaultTags,
-          'an amendment can only add tags, so it cannot have `default_tags`',
-          {
-            help: 'remove it',
-          },
-        ),
-      ];
+  return [...unknown, ...unused, ...misplaced];
 }
 
 function findMisplaced(node: Node, sources: DeclaredSources, diagnostics: Diagnostic[]): void {

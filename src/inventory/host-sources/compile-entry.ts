@@ -2,7 +2,13 @@
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isHostName } from '../model/build-hosts.js';
 import { isPlaceholder, type SourceEntry } from '../model/host-source.js';
-import type { HostDefinition, Name, Transport, TransportField } from '../model/inventory.js';
+import type { HostDefinition, Name } from '../model/inventory.js';
+import {
+  hasFields,
+  type FieldTransport,
+  type Transport,
+  type TransportField,
+} from '../model/transport.js';
 import { settingOf } from '../model/read.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { shorten } from '../../base/text/shorten.js';
@@ -35,6 +41,7 @@ export function compileEntry(
       transport: transport(record, errors),
       vars: vars === undefined ? definition.vars : vars(record, errors),
       optOut: definition.optOut,
+      disabled: definition.disabled,
       written: undefined,
       entry,
       record,
@@ -136,7 +143,7 @@ function compileTransport(
         ),
       );
   if (transport === undefined || transport.type === 'local') return () => transport;
-  if (transport.type === 'ssh') return compileSsh(context, transport);
+  if (hasFields(transport)) return compileFields(context, transport);
   const connection =
     transport.connection && compileSetting(context, 'connection', transport.connection);
   const { options } = transport;
@@ -151,15 +158,16 @@ function compileTransport(
   };
 }
 
-function compileSsh(
+/** A field that is null in a record is left out, and so removes nothing from a lower layer. */
+function compileFields(
   context: EntryContext,
-  transport: Extract<Transport, { type: 'ssh' }>,
-): Fill<Transport> {
+  transport: FieldTransport,
+): Fill<Transport | undefined> {
   const parts = transport.fields.map((field) => ({
     field,
     fill: compileSetting(context, field.key, field.value),
   }));
-  const { source, start, end } = transport;
+  const { type, source, start, end } = transport;
   return (record, errors) => {
     const fields: TransportField[] = [];
     for (const { field, fill } of parts) {
@@ -167,7 +175,8 @@ function compileSsh(
       if (value === undefined) fields.push(field);
       else if (!isAbsent(value)) fields.push(withValue(field, value));
     }
-    return { type: 'ssh', fields, source, start, end };
+    const isEmpty = type === 'untyped' && fields.length === 0;
+    return isEmpty ? undefined : { type, fields, source, start, end };
   };
 }
 

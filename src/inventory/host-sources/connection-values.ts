@@ -1,7 +1,7 @@
 /** Keeps the values of a record from becoming options of ssh, or commands. */
-import { checkTransports } from '../check/transport.js';
+import { checkTransport } from '../check/transport.js';
 import { safeName } from '../model/safe-name.js';
-import { noNames, textOf } from '../model/read.js';
+import { textOf } from '../model/read.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { RecordError } from './answer.js';
@@ -109,5 +109,5 @@ export function checkTransportField(key: string, value: Node): RecordError | und
 function checkAsWritten(key: string, value: Node): Diagnostic[] {
   const span = spanOf(value);
   const transport = { type: 'ssh', fields: [{ key, value, ...span }], ...span } as const;
-  return checkTransports([], [{ tags: noNames, transport, ...span }]);
+  return checkTransport(transport, true);
 }

@@ -20,6 +20,7 @@ export function listSourceWarnings(
   const warnings = diagnostics.filter(
     ({ code, span }) =>
       code === 'source/comparison' ||
+      code === 'source/host-gone' ||
       code === 'source/newer-state' ||
       code === 'source/numeric-name' ||
       (code === 'source/skipped-record' && files.has(span.source.path)),

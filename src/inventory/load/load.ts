@@ -90,6 +90,8 @@ export interface LoadOptions {
   readonly parse?: ParseText | undefined;
   /** How the snapshots of host sources are treated. */
   readonly snapshots?: SnapshotOptions | undefined;
+  /** True to treat disabled hosts like the others. By default, `INVENTORY_SCRIPT_INCLUDE_DISABLED` decides. */
+  readonly includeDisabled?: boolean | undefined;
 }
 
 interface Loading {

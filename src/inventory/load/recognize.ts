@@ -114,7 +114,7 @@ export function hasOwnShape(sections: Sections): boolean {
   );
 }
 
-const hostField = /^(?:name|each|amends|tags|default_tags|transport|vars|<<)$/;
+const hostField = /^(?:name|each|amends|disabled|tags|default_tags|transport|vars|<<)$/;
 
 /**
  * Whether a file with our usual name holds somebody else's data: it has neither our shebang nor a

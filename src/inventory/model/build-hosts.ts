@@ -7,7 +7,8 @@ import { writeName } from '../../formats/yaml/advice.js';
 import { iniHostHelp } from '../schema/ini-host.js';
 import { isIPv6 } from '../../base/text/address.js';
 import { expandRange, hasRange, countRange, maxHostsOfRanges } from './host-range.js';
-import type { Host, HostDefinition, Name, TextNode, Transport } from './inventory.js';
+import type { Host, HostDefinition, Name } from './inventory.js';
+import { findField, type TextNode, type Transport } from './transport.js';
 import { counted } from '../../base/text/counted.js';
 import { unicodePattern } from '../../base/text/unicode-pattern.js';
 import { ok } from '../../base/data/result.js';
@@ -62,10 +63,13 @@ function findExcessRange(definitions: readonly HostDefinition[]): Diagnostic | u
 }
 
 /** The common case: a single host with a valid name and no range in its address. */
-function isPlainHost({ name: { name }, transport }: HostDefinition): boolean {
-  if (!dnsName.test(name)) return false;
+function isPlainHost(definition: HostDefinition): boolean {
+  return dnsName.test(definition.name.name) && !hasAddressRange(definition);
+}
+
+export function hasAddressRange({ transport }: HostDefinition): boolean {
   const address = addressOf(transport);
-  return address === undefined || (address.kind !== 'vault' && !isAddressRange(address.value));
+  return address !== undefined && address.kind !== 'vault' && isAddressRange(address.value);
 }
 
 /**
@@ -86,7 +90,7 @@ function hostsOf(definition: HostDefinition, diagnostics: Diagnostic[]): Host[] 
     return [{ name: name.name, definition, address: undefined }];
   }
   const names = expansion.value;
-  const addresses = addressesFor(definition, names.length, diagnostics);
+  const addresses = expandAddresses(definition, names.length, diagnostics);
   const fault = names.find((name) => !isHostName(name));
   if (fault !== undefined) diagnostics.push(badHostName(name, fault));
   return names.map((name, index) => ({ name, definition, address: addresses?.[index] }));
@@ -126,28 +130,25 @@ function badHostName(span: Name, name: string): Diagnostic {
 function duplicateHost(name: string, span: Name, before: Name): Diagnostic {
   return diagnostic('check/duplicate-host', span, `two hosts are named \`${name}\``, {
     related: [{ span: before, message: 'first defined here' }],
+    help: `to change ${hasRange(before.name) ? 'this one host of the range' : 'the first one'}, add \`amends: true\` to this entry; otherwise, rename or remove one of them`,
   });
 }
 
 /**
  * Whether an address contains a range. An IPv6 address in brackets does not; it gets its own error.
  */
-function isAddressRange(address: string): boolean {
+export function isAddressRange(address: string): boolean {
   return hasRange(address) && !isIPv6(/^\[(.*)\](?::\d+)?$/.exec(address)?.[1] ?? '');
 }
 
 /** Expands the address range of a definition. Returns undefined if it has none or it is invalid. */
-function addressesFor(
+export function expandAddresses(
   definition: HostDefinition,
   count: number,
   diagnostics: Diagnostic[],
 ): readonly string[] | undefined {
   const address = addressOf(definition.transport);
-  if (
-    address === undefined ||
-    (count === 1 && (address.kind === 'vault' || !isAddressRange(address.value)))
-  )
-    return undefined;
+  if (address === undefined || (count === 1 && !hasAddressRange(definition))) return undefined;
   const expansion = address.kind === 'vault' ? ok(['']) : expandRange(address.value);
   if (expansion.ok && expansion.value.length === count) return expansion.value;
   const message = !expansion.ok
@@ -162,10 +163,9 @@ function addressesFor(
   return undefined;
 }
 
-/** The `host` field of an ssh transport, if it is a string or a vault value. */
+/** The `host` field of a transport, if it is a string or a vault value. */
 function addressOf(transport: Transport | undefined): TextNode | undefined {
-  if (transport?.type !== 'ssh') return undefined;
-  const value = transport.fields.find((field) => field.key === 'host')?.value;
+  const value = findField(transport, 'host')?.value;
   return value?.kind === 'string' || value?.kind === 'unsafe' || value?.kind === 'vault'
     ? value
     : undefined;

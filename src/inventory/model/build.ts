@@ -8,6 +8,7 @@ import { buildAnsible } from './build-ansible.js';
 import { buildComponents } from './build-components.js';
 import { buildExports, buildUpstreams } from './build-shared.js';
 import { buildState } from './build-state.js';
+import { isAmendment } from './host-owner.js';
 import type {
   FileDefinitions,
   HostDefaults,
@@ -18,7 +19,6 @@ import type {
   Service,
   Tag,
   TagService,
-  Transport,
 } from './inventory.js';
 import {
   boolOf,
@@ -33,6 +33,7 @@ import {
   textAt,
   textOf,
 } from './read.js';
+import type { Transport, TransportLayer } from './transport.js';
 
 /** Builds the definitions in one entry file or included file. `root` is the file's tree. */
 export function buildDefinitions(path: string, root: MapNode): FileDefinitions {
@@ -62,7 +63,7 @@ function buildHosts(items: readonly Node[]): Pick<FileDefinitions, 'hosts' | 'am
   const amendments: HostDefinition[] = [];
   for (const item of items) {
     const host = buildHost(item);
-    if (host !== undefined) (host.entry?.amends === undefined ? hosts : amendments).push(host);
+    if (host !== undefined) (isAmendment(host) ? amendments : hosts).push(host);
   }
   return { hosts, amendments };
 }
@@ -74,7 +75,8 @@ function buildHost(node: Node): HostDefinition | undefined {
   let transport: Transport | undefined;
   let vars: MapNode | undefined;
   let optOut: OptOut | undefined;
-  let usesSource = false;
+  let disabled: HostDefinition['disabled'];
+  let hasEntry = false;
   for (const entry of node.entries) {
     const { key, value } = entry;
     if (key === 'name') name = nameOf(value) ?? fallbackName(value);
@@ -85,14 +87,27 @@ function buildHost(node: Node): HostDefinition | undefined {
       if (value.kind === 'null') optOut = { tags: optOut?.tags ?? false, transport: entry };
     } else if (key === 'default_tags' && boolOf(value) === false)
       optOut = { tags: true, transport: optOut?.transport };
-    else usesSource ||= key === 'each' || key === 'amends';
+    else if (key === 'disabled') disabled = disabledOf(value);
+    else hasEntry ||= key === 'each' || (key === 'amends' && boolOf(value) !== false);
   }
-  const host = { name, tags, transport, vars, optOut, written: undefined };
-  return usesSource ? withSourceEntry(host, node) : host;
+  const usual = { name, tags, transport, vars, optOut, written: undefined };
+  const host = disabled === undefined ? usual : { ...usual, disabled };
+  return hasEntry ? withSourceEntry(host, node) : host;
+}
+
+function disabledOf(node: Node): HostDefinition['disabled'] {
+  const value = boolOf(node) ?? textOf(node);
+  return value === undefined ? undefined : { value, span: node };
 }
 
 function withSourceEntry(host: HostDefinition, node: MapNode): HostDefinition {
-  const entry = { node, each: textAt(node, 'each'), amends: textAt(node, 'amends') };
+  const amends = findEntry(node, 'amends')?.value;
+  const entry = {
+    node,
+    each: textAt(node, 'each'),
+    amends: textAt(node, 'amends'),
+    amendsWritten: boolOf(amends) === true ? amends : undefined,
+  };
   const hasEach = findEntry(node, 'each') !== undefined;
   return { ...host, name: hasEach ? { ...host.name, name: '' } : host.name, entry };
 }
@@ -122,9 +137,11 @@ function fallbackName({ kind, source, start, end }: Node): Name {
 
 function buildTransport(map: MapNode): Transport | undefined {
   const { source, start, end } = map;
-  switch (textOf(findEntry(map, 'type')?.value)) {
+  const type = findEntry(map, 'type');
+  if (type === undefined) return buildUntyped(map);
+  switch (textOf(type.value)) {
     case 'local':
-      return { type: 'local', source, start, end };
+      return { type: 'local', ...readDroppedJump(map), source, start, end };
     case 'ssh':
       return {
         type: 'ssh',
@@ -138,6 +155,7 @@ function buildTransport(map: MapNode): Transport | undefined {
         type: 'plugin',
         connection: settingOf(findEntry(map, 'connection')?.value),
         options: childMap(map, 'options'),
+        ...readDroppedJump(map),
         source,
         start,
         end,
@@ -148,11 +166,31 @@ function buildTransport(map: MapNode): Transport | undefined {
   }
 }
 
+/** With any other field, the transport needs a `type`, which `inventory/schema/` has reported. */
+function buildUntyped({ entries: fields, source, start, end }: MapNode): Transport | undefined {
+  return fields.every(({ key }) => key === 'host' || key === 'port' || key === 'user')
+    ? { type: 'untyped', fields, source, start, end }
+    : undefined;
+}
+
+function readDroppedJump(map: MapNode): { readonly dropsJump?: true } {
+  return findEntry(map, 'proxy_jump') === undefined ? {} : { dropsJump: true };
+}
+
+function buildTagTransport(name: string, order: number, entry: Entry): TransportLayer | undefined {
+  const { value } = entry;
+  const tag = { owner: 'tag', name, order } as const;
+  if (value.kind === 'null') return { ...tag, transport: undefined, span: entry };
+  const transport = value.kind === 'map' ? buildTransport(value) : undefined;
+  return transport && { ...tag, transport, span: transport };
+}
+
 function buildTag(entry: Entry): Tag {
   const { key: name, value, source, start, end } = entry;
   const map = value.kind === 'map' ? value : undefined;
   const orderNode = map && findEntry(map, 'order')?.value;
   const order = orderOf(orderNode);
+  const transport = map && findEntry(map, 'transport');
   return {
     name,
     source,
@@ -163,6 +201,7 @@ function buildTag(entry: Entry): Tag {
     includes: map ? namesOf(map, 'includes') : [],
     services: map ? entriesOf(map, 'services').map(buildTagService) : [],
     vars: map && childMap(map, 'vars'),
+    transportLayer: transport && buildTagTransport(name, order ?? 0, transport),
   };
 }
 

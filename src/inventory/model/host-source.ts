@@ -88,7 +88,10 @@ export interface SnapshotOptions {
 export interface SourceEntry {
   readonly node: MapNode;
   readonly each: Spanned<string> | undefined;
+  /** The source whose host it amends. */
   readonly amends: Spanned<string> | undefined;
+  /** The span of `amends: true`, with which it amends a written host. */
+  readonly amendsWritten: Span | undefined;
 }
 
 /** Stands for a string with references in an `each` entry, until a record supplies the values. */

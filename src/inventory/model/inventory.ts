@@ -3,9 +3,10 @@
  * `build.ts` creates them without validation: a field of the wrong type is absent, since `inventory/schema/`
  * has reported it. Nothing here is resolved per host.
  */
-import type { Entry, MapNode, Node, ScalarNode, UnknownNode } from '../../formats/yaml/node.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import type { Span, Spanned } from '../../base/source/source.js';
 import type { HostRecord, SourceEntry } from './host-source.js';
+import type { Transport, TransportLayer } from './transport.js';
 
 /** A name with the span of its definition or reference. */
 export interface Name extends Span {
@@ -30,8 +31,12 @@ export interface HostDefinition {
   readonly vars: MapNode | undefined;
   /** The parts of `host_defaults` that it disables; undefined if it accepts all of them. */
   readonly optOut: OptOut | undefined;
-  /** The definition before defaults were applied; undefined if they changed nothing. */
+  /** The value of `disabled`: true, false or the reason. */
+  readonly disabled?: Spanned<boolean | string> | undefined;
+  /** The definition as it is written; undefined if defaults and the transports of tags changed nothing. */
   readonly written: HostDefinition | undefined;
+  /** The transports of `host_defaults` and of its tags, lowest first. They are part of `transport`. */
+  readonly inherited?: readonly TransportLayer[] | undefined;
   /** Set for an entry with `each` or `amends`, and for what is made from it. With `each`, the entry itself has no name. */
   readonly entry?: SourceEntry | undefined;
   /** The record that it was made from. */
@@ -68,27 +73,6 @@ export interface Host {
   readonly implied?: readonly { readonly name: string; readonly value: Node }[] | undefined;
 }
 
-/** A string field of a transport: a string or an opaque vault value. */
-export type TextNode = Extract<ScalarNode, { value: string }>;
-
-/** A string field whose value may not be known yet. */
-export type SettingNode = TextNode | UnknownNode;
-
-export type Transport =
-  | ({ readonly type: 'local' } & Span)
-  | ({ readonly type: 'ssh'; readonly fields: readonly TransportField[] } & Span)
-  | ({
-      readonly type: 'plugin';
-      readonly connection: SettingNode | undefined;
-      readonly options: MapNode | undefined;
-    } & Span);
-
-/** A field of an ssh transport, e.g. `port`. */
-export interface TransportField extends Span {
-  readonly key: string;
-  readonly value: Node;
-}
-
 export interface Tag extends Name {
   readonly order: number;
   /** False if `order` is invalid. Checks that depend on it are then skipped. */
@@ -96,6 +80,7 @@ export interface Tag extends Name {
   readonly includes: readonly Name[];
   readonly services: readonly TagService[];
   readonly vars: MapNode | undefined;
+  readonly transportLayer?: TransportLayer | undefined;
 }
 
 export type ServiceState = 'present' | 'absent';
@@ -335,7 +320,10 @@ export interface Inventory {
    * layer.
    */
   readonly vars: readonly MapNode[];
+  /** The hosts that Ansible gets, in file order. */
   readonly hosts: readonly Host[];
+  /** Set if disabled hosts are left out of `hosts`: all hosts in file order, including those. */
+  readonly allHosts?: readonly Host[] | undefined;
   readonly tags: ReadonlyMap<string, Tag>;
   readonly services: ReadonlyMap<string, Service>;
   readonly secretSources: ReadonlyMap<string, SecretSource>;

@@ -7,7 +7,8 @@ import {
   type Node,
 } from '../../formats/yaml/node.js';
 import type { Spanned } from '../../base/source/source.js';
-import type { Name, NameList, SettingNode } from './inventory.js';
+import type { Name, NameList } from './inventory.js';
+import type { SettingNode } from './transport.js';
 
 export function textOf(node: Node | undefined): string | undefined {
   return node?.kind === 'string' || node?.kind === 'unsafe' ? node.value : undefined;

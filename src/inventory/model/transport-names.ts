@@ -1,6 +1,11 @@
 /** Which Ansible variables a transport sets (`docs/format.md`, "Hosts"). */
 import type { Span } from '../../base/source/source.js';
-import type { Transport } from './inventory.js';
+import {
+  hasFields,
+  type FieldTransport,
+  type Transport,
+  type TransportField,
+} from './transport.js';
 
 /** Field of an ssh transport → the variable it becomes. */
 export const sshVariables: ReadonlyMap<string, string> = new Map([
@@ -12,10 +17,16 @@ export const sshVariables: ReadonlyMap<string, string> = new Map([
   ['extra_args', 'ansible_ssh_extra_args'],
 ]);
 
+/** Turns `host`, `port` and `user` into the options `ansible_host`, `ansible_port` and `ansible_user`. */
+export function fieldsAsOptions({ fields }: FieldTransport): TransportField[] {
+  return fields.map((field) => ({ ...field, key: sshVariables.get(field.key) ?? field.key }));
+}
+
 /** The variables that `transport` sets, each with the span of its field. */
 export function transportNames(transport: Transport): ReadonlyMap<string, Span> {
-  const names = new Map<string, Span>([['ansible_connection', transport]]);
-  if (transport.type === 'ssh') {
+  const names = new Map<string, Span>();
+  if (transport.type !== 'untyped') names.set('ansible_connection', transport);
+  if (hasFields(transport)) {
     for (const field of transport.fields) {
       const name = sshVariables.get(field.key);
       if (name !== undefined) names.set(name, field);
@@ -26,11 +37,16 @@ export function transportNames(transport: Transport): ReadonlyMap<string, Span> 
   return names;
 }
 
-/** Says how a host does without the default that sets `variable` in its `transport`. */
+/** The field of an ssh transport that sets a variable, or else the variable itself. */
+export function sshFieldOf(variable: string): string {
+  return [...sshVariables].find(([, name]) => name === variable)?.[0] ?? variable;
+}
+
+/** Says how a host does without the inherited field that sets `variable` in its `transport`. */
 export function disableDefaultHelp(transport: Transport | undefined, variable: string): string {
   if (variable === 'ansible_connection') return 'write `transport: null` on the host';
-  const [field] = [...sshVariables].find(([, name]) => name === variable) ?? [];
+  const field = sshFieldOf(variable);
   if (transport?.type === 'ssh')
-    return `set \`${field ?? variable}: null\` in the host's transport, as in \`transport: {type: ssh, ${field ?? variable}: null}\``;
+    return `set \`${field}: null\` in the host's transport, as in \`transport: {type: ssh, ${field}: null}\``;
   return `give the host a transport with the same \`type\` and \`connection\`, and \`options: {${variable}: null}\``;
 }

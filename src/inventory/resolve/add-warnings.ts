@@ -22,6 +22,7 @@ import {
   withoutSilenced,
 } from '../../formats/yaml/ignore-comments.js';
 import { findDifferentReadings } from '../../formats/yaml/readings.js';
+import { findAddressRanges } from '../check/address-ranges.js';
 import { findSimilarVariables } from '../check/similar-variables.js';
 import { checkVaultValues } from '../check/vault-values.js';
 import { findIdleMarkers } from './idle-markers.js';
@@ -59,6 +60,7 @@ export function* addWarnings(
     ...readings,
     ...documents.flatMap(findMergeOverlaps),
     ...documents.flatMap(checkVaultValues),
+    ...findAddressRanges(files),
     ...findSimilarVariables(files, declarations?.variables),
     ...(whole === undefined ? [] : findIdleMarkers(files, whole)),
   ]);

@@ -23,14 +23,18 @@ import {
 import type { TransportVariable } from './transport.js';
 
 /** Returns the inventory with complete transports. Only the selected hosts get messages. */
-export function connectHosts(inventory: Inventory, selection: Selection): Outcome<Inventory> {
+export function connectHosts(
+  inventory: Inventory,
+  selection: Selection,
+  omitsDisabled: boolean,
+): Outcome<Inventory> {
   const { read, warn, diagnostics } = prepare(inventory, selection);
   const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
   const withAliases = inventory.hosts.map((host) => {
     if (host.definition.transport === undefined) return host;
     return imply(host, overrideAliases(host, read(host), warn));
   });
-  const withJumps = addJumpArguments(withAliases, read, composed, warn);
+  const withJumps = addJumpArguments(withAliases, read, { composed, omitsDisabled }, warn);
   const endpoints: Endpoint[] = [];
   for (const host of withJumps) {
     const connection = read(host);

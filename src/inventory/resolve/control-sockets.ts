@@ -7,7 +7,7 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { shortHash } from '../../base/data/short-hash.js';
-import { ownJump } from '../model/default-jumps.js';
+import { ownJump } from '../model/jumps.js';
 import type { Host } from '../model/inventory.js';
 import { textOf } from '../model/read.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';

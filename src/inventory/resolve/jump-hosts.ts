@@ -6,8 +6,10 @@
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { memo } from '../../base/data/memo.js';
 import { usesSsh, type Setting } from '../model/connection.js';
-import { jumpHostOf, ownJump } from '../model/default-jumps.js';
-import type { Host, TransportField } from '../model/inventory.js';
+import { jumpHostOf, ownJump } from '../model/jumps.js';
+import { isDisabled, locateDisabling } from '../model/disabled-hosts.js';
+import type { Host } from '../model/inventory.js';
+import type { TransportField } from '../model/transport.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { fixedText, type ReadConnection, type WrittenConnection } from './connection-settings.js';
@@ -55,11 +57,19 @@ export function findHops(
   return hops.reverse();
 }
 
-/** Adds ssh arguments to the hosts that use a jump host. `composed` names computed variables. */
+/** What decides the settings of a jump host besides its layers. */
+export interface JumpContext {
+  /** The names of the computed variables. */
+  readonly composed: ReadonlySet<string>;
+  /** True if Ansible does not get the disabled hosts, so that no play has their `hostvars`. */
+  readonly omitsDisabled: boolean;
+}
+
+/** Adds ssh arguments to the hosts that use a jump host. */
 export function addJumpArguments(
   hosts: readonly Host[],
   read: ReadConnection,
-  composed: ReadonlySet<string>,
+  { composed, omitsDisabled }: JumpContext,
   warn: Warn,
 ): readonly Host[] {
   let byName: ReadonlyMap<string, Host> | undefined;
@@ -78,6 +88,8 @@ export function addJumpArguments(
         ? tooManyHops(jump)
         : gate && checkGate(jump, gate, memo(gates, gate, read), () => read(host));
     if (warning !== undefined) warn(host, warning);
+    if (omitsDisabled && route.disabledHop !== undefined && !isDisabled(host))
+      warn(host, needsHostvars(jump, route.disabledHop));
     return { ...host, jump: memo(nodes, jump, () => argumentNode(route, jump.value)) };
   });
 }
@@ -86,6 +98,8 @@ export function addJumpArguments(
 interface Route {
   readonly args: ReturnType<typeof sshArguments>;
   readonly special: readonly Node[];
+  /** A disabled host on the route, if the play must read one of its settings from `hostvars`. */
+  readonly disabledHop: Host | undefined;
 }
 
 function findRoute(
@@ -95,16 +109,20 @@ function findRoute(
   composed: ReadonlySet<string>,
 ): Route {
   const special: Node[] = [];
+  let disabledHop: Host | undefined;
   const hops = findHops(name, byName, (host) => {
     const connection = read(host);
     return (setting) => {
       const value = connection.get(setting)?.value;
       if (value !== undefined && (value.kind === 'unknown' || isSensitive(value)))
         special.push(value);
-      return readForPlay(host, connection, setting, composed);
+      const forPlay = readForPlay(host, connection, setting, composed);
+      const isFromHostvars = forPlay && forPlay.text === undefined && value?.kind !== 'unknown';
+      if (isFromHostvars && isDisabled(host)) disabledHop ??= host;
+      return forPlay;
     };
   });
-  return { args: sshArguments(hops), special };
+  return { args: sshArguments(hops), special, disabledHop };
 }
 
 /** A setting of a jump host. Composed variables that could win over it are tried during the play. */
@@ -169,6 +187,17 @@ function tooManyHops({ value }: TransportField): HostWarning {
       `the route to ${hosts} has more than ${maxNestedHops} jump hosts, and some have keys or options`,
     related: [],
     help: 'describe the route in an ssh configuration file, and write its last jump host as a string',
+  };
+}
+
+function needsHostvars({ value }: TransportField, hop: Host): HostWarning {
+  return {
+    code: 'check/jump-host',
+    span: value,
+    message: (hosts) =>
+      `the jump to ${hosts} reads the \`hostvars\` of \`${hop.name}\`, but that host is disabled, so Ansible does not have them`,
+    related: [locateDisabling(hop)],
+    help: `write the address, user and key of \`${hop.name}\` without templates, \`!vault\` or \`compose\`; or enable it, and keep it out of plays with a tag`,
   };
 }
 

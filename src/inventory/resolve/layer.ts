@@ -31,6 +31,7 @@ export interface Layer {
     | 'tag'
     | 'host'
     | 'host_defaults'
+    | 'tag_transport'
     | 'transport'
     | 'compose'
     | 'groups'

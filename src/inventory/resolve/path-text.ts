@@ -10,6 +10,11 @@ function keysOf(path: Path): string[] {
   return keys;
 }
 
+/** Formats a path that starts with a field of a tag or host, such as `transport.user`. */
+export function writtenPath(path: Path): string {
+  return pathText(keysOf(path));
+}
+
 /** Formats a path, starting with `vars`. */
 export function variablePath(path: Path): string {
   return pathText(['vars', ...keysOf(path)]);

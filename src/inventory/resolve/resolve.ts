@@ -4,7 +4,8 @@
  * Hosts with the same tags share everything derived from those tags.
  */
 import { isConnectionVariable } from '../model/connection.js';
-import { ownJump } from '../model/default-jumps.js';
+import { withDisabled } from '../model/disabled-hosts.js';
+import { ownJump } from '../model/jumps.js';
 import {
   diagnostic,
   hasErrors,
@@ -21,6 +22,8 @@ import type { LacksLayer } from './broken-layers.js';
 import { findConflicts, findVarsConflicts } from './conflicts.js';
 import { construct, type Construction, type ConstructOptions } from './construct.js';
 import { checkDeclaredVariables } from './declared-variables.js';
+import { leaveOutDisabled } from './leave-out-disabled.js';
+import { findTransportConflicts } from './transport-conflicts.js';
 import { hostDescriber } from './host-list.js';
 import { membershipsOf, type Membership } from './constructed-groups.js';
 import { connectHosts, overrideComposedAliases } from './connect-hosts.js';
@@ -54,13 +57,36 @@ export interface ResolveOptions {
   readonly isStatic: boolean;
 }
 
-/** Resolves the selected hosts of `inventory`. */
+/** Resolves the selected hosts of `inventory`. Disabled hosts are checked like the others, and then left out. */
 export function resolveInventory(
-  original: Inventory,
+  inventory: Inventory,
   options: ResolveOptions,
 ): Outcome<ResolvedInventory> {
+  const { selection } = options;
+  const omitsDisabled = inventory.allHosts !== undefined;
+  const whole = withDisabled(inventory);
+  const outcome = resolveSelected(whole, options, omitsDisabled);
+  const unknown = options.complete ? checkSelection(selection, inventory) : [];
+  const diagnostics = [...unknown, ...outcome.diagnostics];
+  const resolved = omitsDisabled ? leaveOutDisabled(outcome.value) : outcome.value;
+  const isPart = selection.hosts.length + selection.tags.length + selection.services.length > 0;
+  if (inventory.ansible.variables === 'hosts' || !(isPart || omitsDisabled))
+    return { value: resolved, diagnostics };
+  const resolveAll = once(() =>
+    isPart
+      ? resolveSelected(whole, { ...options, selection: everything }, false).value
+      : outcome.value,
+  );
+  return { value: { ...resolved, resolveAll }, diagnostics };
+}
+
+function resolveSelected(
+  original: Inventory,
+  options: ResolveOptions,
+  omitsDisabled: boolean,
+): Outcome<ResolvedInventory> {
   const { selection, usesMarkers } = options;
-  const diagnostics: Diagnostic[] = options.complete ? checkSelection(selection, original) : [];
+  const diagnostics: Diagnostic[] = [];
   const effective = new Set<Node>();
   const twins = new Map<Node, Set<Node>>();
   const merger = createMerger(original, usesMarkers, {
@@ -73,7 +99,7 @@ export function resolveInventory(
     return outcome.value;
   };
   const inventory = needsConnecting(original, merger.names)
-    ? collect(connectHosts(original, selection))
+    ? collect(connectHosts(original, selection, omitsDisabled))
     : original;
   const members = selectHosts(inventory, selection);
   const hosts = resolveHosts(members, selection, merger);
@@ -84,6 +110,8 @@ export function resolveInventory(
   const describeHosts = hostDescriber(inventory.hosts);
   pushAll(diagnostics, findVarsConflicts(inventory));
   pushAll(diagnostics, findConflicts(inventory, members, describeHosts));
+  if ([...inventory.tags.values()].some((tag) => tag.transportLayer))
+    pushAll(diagnostics, findTransportConflicts(members, describeHosts));
   pushAll(diagnostics, checkAssignments(members, inventory, describeHosts));
   const construction = constructIfNeeded({
     inventory,
@@ -103,12 +131,7 @@ export function resolveInventory(
       diagnostics.push(diagnostic);
   const { groups } = construction;
   const resolved = { inventory, hosts: complete, names: merger.names, groups, effective };
-  const isPart = selection.hosts.length + selection.tags.length + selection.services.length > 0;
-  if (!isPart || inventory.ansible.variables === 'hosts') return { value: resolved, diagnostics };
-  const resolveAll = once(
-    () => resolveInventory(original, { ...options, selection: everything }).value,
-  );
-  return { value: { ...resolved, resolveAll }, diagnostics };
+  return { value: resolved, diagnostics };
 }
 
 /** Whether any host may have a jump host, or a transport that meets one of the variables `names`. */

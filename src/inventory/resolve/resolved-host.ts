@@ -63,7 +63,12 @@ export interface ResolvedInventory {
   readonly groups: ConstructedGroups;
   /** The marked values (`!append` …) that had a lower value to act on for at least one host. */
   readonly effective: ReadonlySet<Node>;
-  /** With `variables: groups`, set for a selection: resolves all hosts and services, whatever their errors. */
+  /** Set if disabled hosts are left out: the same selection with them. */
+  readonly withDisabled?: ResolvedInventory;
+  /**
+   * With `variables: groups`, set if hosts or services are left out: resolves all of them, whatever
+   * their errors.
+   */
   readonly resolveAll?: () => ResolvedInventory;
   /** Set if the hosts include `group_vars` and `host_vars`: the inventory as `--list` prints it. */
   readonly listed?: ResolvedInventory;

@@ -3,6 +3,7 @@
  * `--host` or `--tag`; `--service` then restricts its services.
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { describeDisabled, listLeftOut, locateDisabling } from '../model/disabled-hosts.js';
 import type { Host, Inventory } from '../model/inventory.js';
 import { nowhere } from '../../base/source/source.js';
 import { suggestion } from '../../base/text/suggest.js';
@@ -36,11 +37,25 @@ export function checkSelection(selection: Selection, inventory: Inventory): Diag
     selection.hosts.length === 0
       ? new Set<string>()
       : new Set(inventory.hosts.map((host) => host.name));
+  // Another source of Ansible may have a host that is disabled here.
+  const disabled =
+    selection.hosts.length === 0
+      ? []
+      : listLeftOut(inventory).filter(({ name }) => !hosts.has(name));
+  for (const { name } of disabled) hosts.add(name);
+  const named = new Set(selection.hosts);
   return [
+    ...disabled.filter(({ name }) => named.has(name)).map(reportDisabled),
     ...unknown('host', selection.hosts, hosts),
     ...unknown('tag', selection.tags, new Set(inventory.tags.keys())),
     ...unknown('service', selection.services, new Set(inventory.services.keys())),
   ];
+}
+
+function reportDisabled(host: Host): Diagnostic {
+  return diagnostic('resolve/disabled-host', locateDisabling(host).span, describeDisabled(host), {
+    help: 'Ansible does not get it; add `--include-disabled` to see it anyway',
+  });
 }
 
 /** Checks whether a host is selected, given its tags. */

@@ -5,13 +5,14 @@
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { findAliases, type Setting } from '../model/connection.js';
-import { isWrittenBy } from '../model/host-owner.js';
-import type { Host } from '../model/inventory.js';
-import { disableDefaultHelp } from '../model/transport-names.js';
+import { describeTransportOwner, findTransportLayer, isWrittenBy } from '../model/host-owner.js';
+import type { Host, HostDefinition } from '../model/inventory.js';
+import { disableDefaultHelp, sshFieldOf } from '../model/transport-names.js';
 import type { Span } from '../../base/source/source.js';
 import { findOption, isRoute } from '../../base/text/ssh-options.js';
 import {
   describeOwner,
+  publicText,
   writtenOptions,
   type WrittenConnection,
   type WrittenVariable,
@@ -70,18 +71,18 @@ export function aliasWarning(
     span,
     message: (hosts) =>
       `\`${name}\` of ${owner} is another name for \`${of.name}\`, and gets the value of the transport on ${hosts}`,
-    related: [place(of.span, isDefault)],
+    related: [place(definition, of.span)],
     help: isDefault
       ? `remove it; or, to use its value, ${disableDefaultHelp(definition.transport, of.name)}`
       : `remove one of them; in a tag or in the inventory's \`vars\`, you can rename it to \`${of.name}\` instead`,
   };
 }
 
-function place(span: Span, isDefault: boolean): HostWarning['related'][number] {
-  return { span, message: `${isDefault ? '`host_defaults`' : 'the transport'} sets it here` };
+function place(definition: HostDefinition, span: Span): HostWarning['related'][number] {
+  return { span, message: `${describeTransportOwner(definition, span)} sets it here` };
 }
 
-/** Warns about values of tags that a default transport overrides, and arguments that a jump drops. */
+/** Warns about values of tags that an inherited transport overrides, and arguments that a jump drops. */
 export function reportLostValues(host: Host, connection: WrittenConnection, warn: Warn): void {
   const { definition } = host;
   for (const { name, value } of connection.transport) {
@@ -94,20 +95,38 @@ export function reportLostValues(host: Host, connection: WrittenConnection, warn
       !writtenOptions(lost.value).some(isRoute) &&
       writtenOptions(lost.value).length > 0;
     if (!dropsArguments && !(isDefault && lost.layer !== 'inventory')) continue;
-    const disable = disableDefaultHelp(definition.transport, name);
+    const isOfTag = findTransportLayer(definition, value)?.owner === 'tag';
+    const winner = isOfTag ? describeTransportOwner(definition, value) : 'the default transport';
     warn(host, {
       code: 'resolve/transport-wins',
       span: lost.span,
       message: (hosts) =>
-        `\`${lost.name}\` of ${describeOwner(lost)} has no effect on ${hosts}: ${dropsArguments ? '`proxy_jump` replaces it' : 'the default transport overrides it'}`,
-      related: [place(value, isDefault)],
+        `\`${lost.name}\` of ${describeOwner(lost)} has no effect on ${hosts}: ${dropsArguments ? '`proxy_jump` replaces it' : `${winner} overrides it`}`,
+      related: [place(definition, value)],
       help: dropsArguments
         ? "to keep both, move the arguments to `ansible_ssh_args`, after Ansible's default `-C -o ControlMaster=auto -o ControlPersist=60s`"
-        : `to use the tag's value, ${disable}`,
+        : adviseTagTransport(lost, name, definition),
     });
-    // The fix for the plugin removes the whole transport, and with it the other losses.
+    // Another connection replaces the whole transport, and with it the other losses.
     if (name === 'ansible_connection') return;
   }
+}
+
+/** Says how the value of a tag's variable moves to the tag's transport, where it can win. */
+function adviseTagTransport(
+  { value }: WrittenVariable,
+  variable: string,
+  { transport }: HostDefinition,
+): string {
+  const lead = "to use the tag's value, move it to the tag's `transport`";
+  if (variable === 'ansible_connection') {
+    const name = publicText(value) ?? '…';
+    const kind = name === 'ssh' || name === 'local' ? name : `plugin, connection: ${name}`;
+    return `${lead}: \`{type: ${kind}}\``;
+  }
+  return transport?.type === 'ssh'
+    ? `${lead}: \`{type: ssh, ${sshFieldOf(variable)}: …}\``
+    : `${lead}, with the same \`type\` and \`connection\`, and \`options: {${variable}: …}\``;
 }
 
 /** The variable of the layers that the transport's `name` overrides: itself, or a weaker alias. */
@@ -138,7 +157,7 @@ export function reportEarlierOptions(host: Host, connection: WrittenConnection, 
       span: args.span,
       message: (hosts) =>
         `\`${keyword}\` in \`${args.name}\` of ${describeOwner(args)} wins over the transport on ${hosts}`,
-      related: [place(beaten.span, !isWrittenBy(host.definition, beaten.span))],
+      related: [place(host.definition, beaten.span)],
       help: 'remove one of them: ssh takes the first value of an option, and gets these arguments first',
     });
   }

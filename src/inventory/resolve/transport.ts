@@ -1,7 +1,8 @@
 /** The variables that a host's transport sets. Each value has the span of its transport field. */
 import type { Host } from '../model/inventory.js';
 import { sshVariables } from '../model/transport-names.js';
-import type { Node, StringNode, UnsafeNode } from '../../formats/yaml/node.js';
+import type { PluginTransport, Transport } from '../model/transport.js';
+import type { MapNode, Node, StringNode, UnsafeNode } from '../../formats/yaml/node.js';
 import type { Span } from '../../base/source/source.js';
 import { byCodePoint } from '../../base/data/order.js';
 import {
@@ -22,14 +23,17 @@ export interface TransportVariable {
  * (`docs/format.md`, "Hosts").
  */
 export function transportVariables(host: Host): readonly TransportVariable[] {
-  const variables = writtenVariables(host);
+  const variables = writtenVariables(host.definition.transport, host);
   if (host.implied === undefined) return variables;
   const byName = new Map([...host.implied, ...variables].map((entry) => [entry.name, entry]));
   return sorted([...byName.values()]);
 }
 
-function writtenVariables({ definition, address, jump }: Host): readonly TransportVariable[] {
-  const { transport } = definition;
+/** The variables that a transport sets on a host with this address from a range, and this jump. */
+export function writtenVariables(
+  transport: Transport | undefined,
+  { address, jump }: Pick<Host, 'address' | 'jump'>,
+): readonly TransportVariable[] {
   if (transport === undefined) return [];
   const connection = (name: string, span: Span): TransportVariable => ({
     name: 'ansible_connection',
@@ -43,13 +47,14 @@ function writtenVariables({ definition, address, jump }: Host): readonly Transpo
         ...(transport.connection === undefined
           ? []
           : [{ name: 'ansible_connection', value: transport.connection }]),
-        ...(transport.options?.entries ?? []).map((entry) => ({
+        ...(optionsOf(transport, address)?.entries ?? []).map((entry) => ({
           name: entry.key,
           value: entry.value,
         })),
       ]);
-    case 'ssh': {
-      const variables = [connection('ssh', transport)];
+    case 'ssh':
+    case 'untyped': {
+      const variables = transport.type === 'ssh' ? [connection('ssh', transport)] : [];
       for (const { key, value } of transport.fields) {
         const name = sshVariables.get(key);
         const emittedValue = value.kind === 'map' ? jump : emitted(key, value, address);
@@ -76,22 +81,36 @@ export function transportFields({
     case 'local':
       return [type];
     case 'ssh':
+    case 'untyped':
       return [
-        type,
+        ...(transport.type === 'ssh' ? [type] : []),
         ...transport.fields.map(({ key, value }) => ({
           name: key,
           value: key === 'proxy_jump' ? value : emitted(key, value, address),
         })),
       ];
-    case 'plugin':
+    case 'plugin': {
+      const options = optionsOf(transport, address);
       return [
         type,
         ...(transport.connection === undefined
           ? []
           : [{ name: 'connection', value: transport.connection }]),
-        ...(transport.options === undefined ? [] : [{ name: 'options', value: transport.options }]),
+        ...(options === undefined ? [] : [{ name: 'options', value: options }]),
       ];
+    }
   }
+}
+
+/** A range in the `host` of a transport without a type has become the option `ansible_host`. */
+function optionsOf({ options }: PluginTransport, address: string | undefined): MapNode | undefined {
+  if (options === undefined || address === undefined) return options;
+  const entries = options.entries.map((entry) =>
+    entry.key === 'ansible_host'
+      ? { ...entry, value: emitted('host', entry.value, address) }
+      : entry,
+  );
+  return { ...options, entries };
 }
 
 function emitted(key: string, value: Node, address: string | undefined): Node {

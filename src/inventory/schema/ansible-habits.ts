@@ -108,8 +108,8 @@ function tagFieldHelp(tag: string, field: string): string | undefined {
     return `a tag does not list its hosts: write \`tags: [${tag}]\` on each of them, below the top-level \`hosts\``;
   if (field === 'children')
     return `a tag does not list its children: write \`includes: [${tag}]\` in each of them`;
-  return field === 'transport'
-    ? 'a tag has no transport: set it on the hosts or in `host_defaults`, or set variables such as `ansible_user` in the `vars` of the tag'
+  return field === 'disabled'
+    ? 'a tag cannot be disabled: write `disabled` on its hosts, or in an amendment, whose name can be a range'
     : undefined;
 }
 
@@ -126,6 +126,8 @@ function hostFieldHelp(host: Node, field: string): string | undefined {
   const variable = connectionFields.find(([names]) => names.test(field))?.[1];
   if (nodeAt(host, 'name') !== undefined) {
     if (field.startsWith('ansible_')) return 'put it below `vars`';
+    if (field === 'enabled' || field === 'active')
+      return 'to take the host out, write `disabled: true`, or `disabled` with the reason';
     return variable && `put it below \`vars\`, as \`${variable}\``;
   }
   return field === findHostKey(host)
@@ -140,6 +142,6 @@ export function findHostKey(host: Node): string | undefined {
     first !== undefined &&
     second === undefined &&
     /^(?:map|null)$/.test(first.value.kind) &&
-    !/^(?:vars|transport|tags|each|amends|default_tags)$|^\w+:/.test(first.key);
+    !/^(?:vars|transport|tags|each|amends|disabled|default_tags)$|^\w+:/.test(first.key);
   return isHost ? first.key : undefined;
 }

@@ -155,9 +155,9 @@ function movedFieldHelp(located: ErrorLocation, field: string, kind: FileKind): 
   ) {
     return `move \`${field}\` into the inventory itself: an included file cannot have it`;
   }
-  if (field === 'host' && pointer === '/host_defaults/transport')
+  if (field === 'host' && /^\/(?:host_defaults|tags\/[^/]*)\/transport$/.test(pointer))
     return 'an address belongs to a single host: set it in the `transport` of that host';
-  if (field === 'services' && allowedFields.includes('transport'))
+  if (field === 'services' && allowedFields.includes('default_tags'))
     return "assign the service in one of the host's tags: only tags can assign services";
   if (pointer === '' && Object.hasOwn(ansibleFields, field))
     return `put it below \`ansible:\`${kind === 'inventory' ? '' : ' of the inventory itself'}`;
@@ -267,6 +267,15 @@ function badName(located: ErrorLocation, name: string): Diagnostic {
 }
 
 function wrongType(located: ErrorLocation): Diagnostic {
+  if (located.name === 'proxy_jump' && located.schema.type === 'null')
+    return diagnostic(
+      'schema/wrong-type',
+      located.node,
+      'only a transport with `type: ssh` has a jump host',
+      {
+        help: 'write `proxy_jump: null`; if the plugin can use a proxy, set its variable for that in `options`',
+      },
+    );
   const subject = located.key === undefined ? '' : `\`${located.name ?? ''}\`: `;
   return diagnostic(
     'schema/wrong-type',

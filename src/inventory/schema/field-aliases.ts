@@ -35,23 +35,23 @@ const fieldAliases: readonly FieldAlias[] = [
   { parentPattern: '/hosts/*', names: /^(?:host_?vars|variables)$/, field: 'vars' },
   { parentPattern: '/hosts/*', names: /^(?:groups?|roles?)$/, field: 'tags' },
   {
-    parentPattern: '/hosts/*/transport',
+    parentPattern: '/*/*/transport',
     names: /^(?:address|hostname|ip|ansible_host)$/,
     field: 'host',
   },
-  { parentPattern: '/hosts/*/transport', names: /^(?:ansible_port|ssh_port)$/, field: 'port' },
+  { parentPattern: '/*/*/transport', names: /^(?:ansible_port|ssh_port)$/, field: 'port' },
   {
-    parentPattern: '/hosts/*/transport',
+    parentPattern: '/*/*/transport',
     names: /^(?:username|login|remote_user|ansible_user)$/,
     field: 'user',
   },
   {
-    parentPattern: '/hosts/*/transport',
+    parentPattern: '/*/*/transport',
     names: /^(?:key|key_file|private_key|private_key_file|ssh_key|ansible_ssh_private_key_file)$/,
     field: 'identity_file',
   },
   {
-    parentPattern: '/hosts/*/transport',
+    parentPattern: '/*/*/transport',
     names: /^(?:bastion|jump|jump_host)$/,
     field: 'proxy_jump',
   },

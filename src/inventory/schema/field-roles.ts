@@ -23,16 +23,13 @@ const transport: FieldRoles = new Map<string, FieldRole>([
   ]),
 ]);
 
-/** The list of hosts. */
-export const hostList: FieldRoles = new Map([
-  [
-    '*',
-    new Map<string, FieldRole>([
-      ['vars', 'variables'],
-      ['transport', transport],
-    ]),
-  ],
+const hostOrTag: FieldRoles = new Map<string, FieldRole>([
+  ['vars', 'variables'],
+  ['transport', transport],
 ]);
+
+/** The list of hosts. */
+export const hostList: FieldRoles = new Map([['*', hostOrTag]]);
 
 const roleEntry: FieldRoles = new Map([['vars', new Map<string, FieldRole>([['*', 'free']])]]);
 
@@ -42,7 +39,7 @@ export const serviceRoles: FieldRoles = new Map([['roles', new Map([['*', roleEn
 /** The roles of a file's top-level sections. Does not apply to service files. */
 export const rootRoles: FieldRoles = new Map<string, FieldRole>([
   ['vars', 'variables'],
-  ['tags', new Map([['*', new Map<string, FieldRole>([['vars', 'variables']])]])],
+  ['tags', new Map([['*', hostOrTag]])],
   ['hosts', hostList],
   ['services', new Map([['*', serviceRoles]])],
   ['host_defaults', new Map<string, FieldRole>([['transport', transport]])],

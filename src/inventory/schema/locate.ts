@@ -65,7 +65,7 @@ export function locate(node: Node, kind: FileKind, pointer: string): DataLocatio
  */
 export function fieldsOf(schema: Schema, node: Node): readonly string[] {
   const variant = variantOf(schema, node);
-  return Object.keys(variant.properties ?? schema.properties ?? {});
+  return Object.keys({ ...schema.properties, ...variant.properties });
 }
 
 /** The values of a discriminating field, over all variants. */
@@ -120,11 +120,9 @@ function isUnknownVariant(field: string, schema: Schema, variant: Schema): boole
 function variantOf(schema: Schema, node: Node): Schema {
   if (schema.oneOf === undefined || node.kind !== 'map') return schema;
   const type = findEntry(node, 'type')?.value;
-  const matchingVariant =
-    type?.kind === 'string'
-      ? schema.oneOf.find((variant) => variant.properties?.type?.const === type.value)
-      : undefined;
-  return matchingVariant ?? schema;
+  if (type !== undefined && type.kind !== 'string') return schema;
+  // A map without a `type` takes the variant that has none.
+  return schema.oneOf.find((variant) => variant.properties?.type?.const === type?.value) ?? schema;
 }
 
 function deref(schema: Schema): Schema {

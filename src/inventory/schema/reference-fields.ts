@@ -19,6 +19,11 @@ const transport: ScannedMap = new Map<string, Scanned>([
   ['options', anyKey('deep')],
 ]);
 
+const hostOrTag: ScannedMap = new Map<string, Scanned>([
+  ['vars', anyKey('deep')],
+  ['transport', transport],
+]);
+
 const config: ScannedMap = new Map<string, Scanned>([
   ...fields('path', 'owner', 'group', 'mode', 'selinux', 'sensitive'),
   ['template', fields('inline')],
@@ -43,16 +48,8 @@ const components: readonly (readonly [string, Scanned])[] = [
 /** The fields scanned in an entry file or included file. */
 export const scannedInInventory: ScannedMap = new Map<string, Scanned>([
   ['vars', anyKey('deep')],
-  ['tags', anyKey(new Map([['vars', anyKey('deep')]]))],
-  [
-    'hosts',
-    anyKey(
-      new Map<string, Scanned>([
-        ['vars', anyKey('deep')],
-        ['transport', transport],
-      ]),
-    ),
-  ],
+  ['tags', anyKey(hostOrTag)],
+  ['hosts', anyKey(hostOrTag)],
   ['host_defaults', new Map<string, Scanned>([['transport', transport]])],
   ['services', anyKey(new Map(components))],
   ['exports', anyKey(new Map([['value', 'deep']]))],

@@ -17,6 +17,7 @@ type Correction = (valueText: string, node: Node) => string | undefined;
 const corrections: readonly (readonly [pointer: string, correct: Correction])[] = [
   ['/hosts/*', (name, node) => (isInFlow(node) ? `{name: ${name}}` : `name: ${name}`)],
   ['/hosts/*/transport', transportOf],
+  ['/tags/*/transport', transportOf],
   ['/tags/*/services/*', assignedService],
   ['/upstreams/*', (source) => `{source: ${source}}`],
   ['/exports/*', (value) => (value === '[]' ? undefined : `{value: ${value}}`)],

@@ -75,6 +75,14 @@ export function matches(path: readonly CursorStep[], pattern: readonly CursorSte
   );
 }
 
+/** Returns `path` relative to the transport of a host, a tag or `host_defaults`; empty outside one. */
+export function stepsInTransport(path: readonly CursorStep[]): readonly CursorStep[] {
+  const [section] = path;
+  const depth = section === 'host_defaults' ? 1 : 2;
+  const hasTransport = section === 'host_defaults' || section === 'hosts' || section === 'tags';
+  return hasTransport && path[depth] === 'transport' ? path.slice(depth + 1) : [];
+}
+
 /** Returns `path` relative to the enclosing service or service file; empty outside a service. */
 export function stepsInService(kind: FileKind, path: readonly CursorStep[]): readonly CursorStep[] {
   if (kind === 'service_file') return path;

@@ -1,6 +1,7 @@
 /**
  * Completes the names of tags, services, hosts and components, omitting those already in the list.
  */
+import { withDisabled } from '../../inventory/model/disabled-hosts.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
 import type { Analysis } from '../session/analysis.js';
 import {
@@ -8,6 +9,7 @@ import {
   keyed,
   matches,
   stepsInService,
+  stepsInTransport,
   type Candidate,
   type CompletionContext,
 } from './candidate.js';
@@ -46,15 +48,10 @@ export function completeNames(
     if (matches(path, ['tags', '*', 'includes', 0])) return offer('tag', { except: path[1] });
     if (matches(path, ['hosts', 0, 'tags', 0]) || matches(path, ['host_defaults', 'tags', 0]))
       return offer('tag');
-    if (
-      matches(path, ['hosts', 0, 'transport', 'proxy_jump']) ||
-      matches(path, ['host_defaults', 'transport', 'proxy_jump'])
-    )
-      return jumps(analysis, target);
-    if (
-      matches(path, ['hosts', 0, 'transport', 'proxy_jump', 'host']) ||
-      matches(path, ['host_defaults', 'transport', 'proxy_jump', 'host'])
-    )
+    const inTransport = stepsInTransport(path);
+    if (matches(inTransport, ['proxy_jump'])) return jumps(analysis, target);
+    const isAmended = matches(path, ['hosts', 0, 'name']) && target.siblings.has('amends');
+    if (isAmended || matches(inTransport, ['proxy_jump', 'host']))
       return hostNames(analysis, target.before).map((name) => candidate(target, 'host', name));
     if (matches(path, ['ansible', 'keyed_groups', 0, 'parent_group']))
       return groups(analysis, target);
@@ -105,7 +102,7 @@ function jumps(analysis: Analysis, target: CompletionTarget): Candidate[] {
 
 /** Returns all host names or, if there are too many, the first `maxHosts` that contain `typed`. */
 export function hostNames(analysis: Analysis, typed: string): readonly string[] {
-  const { hosts } = analysis.resolution.loaded.inventory;
+  const { hosts } = withDisabled(analysis.resolution.loaded.inventory);
   const allNames =
     hosts.length > 0
       ? hosts.map(({ name }) => name)

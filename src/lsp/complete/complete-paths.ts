@@ -7,6 +7,7 @@ import {
   candidate,
   matches,
   stepsInService,
+  stepsInTransport,
   type Candidate,
   type CompletionContext,
 } from './candidate.js';
@@ -31,8 +32,7 @@ export function pathKindAt(
     matches(path, ['secret_sources', '*', 'file'])
   )
     return 'yaml';
-  return matches(path, ['hosts', 0, 'transport', 'identity_file']) ||
-    matches(path, ['host_defaults', 'transport', 'identity_file']) ||
+  return matches(stepsInTransport(path), ['identity_file']) ||
     matches(path, ['host_sources', '*', 'file']) ||
     matches(path, ['host_sources', '*', 'inventory']) ||
     matches(path, ['state', 'file'])

@@ -9,7 +9,7 @@ import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 /** Each layer's value at a path. Sensitive values are omitted, since even their keys are secret. */
 function assignedValues({ definitions }: InventoryIndex, keys: ValueKeys): readonly Node[] {
   const layers = definitions
-    .flatMap((file) => [file, ...file.tags, ...file.hosts])
+    .flatMap((file) => [file, ...file.tags, ...file.hosts, ...file.amendments])
     .flatMap(({ vars }) => vars ?? []);
   return keys.reduce<readonly Node[]>(
     (nodes, key) =>

@@ -19,8 +19,8 @@ export function expectedTypeAt(
 export function stepsBelowVars(path: readonly CursorStep[]): readonly CursorStep[] | undefined {
   const [section, , field] = path;
   if (section === 'vars') return path.slice(1);
-  const options = section === 'hosts' ? 3 : 2;
-  if (section !== 'tags' && path[options - 1] === 'transport' && path[options] === 'options')
+  const options = section === 'hosts' || section === 'tags' ? 3 : 2;
+  if (path[options - 1] === 'transport' && path[options] === 'options')
     return path.slice(options + 1);
   return (section === 'tags' || section === 'hosts') && field === 'vars'
     ? path.slice(3)

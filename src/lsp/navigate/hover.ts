@@ -5,6 +5,7 @@
  * - a name's definition;
  * - a field's purpose.
  */
+import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { findSensitiveTemplates } from '../../inventory/model/sensitive-templates.js';
 import { usesOf, type Use } from '../../tools/query/explain/uses.js';
 import { redactRanges } from '../../base/secrecy/redact-text.js';
@@ -222,19 +223,18 @@ function aboutService(analysis: Analysis, mention: Mention): string | undefined 
   return `${headOf(mention)}, order ${service.order ?? 'missing'}\n\n${namesOf(hosts)}`;
 }
 
+/** For a range, it describes the first host. */
 function aboutHost(analysis: Analysis, mention: Mention): string {
-  const resolution = analysis.bestResolution();
-  const definition = resolution.loaded.inventory.hosts.find(
-    (host) => host.definition.name.name === mention.name,
-  )?.definition;
-  const [first] =
-    definition === undefined
-      ? []
-      : usesOf({ kind: 'host', definition, span: mention.span }, resolution.resolved);
-  const tags = first?.host.tags ?? [];
+  const { resolved } = analysis.bestResolution();
+  const first = (resolved.withDisabled ?? resolved).hosts.find(
+    ({ host }) => host.name === mention.name || host.definition.name.name === mention.name,
+  );
+  const isOff = first?.host.name === mention.name && isDisabled(first.host);
+  const head = `${headOf(mention)}${isOff ? ', disabled' : ''}`;
+  const tags = first?.tags ?? [];
   return tags.length === 0
-    ? `${headOf(mention)}, no tags`
-    : `${headOf(mention)}\n\ntags, by order: ${tags.map((tag) => `\`${tag.name}\` (${tag.order})`).join(', ')}`;
+    ? `${head}, no tags`
+    : `${head}\n\ntags, by order: ${tags.map((tag) => `\`${tag.name}\` (${tag.order})`).join(', ')}`;
 }
 
 function aboutPart(part: ReferencePart): string {

@@ -69,9 +69,11 @@ function searchLayers(walk: KeyWalk, { root }: Draft): void {
       order?.kind === 'int' ? Number(order.value) : 0,
     );
   }
-  for (const host of [...itemsOf(nodeAt(root, 'hosts')), nodeAt(root, 'host_defaults')]) {
-    searchValue(walk, nodeAt(host, 'vars'), variables, strengths.host);
-    for (const field of entriesOf(nodeAt(host, 'transport'))) {
+  const hosts = itemsOf(nodeAt(root, 'hosts'));
+  for (const host of hosts) searchValue(walk, nodeAt(host, 'vars'), variables, strengths.host);
+  const tags = entriesOf(nodeAt(root, 'tags')).map(({ value }) => value);
+  for (const owner of [...hosts, ...tags, nodeAt(root, 'host_defaults')]) {
+    for (const field of entriesOf(nodeAt(owner, 'transport'))) {
       if (field.key === 'options') searchValue(walk, field.value, variables, strengths.host);
       const name = sshVariables.get(field.key);
       if (name !== undefined && walk.mayContain(name, field))

@@ -193,6 +193,7 @@ export function serviceScope({ path }: Pick<Source, 'path'>, service: string): s
 
 function visitTag(collector: Collector, entry: Entry): void {
   define(collector, 'tag', entry);
+  visitJump(collector, entry.value);
   for (const { key, value } of entriesOf(entry.value)) {
     if (key === 'includes') for (const item of itemsOf(value)) refer(collector, 'tag', item);
     else if (key === 'services')
@@ -206,8 +207,11 @@ function visitTag(collector: Collector, entry: Entry): void {
 }
 
 function visitHost(collector: Collector, item: Node): void {
+  const amends = nodeAt(item, 'amends');
   for (const { key, value } of entriesOf(item)) {
-    if (key === 'name' && value.kind === 'string')
+    if (key !== 'name' || value.kind !== 'string') continue;
+    if (amends?.kind === 'bool' && amends.value) refer(collector, 'host', value);
+    else
       collector.mentions.push({
         kind: 'host',
         name: value.value,
@@ -223,6 +227,10 @@ function visitHost(collector: Collector, item: Node): void {
 /** Collects the tags and the jump host that a host or `host_defaults` refers to. */
 function visitHostReferences(collector: Collector, owner: Node): void {
   for (const item of itemsOf(nodeAt(owner, 'tags'))) refer(collector, 'tag', item);
+  visitJump(collector, owner);
+}
+
+function visitJump(collector: Collector, owner: Node): void {
   const jump = nodeAt(owner, 'transport', 'proxy_jump');
   refer(collector, 'host', nodeAt(jump, 'host'));
   if (jump?.kind !== 'string' || jump.value.includes('{')) return;

@@ -37,6 +37,7 @@
 import { dirname, join } from 'node:path';
 import { cacheFolder } from '../../base/platform/cache-folder.js';
 import type { System } from '../../base/platform/system.js';
+import { parseSwitch } from '../../base/text/parse-switch.js';
 import { build } from './build.js';
 import { shortDigest } from './checksum.js';
 import { isUsableFolder, type Disk } from './disk.js';
@@ -272,8 +273,10 @@ function isUnexpired(timeout: number | null, createdAt: number, currentTime: num
 }
 
 /** Serializes everything that the output depends on, except for the results of `System` calls. */
-function entryKey({ path, compact, tags, services, plugin }: ListOptions): string {
-  return JSON.stringify([build, process.version, path, compact, tags, services, plugin]);
+function entryKey(options: ListOptions): string {
+  const { path, compact, tags, services, plugin, includeDisabled = false } = options;
+  const selection = [tags, services, includeDisabled];
+  return JSON.stringify([build, process.version, path, compact, selection, plugin]);
 }
 
 function entryLocation({ folder }: CachePlan, key: string): EntryLocation {
@@ -290,10 +293,4 @@ function asDocument(part: Buffer, indentation: number): Uint8Array {
     `${part.toString('latin1').replaceAll(`\n${' '.repeat(indentation)}`, '\n')}\n`,
     'latin1',
   );
-}
-
-function parseSwitch(value = ''): boolean | undefined {
-  const word = value.toLowerCase();
-  if (['1', 'true', 'yes', 'on'].includes(word)) return true;
-  return ['0', 'false', 'no', 'off'].includes(word) ? false : undefined;
 }

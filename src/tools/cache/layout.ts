@@ -17,6 +17,7 @@ export interface ListOptions {
   readonly compact: boolean;
   readonly tags: readonly string[];
   readonly services: readonly string[];
+  readonly includeDisabled?: boolean | undefined;
   /** Set if the output is for the inventory plugin. */
   readonly plugin?: PluginOptions | undefined;
 }

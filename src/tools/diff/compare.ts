@@ -3,6 +3,8 @@
  * exports. It ignores comments, layout, an order of keys that no template shows, the order of a host's tags, and which file or
  * layer defines a value. It does no I/O: both sides are already resolved.
  */
+import { findReason, locateDisabling } from '../../inventory/model/disabled-hosts.js';
+import type { Host } from '../../inventory/model/inventory.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { compareAddedHosts } from './inventory/added-hosts.js';
 import { compareExports, type ExportUse } from './inventory/exports.js';
@@ -101,7 +103,8 @@ function asGroupChange({ keys: [key], tags, ...change }: Change): readonly Chang
   return [{ ...change, subject: 'group', keys, ...(tags && { tags: tags.slice(0, 1) }) }];
 }
 
-function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side): Change[] {
+function compareHosts(matches: HostMatches, old: Side): Change[] {
+  const { pairs, added, removed, renamed, disabled } = matches;
   const base = { subject: 'host' as const, keys: [], cause: undefined };
   const moved = movedHosts(pairs, old.resolved);
   return [
@@ -113,6 +116,7 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
       new: { span: resolvedHost.host.definition.name },
       hosts: [resolvedHost.host.name],
       tags: tagsOf(resolvedHost),
+      ...(disabled.old.has(resolvedHost.host.name) && { switched: { to: 'enabled' } }),
     })),
     ...removed.map((resolvedHost): Change => ({
       ...base,
@@ -122,6 +126,7 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
       new: undefined,
       hosts: undefined,
       tags: tagsOf(resolvedHost),
+      ...describeDisabling(disabled.new.get(resolvedHost.host.name)),
     })),
     ...renamed.map(({ old: oldHost, new: newHost, address }): Change => ({
       ...base,
@@ -148,6 +153,15 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
           },
         ]),
   ];
+}
+
+function describeDisabling(host: Host | undefined): Partial<Change> {
+  return host === undefined
+    ? {}
+    : {
+        switched: { to: 'disabled', reason: findReason(host) },
+        new: { span: locateDisabling(host).span },
+      };
 }
 
 function tagsOf({ tags }: ResolvedHost): readonly string[] {

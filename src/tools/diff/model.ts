@@ -141,6 +141,10 @@ export function actionOf(old: unknown, current: unknown): 'added' | 'removed' | 
 export interface Change<Value = ComparedValue> {
   readonly subject: Subject;
   readonly action: Action;
+  /** Set for a host that both sides have, but that only one of them gives to Ansible. */
+  readonly switched?:
+    | { readonly to: 'enabled' | 'disabled'; readonly reason?: string | undefined }
+    | undefined;
   /**
    * The name of the host, tag, group, service, export …, or the path of a variable. The newer name if it was renamed.
    */

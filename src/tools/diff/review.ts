@@ -62,6 +62,7 @@ export interface ChangeHead extends Pick<
   Change,
   | 'subject'
   | 'action'
+  | 'switched'
   | 'name'
   | 'keys'
   | 'hosts'

@@ -9,7 +9,7 @@ import {
   type Connection,
   type Setting,
 } from '../../inventory/model/connection.js';
-import { jumpHostOf, ownJump } from '../../inventory/model/default-jumps.js';
+import { jumpHostOf, ownJump } from '../../inventory/model/jumps.js';
 import { fixedText } from '../../inventory/resolve/connection-settings.js';
 import { listFiles } from '../../inventory/resolve/host-files.js';
 import { hostDescriber } from '../../inventory/resolve/host-list.js';

@@ -109,9 +109,10 @@ function inspectUnused(
   folders: readonly VarsFolder[],
   use: FileUse,
 ): readonly { readonly path: string; readonly finding: CheckResult }[] {
+  const { allHosts = [] } = inventory.loaded?.inventory ?? {};
   const owners = {
     group_vars: new Set(['all', 'ungrouped', ...inventory.listGroups().map(({ name }) => name)]),
-    host_vars: new Set(inventory.listHosts()),
+    host_vars: new Set([...inventory.listHosts(), ...allHosts.map(({ name }) => name)]),
   };
   return folders.flatMap((folder) =>
     findUnusedVarsFiles(use, [folder], owners).flatMap(({ span, missingOwner }) => {

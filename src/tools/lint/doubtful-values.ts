@@ -12,20 +12,16 @@ import { textAt } from '../../base/source/source.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, inventoryOf, type Linted } from './linted.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
+import { pluginOptions } from '../../inventory/check/variables.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { listUnencrypted } from '../../base/secrecy/plain-secrets.js';
 
 export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefined> {
   const files = filesOf(linted);
-  const options = files
-    .flatMap((file) => [...file.hosts, file.hostDefaults])
-    .flatMap((owner) =>
-      owner?.transport?.type === 'plugin' ? (owner.transport.options ?? []) : [],
-    );
   const visited = new Set<Node>();
   for (const layer of [
     ...variableLayers(files),
-    ...options,
+    ...pluginOptions(files),
     ...listRoleVars(inventoryOf(linted)),
   ]) {
     for (const entry of layer.entries) {

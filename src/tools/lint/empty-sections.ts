@@ -38,7 +38,9 @@ const inventory: Readonly<Record<string, SectionShape>> = {
   hosts: map({ '*': map({ tags: empty, vars: empty, transport: map({ options: empty }) }) }),
   host_sources: empty,
   host_defaults: section({ tags: empty, transport: map({ options: empty }) }),
-  tags: section({ '*': map({ includes: empty, services: empty, vars: empty }) }),
+  tags: section({
+    '*': map({ includes: empty, services: empty, vars: empty, transport: map({ options: empty }) }),
+  }),
   services: section({ '*': map(components) }),
   secret_sources: empty,
   types: empty,

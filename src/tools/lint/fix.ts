@@ -23,6 +23,7 @@ import type { Finding, Fix } from './finding.js';
 import type { Neighbours, ProjectRules } from './linted.js';
 import { lintOptionsFor, type RelatedInventories } from './neighbours.js';
 import { editsFor } from './removal-edits.js';
+import { withDisabledHosts } from './with-disabled.js';
 
 export interface Fixed {
   readonly files: readonly FixedFile[];
@@ -146,7 +147,10 @@ function changesNothing(
   const fixedSystem = files.withEdits(edits).system;
   return before.every((original) => {
     const after = validatePath(fixedSystem, original.loaded.inventory.path);
-    return after.valid && isSameList(original.resolved, after.resolved);
+    return (
+      after.valid &&
+      isSameList(withDisabledHosts(original).resolved, withDisabledHosts(after).resolved)
+    );
   });
 }
 

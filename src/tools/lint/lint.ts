@@ -14,6 +14,7 @@ import type { Finding } from './finding.js';
 import { elsewhereFinder, lintedOf, type LintedOptions } from './linted.js';
 import { runRules } from './run-rules.js';
 import { findLevel, withLintLevel, readSettings, type LintSettings } from './settings.js';
+import { withDisabledHosts } from './with-disabled.js';
 
 /** Returns all findings of an inventory. */
 export function lint(resolution: Resolution, options: LintedOptions): Finding[] {
@@ -21,14 +22,15 @@ export function lint(resolution: Resolution, options: LintedOptions): Finding[] 
 }
 
 /**
- * Like `lint`, but yields so that the caller can pause. `resolution` must come from `validatePath`,
+ * Like `lint`, but yields so that the caller can pause. `validated` must come from `validatePath`,
  * which has already applied ignore comments to its warnings.
  */
 export function* lintSteps(
-  resolution: Resolution,
+  validated: Resolution,
   options: LintedOptions,
 ): Generator<undefined, Finding[]> {
-  if (!resolution.valid) return [];
+  if (!validated.valid) return [];
+  const resolution = withDisabledHosts(validated);
   const { project, realPath } = options;
   const findings = yield* runRules(
     { typed: lintedOf(resolution, options), ...project?.openInputs(resolution) },

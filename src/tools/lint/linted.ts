@@ -132,7 +132,7 @@ function pathFinder(realPath: (path: string) => string): (span: Span) => string 
 /** The tags that hosts have, and the services that hosts get. */
 function* usedDefinitions({ resolved }: Resolution): Generator<Tag | Service> {
   const visited = new Set<unknown>();
-  for (const { tags, services } of resolved.hosts) {
+  for (const { tags, services } of (resolved.withDisabled ?? resolved).hosts) {
     if (!visited.has(tags)) yield* tags;
     if (!visited.has(services)) for (const { service } of services) yield service;
     visited.add(tags).add(services);

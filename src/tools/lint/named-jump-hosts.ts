@@ -3,7 +3,7 @@
  * and none of that host's settings.
  */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { ownJump } from '../../inventory/model/default-jumps.js';
+import { ownJump } from '../../inventory/model/jumps.js';
 import { publicText } from '../../inventory/resolve/connection-settings.js';
 import { writeText } from '../../formats/yaml/advice.js';
 import { plain, type Finding } from './finding.js';
@@ -13,6 +13,8 @@ export function findNamedJumpHosts(linted: Linted): Finding[] {
   let names: ReadonlySet<string> | undefined;
   const owners = filesOf(linted).flatMap((file) => [
     ...file.hosts.map((host) => host.written ?? host),
+    ...file.amendments,
+    ...file.tags.flatMap((tag) => tag.transportLayer ?? []),
     ...(file.hostDefaults === undefined ? [] : [file.hostDefaults]),
   ]);
   return [...new Set(owners.map((owner) => ownJump(owner)?.value))].flatMap((value) => {

@@ -14,6 +14,7 @@ import { isWithin } from '../../base/source/relative-path.js';
 import type { Resolution } from '../../pipeline.js';
 import { asHint } from './seriousness.js';
 import { readConfiguredLevels, withLintLevel } from './settings.js';
+import { withDisabledHosts } from './with-disabled.js';
 
 export interface OtherSources {
   /** Undefined if Ansible has read none of them. */
@@ -27,10 +28,11 @@ export interface OtherSources {
 /** Unlike `Analysis.open`, this reads no state. */
 export async function mergeOtherSources(
   files: Files,
-  { loaded, resolved }: Resolution,
+  resolution: Resolution,
   environment: Environment,
   options: OpenOptions,
 ): Promise<OtherSources> {
+  const { loaded, resolved } = withDisabledHosts(resolution);
   const alone = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
   const request = { ...options, sources: environment.sources };
   return describeOtherSources(await loadMixed(alone, request, new Map()), environment);

@@ -15,6 +15,7 @@ import { findMixedScripts } from './mixed-scripts.js';
 import { findNamedJumpHosts } from './named-jump-hosts.js';
 import { findNotExecutable } from './not-executable.js';
 import { listNullFields } from './null-fields.js';
+import { findDisabledTargets } from './plays/disabled-targets.js';
 import { findHostlessReads } from './plays/hostless-reads.js';
 import { findLostKeywords } from './plays/lost-keywords.js';
 import { findMisdirectedTasks } from './plays/misdirected-tasks.js';
@@ -120,6 +121,7 @@ export const lintRules: readonly LintRule[] = [
   rule(['files', 'hosts'], findUnlistedHosts),
   rule(['files', 'hosts'], findLostKeywords),
   rule(['files', 'hosts'], findMisdirectedTasks),
+  rule(['files', 'hosts'], findDisabledTargets),
   rule(['files'], findUnreadPlayFiles),
   rule(['files'], findDoubtfulSettings),
   rule(['files'], findUnreadFiles),

@@ -6,6 +6,7 @@
  */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { usesSsh } from '../../inventory/model/connection.js';
+import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { connectionIn, publicText } from '../../inventory/resolve/connection-settings.js';
 import { ownValues, receivedValues } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
@@ -15,7 +16,9 @@ import { plain, type Finding } from './finding.js';
 import type { Linted } from './linted.js';
 
 export function findSameAddresses({ resolution }: Linted): Finding[] {
-  const candidates = groupedBy(resolution.resolved.hosts, ownAddress);
+  // A replacement may take the address of a disabled host.
+  const enabled = resolution.resolved.hosts.filter(({ host }) => !isDisabled(host));
+  const candidates = groupedBy(enabled, ownAddress);
   const findings: Finding[] = [];
   for (const [address, hosts] of candidates) {
     if (hosts.length < 2) continue;

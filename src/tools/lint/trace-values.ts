@@ -200,7 +200,7 @@ function findReadVariables({ ansible, vars, tags, hosts }: Inventory): ReadonlyS
 }
 
 /**
- * Whether a host's transport overrides a variable on purpose. What a tag loses to a default, and
+ * Whether a host's transport overrides a variable on purpose. What a tag loses to an inherited transport, and
  * arguments that a jump replaces, are mistakes that `validate` reports: removing them is no fix.
  */
 function isMeantToLose({ host: { definition }, tags }: ResolvedHost, name: string): boolean {

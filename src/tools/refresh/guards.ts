@@ -11,8 +11,9 @@ export type SourceHosts = ReadonlyMap<string, readonly { readonly name: string }
 /** Fewer lost hosts are normal for a small fleet, whatever share of it they are. */
 const minLoss = 3;
 
-/** Lists the hosts that a source gives or amends. */
-export function listSourceHosts({ hosts }: ResolvedInventory, sourceName: string): SourceHosts {
+/** Lists the hosts that a source gives or amends, even if they are disabled. */
+export function listSourceHosts(resolved: ResolvedInventory, sourceName: string): SourceHosts {
+  const { hosts } = resolved.withDisabled ?? resolved;
   const own = hosts.filter(({ host: { definition } }) =>
     [definition, ...(definition.amended?.by ?? [])].some(
       ({ record }) => record?.hostSource.name === sourceName,

@@ -17,7 +17,7 @@ import { exportOriginText, type OriginsAt } from '../query/explain/explain-text.
 import { collectGroupVars, pageServices, pageTags, settingsOf } from './page-definitions.js';
 import { pageExports, pageState, pageUpstreams, type AppliedState } from './page-exchange.js';
 import { pageCarriers } from './page-carriers.js';
-import { numbersOf, pageHosts, type FindResult } from './page-hosts.js';
+import { numbersOf, pageDisabledHosts, pageHosts, type FindResult } from './page-hosts.js';
 import { openLedger, type Ledger } from './page-ledger.js';
 import { redactForPage } from './page-secrets.js';
 import type { PageData, PageDiagnostic } from '@inventory-script/report-page/shape';
@@ -75,6 +75,7 @@ export function pageData({
   const rest = {
     kinds,
     hosts,
+    ...pageDisabledHosts(resolved, ledger),
     carriers: isValid ? pageCarriers(resolved) : [],
     tags: pageTags(inventory, numbers, context),
     services: pageServices(inventory, numbers, context),

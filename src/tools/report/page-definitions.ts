@@ -4,6 +4,7 @@ import { claimsOf } from '../../inventory/model/claims.js';
 import { componentData, isSpecial, type Data } from '../../inventory/model/component-data.js';
 import { dataToJson } from '../../inventory/model/json.js';
 import type { Components, Inventory, Name, Service, Tag } from '../../inventory/model/inventory.js';
+import { transportAsValue, type TransportLayer } from '../../inventory/model/transport.js';
 import { isSensitive, redacted } from '../../base/secrecy/secrecy.js';
 import {
   findEntry,
@@ -68,7 +69,13 @@ export function pageTags(
     vars: [tag.vars, ...(groupVars.get(tag.name) ?? [])].flatMap((vars) =>
       settingsOf(vars, ledger),
     ),
+    ...(tag.transportLayer && { transport: transportSettings(tag.transportLayer, ledger) }),
   }));
+}
+
+function transportSettings(layer: TransportLayer, ledger: Ledger): PageSetting[] {
+  const written = transportAsValue(layer);
+  return written.kind === 'map' ? settingsOf(written, ledger) : [];
 }
 
 /** Every leaf of a map, in file order. */

@@ -13,7 +13,8 @@ import { byCodePoint } from '../../base/data/order.js';
 import { explainLeaves, type Leaf } from '../../ansible/layers/fold.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import type { Ledger } from './page-ledger.js';
-import type { PageHost, PageKind } from '@inventory-script/report-page/shape';
+import { findReason, isDisabled, locateDisabling } from '../../inventory/model/disabled-hosts.js';
+import type { PageData, PageHost, PageKind } from '@inventory-script/report-page/shape';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 
 /** The indexes that the page uses for names. */
@@ -92,6 +93,18 @@ export function pageHosts(
       : [host.host.name, kind.index, locationIndex, variables];
   });
   return { kinds: pageKinds, hosts: pages };
+}
+
+export function pageDisabledHosts(
+  { withDisabled }: ResolvedInventory,
+  ledger: Ledger,
+): Pick<PageData, 'disabled'> {
+  const hosts = (withDisabled?.hosts ?? []).map(({ host }) => host).filter(isDisabled);
+  const disabled = hosts.map(
+    (host) =>
+      [host.name, findReason(host) ?? null, ledger.location(locateDisabling(host).span)] as const,
+  );
+  return disabled.length === 0 ? {} : { disabled };
 }
 
 /** Whether a layer is shared by all hosts of a kind. */

@@ -61,11 +61,51 @@ check/duplicate-host:
       - {name: web1}
       - {name: web1}
   fix: >-
-    Rename or remove one of them. Check ranges too: `web[1:3]` already contains `web1`.
+    Rename or remove one of them. To change one host of a range, such as `web1` of `web[1:3]`, add `amends: true` to the
+    second entry.
   corrected: |
     hosts:
       - {name: web1}
       - {name: web2}
+
+check/amended-host:
+  cause: >-
+    An entry with `amends: true` names a host that is not written in the inventory. An amendment never creates a host.
+  example: |
+    hosts:
+      - {name: "web[01:10]"}
+      - {name: web3, amends: true, vars: {channel: canary}}
+  fix: >-
+    Correct the name, or remove the amendment. For a host of a source, write the name of that source instead of `true`.
+  corrected: |
+    hosts:
+      - {name: "web[01:10]"}
+      - {name: web03, amends: true, vars: {channel: canary}}
+
+check/disabled:
+  cause: >-
+    `disabled` would not do what it seems to say. Any text is a reason and disables the host, even `"false"` or a template.
+    Ansible replaces a missing `localhost` with its own, and the records of a source are chosen with `where`.
+  example: |
+    hosts:
+      - {name: web1, disabled: "false"}
+  fix: >-
+    Write `true`, `false` or a reason in plain words, on a written host or in an amendment.
+  corrected: |
+    hosts:
+      - {name: web1, disabled: false}
+
+check/range-in-variable:
+  cause: >-
+    `ansible_host` has a range. A range is not expanded in a variable, so each host gets that text as its address.
+  example: |
+    hosts:
+      - {name: "web[1:4]", vars: {ansible_host: "192.0.2.[11:14]"}}
+  fix: >-
+    Write it as the `host` of the transport, which pairs the addresses with the names.
+  corrected: |
+    hosts:
+      - {name: "web[1:4]", transport: {host: "192.0.2.[11:14]"}}
 
 check/host-range:
   cause: >-
@@ -513,6 +553,7 @@ check/repeated-resource:
 check/transport-host:
   cause: >-
     The `host` of a transport is not an address. Ansible would connect to the wrong place, or ssh would read it as an option.
+    Or the host has the type `local` from a tag or a default, which uses no address.
   example: |
     hosts:
       - {name: web1, transport: {type: ssh, host: ""}}
@@ -524,7 +565,8 @@ check/transport-host:
 
 check/jump-host:
   cause: >-
-    The `host` of a `proxy_jump` is not in the inventory, or is not reached by ssh.
+    The `host` of a `proxy_jump` is not in the inventory, or is not reached by ssh. Or it is disabled, and a play would have to
+    read its address, user or key from `hostvars`.
   example: |
     hosts:
       - {name: bastion, transport: {type: ssh, host: 192.0.2.1}}

@@ -801,6 +801,23 @@ lint/lost-keyword:
       - hosts: all
         tasks: [{command: psql -l, become: true, vars: {ansible_become_user: postgres}}]
 
+lint/disabled-host:
+  cause: >-
+    A task is delegated to a disabled host, or a template names it in `hostvars`. Ansible does not know that host. It still runs
+    the task on a machine of that name, but without the address, user and jump host from the inventory.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}, {name: db1, disabled: new disk}, {name: db2}]
+    site.yml: |
+      - hosts: web1
+        tasks: [{command: createdb shop, delegate_to: db1}]
+  fix: >-
+    Name another host. If others still need this one, give it a tag such as `maintenance` instead, and exclude that tag from plays.
+  corrected:
+    site.yml: |
+      - hosts: web1
+        tasks: [{command: createdb shop, delegate_to: db2}]
+
 lint/misdirected-task:
   cause: >-
     A task is delegated to a host whose `ansible_host` reads `inventory_hostname`. In a delegated task, that is the name of the

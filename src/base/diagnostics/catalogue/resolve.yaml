@@ -19,8 +19,8 @@ resolve/marker-no-effect:
 
 resolve/equal-order-conflict:
   cause: >-
-    Two tags of a host have the same `order` and set a variable to different values. Neither wins, so the result would be
-    arbitrary.
+    Two tags of a host have the same `order` and set a variable, or a field of the transport, to different values. Neither
+    wins, so the result would be arbitrary.
   example: |
     tags:
       web: {order: 10, vars: {timeout: 5}}
@@ -296,7 +296,7 @@ resolve/transport-alias:
 
 resolve/transport-wins:
   cause: >-
-    The transport of `host_defaults` overrides a connection variable of a tag, whatever the tag's `order`. Or
+    The transport of `host_defaults` or of a tag overrides a connection variable of a tag, whatever its `order`. Or
     `proxy_jump` replaces other arguments in `ansible_ssh_common_args`.
   example: |
     host_defaults: {transport: {type: ssh}}
@@ -305,14 +305,33 @@ resolve/transport-wins:
     hosts:
       - {name: dc1, tags: [windows]}
   fix: >-
-    Disable the default on these hosts with `transport: null`, or one field of it, as in `user: null`. Move arguments
-    that are needed beside a jump to `ansible_ssh_args`.
+    Write the value in the `transport` of the tag. Move arguments that are needed beside a jump to `ansible_ssh_args`.
   corrected: |
     host_defaults: {transport: {type: ssh}}
     tags:
-      windows: {vars: {ansible_connection: winrm}}
+      windows: {transport: {type: plugin, connection: winrm}}
     hosts:
-      - {name: dc1, tags: [windows], transport: null}
+      - {name: dc1, tags: [windows]}
+
+resolve/transport-replaced:
+  cause: >-
+    A transport of another kind replaces a lower one whole, and so drops something that decides which machine is reached: the
+    `proxy_jump` of a tag, or the address of an amended host. Or the `type` of a host replaces that of its tag.
+  example: |
+    tags:
+      eu: {order: 10, transport: {type: ssh, proxy_jump: gate.example.org}}
+      windows: {order: 20, transport: {type: plugin, connection: winrm}}
+    hosts:
+      - {name: dc1, tags: [eu, windows]}
+  fix: >-
+    If the jump is not needed, confirm that with `proxy_jump: null`. Repeat the address in the amendment. On a host, omit
+    `type`, so that its address joins the transport of the tag.
+  corrected: |
+    tags:
+      eu: {order: 10, transport: {type: ssh, proxy_jump: gate.example.org}}
+      windows: {order: 20, transport: {type: plugin, connection: winrm, proxy_jump: null}}
+    hosts:
+      - {name: dc1, tags: [eu, windows]}
 
 resolve/jump-setting:
   cause: >-
@@ -410,3 +429,14 @@ resolve/unknown-selection:
   fix: >-
     Correct the name. `inventory-script graph` shows all tags and hosts.
   correctedCommand: validate --tag web
+
+resolve/disabled-host:
+  cause: >-
+    The command line names a host that is disabled, so Ansible does not get it.
+  example: |
+    hosts:
+      - {name: web1, disabled: new disk}
+  command: show --host web1
+  fix: >-
+    Add `--include-disabled` to ask about it anyway, or remove `disabled` to bring it back.
+  correctedCommand: show --host web1 --include-disabled

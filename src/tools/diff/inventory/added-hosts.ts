@@ -7,6 +7,7 @@
  */
 import { decidingIn, explainLeaves, foldValue } from '../../../ansible/layers/fold.js';
 import { layersOf, listSharedLayers, type Layer } from '../../../ansible/layers/host-layers.js';
+import { transportKinds } from '../../../ansible/layers/transport-layers.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
@@ -22,7 +23,7 @@ import { differences, nameOfDifference, sameValue, type Difference } from './nod
 
 /** The kinds of layers that hosts get through their tags or groups, and those of a single host. */
 const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);
-const hostKinds = new Set<Layer['kind']>(['host', 'host_defaults', 'transport', 'host_vars']);
+const hostKinds = new Set<Layer['kind']>(['host', ...transportKinds, 'host_vars']);
 
 /** An address belongs to one host, and the path of a key file to one folder. */
 const incomparable = /^ansible_(?:(?:ssh_)?host|ssh_private_key_file)$/;

@@ -4,7 +4,8 @@
  * value, is on both sides.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import type { Config, Transport, Inventory } from '../../../inventory/model/inventory.js';
+import type { Config, Inventory } from '../../../inventory/model/inventory.js';
+import { settingsOf } from '../../../inventory/model/transport.js';
 import { safeName } from '../../../inventory/model/safe-name.js';
 import { locate } from '../sides/service-files.js';
 import { serviceFiles } from '../../../inventory/model/service-files.js';
@@ -152,7 +153,7 @@ function listWritten(
       if (rank !== undefined && !kind.endsWith('_vars')) inline.set(map, `${kind} ${name}`);
   for (const [map, name] of inline) add(name, map);
   for (const tag of tags.values()) add(`tag ${tag.name}`, tag.vars);
-  /** A setting of `host_defaults` counts once, however many hosts get it. */
+  /** A setting of `host_defaults` or of a tag counts once, however many hosts get it. */
   const settings = new Set<Node>();
   for (const host of new Set(hosts.map(({ definition }) => definition))) {
     add(`host ${host.name.name}`, host.vars);
@@ -161,11 +162,6 @@ function listWritten(
     layers.push([`transport ${host.name.name}`, entries]);
   }
   return layers;
-}
-
-function settingsOf(transport: Transport | undefined): readonly Entry[] {
-  if (transport?.type === 'plugin') return transport.options?.entries ?? [];
-  return transport?.type === 'ssh' ? transport.fields : [];
 }
 
 function collect(node: Node, position: Position, candidates: Candidate[]): void {

@@ -7,6 +7,9 @@ import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve
 import { connectionIn, publicText } from '../../../inventory/resolve/connection-settings.js';
 import { receivedValues } from '../../../inventory/resolve/received-values.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
+import { listLeftOut } from '../../../inventory/model/disabled-hosts.js';
+import type { Host } from '../../../inventory/model/inventory.js';
+import type { Both } from '../both.js';
 
 /** A host on both sides. The names differ if it was renamed. */
 export interface HostPair {
@@ -20,6 +23,8 @@ export interface HostMatches {
   readonly added: readonly ResolvedHost[];
   readonly removed: readonly ResolvedHost[];
   readonly renamed: readonly (HostPair & { readonly address: string })[];
+  /** The hosts that each side disables, by name. Such a host is added or removed, but never renamed. */
+  readonly disabled: Both<ReadonlyMap<string, Host>>;
 }
 
 export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): HostMatches {
@@ -27,8 +32,11 @@ export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): 
   const after = new Set(current.hosts.map(({ host }) => host.name));
   const oldOnly = old.hosts.filter(({ host }) => !after.has(host.name));
   const newOnly = current.hosts.filter(({ host }) => !before.has(host.name));
+  const disabled = { old: indexDisabled(old), new: indexDisabled(current) };
+  const gone = oldOnly.filter(({ host }) => !disabled.new.has(host.name));
+  const fresh = newOnly.filter(({ host }) => !disabled.old.has(host.name));
   const renamed =
-    oldOnly.length === 0 || newOnly.length === 0 ? [] : findRenamed(old, current, oldOnly, newOnly);
+    gone.length === 0 || fresh.length === 0 ? [] : findRenamed(old, current, gone, fresh);
   const olderOf = new Map(renamed.map((rename) => [rename.new, rename.old]));
   const renamedOldHosts = new Set(renamed.map((rename) => rename.old));
   const pairs: HostPair[] = [];
@@ -41,7 +49,12 @@ export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): 
     added: newOnly.filter((host) => !olderOf.has(host)),
     removed: oldOnly.filter((host) => !renamedOldHosts.has(host)),
     renamed,
+    disabled,
   };
+}
+
+function indexDisabled({ inventory }: ResolvedInventory): ReadonlyMap<string, Host> {
+  return new Map(listLeftOut(inventory).map((host) => [host.name, host]));
 }
 
 function findRenamed(

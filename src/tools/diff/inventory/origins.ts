@@ -120,7 +120,9 @@ function causeOf({
 }
 
 function isOfTag({ kind, name, rank }: Layer): boolean {
-  return kind === 'tag' || (rank?.group !== undefined && name !== 'all');
+  return (
+    kind === 'tag' || kind === 'tag_transport' || (rank?.group !== undefined && name !== 'all')
+  );
 }
 
 /** Whether a layer set something at the leaf, even if it was overridden. */

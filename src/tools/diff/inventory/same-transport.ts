@@ -1,5 +1,6 @@
 /** Finds hosts whose transports are the same on both sides, without computing their variables. */
-import type { Host, Transport } from '../../../inventory/model/inventory.js';
+import type { Host } from '../../../inventory/model/inventory.js';
+import { hasFields, type Transport } from '../../../inventory/model/transport.js';
 import { isSameInOrder } from './key-order.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { HostPair } from './match-hosts.js';
@@ -30,7 +31,8 @@ function sameImplied({ implied: before = [] }: Host, { implied: after = [] }: Ho
 }
 
 function sameFields(before: Transport, after: Transport): boolean {
-  if (before.type === 'ssh' && after.type === 'ssh') {
+  if (before.type !== after.type) return false;
+  if (hasFields(before) && hasFields(after)) {
     return (
       before.fields.length === after.fields.length &&
       before.fields.every(
@@ -43,7 +45,7 @@ function sameFields(before: Transport, after: Transport): boolean {
   }
   if (before.type === 'plugin' && after.type === 'plugin')
     return sameNode(before.connection, after.connection) && sameNode(before.options, after.options);
-  return before.type === after.type;
+  return true;
 }
 
 export function sameNode(before: Node | undefined, after: Node | undefined): boolean {

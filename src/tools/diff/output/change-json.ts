@@ -41,6 +41,8 @@ export function changeJson(change: ListedChange, numberOf: SetNumbers = () => 0)
     ['subject', string(subject)],
     ['action', string(action)],
     ['name', string(name)],
+    ...optional('disabled', change.switched, ({ to }) => String(to === 'disabled')),
+    ...optional('reason', change.switched?.reason, string),
     ...(keys.length === 0 ? [] : [['keys', JSON.stringify(keys)] as const]),
     ...optional('old', old, aspectJson),
     ...optional('new', current, aspectJson),

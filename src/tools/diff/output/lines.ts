@@ -164,6 +164,7 @@ function hostBlock(similar: readonly [ChangeHead, ...ChangeHead[]], noun: string
         positionsText(first),
       ]),
     ];
+  const { switched } = first;
   const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
   const tags =
     (first.tags ?? []).length === 0 ? `no ${noun}` : `${noun} ${(first.tags ?? []).join(', ')}`;
@@ -173,6 +174,7 @@ function hostBlock(similar: readonly [ChangeHead, ...ChangeHead[]], noun: string
         similar.map(({ name }) => name),
         12,
       )}${count}`,
+      ...(switched ? [[switched.to, switched.reason].filter(Boolean).join(': ')] : []),
       tags,
       positionsText(first) + (similar.length === 1 ? '' : ' …'),
     ]),

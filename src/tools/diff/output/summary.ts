@@ -226,13 +226,16 @@ function countChanges(
   { changes, hosts, verdict }: Review,
   sections: readonly DiffSection[],
 ): string {
-  const count = (action: Action): number =>
-    changes.hosts.flatMap((group) => group.changes).filter((change) => change.action === action)
-      .length;
+  const count = (word: Action | 'enabled' | 'disabled'): number =>
+    changes.hosts
+      .flatMap((group) => group.changes)
+      .filter(({ action, switched }) => (switched?.to ?? action) === word).length;
   const total = sections.reduce((sum, section) => sum + section.count, 0);
   if (!verdict.areHostsKnown) return `${counted(total, 'change')}, ${unknownHosts}`;
-  const moves = (['added', 'removed', 'renamed'] as const).filter((action) => count(action) > 0);
-  const others = Math.max(0, hosts.touched - count('added') - count('renamed'));
+  const moves = (['added', 'enabled', 'removed', 'disabled', 'renamed'] as const).filter(
+    (action) => count(action) > 0,
+  );
+  const others = Math.max(0, hosts.touched - count('added') - count('enabled') - count('renamed'));
   const touched =
     moves.length === 0
       ? [`${others === 0 ? 'no hosts' : `${others} of ${counted(hosts.new, 'host')}`} touched`]

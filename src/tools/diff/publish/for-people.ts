@@ -25,8 +25,10 @@ export function showChanges(
   const bySubject = groupedBy(changes, ({ subject }) =>
     subject === 'host' || subject === 'variable' ? subject : 'other',
   );
-  const similarHosts = groupedBy(bySubject.get('host') ?? [], ({ action, name, tags = [] }) =>
-    action === 'renamed' ? `renamed ${name}` : `${action} ${tags.join(' ')}`,
+  const similarHosts = groupedBy(
+    bySubject.get('host') ?? [],
+    ({ action, name, switched, tags = [] }) =>
+      action === 'renamed' ? `renamed ${name}` : JSON.stringify([action, switched, tags]),
   );
   const show = (change: DisplayedChange): ShownChange => showChange(change, isSecret);
   return {

@@ -38,6 +38,7 @@ export function headOf(change: DisplayedChange, form: 'words' | 'json'): ChangeH
   return {
     subject,
     action,
+    switched: change.switched,
     name,
     keys,
     hosts,

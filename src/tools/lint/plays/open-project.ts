@@ -15,6 +15,7 @@ import { everything } from '../../../inventory/resolve/select.js';
 import type { ProjectRules } from '../linted.js';
 import { readConfiguredLevels } from '../settings.js';
 import { openInputs, type LintedProject } from '../open-inputs.js';
+import { withDisabledHosts } from '../with-disabled.js';
 import { findPossibleTargets } from './targeted-groups.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { listServices } from '../../../ansible/playbooks/service-plays.js';
@@ -61,7 +62,7 @@ export function openProjectRules(
     findTarget: findPossibleTargets(project.use),
     openInputs: open,
     async decrypt(resolution, keyring) {
-      const layers = resolution.valid ? open(resolution).files.listLayers() : [];
+      const layers = resolution.valid ? open(withDisabledHosts(resolution)).files.listLayers() : [];
       const matchCopies = openVaultCopies(resolution.resolved.inventory, keyring);
       for (const file of layers.filter(isFileLayer)) {
         const { path } = file.vars.source;

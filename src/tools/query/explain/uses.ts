@@ -20,13 +20,21 @@ import {
   type Leaf,
 } from '../../../ansible/layers/fold.js';
 import { layersOf, type Layer } from '../../../ansible/layers/host-layers.js';
+import { transportKinds } from '../../../ansible/layers/transport-layers.js';
+import { withDisabled } from '../../../inventory/model/disabled-hosts.js';
 import { maySet } from '../../../inventory/resolve/host-files.js';
 
 /** A definition at a source location that affects hosts. */
 export type UseTarget =
   | {
       readonly kind: 'variable';
-      readonly layer: 'inventory' | 'tag' | 'host' | 'host_defaults' | 'transport';
+      readonly layer:
+        | 'inventory'
+        | 'tag'
+        | 'host'
+        | 'host_defaults'
+        | 'tag_transport'
+        | 'transport';
       readonly name: string | undefined;
       readonly keys: readonly string[];
       readonly node: Node;
@@ -75,6 +83,8 @@ export function useTargetsAt(
   const name = String(second.key);
   switch (first.key) {
     case 'tags':
+      if (third?.key === 'transport' && rest.length > 0)
+        return [transportField('tag_transport', name, [third, ...rest], span)];
       return third?.key === 'vars'
         ? [variable('tag', name, [third, ...rest], span)]
         : [{ kind: 'tag', name, span }];
@@ -144,27 +154,28 @@ function definitionsInHost(
   [field, ...rest]: readonly PathStep[],
   span: Span,
 ): UseTarget[] {
-  const definition = inventory.hosts
-    .flatMap(listDefinitions)
+  const definition = withDisabled(inventory)
+    .hosts.flatMap(listDefinitions)
     .find(({ name }) => isInside(name, item));
   if (definition === undefined) return [];
   const name = definition.entry === undefined ? definition.name.name : textAt(definition.name);
   if (field?.key === 'vars') return [variable('host', name, [field, ...rest], span)];
-  // The type is not a value itself, but determines `ansible_connection`.
-  if (field?.key === 'transport' && rest[0]?.key === 'type')
-    return [
-      {
-        kind: 'variable',
-        layer: 'transport',
-        name,
-        keys: ['ansible_connection'],
-        node: field.node,
-        span,
-      },
-    ];
   if (field?.key === 'transport' && rest.length > 0)
-    return [{ kind: 'variable', layer: 'transport', name, keys: [], node: lastOf(rest), span }];
+    return [transportField('transport', name, [field, ...rest], span)];
   return [{ kind: 'host', definition, span }];
+}
+
+/** Handles a path in the transport of a host or tag. */
+function transportField(
+  layer: 'transport' | 'tag_transport',
+  name: string,
+  [transport, ...rest]: readonly [PathStep, ...PathStep[]],
+  span: Span,
+): UseTarget {
+  // The type is not a value itself, but determines `ansible_connection`.
+  return rest[0]?.key === 'type'
+    ? { kind: 'variable', layer, name, keys: ['ansible_connection'], node: transport.node, span }
+    : { kind: 'variable', layer, name, keys: [], node: lastOf(rest), span };
 }
 
 /** The keys up to the first list: lists are leaves. */
@@ -250,12 +261,12 @@ function hasLayer(
 ): boolean {
   if (layer === 'inventory') return true;
   if (layer === 'host_defaults') return host.definition.written !== undefined;
-  if (layer === 'tag') return tags.some((tag) => tag.name === name);
-  if (host.definition.entry !== undefined)
-    return listDefinitions(host).some(
-      ({ entry }) => entry !== undefined && isInside(node, entry.node),
-    );
-  return host.definition.name.source === node.source && host.definition.name.name === name;
+  if (layer === 'tag' || layer === 'tag_transport') return tags.some((tag) => tag.name === name);
+  return listDefinitions(host).some(({ entry, name: written }) =>
+    entry === undefined
+      ? written.source === node.source && written.name === name
+      : isInside(node, entry.node),
+  );
 }
 
 /**
@@ -290,7 +301,7 @@ function usesIn(
   const uses: Omit<Use, 'host'>[] = [];
   const matchingLayers = layers.filter((candidate) => candidate.kind === layer);
   const leaves =
-    (layer === 'transport' || layer === 'host_defaults') && keys.length === 0
+    transportKinds.has(layer) && keys.length === 0
       ? matchingLayers.flatMap(({ vars }) =>
           vars.entries
             .filter((entry) => isInside(entry.value, node))

@@ -6,6 +6,7 @@ import {
   nodeToJson,
   type JsonStyle,
 } from '../../../inventory/model/json.js';
+import { disabledFields } from '../../../inventory/model/disabled-hosts.js';
 import { displayValue, type HostFacts } from './host-facts.js';
 import { displayVariables } from '../show/display-variables.js';
 
@@ -14,6 +15,9 @@ const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 /** One item of `hosts`. Programs rely on it, so a field is never renamed or removed. */
 export interface HostJson {
   readonly name: string;
+  /** Only with `--disabled` or `--include-disabled`. */
+  readonly disabled?: true;
+  readonly reason?: string;
   readonly address?: string;
   /** A text if it is no number, such as a template. */
   readonly port?: number | string;
@@ -72,6 +76,9 @@ function hostJson(host: HostFacts, withVariables: boolean): string {
   );
   const pairs: Field[] = [
     ['name', JSON.stringify(host.name)],
+    ...Object.entries(disabledFields(host.resolved.host)).map(
+      ([key, value]) => [key as keyof HostJson, JSON.stringify(value)] as const,
+    ),
     ...connection,
     ['tags', namesOf(host.tags)],
     ['groups', namesOf(host.groups())],

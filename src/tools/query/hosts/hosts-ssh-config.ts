@@ -5,7 +5,7 @@
  */
 import { memo } from '../../../base/data/memo.js';
 import { isFalseText, usesSsh, type Setting } from '../../../inventory/model/connection.js';
-import { jumpHostOf, ownJump } from '../../../inventory/model/default-jumps.js';
+import { jumpHostOf, ownJump } from '../../../inventory/model/jumps.js';
 import type { HostValue } from '../../../inventory/resolve/host-values.js';
 import { evaluatedConnections } from './evaluate-connection.js';
 import { findHops } from '../../../inventory/resolve/jump-hosts.js';
@@ -76,7 +76,8 @@ function routeEvaluator(resolveAll: () => ResolvedInventory): (gate: string) => 
   return (gate) => memo(routes, gate, (evaluate ??= prepareRoutes(resolveAll())));
 }
 
-function prepareRoutes(resolved: ResolvedInventory): (gate: string) => HostValue {
+function prepareRoutes(enabled: ResolvedInventory): (gate: string) => HostValue {
+  const resolved = enabled.withDisabled ?? enabled;
   const connect = evaluatedConnections(resolved);
   const byName = new Map(resolved.hosts.map(({ host }) => [host.name, host]));
   const resolvedHosts = new Map(resolved.hosts.map((host) => [host.host, host]));

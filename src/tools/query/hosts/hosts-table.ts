@@ -7,6 +7,7 @@ import { isRedacted, isSensitive, redacted } from '../../../base/secrecy/secrecy
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import { alignColumns } from '../../../base/text/columns.js';
 import { parsePath } from '../../../base/text/path-text.js';
+import { findReason, isDisabled } from '../../../inventory/model/disabled-hosts.js';
 import { displayValue, type HostFacts } from './host-facts.js';
 import { displayVariables } from '../show/display-variables.js';
 
@@ -22,6 +23,7 @@ const columns = {
   groups: (host) => host.groups().join(','),
   services: (host) =>
     host.services.map(({ name, state }) => (state === 'absent' ? `!${name}` : name)).join(','),
+  disabled: ({ resolved: { host } }) => findReason(host) ?? (isDisabled(host) ? 'true' : ''),
 } as const satisfies Readonly<Record<string, (host: HostFacts) => string>>;
 
 /** The named columns. */
@@ -53,7 +55,7 @@ export function hostsTable(
   const names =
     requestedColumns.length > 0
       ? requestedColumns
-      : defaultColumns.filter(
+      : [...defaultColumns, 'disabled' as const].filter(
           (name) => name === 'host' || hosts.some((host) => columns[name](host) !== ''),
         );
   const readers = names.map((name) => columnReader(name) ?? (() => ''));

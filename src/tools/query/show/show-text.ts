@@ -1,6 +1,7 @@
 /** `show --format text`: a summary of the resolved inventory, with one block for each host. */
 import { nodeToJson } from '../../../inventory/model/json.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolve.js';
+import { findReason, isDisabled } from '../../../inventory/model/disabled-hosts.js';
 import { transportFields } from '../../../inventory/resolve/transport.js';
 import { isSensitive, redacted } from '../../../base/secrecy/secrecy.js';
 import type { StateRead } from '../../../inventory/state/state.js';
@@ -50,6 +51,7 @@ function hostBlock(host: ResolvedHost): string {
   );
   const lines = [
     host.host.name,
+    ...(isDisabled(host.host) ? [`  disabled: ${findReason(host.host) ?? 'true'}`] : []),
     `  tags: ${host.tags.length === 0 ? '(none)' : host.tags.map((tag) => `${tag.name} (${tag.order})`).join(', ')}`,
     ...(transport === undefined ? [] : [`  transport: ${transport.join(', ')}`]),
     ...(variables.length === 0

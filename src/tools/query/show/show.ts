@@ -4,6 +4,7 @@
  * text is redacted.
  */
 import { componentData, type Data } from '../../../inventory/model/component-data.js';
+import { disabledFields } from '../../../inventory/model/disabled-hosts.js';
 import { dataToJson, type JsonStyle } from '../../../inventory/model/json.js';
 import { secretSourceData } from '../../../inventory/model/secret-source-data.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolve.js';
@@ -37,6 +38,7 @@ function hostData(host: ResolvedHost): Data {
   const transport = transportFields(host.host);
   return {
     name: host.host.name,
+    ...disabledFields(host.host),
     tags: host.tags.map((tag) => tag.name),
     transport: transport && valuesData(transport),
     vars: valuesData(displayVariables(host)),

@@ -1,23 +1,28 @@
 /**
- * Gives each host the `host_defaults` from its own file and from any including files. Nodes keep
- * their spans, so messages about an inherited value point to the default.
+ * Finds the `host_defaults` of each file: its own, and those of the files that include it. Gives the
+ * hosts their default tags; `complete-transports.ts` applies the default transports. Nodes keep their
+ * spans, so messages about an inherited value point to the default.
  * Loads late: only inventories with defaults need it.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import type { MapNode } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
-import type { Span } from '../../base/source/source.js';
-import { createJumpIndex, type JumpIndex } from './default-jumps.js';
+import type { Source, Span } from '../../base/source/source.js';
 import type {
   FileDefinitions,
   HostDefaults,
   HostDefinition,
   Inclusion,
   NameList,
-  Transport,
-  TransportField,
-} from './inventory.js';
-import { nameList } from './read.js';
+} from '../model/inventory.js';
+import { nameList } from '../model/read.js';
+import { findField } from '../model/transport.js';
+
+export interface DefaultedFiles {
+  /** The files, whose hosts have their default tags. */
+  readonly files: readonly FileDefinitions[];
+  /** The defaults of each file that has hosts and defaults, nearest first. */
+  readonly defaults: ReadonlyMap<Source, readonly HostDefaults[]>;
+}
 
 /** The defaults that apply in a file, nearest first, and the `include` item that named the file. */
 interface DefaultsScope {
@@ -25,25 +30,20 @@ interface DefaultsScope {
   readonly from: Span | undefined;
 }
 
-/**
- * Adds defaults to the hosts in all files. Reports any file that defines hosts and is included
- * twice with different defaults.
- */
+/** Reports any file that defines hosts and is included twice with different defaults. */
 export function addHostDefaults(
   files: readonly FileDefinitions[],
   inclusions: readonly Inclusion[],
-): Outcome<readonly FileDefinitions[]> {
+): Outcome<DefaultedFiles> {
   const { value: scopes, diagnostics } = findScopes(files, inclusions);
-  const defaultsOf = ({ path }: FileDefinitions): readonly HostDefaults[] =>
-    scopes.get(path)?.defaults ?? [];
-  const jumps = createJumpIndex(files, defaultsOf);
-  const value = files.map((file) => {
-    const defaults = defaultsOf(file);
-    return defaults.length === 0
-      ? file
-      : { ...file, hosts: file.hosts.map((host) => completeHost(host, defaults, jumps)) };
+  const bySource = new Map<Source, readonly HostDefaults[]>();
+  const withTags = files.map((file) => {
+    const defaults = scopes.get(file.path)?.defaults ?? [];
+    if (defaults.length === 0 || file.hostsKey === undefined) return file;
+    bySource.set(file.hostsKey.source, defaults);
+    return { ...file, hosts: file.hosts.map((host) => withDefaultTags(host, defaults)) };
   });
-  return { value, diagnostics };
+  return { value: { files: withTags, defaults: bySource }, diagnostics };
 }
 
 /** Finds the defaults of each file. A file is visited again only if it gets different defaults. */
@@ -113,27 +113,13 @@ function areSame(left: readonly HostDefaults[], right: readonly HostDefaults[]):
  */
 function textOf({ source, start, end, transport }: HostDefaults): string {
   const text = source.text.slice(start, end);
-  const hasPath = transport?.type === 'ssh' && transport.fields.some(isKeyFile);
+  const hasPath = findField(transport, 'identity_file') !== undefined;
   return hasPath ? `${source.path.replace(/[^/]*$/, '')} ${text}` : text;
 }
 
-function isKeyFile({ key }: TransportField): boolean {
-  return key === 'identity_file';
-}
-
-function completeHost(
-  host: HostDefinition,
-  defaults: readonly HostDefaults[],
-  jumps: JumpIndex,
-): HostDefinition {
+function withDefaultTags(host: HostDefinition, defaults: readonly HostDefaults[]): HostDefinition {
   const tags = host.optOut?.tags === true ? host.tags : addTags(host.tags, defaults);
-  const transport =
-    host.optOut?.transport === undefined
-      ? completeTransport(host, defaults, jumps)
-      : host.transport;
-  return tags === host.tags && transport === host.transport
-    ? host
-    : { ...host, tags, transport, written: host };
+  return tags === host.tags ? host : { ...host, tags, written: host };
 }
 
 /** Adds the default tags that a host does not list itself. */
@@ -148,81 +134,5 @@ function addTags(hostTags: NameList, defaults: readonly HostDefaults[]): NameLis
     const missing = new Set(newNames);
     const defaultTags = added.flatMap(({ tags }) => tags.withSpans());
     return [...hostTags.withSpans(), ...defaultTags.filter(({ name }) => missing.delete(name))];
-  });
-}
-
-/**
- * Fills in a host's transport from defaults of the same type. A host without a transport starts
- * from the nearest default.
- */
-function completeTransport(
-  host: HostDefinition,
-  defaults: readonly HostDefaults[],
-  jumps: JumpIndex,
-): Transport | undefined {
-  const transports = defaults.flatMap(({ transport }) => transport ?? []);
-  const base = host.transport ?? transports[0];
-  switch (base?.type) {
-    case 'ssh': {
-      const defaultFields = transports.flatMap((transport) =>
-        transport.type === 'ssh' && transport !== base ? transport.fields : [],
-      );
-      const hostFields = base === host.transport ? base.fields : [];
-      const rest = base === host.transport ? defaultFields : [...base.fields, ...defaultFields];
-      const added = rest.filter(
-        (field) => field.key !== 'proxy_jump' || jumps.applies(field, host),
-      );
-      const fields = firstOfEach([...hostFields, ...added]);
-      return fields.length === base.fields.length &&
-        fields.every((field, index) => field === base.fields[index])
-        ? base
-        : { ...base, fields };
-    }
-    case 'plugin': {
-      const options = transports.flatMap((transport) =>
-        transport !== base && transport.type === 'plugin' && isSameConnection(transport, base)
-          ? (transport.options ?? [])
-          : [],
-      );
-      return options.length === 0 ? base : { ...base, options: joinOptions(base.options, options) };
-    }
-    default:
-      return base;
-  }
-}
-
-type Plugin = Extract<Transport, { type: 'plugin' }>;
-
-/** Default options apply only to the same connection plugin. */
-function isSameConnection({ connection: left }: Plugin, { connection: right }: Plugin): boolean {
-  return left?.kind === 'string' && right?.kind === 'string' && left.value === right.value;
-}
-
-function joinOptions(
-  hostOptions: MapNode | undefined,
-  defaults: readonly MapNode[],
-): MapNode | undefined {
-  const [first] = defaults;
-  const base = hostOptions ?? first;
-  return (
-    base && {
-      ...base,
-      entries: firstOfEach([
-        ...(hostOptions?.entries ?? []),
-        ...defaults.flatMap(({ entries }) => entries),
-      ]),
-    }
-  );
-}
-
-/** Keeps the first field of each name, then drops nulls, which only disable a default. */
-function firstOfEach<T extends { readonly key: string; readonly value: { readonly kind: string } }>(
-  fields: readonly T[],
-): T[] {
-  const names = new Set<string>();
-  return fields.filter(({ key, value }) => {
-    const isFirst = !names.has(key);
-    names.add(key);
-    return isFirst && value.kind !== 'null';
   });
 }

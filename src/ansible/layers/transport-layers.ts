@@ -1,0 +1,70 @@
+/**
+ * The layers of variables that a host's transport gives. Each variable stands in the layer that has
+ * written it, and lower layers have the values that it has replaced. A variable that the host does
+ * not get from its transport is in no layer, so the `vars` of its tags decide it.
+ */
+import { spanOf } from '../../base/source/source.js';
+import type { Entry, Node } from '../../formats/yaml/node.js';
+import { isInLayer, listTransportLayers } from '../../inventory/model/host-owner.js';
+import type { Host } from '../../inventory/model/inventory.js';
+import { ownJump } from '../../inventory/model/jumps.js';
+import type { TransportLayer } from '../../inventory/model/transport.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { transportVariables, writtenVariables } from '../../inventory/resolve/transport.js';
+
+export function transportLayersOf(host: Host): readonly Layer[] {
+  const received = transportVariables(host);
+  if (received.length === 0) return [];
+  const written = listTransportLayers(host.definition);
+  const values = written.map(() => new Map<string, Node>());
+  for (const { name, value } of received) {
+    // A value that the program derives may have no place in a layer. It then counts as the highest.
+    const found = written.findLastIndex((layer) => isInLayer(value, layer));
+    const index = found < 0 ? written.length - 1 : found;
+    const replaced = written.slice(0, index).map((layer) => findValue(layer, name));
+    for (const [lower, old] of replaced.entries()) if (old) values[lower]?.set(name, old);
+    const isWhole = value.kind === 'map' && replaced.some(Boolean);
+    values[index]?.set(name, isWhole ? { ...value, marker: 'replace' } : value);
+  }
+  // Nested `host_defaults` have no order, so they share one layer, in which the nearest wins.
+  const defaults = values.filter((_, index) => written[index]?.owner === 'host_defaults');
+  return [
+    toLayer(host, { owner: 'host_defaults' }, new Map(defaults.flatMap((map) => [...map]))),
+    ...written.map((layer, index) =>
+      layer.owner === 'host_defaults' ? undefined : toLayer(host, layer, values[index]),
+    ),
+  ].filter((layer) => layer !== undefined);
+}
+
+/** The arguments for a jump through a host exist only for the winner, so a loser shows `{host: NAME}`. */
+function findValue(layer: TransportLayer, variable: string): Node | undefined {
+  const options = { address: undefined, jump: ownJump(layer)?.value };
+  const found = writtenVariables(layer.transport, options).find(({ name }) => name === variable);
+  return found?.value.kind === 'null' ? undefined : found?.value;
+}
+
+const kinds = {
+  host_defaults: 'host_defaults',
+  tag: 'tag_transport',
+  host: 'transport',
+  amendment: 'transport',
+} as const;
+
+/** The kinds of the layers that a transport gives. */
+export const transportKinds: ReadonlySet<Layer['kind']> = new Set(Object.values(kinds));
+
+function toLayer(
+  host: Host,
+  { owner, name, order }: Pick<TransportLayer, 'owner' | 'name' | 'order'>,
+  values: ReadonlyMap<string, Node> | undefined,
+): Layer | undefined {
+  if (values === undefined || values.size === 0) return undefined;
+  const entries = [...values].map(([key, value]): Entry => ({ key, value, ...spanOf(value) }));
+  return {
+    kind: kinds[owner],
+    name,
+    // As with their `vars`, the order puts amendments above the host.
+    order: owner === 'amendment' ? 1 : order,
+    vars: { kind: 'map', entries, ...spanOf(host.definition.name) },
+  };
+}

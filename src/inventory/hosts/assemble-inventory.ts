@@ -1,0 +1,50 @@
+/**
+ * Turns the definitions of all files into one checked inventory. A host first gets its default tags
+ * and its amendments, because all its tags must be known before its transport is completed.
+ */
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import { checkInventory } from '../check/rules.js';
+import type { SourcedDefinitions } from '../host-sources/add-source-hosts.js';
+import type { Workspace } from '../load/load.js';
+import { combineDefinitions } from '../model/combine-definitions.js';
+import { transportLayerOf } from '../model/host-owner.js';
+import type { Inventory } from '../model/inventory.js';
+import { amendHosts } from './amend-hosts.js';
+import { completeTransports } from './complete-transports.js';
+import { addHostDefaults } from './host-defaults.js';
+
+/** The result still has the disabled hosts. `sourced` is undefined without host sources. */
+export function assembleInventory(
+  workspace: Workspace,
+  sourced: SourcedDefinitions | undefined,
+): Outcome<Inventory> {
+  const written = (sourced ?? workspace).files;
+  const defaulted = written.some((file) => file.hostDefaults !== undefined)
+    ? addHostDefaults(written, workspace.inclusions)
+    : undefined;
+  const { files, defaults } = defaulted?.value ?? { files: written, defaults: new Map() };
+  const combined = combineDefinitions(workspace.path, files);
+  const amendments = sourced?.amendments ?? files.flatMap((file) => file.amendments);
+  const amended =
+    amendments.length === 0
+      ? undefined
+      : amendHosts(combined.value.hosts, amendments, {
+          hasAllWritten: workspace.complete,
+          completeSources: sourced?.completeSources ?? new Set(),
+        });
+  const withTags = { ...combined.value, hosts: amended?.value ?? combined.value.hosts };
+  const hasLayers =
+    defaults.size > 0 ||
+    amendments.some(transportLayerOf) ||
+    files.some(({ tags }) => tags.some((tag) => tag.transportLayer));
+  const completed = hasLayers ? completeTransports(withTags, defaults) : undefined;
+  const inventory = { ...withTags, hosts: completed?.value ?? withTags.hosts };
+  const hasAllHosts = workspace.complete && sourced?.hostSources.isComplete !== false;
+  const diagnostics = checkInventory(inventory, files, workspace, hasAllHosts);
+  return {
+    value: inventory,
+    diagnostics: [combined, defaulted, amended, completed, { diagnostics }].flatMap(
+      (step) => step?.diagnostics ?? [],
+    ),
+  };
+}

@@ -1,0 +1,161 @@
+/**
+ * Finds the hosts that each amendment names. `amends: true` takes a written host, and `amends: SOURCE`
+ * a host of that source. A written host that is missing is an error. A source can lose a host at any
+ * time, so that is only a warning.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { counted } from '../../base/text/counted.js';
+import { didYouMean, nearest } from '../../base/text/suggest.js';
+import { unknownNameHelp, writeText } from '../../formats/yaml/advice.js';
+import { expandAddresses, hasAddressRange } from '../model/build-hosts.js';
+import { expandRange } from '../model/host-range.js';
+import { describeRecord, type SourceEntry } from '../model/host-source.js';
+import type { Host, HostDefinition, Name } from '../model/inventory.js';
+import { hasFields } from '../model/transport.js';
+
+/** A host is only reported as missing if all hosts of its kind are known. */
+export interface KnownHosts {
+  readonly hasAllWritten: boolean;
+  readonly completeSources: ReadonlySet<string>;
+}
+
+/** Maps each amended host to its amendments, in reading order. */
+export function matchAmendments(
+  hosts: readonly Host[],
+  amendments: readonly HostDefinition[],
+  { hasAllWritten, completeSources }: KnownHosts,
+): Outcome<ReadonlyMap<Host, readonly HostDefinition[]>> {
+  const byName = new Map<string, Host>();
+  for (const host of hosts) byName.set(host.name, host);
+  const byHost = new Map<Host, HostDefinition[]>();
+  const diagnostics: Diagnostic[] = [];
+  // An entry with `each` gives one amendment for each record.
+  for (const [entry, definitions] of groupedBy(amendments, (amendment) => amendment.entry)) {
+    const sourceName = entry.amends?.value;
+    const missing: MissingHost[] = [];
+    for (const definition of definitions)
+      for (const [name, amendment] of expandAmendment(definition, diagnostics)) {
+        const host = byName.get(name);
+        if (host === undefined || host.definition.record?.hostSource.name !== sourceName)
+          missing.push({ name, amendment });
+        else memo(byHost, host, () => []).push(amendment);
+      }
+    const [first] = missing;
+    if (first === undefined) continue;
+    const absence = { entry, first, others: missing.length - 1, hosts: byName };
+    if (sourceName === undefined ? hasAllWritten : completeSources.has(sourceName))
+      diagnostics.push(sourceName === undefined ? reportUnwritten(absence) : reportGone(absence));
+  }
+  return { value: byHost, diagnostics };
+}
+
+/** Pairs each name of a range with the amendment for it, which has that host's own address. */
+function expandAmendment(
+  amendment: HostDefinition,
+  diagnostics: Diagnostic[],
+): readonly (readonly [string, HostDefinition])[] {
+  const names = expandName(amendment.name, diagnostics);
+  // Several hosts of a source may get one address, such as that of a gateway.
+  const hasOwnAddresses =
+    names.length > 0 && (amendment.entry?.amends === undefined || hasAddressRange(amendment));
+  const addresses = hasOwnAddresses
+    ? expandAddresses(amendment, names.length, diagnostics)
+    : undefined;
+  return names.map((name, index) => [name, withAddress(amendment, addresses?.[index])]);
+}
+
+function expandName(name: Name, diagnostics: Diagnostic[]): readonly string[] {
+  const expansion = expandRange(name.name);
+  if (expansion.ok) return name.name === '' ? [] : expansion.value;
+  diagnostics.push(
+    diagnostic('check/host-range', name, `\`${name.name}\` cannot be expanded: ${expansion.error}`),
+  );
+  return [];
+}
+
+function withAddress(amendment: HostDefinition, address: string | undefined): HostDefinition {
+  const { transport } = amendment;
+  if (address === undefined || !hasFields(transport)) return amendment;
+  const fields = transport.fields.map((field) =>
+    field.key === 'host' && (field.value.kind === 'string' || field.value.kind === 'unsafe')
+      ? { ...field, value: { ...field.value, value: address } }
+      : field,
+  );
+  return { ...amendment, transport: { ...transport, fields } };
+}
+
+interface MissingHost {
+  readonly name: string;
+  readonly amendment: HostDefinition;
+}
+
+/** The hosts that one entry does not find. */
+interface Absence {
+  readonly entry: SourceEntry;
+  readonly first: MissingHost;
+  /** The number of further ones. */
+  readonly others: number;
+  readonly hosts: ReadonlyMap<string, Host>;
+}
+
+function reportUnwritten({
+  entry,
+  first: { name, amendment },
+  others,
+  hosts,
+}: Absence): Diagnostic {
+  const sourceName = hosts.get(name)?.definition.record?.hostSource.name;
+  if (sourceName !== undefined)
+    return diagnostic(
+      'check/amended-host',
+      entry.amendsWritten ?? amendment.name,
+      `\`amends: true\` is for a written host, but \`${name}\` comes from the source \`${sourceName}\``,
+      { help: writeText(sourceName, { lead: 'amends: ' }) },
+    );
+  const { record } = amendment;
+  const asker = record === undefined ? '' : `, which ${describeRecord(record)} names`;
+  const more = others === 0 ? '' : `; ${counted(others, 'other host')} cannot be found either`;
+  const isPlainName = record === undefined && amendment.name.name === name;
+  return diagnostic(
+    'check/amended-host',
+    amendment.name,
+    `there is no host \`${name}\` to amend${asker}${more}`,
+    {
+      help:
+        (isPlainName ? unknownNameHelp(name, hosts) : undefined) ??
+        'correct the name, or remove the amendment if the host has gone; to define a new host, omit `amends`',
+    },
+  );
+}
+
+function reportGone({ entry, first: { name, amendment }, others, hosts }: Absence): Diagnostic {
+  const more = others === 0 ? '' : `, and lacks ${counted(others, 'other amended host')}`;
+  return diagnostic(
+    'source/host-gone',
+    amendment.name,
+    `the source \`${entry.amends?.value ?? ''}\` has no host \`${name}\` to amend${more}`,
+    { help: adviseOnGone(name, hosts) },
+  );
+}
+
+function adviseOnGone(name: string, hosts: ReadonlyMap<string, Host>): string {
+  const namesake = hosts.get(name)?.definition;
+  if (namesake !== undefined)
+    return `write \`amends: ${namesake.record?.hostSource.name ?? 'true'}\` to amend the host that has this name`;
+  // A rename often only adds or drops the domain.
+  const near = indexByLabel(hosts).get(firstLabel(name)) ?? nearest(name, hosts);
+  const removal = 'remove the amendment if the host has gone for good';
+  return near === undefined ? removal : `${didYouMean(near)} Otherwise, ${removal}`;
+}
+
+const indexByLabel = oncePerObject(
+  (hosts: ReadonlyMap<string, Host>) =>
+    new Map([...hosts.keys()].map((name) => [firstLabel(name), name])),
+);
+
+/** `app2` for `app2.example.org`. An IP address stays whole. */
+function firstLabel(name: string): string {
+  return name.replace(/^([a-z][^.]*)\..*/i, '$1');
+}

@@ -1,0 +1,63 @@
+/**
+ * Compares transports of which none wins: those of tags of one order, or of a host's amendments.
+ * Loads late: only inventories with amendments, or with transports on tags, need it.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo } from '../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { spanOf } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { fieldsAsOptions } from '../model/transport-names.js';
+import { transportAsValue, type TransportLayer } from '../model/transport.js';
+import { clashesAt, type SetterClash } from './conflicts.js';
+import { createHostTally, type DescribeHosts, type HostTally } from './host-list.js';
+import { writtenPath } from './path-text.js';
+import type { TagSet } from './tag-sets.js';
+
+/** Reports one error for each cause. `members` maps each tag set to the names of its selected hosts. */
+export function findTransportConflicts(
+  members: ReadonlyMap<TagSet, { readonly names: readonly string[] }>,
+  describeHosts: DescribeHosts,
+): Diagnostic[] {
+  const causes = new Map<string, SetterClash<TransportLayer> & { readonly hosts: HostTally }>();
+  for (const [{ tags }, { names }] of members) {
+    const layers = tags.flatMap((tag) => (tag.orderKnown ? (tag.transportLayer ?? []) : []));
+    for (const peers of layers.length < 2 ? [] : groupedBy(layers, ({ order }) => order).values())
+      for (const clash of findTransportClashes(peers)) {
+        const key = [clash.first.by.name, clash.second.by.name, writtenPath(clash.path)].join(' ');
+        memo(causes, key, () => ({ ...clash, hosts: createHostTally() })).hosts.add(names);
+      }
+  }
+  return [...causes.values()].map(({ path, first, second, hosts }) =>
+    diagnostic(
+      'resolve/equal-order-conflict',
+      second.value,
+      `tags \`${first.by.name ?? ''}\` and \`${second.by.name ?? ''}\` both set \`${writtenPath(path)}\` at order ${second.by.order ?? 0}, on ${describeHosts(hosts)}`,
+      {
+        related: [{ span: first.value, message: `\`${first.by.name ?? ''}\` sets it here` }],
+        help: 'raise the `order` of the tag that should win, or set it in only one of them',
+      },
+    ),
+  );
+}
+
+/** If the kinds differ, that is the only clash. */
+export function findTransportClashes(
+  layers: readonly TransportLayer[],
+): readonly SetterClash<TransportLayer>[] {
+  if (layers.length < 2) return [];
+  const hasPlugin = layers.some(({ transport }) => transport?.type === 'plugin');
+  const setters = layers.map((by) => ({ by, value: toComparable(by, hasPlugin) }));
+  const clashes = [...clashesAt({ key: 'transport', parent: undefined }, setters)];
+  const ofKind = clashes.filter(({ path }) => path.key === 'type' || path.key === 'connection');
+  return ofKind.length > 0 ? ofKind : clashes;
+}
+
+/** Beside a plugin, the fields of a transport without a type stand for options. */
+function toComparable(layer: TransportLayer, hasPlugin: boolean): Node {
+  const { transport } = layer;
+  if (!hasPlugin || transport?.type !== 'untyped') return transportAsValue(layer);
+  const span = spanOf(transport);
+  const options: Node = { kind: 'map', entries: fieldsAsOptions(transport), ...span };
+  return { kind: 'map', entries: [{ key: 'options', value: options, ...span }], ...span };
+}
