@@ -1,6 +1,6 @@
 /** The groups and hosts that plays rely on by name: in their patterns, in `groups[…]` and with `in group_names`. */
 import { pushAll } from '../../base/data/arrays.js';
-import type { Source, Span } from '../../base/source/source.js';
+import type { Source, Span, Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { scanJinja, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
@@ -45,19 +45,29 @@ export function listNamedTargets(
 const namesGroup =
   /\bgroups(?:\.get\(|\[)[\s"'\\]*([\p{L}\w.-]+)|\bgroups\.(\w+)|["']([\p{L}\w.-]+)["'\\]+\s+(?:not\s+)?in\s+group_names/gu;
 
+/** The parts of a play's `hosts`, without their signs `!` and `&`. Templates are omitted. */
+export function listPatternParts(play: Play): readonly Spanned<string>[] {
+  return itemsOf(play.service ? undefined : nodeAt(play.node, 'hosts')).flatMap((node) => {
+    if (node.kind !== 'string' || isTemplated(node.value)) return [];
+    const text = { value: node.value, span: node };
+    return splitPattern(text).map(({ value, span }) => {
+      const signLength = Number(value.startsWith('!') || value.startsWith('&'));
+      const range = { start: span.start - node.start + signLength, end: span.end - node.start };
+      return { value: value.slice(signLength), span: wordSpan(text, range) };
+    });
+  });
+}
+
+/** A name with an optional subscript, such as `web` or `web[0:2]`. */
+const namedPart = /^([\p{L}\w-][\p{L}\w.-]*)(?:\[[-\d:]+\])?$/u;
+
 function listInPatterns({ plays }: Project): readonly NamedTarget[] {
   return plays.flatMap((play) => {
-    const parts = itemsOf(play.service ? undefined : nodeAt(play.node, 'hosts')).flatMap((node) => {
-      if (node.kind !== 'string' || isTemplated(node.value)) return [];
-      const text = { value: node.value, span: node };
-      return splitPattern(text).flatMap(({ value, span }) => {
-        const [, sign = '', name] =
-          /^([!&]?)([\p{L}\w-][\p{L}\w.-]*)(?:\[[-\d:]+\])?$/u.exec(value) ?? [];
-        const start = span.start - node.start + sign.length;
-        return name === undefined
-          ? []
-          : { name, span: wordSpan(text, { start, end: start + name.length }) };
-      });
+    const parts = listPatternParts(play).flatMap((part) => {
+      const name = namedPart.exec(part.value)?.[1];
+      return name === undefined
+        ? []
+        : { name, span: wordSpan(part, { start: 0, end: name.length }) };
     });
     return withNeighbours(parts.map((part) => ({ ...part, how: 'pattern', play })));
   });
