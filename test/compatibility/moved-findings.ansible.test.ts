@@ -33,6 +33,10 @@ const newChecks: readonly Code[] = [
   'lint/not-executable',
   'lint/lost-text',
   'lint/impossible-name',
+  'lint/misspelled-setting',
+  'lint/impossible-address',
+  'lint/alias-wins',
+  'lint/merged-group',
   'source/null-field',
   'source/newer-state',
   'source/split-at-spaces',
@@ -79,6 +83,11 @@ const moved: readonly Row[] = [
       hosts: '[web]\n#!\nweb1 tls=false\n',
       'site.yml': '- {hosts: web, tasks: [{ping: , when: tls}]}\n',
     },
+  ],
+  [
+    'lint/range-in-pattern',
+    'lint/unmatched-name',
+    { hosts: 'node[1:3]\n', 'site.yml': '#!\n- {hosts: "node[1:2]", tasks: []}\n' },
   ],
   ['lint/unknown-name', 'lint/empty-group', grouped("rol | default('') == 'web'")],
   [

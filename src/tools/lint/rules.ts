@@ -1,5 +1,8 @@
 /** All lint rules, for both kinds of inventory. A rule runs if what it needs is there. */
 import { findBrokenConditions } from './conditions/broken-conditions.js';
+import { findImpossibleAddresses } from './connection/impossible-addresses.js';
+import { findMisspelledSettings } from './connection/misspelled-settings.js';
+import { findWinningAliases } from './connection/winning-aliases.js';
 import { findUnusedExports } from './consumers.js';
 import { findDoubtfulValues } from './doubtful-values.js';
 import { findEmptyGroups } from './empty-groups.js';
@@ -25,6 +28,7 @@ import { findMisspelledKeys } from './plays/misspelled-keys.js';
 import { findNeverSet } from './plays/never-set.js';
 import { findOverriddenByPlay } from './plays/overridden-by-play.js';
 import { findOverwrittenResults } from './plays/overwritten-results.js';
+import { findPatternRanges } from './plays/pattern-ranges.js';
 import { findRefusedFiles } from './plays/refused-files.js';
 import { findUnlistedHosts } from './plays/unlisted-hosts.js';
 import { findUnmatchedNames } from './plays/unmatched-names.js';
@@ -52,6 +56,7 @@ import { findImpossibleNames } from './written/impossible-names.js';
 import { findIneffectiveNames } from './written/ineffective-names.js';
 import { findMisreadLines } from './written/ini-values.js';
 import { findLostText } from './written/lost-text.js';
+import { findMergedGroups } from './written/merged-groups.js';
 import { findUnreadFiles } from './written/vars-files.js';
 
 export type LintInputs = Partial<ProjectInputs> & { readonly typed?: Linted | undefined };
@@ -102,6 +107,11 @@ export const lintRules: readonly LintRule[] = [
   rule(['files'], findLostText),
   rule(['files'], findImpossibleNames),
   rule(['files'], findIneffectiveNames),
+  rule(['files'], findMisspelledSettings),
+  rule(['hosts'], findImpossibleAddresses),
+  rule(['files', 'hosts'], findWinningAliases),
+  rule(['files'], findMergedGroups),
+  rule(['files', 'hosts'], findPatternRanges),
   rule(['files'], findMissingVarsFiles),
   rule(['files', 'hosts'], findLosingValues),
   rule(['files', 'hosts', 'playbooks'], findOverriddenByPlay),

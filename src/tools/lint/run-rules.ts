@@ -96,11 +96,15 @@ const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/unlisted-host',
   'lint/lost-keyword',
   'lint/misdirected-task',
+  'lint/range-in-pattern',
 ];
 
 const needingFiles: readonly (Code | undefined)[] = [
   'import/replaced-map',
   'lint/missing-prefix',
+  'lint/misspelled-setting',
+  'lint/impossible-address',
+  'lint/alias-wins',
   'lint/misspelled-key',
   'lint/broken-jinja',
   'lint/refused-file',
@@ -116,6 +120,8 @@ const needingAllHosts: readonly (Code | undefined)[] = [
   'import/unused-value',
   'import/unused-vars-file',
   'lint/ineffective-priority',
+  'lint/impossible-address',
+  'lint/alias-wins',
 ];
 
 /** Whether the code in an ignore comment may be reported by a run that reads more, or reads another inventory. */

@@ -506,6 +506,106 @@ lint/missing-prefix:
     hosts: |
       web1 ansible_become_user=app
 
+lint/misspelled-setting:
+  cause: >-
+    A variable is one slip away from a setting of Ansible, such as `ansible_hots`, and nothing in the project reads it. Ansible
+    ignores it, and connects with the default.
+  example:
+    hosts: |
+      db1 ansible_hots=192.0.2.31
+  command: lint hosts
+  fix: >-
+    Correct the name.
+  corrected:
+    hosts: |
+      db1 ansible_host=192.0.2.31
+
+lint/impossible-address:
+  cause: >-
+    The address of a host looks like an IP address, but is none. A number is too large, missing or octal, or a port or the length
+    of a network follows.
+  example:
+    hosts: |
+      db1 ansible_host=192.0.2.333
+  command: lint hosts
+  fix: >-
+    Correct the address. A port belongs in `ansible_port`.
+  corrected:
+    hosts: |
+      db1 ansible_host=192.0.2.33
+
+lint/alias-wins:
+  cause: >-
+    A host gets one setting under two names, such as `ansible_user` and `ansible_ssh_user`, and the value that seems to win is
+    ignored. The connection plugin prefers its own name, wherever that is set. It is a hint if a template or a vault hides whether
+    the values differ.
+  example:
+    hosts: |
+      web1 ansible_user=deploy
+
+      [all:vars]
+      ansible_ssh_user=root
+  command: lint hosts
+  fix: >-
+    Use the same name in both places.
+  corrected:
+    hosts: |
+      web1 ansible_user=deploy
+
+      [all:vars]
+      ansible_user=root
+
+lint/merged-group:
+  cause: >-
+    A YAML inventory nests one group below several parents, with other members below each. Ansible makes one group of them, so
+    each parent gets all its hosts.
+  example:
+    hosts.yml: |
+      staging:
+        children:
+          web: {hosts: {test1: {}}}
+      production:
+        children:
+          web: {hosts: {live1: {}}}
+  command: lint hosts.yml
+  fix: >-
+    Give each group its own name. If plays need the common name, make it a parent of these groups.
+  corrected:
+    hosts.yml: |
+      staging:
+        children:
+          staging_web: {hosts: {test1: {}}}
+      production:
+        children:
+          production_web: {hosts: {live1: {}}}
+      web:
+        children: {staging_web: {}, production_web: {}}
+
+lint/range-in-pattern:
+  cause: >-
+    The `hosts` of a play has a range of names, such as `node[05:12]`, which only an inventory expands. In a pattern, brackets at
+    the end count positions in a group, from 0, and others stand for one character. It is a hint if positions may be meant.
+  example:
+    hosts: |
+      [node]
+      node[05:20]
+    site.yml: |
+      - hosts: node[05:12]
+        tasks: []
+  command: lint hosts
+  fix: >-
+    Put the range into a group of the inventory and name that group, or list the hosts with commas.
+  corrected:
+    hosts: |
+      [node]
+      node[05:20]
+
+      [first_rack]
+      node[05:12]
+    site.yml: |
+      - hosts: first_rack
+        tasks: []
+
 lint/missing-vars-file:
   cause: >-
     A file in the `vars_files` of a play does not exist. ansible-core 2.14 stops there, but 2.16 and newer run the play

@@ -21,6 +21,7 @@ import { findTwins } from '../../../base/text/twins.js';
 import { constructedGroup, safeName } from '../../../inventory/model/safe-name.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
+import { findPatternRanges } from './pattern-ranges.js';
 import { findTargets } from './targeted-groups.js';
 
 type Kind = VarsFolder['kind'];
@@ -59,9 +60,14 @@ export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): read
       fold: { key: owner, name: finding.span.source.name, describe },
     };
   });
+  // In `node[05:12]`, the mistake is the range, and not the name before it.
+  const ranges = groupedBy(
+    findPatternRanges(files, hosts).map((range) => range.diagnostic),
+    ({ span }) => placeOf(span),
+  );
   const ofNames = [...misspelled].map(([name, finding]) => ({
     diagnostic: finding,
-    explainedBy: byOwner.get(name) ?? [],
+    explainedBy: [...(byOwner.get(name) ?? []), ...(ranges.get(placeOf(finding.span)) ?? [])],
   }));
   return [...ofNames, ...ofFiles];
 }
@@ -175,11 +181,14 @@ const consequences: Readonly<Record<NamedTarget['how'], string>> = {
   group_names: 'no host has it in `group_names`',
 };
 
+function placeOf({ source, start }: Span): string {
+  return `${start} ${source.path}`;
+}
+
 const maxRelated = 3;
 
 /** A play that is imported twice has its pattern twice. */
 function relateTargets(targets: readonly NamedTarget[], except?: Span): Diagnostic['related'] {
-  const placeOf = ({ source, start }: Span): string => `${start} ${source.path}`;
   const others = targets.filter(
     ({ span }) => except === undefined || placeOf(span) !== placeOf(except),
   );
