@@ -13,10 +13,13 @@ import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../ask/exact-json.js';
 import { foldValue, spelledKeys } from '../layers/fold.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
-import { viewAsPlay } from '../layers/play-view.js';
+import { viewAsPlay, type PlayLayers } from '../layers/play-view.js';
 import type { AnsibleAnswer } from './ask-ansible.js';
 import { certainlyAgrees } from './plain-agreement.js';
 import { isSameData, parseJson } from './host-layers.js';
+
+/** Ansible has read the inventory without `-e`. The layers of a play, here none, take the place of those of `-e`. */
+const noPlayLayers: PlayLayers = { below: [], above: [] };
 
 /**
  * Returns a function that gives the last layer of a host, or none. `written` has all other layers.
@@ -32,7 +35,11 @@ export function createCrossCheck(
   const predict = oncePerObject((inventory: OpenInventory) => {
     const { value } = inventory.select(everything);
     const hosts = value.hosts.filter(({ host }) => finals.has(host.name));
-    const view = viewAsPlay(inventory, { ...value, hosts }).value;
+    const view = viewAsPlay(
+      inventory,
+      { ...value, hosts },
+      { playLayers: () => noPlayLayers },
+    ).value;
     return new Map(view.hosts.map((host) => [host.host.name, host]));
   });
   const findLast = (name: string): readonly Layer[] => {
