@@ -35,6 +35,7 @@ const newChecks: readonly Code[] = [
   'lint/impossible-name',
   'source/null-field',
   'source/newer-state',
+  'source/merge-conflict',
   'source/split-at-spaces',
 ];
 

@@ -99,6 +99,7 @@ export const codes = {
   'source/numeric-name': warning,
   'source/null-field': warning,
   'source/split-at-spaces': warning,
+  'source/merge-conflict': warning,
   'source/newer-state': warning,
   'source/invalid-record': error,
   'source/duplicate-name': error,

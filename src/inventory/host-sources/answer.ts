@@ -12,6 +12,8 @@ export interface Answer {
   readonly listOmitted?: () => readonly string[];
   /** Set for a table. Its cells are text, which the declared types convert. */
   readonly columns?: Columns;
+  /** Set if a table has the markers of a merge conflict, which are then among its records. */
+  readonly conflict?: TextFault | undefined;
   /** True if an empty string stands for a value that is not set. */
   readonly isBlankNull?: boolean;
   /** The version of a Terraform state. */

@@ -25,7 +25,7 @@ import { nullNode } from './field-values.js';
 import { describeAge, findLiveFolder } from './live-snapshots.js';
 import { findNullFields } from './null-fields.js';
 import { pickFields } from './pick-fields.js';
-import { readFileAnswer } from './read-file-answer.js';
+import { readFileAnswer, withConflict } from './read-file-answer.js';
 import { readSnapshot, salvageSnapshot, type Snapshot } from './snapshot.js';
 import { digestDeclaration, digestPluginFile } from './source-digest.js';
 import { isFromOtherEnvironment } from './fetch-environment.js';
@@ -60,7 +60,8 @@ export function loadRecords(
   if (directFile === undefined) return loadSnapshot(context, hostSource);
   const answer = readFileAnswer(context.system, hostSource, directFile);
   if (!answer.ok) return unread(answer.error);
-  return asLoaded(hostSource, pickFields(hostSource, answer.value), answer.value.records);
+  const picked = withConflict(hostSource, answer.value, pickFields(hostSource, answer.value));
+  return asLoaded(hostSource, picked, answer.value.records);
 }
 
 function unread(fault: Diagnostic): Outcome<LoadedRecords> {

@@ -1,13 +1,20 @@
 /** Turns the text of a CSV or JSON source into an answer, whether it is a file or a command's output. */
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import {
+  diagnostic,
+  hasErrors,
+  type Diagnostic,
+  type Outcome,
+} from '../../base/diagnostics/diagnostic.js';
 import { readSource } from '../load/read-source.js';
-import type { HostSource } from '../model/host-source.js';
+import type { HostRecord, HostSource } from '../model/host-source.js';
 import { textAt } from '../model/read.js';
 import type { System } from '../../base/platform/system.js';
 import type { OtherEncodings } from '../../base/source/decode.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { spanOf, type Source, type Spanned } from '../../base/source/source.js';
+import { whollySecret } from '../../base/secrecy/secret-sources.js';
+import { findConflictMarker } from '../../base/text/conflict-marker.js';
 import type { Answer, TextFault } from './answer.js';
 import { chooseRecords } from './list-records.js';
 import { listReadKeys } from './pick-fields.js';
@@ -45,9 +52,40 @@ export function parseAnswer(hostSource: HostSource, text: Source): Result<Answer
     hostSource.type === 'csv'
       ? readCsv(text, listReadKeys(hostSource))
       : readJsonRecords(text, textAt(hostSource.options, 'records'));
-  return answer.ok
-    ? ok(chooseRecords(hostSource, answer.value))
-    : fail(reportUnreadable(hostSource, answer.error));
+  if (!answer.ok) return fail(reportUnreadable(hostSource, findConflict(text) ?? answer.error));
+  // JSON with a conflict is never valid, but a table is. A line of `=` alone may just underline its title.
+  const mayHaveConflict = hostSource.type === 'csv' && text.text.includes('<<<<<<< ');
+  const conflict = mayHaveConflict ? findConflict(text) : undefined;
+  return ok({ ...chooseRecords(hostSource, answer.value), conflict });
+}
+
+function findConflict(file: Source): TextFault | undefined {
+  const marker = findConflictMarker(file.text);
+  if (marker === undefined) return undefined;
+  const { start, message, help } = marker;
+  return { span: { source: whollySecret(file), start, end: start }, message, help };
+}
+
+/**
+ * Names the merge conflict of a table in place of the errors that it causes. If there are none, because
+ * `where` or `invalid: skip` drops the markers, it is a warning.
+ */
+export function withConflict(
+  hostSource: HostSource,
+  { conflict }: Answer,
+  picked: Outcome<HostRecord[]>,
+): Outcome<HostRecord[]> {
+  if (conflict === undefined) return picked;
+  if (hasErrors(picked.diagnostics))
+    return { value: [], diagnostics: [reportUnreadable(hostSource, conflict)] };
+  const { span, message, help } = conflict;
+  const warning = diagnostic(
+    'source/merge-conflict',
+    span,
+    `${message}, so \`${hostSource.name}\` has the rows of both sides`,
+    { help },
+  );
+  return { ...picked, diagnostics: [warning, ...picked.diagnostics] };
 }
 
 export function reportUnreadable(

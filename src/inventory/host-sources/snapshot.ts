@@ -12,6 +12,7 @@ import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { readJson } from '../../formats/yaml/read/json.js';
 import { createRecord, type RawRecord, type StateVersion, type TextFault } from './answer.js';
 import { readSnapshotLines } from './snapshot-lines.js';
+import { findConflictMarker } from '../../base/text/conflict-marker.js';
 import { maxOf } from '../../base/data/arrays.js';
 
 const format = 1;
@@ -78,11 +79,10 @@ export function readSnapshot(file: Source): Result<Snapshot, TextFault> {
   const lines = readSnapshotLines(source);
   const read = readJson(lines?.head ?? source);
   if (!read.ok) {
-    const isConflict = /^<{7} /m.test(source.text);
-    return damaged(
-      isConflict ? 'it has an unresolved merge conflict' : read.error.message,
-      read.error.span,
-    );
+    const marker = findConflictMarker(source.text);
+    return marker === undefined
+      ? damaged(read.error.message, read.error.span)
+      : damaged('it has an unresolved merge conflict', { source, ...marker });
   }
   const root = read.value;
   const version = root.kind === 'map' ? readCount(root, 'format') : undefined;

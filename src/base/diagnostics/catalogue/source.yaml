@@ -302,6 +302,24 @@ source/split-at-spaces:
       hosts:
         - {each: racks, name: "${racks.name}", tags: ["${racks.stages}"]}
 
+source/merge-conflict:
+  cause: >-
+    The file of a CSV source has the markers of an unfinished merge. They cause no error here, because `where` or
+    `invalid: skip` drops them, but the rows of both sides become hosts.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks: {type: csv, file: hosts.csv, where: "state == 'up'", fields: {name: hostname}}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: "name,state\n<<<<<<< HEAD\nweb1,up\n=======\nweb2,up\n>>>>>>> main\n"
+  fix: >-
+    Keep the rows that are right, and remove the lines that start with `<<<<<<<`, `=======` and `>>>>>>>`.
+  corrected:
+    hosts.csv: |
+      name,state
+      web2,up
+
 source/newer-state:
   cause: >-
     The Terraform state in a source's `file` has a higher serial than the snapshot, and gives other records. Plays go on with the

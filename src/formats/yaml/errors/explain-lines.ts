@@ -6,21 +6,14 @@ import type { Source } from '../../../base/source/source.js';
 import { quoteValue } from '../advice.js';
 import { withoutComment } from './explain-values.js';
 import type { Explanation, ErrorContext } from './error-context.js';
+import { findConflictMarker } from '../../../base/text/conflict-marker.js';
 import { readLine } from '../../../base/yaml-tokens/lines.js';
 
 const structureError = /mapping entry|sequence entry|document separator|multiline key|mapping key/;
 
 /** Explains a Git conflict marker. No valid inventory line starts like one. */
 export function explainConflictMarker({ text }: ErrorContext): Explanation | undefined {
-  const marker = /^(?:<{7}(?= )|\|{7}(?= )|={7}(?=\r?$)|>{7}(?= ))/m.exec(text);
-  if (marker === null) return undefined;
-  const [sign] = marker;
-  return {
-    start: marker.index,
-    end: marker.index + sign.length,
-    message: `\`${sign}\` is a conflict marker from an unfinished merge`,
-    help: 'resolve the conflict and remove the lines that start with `<<<<<<<`, `=======` and `>>>>>>>`',
-  };
+  return findConflictMarker(text);
 }
 
 /** Explains a leading `[web]`, which indicates an Ansible INI inventory. */
