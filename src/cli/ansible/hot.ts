@@ -28,6 +28,7 @@ import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { isFromOtherEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 import { failureVariable } from './stored.js';
+import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 
 /** Another run may have begun a fetch while this one was reading, in milliseconds after its start. */
 const clockTolerance = 60_000;
@@ -238,7 +239,7 @@ function host(
     return failure(system, inReadingOrder(loaded.value, [...diagnostics, ...unknown]));
   const [resolvedHost] = resolved.value.hosts;
   if (!isKnown || resolvedHost === undefined) {
-    const help = suggestHost(name, loaded.value.inventory);
+    const help = helpForPattern(name) ?? suggestHost(name, loaded.value.inventory);
     const file = displayName(system, loaded.value.workspace.path);
     return {
       exitCode: 0,

@@ -40,6 +40,7 @@ import {
 } from '../inventory/with-inventory.js';
 import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
+import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 
 export const graphCommand = defineCommand({
   name: 'graph',
@@ -165,7 +166,10 @@ async function draw(
   if (format === 'text') {
     const { group = 'all', variables, output } = options;
     if (!read.groups.has(group))
-      return unknown(`unknown group \`${group}\``, suggestion(group, read.groups.keys()));
+      return unknown(
+        `unknown group \`${group}\``,
+        helpForPattern(group) ?? suggestion(group, read.groups.keys()),
+      );
     const only = focus.length === 0 ? undefined : branchesOf(focus, resolved.inventory, read);
     if (only?.groups.size === 0)
       throw new Misuse(

@@ -35,6 +35,7 @@ import { type PlaybookOptions, viewAsNamed } from '../../ansible/analysis/plays/
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { explainInProject } from './explain-in-project.js';
+import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 
 /** `explain PATH --all`. Throws a `Misuse` if `path` is not a path. */
 export function runExplainAll(
@@ -111,7 +112,10 @@ export function runExplainGroup(
     );
     const answer =
       group === undefined
-        ? notFound(`unknown group \`${name}\``, suggestion(name, read.groups.keys()))
+        ? notFound(
+            `unknown group \`${name}\``,
+            helpForPattern(name) ?? suggestion(name, read.groups.keys()),
+          )
         : explainGroup(resolved, read, group, json);
     return conclude(context, resolution, listUnmerged(resolution.inventory), answer);
   });

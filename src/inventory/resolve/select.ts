@@ -6,6 +6,7 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import type { Host, Inventory } from '../model/inventory.js';
 import { nowhere } from '../../base/source/source.js';
 import { suggestion } from '../../base/text/suggest.js';
+import { groupNamer, helpForPattern } from './pattern-help.js';
 import type { TagSet } from './tag-sets.js';
 import { shellWord } from '../../base/text/shell-word.js';
 
@@ -29,7 +30,9 @@ export function checkSelection(selection: Selection, inventory: Inventory): Diag
       .filter((name) => !knownNames.has(name))
       .map((name) =>
         diagnostic('resolve/unknown-selection', nowhere, `unknown ${kind} \`${name}\``, {
-          help: kind === 'host' ? suggestHost(name, inventory) : suggestion(name, knownNames),
+          help:
+            helpForPattern(name, names, groupNamer(kind, inventory)) ??
+            (kind === 'host' ? suggestHost(name, inventory) : suggestion(name, knownNames)),
         }),
       );
   const hosts =

@@ -9,6 +9,7 @@ import type { ResolvedInventory } from '../../../inventory/resolve/resolve.js';
 import { suggestion } from '../../../base/text/suggest.js';
 import type { Picture } from './picture.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
+import { helpForPattern } from '../../../inventory/resolve/pattern-help.js';
 
 /** A target of `--focus`. The group of a tag or service resolves to that tag or service. */
 export interface Focus {
@@ -62,7 +63,9 @@ export function findFocus(
   const noun = requestedKind ?? 'host, tag, service, upstream or group';
   return fail({
     message: `unknown ${noun} \`${name}\``,
-    help: suggestion(name, new Set(names.flatMap(([, kindNames]) => [...kindNames]))),
+    help:
+      helpForPattern(name) ??
+      suggestion(name, new Set(names.flatMap(([, kindNames]) => [...kindNames]))),
   });
 }
 
