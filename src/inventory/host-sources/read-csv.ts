@@ -25,6 +25,8 @@ interface Layout {
   /** How many of the wanted columns the header has, and how many columns in all. */
   readonly matches: number;
   readonly width: number;
+  /** How many of the first rows have the delimiter. */
+  readonly dividedRows: number;
 }
 
 const delimiters = [',', ';', '\t', '|'];
@@ -91,15 +93,20 @@ function findLayout(
     const { rows } = parseRows(withoutIndentedQuotes(head, delimiter), delimiter, maxTitleRows);
     const widths = rows.map(({ cells }) => cells.filter((cell) => cell.trim() !== '').length);
     const widest = widths.reduce((max, width) => Math.max(max, width), 0);
+    const dividedRows = rows.filter(({ cells }) => cells.length > 1).length;
     return rows.map(({ cells }, header) => {
       const names = new Set(cells.map(foldColumn));
       const matches = wanted.filter((key) => names.has(foldColumn(key))).length;
       // A title is much narrower than the table, but a header may lack a few names.
-      return { delimiter, header, matches, width: (widths[header] ?? 0) * 2 > widest ? widest : 0 };
+      const width = (widths[header] ?? 0) * 2 > widest ? widest : 0;
+      return { delimiter, header, matches, width, dividedRows };
     });
   });
-  const [best] = layouts.sort((a, b) => b.matches - a.matches || b.width - a.width);
-  return best ?? { delimiter: ',', header: 0, matches: 0, width: 0 };
+  // A cell such as `web|eu|prod` may have more items than the table has columns, but the header has no `|`.
+  const byRows = (a: Layout, b: Layout): number =>
+    a.matches === 0 ? b.dividedRows - a.dividedRows : 0;
+  const [best] = layouts.sort((a, b) => b.matches - a.matches || byRows(a, b) || b.width - a.width);
+  return best ?? { delimiter: ',', header: 0, matches: 0, width: 0, dividedRows: 0 };
 }
 
 /** The parser only recognizes a quote that directly follows the delimiter. */

@@ -66,13 +66,18 @@ function listGroups(choice: TagChoice): string[] {
 
 function readColumn(key: SurveyedKey, declared: Separators | undefined): TagChoice | undefined {
   const cells = [...new Set(key.values.map((value) => textOf(value)?.toLowerCase() ?? ''))];
-  const separators = declared ?? (placeKey.test(key.word) ? [] : findMarks(cells));
+  const separators = declared ?? (placeKey.test(key.word) ? [] : guessSeparators(cells));
   const choices = sortedSet(cells.flatMap((cell) => splitCell(cell, separators)));
   if (!choices.every((choice) => choice.length <= maxLabelLength && label.test(choice)))
     return undefined;
   return separators.length === 0
     ? { key, type: 'enum', choices, separators: undefined }
     : { key, type: 'list', choices, separators };
+}
+
+/** Besides the usual marks, people write a list as `web|db`, which needs no quotes in a CSV file. */
+function guessSeparators(cells: readonly string[]): Separators {
+  return [...findMarks(cells), ...(cells.some((cell) => cell.includes('|')) ? ['|'] : [])];
 }
 
 /** Reads a key of any source other than a table. */

@@ -6,6 +6,7 @@ import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { foldColumn } from '../../inventory/host-sources/check-paths.js';
 import { compileReader } from '../../inventory/host-sources/pick-fields.js';
 import type { Answer, RawRecord } from '../../inventory/host-sources/answer.js';
+import { reportUnreadable } from '../../inventory/host-sources/read-file-answer.js';
 import { chooseRecords } from '../../inventory/host-sources/list-records.js';
 import {
   hasSpacedWords,
@@ -23,6 +24,7 @@ import { chooseFields, type ChosenField, type ChosenFields } from './choose-fiel
 import { mapsNamesToAddresses } from './choose-identity.js';
 import { isLikelyTag, listTagNames } from './choose-tags.js';
 import { fetchAnswer } from './source-types.js';
+import { suggestWhere } from './suggest-where.js';
 import { reportEmpty, reportNameless, warnOfOmitted } from './suggest-messages.js';
 import {
   listKeys,
@@ -31,6 +33,7 @@ import {
   type Survey,
   type SurveyedKey,
   withSingleQuotes,
+  writeReference,
 } from './survey-records.js';
 import { parseKeyPath, writeKeyPath } from '../../inventory/host-sources/key-path.js';
 
@@ -66,6 +69,8 @@ export async function suggestSource(
 ): Promise<Outcome<SuggestedSections | undefined>> {
   const { value: answer, diagnostics } = await fetchAnswer(system, { ...hostSource, fields: [] });
   if (answer === undefined) return { value: undefined, diagnostics };
+  if (answer.conflict !== undefined)
+    return { value: undefined, diagnostics: [reportUnreadable(hostSource, answer.conflict)] };
   const where = hostSource.where && compileReader(hostSource.where);
   const all = listSuggested(hostSource, answer);
   const records = all.filter((record) => {
@@ -142,7 +147,7 @@ export function joinSuggestions(suggestions: readonly SuggestedSections[]): stri
 type NamedField = ChosenField & { readonly name: string; readonly enumName: string | undefined };
 
 function writeSections(
-  { name, options }: HostSource,
+  { name, options, where }: HostSource,
   survey: Survey,
   { fields: chosen, otherAddresses }: ChosenFields,
   defined: DefinedNames,
@@ -182,6 +187,7 @@ function writeSections(
       ...options.entries
         .filter(({ key }) => key !== 'fields')
         .map((entry) => `  ${writeOption(entry)}`),
+      ...(where === undefined ? suggestWhere(survey) : []).map((line) => `  # ${line}`),
       `  fields:  # from ${counted(survey.count, 'record')}`,
       ...fields.flatMap((field) =>
         field.use === 'text' ? [] : `    ${writeField(field, survey.isText)}`,
@@ -267,10 +273,7 @@ function writeField(
 ): string {
   const item = type === 'list' ? `list<${enumName ?? ''}>` : (enumName ?? type);
   const written = isOptional && item !== 'any' ? `${item} | null` : item;
-  const column =
-    isText && /^[a-z]\w*$/.test(foldColumn(key.path[0])) && key.word !== 'record'
-      ? key.word
-      : key.from;
+  const column = writeReference(key, isText);
   const filtered = filter && `${column} | ${filter}${isOptional ? ` if ${column} else none` : ''}`;
   const expression = filtered ?? column;
   const from = /^[\w.]+$/.test(expression)

@@ -106,6 +106,11 @@ export function listKeys(keys: readonly SurveyedKey[], limit = 60): string {
   return names.join(', ').replace(/[\p{C}\p{Zl}\p{Zp}]/gu, '?') + rest;
 }
 
+/** The shortest expression that reads a key. In a table, `host_name` finds the column `Host Name`. */
+export function writeReference({ path, word, from }: SurveyedKey, isText: boolean): string {
+  return isText && /^[a-z]\w*$/.test(foldColumn(path[0])) && word !== 'record' ? word : from;
+}
+
 export function withSingleQuotes(expression: string): string {
   return expression.replace(/\["([^"'\\]*)"\]/g, "['$1']");
 }
