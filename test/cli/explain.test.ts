@@ -137,7 +137,7 @@ describe('explain', () => {
     const { stdout } = await runCommandLine(shared, ['explain', 'x']);
     const lines = stdout.split('\n');
     expect(lines.find((line) => line.startsWith('ntp-server.a'))).to.match(
-      /^ntp-server\.a = 1 {2}inventory\.yaml:1:\d+ {2}tag web \(order 0\) {2}on the group inventory_values_[JQXZ]{32}$/,
+      /^ntp-server\.a = 1 +inventory\.yaml:1:\d+ {2}tag web \(order 0\) {2}on the group inventory_values_[JQXZ]{32}$/,
     );
     expect(lines.find((line) => line.startsWith('own'))).to.not.include('on the group');
     const json = await runCommandLine(shared, ['explain', 'x', 'ntp-server.b', '--json']);

@@ -57,6 +57,8 @@ const files = {
 const commands = [
   'tasks web1 --playbook site.yml',
   'tasks web1 --playbook release.yml',
+  'explain web1',
+  'explain web1 -v',
   'explain web1 shop_banner',
   'explain check/unknown-tag',
   'diff --tasks',
@@ -90,7 +92,7 @@ describe('the text for people, with Git', () => {
       expect(overlong.filter((line) => !line.includes(comment.slice(-40)))).to.deep.equal([]);
     });
 
-  for (const command of ['explain web1', 'diff --tasks', 'render web1'])
+  for (const command of ['explain web1 shop_banner', 'diff --tasks', 'render web1'])
     it(`keeps all words of \`${command}\` at any width`, async () => {
       const words = (await outputOf(system, command)).split(/\s+/);
       for (const width of [20, 47, 80])
@@ -108,7 +110,9 @@ describe('the text for people, with Git', () => {
     });
 
   it('does not break a value of several lines, such as the content of a file', async () => {
-    expect(await outputOf(system, 'explain web1', 80)).to.include(`shop_header = "${comment}\\n"`);
+    expect(await outputOf(system, 'explain web1 shop_header', 80)).to.include(
+      `shop_header = "${comment}\\n"`,
+    );
   });
 
   it('quotes a failing condition only in the text, and without its secret', async () => {

@@ -219,7 +219,12 @@ describe('a terminal', () => {
       const env = { TERM: 'dumb' };
       const { code, shown } = await runOnTerminal(tool, words, { cwd: workingFolder, env });
       expect(code).to.equal(0);
-      const text = shown.replaceAll('\r', '');
+      // The list of `explain` is bold, dim and cyan. Red would be the user's text.
+      const codes = words.includes('--color') ? [1, 2, 22, 36, 39] : [];
+      const text = codes.reduce(
+        (rest, colour) => rest.replaceAll(`\u001b[${colour}m`, ''),
+        shown.replaceAll('\r', ''),
+      );
       expect(text).to.include('31m');
       expect(linesOf(text).filter(isUnsafe)).to.deep.equal([]);
     });

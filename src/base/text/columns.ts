@@ -10,7 +10,7 @@ export function textWidth(text: string): number {
 }
 
 /** Escapes text for a terminal and truncates it to `width` columns with `…`. */
-function truncate(text: string, width: number): string {
+export function truncate(text: string, width: number): string {
   const cells = cellsOf(text);
   const firstCells = (count: number): string =>
     cells

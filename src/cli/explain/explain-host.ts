@@ -34,6 +34,8 @@ import { mentionIgnoredSetting } from '../inventory/passwords.js';
 import { failure } from '../terminal/report-failure.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
+import { openTerminal } from '../terminal/open-terminal.js';
+import { hostListingText } from '../../tools/query/explain/host-listing.js';
 import { recordOriginFinder } from '../../tools/query/explain/record-origins.js';
 import {
   findOrigins,
@@ -152,7 +154,7 @@ interface Findings {
 /** A short answer counts the unread files that can affect it, so it needs no warning about any. */
 function render(
   system: System,
-  { host = '', path, json }: ExplainRequest,
+  { host = '', path, json, colour }: ExplainRequest,
   { leaves, layers, context, inPlays }: Findings,
 ): Rendered {
   const { warnings, report } = inPlays;
@@ -160,12 +162,14 @@ function render(
     const all = { ...explainData(host, leaves, path !== undefined, context), ...inPlays.data };
     return { text: explanationToJson(all), warnings };
   }
-  const keys = path === undefined ? [] : (keysOf(layers, path) ?? [path]);
+  if (path === undefined) {
+    const layout = { terminal: openTerminal(system, colour), isVerbose: isVerbose(system) };
+    const listing = hostListingText({ host, leaves, layers, context }, layout);
+    return { text: listing + inPlays.text, warnings };
+  }
+  const keys = keysOf(layers, path) ?? [path];
   if (keys.length === 0)
-    return {
-      text: explainText(leaves, path !== undefined, context) + inPlays.text,
-      warnings,
-    };
+    return { text: explainText(leaves, true, context) + inPlays.text, warnings };
   const unreadFiles = warnings
     .filter(isOfEncryptedFile)
     .map(({ span }) => ({ kind: 'encrypted' as const, name: span.source.name }));

@@ -21,7 +21,6 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { listHostTasks } from '../../tools/tasks/list-tasks.js';
 import { tasksJson, tasksText } from '../../tools/tasks/tasks-text.js';
-import type { Terminal } from '../../tools/tasks/terminal-lines.js';
 import type { Context } from '../arguments/context.js';
 import { limitPatterns, argumentSource } from '../inventory/limit-patterns.js';
 import {
@@ -32,8 +31,7 @@ import {
 import { noteIgnoredSetting } from '../inventory/passwords.js';
 import { besideValuesText } from '../terminal/beside-values.js';
 import type { CommandResult } from '../terminal/output.js';
-import { painter } from '../terminal/painter.js';
-import { screenWidth } from '../terminal/screen.js';
+import { openTerminal } from '../terminal/open-terminal.js';
 import { failure } from '../terminal/report-failure.js';
 import { withHostHelp } from '../inventory/suggest-host.js';
 
@@ -93,7 +91,7 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
         exitCode: errors.length === 0 ? 0 : 1,
         stdout: json
           ? tasksJson(list)
-          : tasksText(list, { isVerbose, terminal: openTerminal(context) }),
+          : tasksText(list, { isVerbose, terminal: openTerminal(system, colour) }),
         isLaidOut: true,
         stderr:
           besideValuesText(system, [...listUnmerged(inventory), ...ofLimit], colour) +
@@ -102,25 +100,6 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
       };
     },
   );
-}
-
-/** The signs of a diff that have the same colours. */
-const colours = {
-  title: 'title',
-  file: '@',
-  module: '+',
-  doubt: '?',
-  failure: 'x',
-  aside: ' ',
-} as const;
-
-/** Undefined in a pipe. */
-function openTerminal({ system, colour }: Context): Terminal | undefined {
-  const width = screenWidth(system, 'stdout');
-  const paint = painter(system, colour);
-  return width === undefined
-    ? undefined
-    : { width, paint: (style, text) => paint(colours[style], text) };
 }
 
 const runTags = { type: 'list', env: ['ANSIBLE_RUN_TAGS'], ini: ['tags.run'] } as const;

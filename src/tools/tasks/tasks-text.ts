@@ -1,5 +1,6 @@
 /** Prints the tasks of a host: the summary, each play, and the notes. `pipe-lines.ts` and `terminal-lines.ts` lay out the tasks. */
 import { counted } from '../../base/text/counted.js';
+import type { Terminal } from '../../base/text/styled-terminal.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { phrasesOf, wrap } from '../../base/text/wrap.js';
 import { describeConditions } from '../render/describe-conditions.js';
@@ -7,7 +8,7 @@ import type { TaskStatus } from './describe-entry.js';
 import type { TaskList } from './list-tasks.js';
 import { pipeLines } from './pipe-lines.js';
 import { listRows } from './task-rows.js';
-import { terminalLines, type Terminal } from './terminal-lines.js';
+import { terminalLines } from './terminal-lines.js';
 
 export interface Layout {
   /** True to show the skipped tasks too, and all items of a long loop. */

@@ -10,6 +10,7 @@
  */
 import { maxOf } from '../../base/data/arrays.js';
 import { textWidth } from '../../base/text/columns.js';
+import type { Style, Terminal } from '../../base/text/styled-terminal.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { phrasesOf, wrap, type Phrase } from '../../base/text/wrap.js';
 import type { ListedTask, TaskStatus } from './describe-entry.js';
@@ -21,14 +22,6 @@ import {
   signs,
   type Row,
 } from './task-rows.js';
-
-type Style = 'title' | 'file' | 'module' | 'doubt' | 'failure' | 'aside';
-
-export interface Terminal {
-  readonly width: number;
-  /** Colours a text, or returns it unchanged. */
-  readonly paint: (style: Style, text: string) => string;
-}
 
 interface Table extends Terminal {
   /** The room for names beside the arguments; 0 if the arguments stand below them. */

@@ -88,11 +88,11 @@ export function explainText(
   withLosers: boolean,
   context: ExplainContext = {},
 ): string {
-  const { carrierOf = () => undefined, recordsAt = () => [], additions } = context;
+  const { carrierOf = () => undefined, additions } = context;
   const lines = (withLosers ? leaves : leaves.filter(isListedByDefault)).flatMap((leaf) => {
     const [first = '', ...rest] = withLosers
       ? linesWithLosers(leaf, context)
-      : [leafLine(leaf, recordsAt)];
+      : [leafLine(leaf, context)];
     const carrier = carrierIn(leaf, carrierOf);
     return [
       carrier === undefined ? first : `${first}  on the group ${carrier}`,
@@ -180,25 +180,31 @@ function carrierData(carrier: string | undefined): Pick<LeafJson, 'carrier'> {
 }
 
 /** Whether a leaf is listed when no path is given. Only values and conflicts are. */
-function isListedByDefault(leaf: Leaf): boolean {
+export function isListedByDefault(leaf: Leaf): boolean {
   return leaf.outcome === 'value' || isConflict(leaf);
 }
 
-function leafLine(leaf: Leaf, recordsAt: RecordOriginsAt): string {
-  const records = new Set(
-    leaf.winners.flatMap(({ span }) => recordsAt(span)).map(({ record }) => record),
-  );
-  const conflicts = leaf.losers.filter((loser) => loser.reason === 'conflict');
-  const origin = originText(leaf.remover === undefined ? leaf.winners : [leaf.remover]);
+function leafLine(leaf: Leaf, context: ExplainContext): string {
   return [
     headText(leaf),
-    origin,
-    ...[...records].map(recordText),
+    originText(leaf.remover === undefined ? leaf.winners : [leaf.remover]),
+    ...recordTexts(leaf, context),
     ...(leaf.rivals === undefined ? [] : [rivalsText(leaf)]),
-    ...conflicts.map(
-      (conflict) => `CONFLICT with ${displayText(conflict.node)}  ${originText([conflict])}`,
-    ),
+    ...conflictTexts(leaf),
   ].join('  ');
+}
+
+/** The records of host sources that a value is taken from. */
+export function recordTexts({ winners }: Leaf, { recordsAt }: ExplainContext): readonly string[] {
+  const origins = winners.flatMap(({ span }) => recordsAt?.(span) ?? []);
+  return [...new Set(origins.map(({ record }) => record))].map(recordText);
+}
+
+/** The values of other tags of the same order that contradict the winner. */
+export function conflictTexts({ losers }: Leaf): readonly string[] {
+  return losers
+    .filter((loser) => loser.reason === 'conflict')
+    .map((conflict) => `CONFLICT with ${displayText(conflict.node)}  ${originText([conflict])}`);
 }
 
 /** One place that sets a value. */
@@ -286,7 +292,7 @@ export function originText(contributions: readonly Pick<Contribution, 'span' | '
 }
 
 /** A script or plugin gives a value no line. */
-function hasNoLine({ span, layer }: Pick<Contribution, 'span' | 'layer'>): boolean {
+export function hasNoLine({ span, layer }: Pick<Contribution, 'span' | 'layer'>): boolean {
   return layer.rank !== undefined && layer.isUnread !== true && span.source.text === '';
 }
 

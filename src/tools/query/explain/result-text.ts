@@ -1,6 +1,5 @@
 /** Prints the result of a value's templates, and the variables that they read, as text or JSON. */
 import { toPublicCause } from '../../../ansible/templates/causes.js';
-import { counted } from '../../../base/text/counted.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
 import { isOldCoreNote, type ResultNote } from '../../../ansible/templates/notes.js';
 import type { Read } from '../../../ansible/templates/reads.js';
@@ -86,18 +85,15 @@ function describeResults(results: readonly TaskResult[]): Omit<LeafAddition, 're
   return { lines: results.flatMap(resultLines), data: { evaluations: data } };
 }
 
-export function playData({ play }: Place): PlayJson {
+export function playData({ play }: Pick<Place, 'play'>): PlayJson {
   return { name: play.name ?? null, place: locationData(play.node) };
 }
 
-/** A list of all variables has no room for reads and notes. */
 function resultLines(result: TaskResult): readonly string[] {
-  const { place, reads, notes } = result;
+  const { place, reads = [], notes } = result;
   const basis =
     place === undefined ? "with the inventory's values" : `in ${describePlay(place.play)}`;
   const head = `  evaluated  ${resultText(result)}  ${basis}`;
-  if (reads === undefined)
-    return [notes.length === 0 ? head : `${head}, with ${counted(notes.length, 'note')}`];
   // What plays could not read is listed below the explanation.
   const own = notes.flatMap(({ kind, text }) =>
     kind === 'gap' || kind === 'old-core' ? [] : text,
