@@ -36,6 +36,9 @@ import {
 import { explainText } from '../../tools/query/explain/explain-text.js';
 import { findDefinitions, findSetFor } from '../../ansible/analysis/definitions.js';
 import { findPlayEffects } from '../../ansible/analysis/answers/play-effects.js';
+import { findPreferredAliases } from '../../ansible/analysis/answers/preferred-aliases.js';
+import { aliasData, aliasLines } from '../../tools/query/explain/alias-text.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { hasValue } from '../../tools/query/explain/list-values.js';
 import {
   headlineOf,
@@ -95,7 +98,10 @@ export function answerText(explanation: Explanation, isVerbose: boolean): string
   if (!isVerbose) return shortAnswer(explanation);
   const { leaves, context, report } = explanation;
   const [head, own] = [headlineOf(explanation), explainText(leaves, true, context)];
-  return (own.startsWith(head) ? '' : head) + own + (report ? playsText(report) : '');
+  const aliases = aliasLines(report).map((line) => `${escapeControls(line)}\n`);
+  return (
+    (own.startsWith(head) ? '' : head) + own + aliases.join('') + (report ? playsText(report) : '')
+  );
 }
 
 /** Whether a file of the project sets a variable. */
@@ -136,6 +142,7 @@ async function explainVariable(listed: Subject, keys: Keys): Promise<PlayAdditio
     head,
     headResult: evaluated?.result && describeResult(evaluated.result),
     isDisputed,
+    aliases: await findPreferredAliases(subject, name),
     project,
     gaps: [...new Set([...project.gaps, ...answers.flatMap(({ gaps }) => gaps)])],
     elsewhere:
@@ -148,9 +155,9 @@ async function explainVariable(listed: Subject, keys: Keys): Promise<PlayAdditio
     leaves: head.leaves,
     warnings,
     text: '',
-    data: playsData(report),
+    data: { ...aliasData(report), ...playsData(report) },
     report,
-    hasNews: playsText(report) !== '',
+    hasNews: playsText(report) !== '' || report.aliases.length > 0,
   };
 }
 

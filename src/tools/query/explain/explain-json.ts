@@ -121,8 +121,17 @@ export interface SeenJson extends Pick<LeavesJson, 'leaves'> {
   readonly more_reads: boolean;
 }
 
+/** A variable that the connection plugin takes in place of the explained one. */
+export interface AliasJson extends OriginJson {
+  readonly variable: string;
+  readonly connection: string;
+  readonly value: RawJson;
+  readonly play: PlayJson | null;
+}
+
 /** What plays add to the document of one host. */
 export interface PlaysJson {
+  readonly preferred_aliases?: readonly AliasJson[];
   readonly plays?: readonly SeenJson[];
   readonly other_plays?: number;
   readonly set_elsewhere?: readonly PlaceJson[];

@@ -2,6 +2,7 @@
 import { isReadByAnsible } from '../../../ansible/analysis/answers/at-readers.js';
 import { joinAnswers } from '../../../ansible/analysis/answers/join-answers.js';
 import type { Answer, Read, Result } from '../../../ansible/analysis/answers/model.js';
+import type { PreferredAlias } from '../../../ansible/analysis/answers/preferred-aliases.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -26,6 +27,8 @@ export interface PlaysReport {
   readonly gaps: readonly Gap[];
   /** Where files set the variable that neither the inventory nor a play reads for the host. */
   readonly elsewhere: readonly Span[];
+  /** The variables that the host's connection takes in place of this one. */
+  readonly aliases: readonly PreferredAlias[];
   readonly project: Project;
 }
 

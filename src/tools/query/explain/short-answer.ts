@@ -16,6 +16,7 @@ import { pathText } from '../../../base/text/path-text.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { findEntry } from '../../../formats/yaml/node.js';
+import { aliasHeadline, aliasLines } from './alias-text.js';
 import { doubtLines } from './doubt-rows.js';
 import { listSome, partAt, assumedRead, otherHostRead } from './explain-plays-text.js';
 import {
@@ -60,7 +61,7 @@ export function shortAnswer(whole: Explanation): string {
   const rest = others.length - maxOtherValues;
   const notes = values.flatMap((value) => listNotes(value, context));
   const lines = [
-    headline(explanation, values),
+    headline(explanation, values) + aliasHeadline(report),
     ...(first ? [...placeLines(explanation, first), ...readLines(first)] : []),
     ...others
       .slice(0, maxOtherValues)
@@ -69,6 +70,7 @@ export function shortAnswer(whole: Explanation): string {
         ...readLines(value),
       ]),
     ...(rest > 0 ? [rowText('or', `${counted(rest, 'more value')}; --verbose lists all`)] : []),
+    ...aliasLines(report),
     ...keywordLines(whole),
     ...unreadLines(explanation),
     ...doubtLines({ ...explanation, notes }, keys),
