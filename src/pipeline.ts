@@ -124,14 +124,15 @@ interface Definitions {
   readonly workspace: Workspace;
   readonly declarations: Declarations | undefined;
   readonly sourced: SourcedDefinitions | undefined;
-  readonly includeDisabled: boolean;
+  /** Reads the environment, which would keep an output from being cached, only when it is called. */
+  readonly keepsDisabled: () => boolean;
 }
 
 /** Reads the records of host sources. Their fields can have declared types, so those come first. */
 function readHostSources(
   system: System,
   loaded: Outcome<Workspace>,
-  { snapshots, includeDisabled = includesDisabled(system) }: LoadOptions,
+  { snapshots, includeDisabled }: LoadOptions,
 ): Outcome<Definitions> {
   const workspace = loaded.value;
   const { path, files, complete, upstreams } = workspace;
@@ -142,8 +143,9 @@ function readHostSources(
   const sourced = files.some(usesHostSources)
     ? addSourceHosts(workspace, { system, inventory: path, ...snapshots }, types)
     : undefined;
+  const keepsDisabled = (): boolean => includeDisabled ?? includesDisabled(system);
   return {
-    value: { workspace, declarations: declared?.value, sourced: sourced?.value, includeDisabled },
+    value: { workspace, declarations: declared?.value, sourced: sourced?.value, keepsDisabled },
     diagnostics: [loaded, sourced, declared].flatMap((step) => step?.diagnostics ?? []),
   };
 }
@@ -155,7 +157,8 @@ function check({
   const { workspace, declarations, sourced } = definitions;
   const { upstreams } = workspace;
   const checked = assembleInventory(workspace, sourced);
-  const inventory = definitions.includeDisabled ? checked.value : withoutDisabled(checked.value);
+  const enabled = withoutDisabled(checked.value);
+  const inventory = enabled.allHosts && definitions.keepsDisabled() ? checked.value : enabled;
   const exports =
     inventory.exports.length === 0
       ? noExports

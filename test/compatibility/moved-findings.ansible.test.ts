@@ -37,8 +37,12 @@ const newChecks: readonly Code[] = [
   'lint/impossible-address',
   'lint/alias-wins',
   'lint/merged-group',
+  'lint/disabled-host',
+  'check/range-in-variable',
+  'resolve/transport-replaced',
   'source/null-field',
   'source/newer-state',
+  'source/merge-conflict',
   'source/split-at-spaces',
 ];
 

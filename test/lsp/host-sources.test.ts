@@ -33,7 +33,7 @@ function open(entry: string, head = declarations) {
 describe('the editor, for a host source,', () => {
   for (const [entry, labels] of [
     ['{each: |>}', ['racks', 'cloud']],
-    ['{name: a, amends: |>}', ['racks', 'cloud']],
+    ['{name: a, amends: |>}', ['racks', 'cloud', 'true', 'false']],
     ['{each: racks, name: "${|>"}', ['racks']],
     ['{name: "${cloud.|>", each: cloud}', ['id', 'disk']],
     ['each: racks\n    name: ${racks.|>', ['name', 'ip', 'port', 'role', 'note']],

@@ -5,6 +5,7 @@
  * `InventoryManager`.
  * Loads late: only `hosts --limit` and the editor need it.
  */
+import { describeDisabled, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { regexMatcher } from '../../inventory/expr/expressions.js';
 import { counted } from '../../base/text/counted.js';
@@ -199,7 +200,14 @@ function matcherOf(
   };
 }
 
-function noMatch({ groups, hosts }: ReadInventory, { value, span }: HostPattern): Diagnostic {
+function noMatch(inventory: ReadInventory, { value, span }: HostPattern): Diagnostic {
+  const { groups, hosts } = inventory;
+  const disabled = inventory.disabled?.find(({ name }) => name === value);
+  if (disabled !== undefined)
+    return diagnostic('ansible/no-match', span, describeDisabled(disabled), {
+      related: [locateDisabling(disabled)],
+      help: 'add `--include-disabled` to match it',
+    });
   if (controllerNames.has(value))
     return diagnostic('ansible/no-match', span, `\`${value}\` is not a host in the inventory`, {
       help: 'Ansible creates it implicitly, without variables; to include it here, add it to `hosts`',

@@ -7,6 +7,8 @@ import type { Data } from '../../inventory/model/component-data.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
+import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
+import type { Host } from '../../inventory/model/inventory.js';
 import { buildGroups, groupOfAll } from './groups.js';
 import { renameGroups } from './rename-groups.js';
 import type { UnconvertedGroup } from '../../inventory/resolve/unconverted-group.js';
@@ -24,6 +26,8 @@ export interface ReadInventory {
   readonly groups: ReadonlyMap<string, ReadGroup>;
   /** Every host, in the order in which they are read. */
   readonly hosts: ReadonlySet<string>;
+  /** The hosts that a typed inventory keeps from Ansible. */
+  readonly disabled?: readonly Host[];
   /** The hosts of a group and its descendants; empty for an unknown group. */
   membersOf(group: string): readonly string[];
 }
@@ -62,7 +66,8 @@ export function readBack(
   for (const { name, children } of sources)
     for (const groupName of [name, ...children]) add(groupName);
   const hosts = new Set(sources.flatMap((group) => group.hosts));
-  return { groups, hosts, membersOf: memberFinder(groups) };
+  const disabled = listLeftOut(resolved.inventory);
+  return { groups, hosts, disabled, membersOf: memberFinder(groups) };
 }
 
 /** Ansible was told neither the variables of a typed inventory's groups, nor its carrier groups. */

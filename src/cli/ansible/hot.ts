@@ -35,6 +35,7 @@ import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { isFromOtherEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 import { failureVariable } from './stored.js';
+import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 
 /** Another run may have begun a fetch while this one was reading, in milliseconds after its start. */
 const clockTolerance = 60_000;
@@ -260,7 +261,7 @@ function explainAbsence(system: System, name: string, loaded: LoadedInventory): 
   const disabled = listLeftOut(loaded.inventory).find((host) => host.name === name);
   if (disabled !== undefined)
     return `${describeDisabled(disabled)} (${formatLocation(locateDisabling(disabled).span)}); add --include-disabled to get its variables`;
-  const help = suggestHost(name, loaded.inventory);
+  const help = helpForPattern(name) ?? suggestHost(name, loaded.inventory);
   const file = displayName(system, loaded.workspace.path);
   return `unknown host ${JSON.stringify(name)} in ${file}${help === undefined ? '' : `; ${help.replaceAll('`', '')}`}`;
 }

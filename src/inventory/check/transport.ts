@@ -4,7 +4,7 @@
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { FileDefinitions, HostDefinition, Inventory } from '../model/inventory.js';
-import { findField, hasFields, type Transport, type TransportField } from '../model/transport.js';
+import { findField, hasFields, settingsOf, type Transport, type TransportField } from '../model/transport.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { textOf } from '../model/read.js';
 import { safeName } from '../model/safe-name.js';
@@ -228,9 +228,10 @@ function findClashes(definition: HostDefinition): Diagnostic[] {
   if (transport === undefined || !vars?.entries.some((entry) => entry.key.startsWith('ansible')))
     return [];
   const set = transportNames(transport);
+  const nulls = new Set<Span>(settingsOf(transport).filter(({ value }) => value.kind === 'null'));
   return vars.entries.flatMap((entry) => {
     const transportSpan = set.get(safeName(entry.key));
-    if (transportSpan === undefined) return [];
+    if (transportSpan === undefined || nulls.has(transportSpan)) return [];
     const isDefault = !isWrittenBy(definition, transportSpan);
     return [
       diagnostic(

@@ -96,6 +96,7 @@ const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/unlisted-host',
   'lint/lost-keyword',
   'lint/misdirected-task',
+  'lint/disabled-host',
   'lint/range-in-pattern',
 ];
 

@@ -41,6 +41,7 @@ const seriousCodes: readonly Code[] = [
   'lint/ignored-port',
   'lint/merged-group',
   'lint/range-in-pattern',
+  'lint/disabled-host',
   'lint/impossible-address',
   'lint/misspelled-setting',
   'lint/alias-wins',

@@ -4,6 +4,7 @@
  */
 import { indexNames } from '../../../ansible/analysis/name-index.js';
 import { findWrittenUses } from '../../../ansible/analysis/uses.js';
+import { transportKinds } from '../../../ansible/layers/transport-layers.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
@@ -44,9 +45,7 @@ export function findMisspelledSettings(
 function listTransportOptions(hosts: LintedHosts | undefined): readonly Variable[] {
   const options = new Map<string, Variable>();
   for (const { layers } of hosts?.views.all[0]?.listHosts() ?? [])
-    for (const layer of layers.filter(
-      ({ kind }) => kind === 'transport' || kind === 'host_defaults',
-    ))
+    for (const layer of layers.filter(({ kind }) => transportKinds.has(kind)))
       for (const entry of layer.vars.entries)
         if (!settingNames.has(entry.key))
           options.set(identifyEntry(entry), { name: entry.key, layer, entry });
