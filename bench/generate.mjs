@@ -116,6 +116,32 @@ export function generate(shape, count, variables = 'hosts') {
   return `${lines.join('\n')}\n`;
 }
 
+/**
+ * The hosts of `fleet` as a mixed fleet has them: each site's tag has the transport, with a bastion, and
+ * every tenth host has an amendment.
+ */
+export function generateSites(count) {
+  const { hosts } = describeFleet(count);
+  const amendments = hosts
+    .filter((_, index) => index % 10 === 0)
+    .map(({ name }, index) => {
+      const change = byTurns(index, [
+        'vars: {channel: canary}',
+        'transport: {port: 2222}',
+        'disabled: new disk',
+      ]);
+      return `  - {name: ${name}, amends: true, ${change}}\n`;
+    });
+  const withTransport = (line, site) => {
+    const gate = hosts.find(({ tags }) => tags.includes(site)).name;
+    return `${line}\n    transport: {type: ssh, user: admin, proxy_jump: {host: ${gate}}}`;
+  };
+  const text = generate('fleet', count)
+    .replace(/\{type: ssh, (host: [\d.]+), user: admin\}/g, '{$1}')
+    .replace(/^ {2}(site\d+):$/gm, withTransport);
+  return text + amendments.join('');
+}
+
 function tagVars(tag) {
   const own = Array.from({ length: 7 }, (_, index) => [
     `own_${tag}_${index}`,

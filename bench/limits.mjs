@@ -2,6 +2,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { generate, generateSites } from './generate.mjs';
 import { cost, measure, measureInTurn, table } from './measure.mjs';
 import { judge } from './verdict.mjs';
 
@@ -10,8 +11,8 @@ const startUpRounds = 41;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** The longest that `--list` may take, as a multiple of an empty script. */
-const maxRatios = { small: 3.5, withUpstream: 4.8 };
+/** The longest that `--list` may take, as a multiple of an empty script, or for `sites` of a plain fleet. */
+const maxRatios = { small: 3.5, withUpstream: 4.8, sites: 1.3 };
 
 /** Compares commands on small examples with an empty script. The run fails if `--list` misses a limit. */
 export function measureStartUp({ work, tool, env, warm }) {
@@ -66,6 +67,24 @@ ${table(
   ['command', 'time', 'limit'],
   rows.map(([title, , , limit], index) => [title, cell(times[index]), limit ? `${limit}×` : '']),
 )}`;
+}
+
+/** Compares a fleet whose hosts each have their transport with one that has it on tags, and amendments. */
+export function measureSites({ work, tool, env }, rounds) {
+  const commands = [generate('fleet', 10_000), generateSites(10_000)].map((text, index) => {
+    const file = join(work, `sites-${index}.yaml`);
+    writeFileSync(file, text);
+    return { command: [tool, file, '--list'], env, expected: 'ungrouped' };
+  });
+  const [plain, sites] = measureInTurn(commands, rounds * 5);
+  judge('sites: `--list`', sites.seconds / plain.seconds, maxRatios.sites);
+  return `## Transports on tags\n\n${table(
+    ['10,000 hosts', '`--list`'],
+    [
+      ['each with its own transport', cost(plain)],
+      ["with a bastion on each site's tag, and 1,000 amendments", cost(sites)],
+    ],
+  )}`;
 }
 
 /** Returns the section with the time and memory of `--list` on very large inventories. */

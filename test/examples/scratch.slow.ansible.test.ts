@@ -86,6 +86,7 @@ const plays: readonly (readonly [string, string])[] = [
   ['company/summary.yml', 'company/web/staging/inventory.yaml'],
   ['environments/summary.yml', 'environments/production/inventory.yaml'],
   ['environments/summary.yml', 'environments/staging/inventory.yaml'],
+  ['fleet/summary.yml', 'fleet/inventory.yaml'],
   ['inventory/summary.yml', 'inventory/richt.yaml'],
   ['spreadsheet/summary.yml', 'spreadsheet/inventory.yaml'],
   ['upstream/web.yml', 'upstream/web/inventory.yaml'],

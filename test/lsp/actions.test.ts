@@ -91,7 +91,11 @@ const fixes: readonly (readonly [string, string, string])[] = [
     'ssh, user: ops, host: web, port: 2}',
   ],
   ['hosts: [{name: x, transport: {type: telnet}}]', 'Replace with `ssh`', '{type: ssh}'],
-  ['hosts: [{name: x, transport: {extra_args: v}}]', 'Add `type: ssh`', '{type: ssh, extra_args: v}'],
+  [
+    'hosts: [{name: x, transport: {extra_args: v}}]',
+    'Add `type: ssh`',
+    '{type: ssh, extra_args: v}',
+  ],
   [`${service}processes: {a: {unit: a.service}}`, 'Add `type: systemd`', '{type: systemd, unit'],
   [
     `${service}binaries:\n      a:\n        type: deb\n        package: app=1.2`,

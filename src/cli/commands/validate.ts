@@ -9,7 +9,7 @@ import { displayName } from '../../base/source/display-name.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
-import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
+import { disabledFlag, flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories, takeUnconverted } from '../several/choose-inventories.js';
 import type { Targets } from '../../tools/discover/targets.js';
@@ -54,6 +54,7 @@ export const validateCommand = defineCommand({
       description: 'print what --fix would change as a diff without writing anything',
     },
     ...selection,
+    ...disabledFlag,
     ...unconvertedFlags,
     strict: flags.strict,
     watch: flags.watch,

@@ -4,12 +4,18 @@
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { FileDefinitions, HostDefinition, Inventory } from '../model/inventory.js';
-import { findField, hasFields, settingsOf, type Transport, type TransportField } from '../model/transport.js';
+import {
+  findField,
+  hasFields,
+  settingsOf,
+  type Transport,
+  type TransportField,
+} from '../model/transport.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { textOf } from '../model/read.js';
 import { safeName } from '../model/safe-name.js';
 import { connectionPlugins } from '../model/connection.js';
-import { disableDefaultHelp, transportNames } from '../model/transport-names.js';
+import { disableDefaultHelp, sshFieldOf, transportNames } from '../model/transport-names.js';
 import { suggestName } from '../../formats/yaml/advice.js';
 import type { Entry, MapNode } from '../../formats/yaml/node.js';
 import { isIPv6 } from '../../base/text/address.js';
@@ -39,6 +45,7 @@ export function checkTransports(
   const diagnostics = shared.flatMap(({ transport }) => checkTransport(transport, true));
   const clashes = new Map<string, Diagnostic>();
   const addClashes = (definition: HostDefinition): void => {
+    if (definition.vars === undefined) return;
     for (const clash of findClashes(definition))
       memo(clashes, `${clash.span.start} ${clash.span.source.path}`, () => clash);
   };
@@ -245,11 +252,16 @@ function findClashes(definition: HostDefinition): Diagnostic[] {
               message: `${describeTransportOwner(definition, transportSpan)} sets it here`,
             },
           ],
-          help: isDefault
-            ? `remove the variable; or, to use its value, ${disableDefaultHelp(transport, safeName(entry.key))}`
-            : 'keep one of them',
+          help: isDefault ? adviseOverride(transport, safeName(entry.key)) : 'keep one of them',
         },
       ),
     ];
   });
+}
+
+/** Says how a host gets its own value for a variable that an inherited transport sets. */
+function adviseOverride(transport: Transport, variable: string): string {
+  return variable === 'ansible_user' || variable === 'ansible_port'
+    ? `move it to the host's transport: \`transport: {${sshFieldOf(variable)}: …}\``
+    : `remove the variable; or, to use its value, ${disableDefaultHelp(transport, variable)}`;
 }

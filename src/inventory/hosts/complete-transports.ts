@@ -85,7 +85,7 @@ function complete(definition: HostDefinition, inherited: Layers): Completion {
   const completed =
     lower === definition.transport && inherited.length === 0
       ? definition
-      : { ...definition, transport: lower, inherited, written: asWritten(definition) };
+      : withTransport(definition, lower, inherited);
   return { original: definition, inherited, completed, losses };
 }
 
@@ -137,11 +137,34 @@ function addOwnLayers(inherited: Layers, definition: HostDefinition): Layers {
 
 /**
  * Keeps the order of amendments from mattering. One without a type must meet the kind that another
- * brings, and a null option must meet the same options below it.
+ * brings, and one without options comes after those whose null options it drops.
  */
 function rankAmendment({ transport }: TransportLayer): number {
   if (transport?.type === 'untyped') return 2;
-  return transport?.type === 'plugin' && transport.options !== undefined ? 1 : 0;
+  return transport?.type === 'plugin' && transport.options === undefined ? 1 : 0;
+}
+
+/** Names each field, because a copy with `...` makes large inventories noticeably slower. */
+function withTransport(
+  definition: HostDefinition,
+  transport: Transport | undefined,
+  inherited: Layers,
+): { readonly [Field in keyof Required<HostDefinition>]: HostDefinition[Field] } {
+  const { name, tags, vars, optOut, disabled, entry, record, amended } = definition;
+  const written = asWritten(definition);
+  return {
+    name,
+    tags,
+    transport,
+    vars,
+    optOut,
+    disabled,
+    written,
+    inherited,
+    entry,
+    record,
+    amended,
+  };
 }
 
 /**

@@ -90,8 +90,7 @@ function buildHost(node: Node): HostDefinition | undefined {
     else if (key === 'disabled') disabled = disabledOf(value);
     else hasEntry ||= key === 'each' || (key === 'amends' && boolOf(value) !== false);
   }
-  const usual = { name, tags, transport, vars, optOut, written: undefined };
-  const host = disabled === undefined ? usual : { ...usual, disabled };
+  const host = { name, tags, transport, vars, optOut, disabled, written: undefined };
   return hasEntry ? withSourceEntry(host, node) : host;
 }
 

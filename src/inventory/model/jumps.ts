@@ -21,13 +21,3 @@ export function jumpHostOf({ value }: Pick<TransportField, 'value'>): Name | und
 export function ownJump({ transport }: TransportOwner): TransportField | undefined {
   return findField(transport, 'proxy_jump');
 }
-
-/**
- * Whether a host uses another inventory host as its jump host. Must be fast: it is called for every
- * host.
- */
-export function jumpsThroughHost({ transport }: TransportOwner): boolean {
-  if (transport?.type !== 'ssh') return false;
-  for (const { value } of transport.fields) if (value.kind === 'map') return true;
-  return false;
-}

@@ -4,9 +4,15 @@
  * Loads late: only inventories with jump hosts, or with connection variables beside transports, need it.
  */
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import { isConnectionVariable } from '../model/connection.js';
 import type { Host, Inventory } from '../model/inventory.js';
 import { connectionReader, type ReadConnection } from './connection-settings.js';
-import { findEndpoint, separateSockets, type Endpoint } from './control-sockets.js';
+import {
+  findEndpoint,
+  separateSockets,
+  sharedAddressTester,
+  type Endpoint,
+} from './control-sockets.js';
 import { hostDescriber } from './host-list.js';
 import { warningCollector, type Warn } from './host-warnings.js';
 import { addJumpArguments } from './jump-hosts.js';
@@ -22,21 +28,34 @@ import {
 } from './transport-overrides.js';
 import type { TransportVariable } from './transport.js';
 
+interface ConnectOptions {
+  readonly selection: Selection;
+  /** The names of all variables in the inventory. */
+  readonly names: readonly string[];
+  /** True if Ansible does not get the disabled hosts. */
+  readonly omitsDisabled: boolean;
+}
+
 /** Returns the inventory with complete transports. Only the selected hosts get messages. */
 export function connectHosts(
   inventory: Inventory,
-  selection: Selection,
-  omitsDisabled: boolean,
+  { selection, names, omitsDisabled }: ConnectOptions,
 ): Outcome<Inventory> {
   const { read, warn, diagnostics } = prepare(inventory, selection);
   const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
+  const hasVariables = [...names, ...composed].some(isConnectionVariable);
+  // Reading a connection is costly, and tells nothing new if only the fields of the transport decide it.
+  const needsReading = ({ definition }: Host): boolean =>
+    hasVariables || definition.transport?.type === 'plugin';
   const withAliases = inventory.hosts.map((host) => {
-    if (host.definition.transport === undefined) return host;
+    if (host.definition.transport === undefined || !needsReading(host)) return host;
     return imply(host, overrideAliases(host, read(host), warn));
   });
   const withJumps = addJumpArguments(withAliases, read, { composed, omitsDisabled }, warn);
   const endpoints: Endpoint[] = [];
+  const mayShareSocket = hasVariables ? () => true : sharedAddressTester(withJumps);
   for (const host of withJumps) {
+    if (!needsReading(host) && !mayShareSocket(host)) continue;
     const connection = read(host);
     // Only now does the transport have the arguments for a jump through another host.
     if (host.definition.transport !== undefined)
@@ -50,12 +69,12 @@ export function connectHosts(
     if (endpoint !== undefined) endpoints.push(endpoint);
   }
   const sockets = separateSockets(endpoints, warn);
-  const hosts = withJumps.map((host) => {
+  const addSocket = (host: Host): Host => {
     const value = sockets.get(host);
-    return value === undefined || composed.has('ansible_control_path')
-      ? host
-      : imply(host, [{ name: 'ansible_control_path', value }]);
-  });
+    return value === undefined ? host : imply(host, [{ name: 'ansible_control_path', value }]);
+  };
+  const keepsSockets = sockets.size === 0 || composed.has('ansible_control_path');
+  const hosts = keepsSockets ? withJumps : withJumps.map(addSocket);
   return { value: { ...inventory, hosts }, diagnostics: diagnostics() };
 }
 

@@ -5,8 +5,10 @@
  * where the inventory chooses the socket, there is a warning.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { shortHash } from '../../base/data/short-hash.js';
+import { identifyPlugin } from '../model/connection.js';
+import { findField } from '../model/transport.js';
 import { ownJump } from '../model/jumps.js';
 import type { Host } from '../model/inventory.js';
 import { textOf } from '../model/read.js';
@@ -55,6 +57,30 @@ export function separateSockets(
       if (haveSeveralRoutes(sharing)) reportSharing(sharing, warn);
   }
   return paths;
+}
+
+/**
+ * Returns a function that says whether a host may have the address of another, for hosts whose
+ * variables have no connection setting. If only a play can tell some address, any host may.
+ */
+export function sharedAddressTester(hosts: readonly Host[]): (host: Host) => boolean {
+  const firstWith = new Map<string, Host>();
+  const sharing = new Set<Host>();
+  for (const host of hosts) {
+    const { transport } = host.definition;
+    // A plugin whose name is not known counts as ssh.
+    if (
+      transport?.type === 'plugin' &&
+      identifyPlugin(publicText(transport.connection) ?? 'ssh') === 'ssh'
+    )
+      return () => true;
+    const written = findField(transport, 'host')?.value;
+    const address = written === undefined ? host.name : publicText(written);
+    if (address === undefined) return () => true;
+    const first = memo(firstWith, (host.address ?? address).toLowerCase(), () => host);
+    if (first !== host) sharing.add(first).add(host);
+  }
+  return (host) => sharing.has(host);
 }
 
 /** A route with a template may differ from host to host. */

@@ -4,7 +4,7 @@
  * read from the jump host's `hostvars` during the play.
  */
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
-import { memo } from '../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { usesSsh, type Setting } from '../model/connection.js';
 import { jumpHostOf, ownJump } from '../model/jumps.js';
 import { isDisabled, locateDisabling } from '../model/disabled-hosts.js';
@@ -72,25 +72,33 @@ export function addJumpArguments(
   { composed, omitsDisabled }: JumpContext,
   warn: Warn,
 ): readonly Host[] {
-  let byName: ReadonlyMap<string, Host> | undefined;
+  const byName = once(() => {
+    const named = new Map<string, Host>();
+    for (const host of hosts) named.set(host.name, host);
+    return named;
+  });
   const routes = new Map<string, Route>();
-  const nodes = new Map<TransportField, Node | undefined>();
-  const gates = new Map<Host, WrittenConnection>();
+  // Thousands of hosts may share the jump of a tag or of `host_defaults`.
+  const prepare = oncePerObject((jump: TransportField) => {
+    const name = jumpHostOf(jump)?.name;
+    if (name === undefined) return undefined;
+    const route = memo(routes, name, () => findRoute(name, byName(), read, composed));
+    const gate = byName().get(name);
+    const check =
+      route.args === undefined ? () => tooManyHops(jump) : gate && gateChecker(jump, gate, read);
+    return { node: argumentNode(route, jump.value), check, disabledHop: route.disabledHop };
+  });
   return hosts.map((host) => {
     const jump = ownJump(host.definition);
-    const name = jump && jumpHostOf(jump)?.name;
-    if (jump === undefined || name === undefined) return host;
-    const named = (byName ??= new Map(hosts.map((candidate) => [candidate.name, candidate])));
-    const route = memo(routes, name, () => findRoute(name, named, read, composed));
-    const gate = named.get(name);
-    const warning =
-      route.args === undefined
-        ? tooManyHops(jump)
-        : gate && checkGate(jump, gate, memo(gates, gate, read), () => read(host));
+    const prepared = jump && prepare(jump);
+    if (jump === undefined || prepared === undefined) return host;
+    const { node, check, disabledHop } = prepared;
+    const warning = check?.(host);
     if (warning !== undefined) warn(host, warning);
-    if (omitsDisabled && route.disabledHop !== undefined && !isDisabled(host))
-      warn(host, needsHostvars(jump, route.disabledHop));
-    return { ...host, jump: memo(nodes, jump, () => argumentNode(route, jump.value)) };
+    if (omitsDisabled && disabledHop !== undefined && !isDisabled(host))
+      warn(host, needsHostvars(jump, disabledHop));
+    const { name, definition, address, implied } = host;
+    return { name, definition, address, jump: node, implied };
   });
 }
 
@@ -201,32 +209,38 @@ function needsHostvars({ value }: TransportField, hop: Host): HostWarning {
   };
 }
 
-/** Finds what Ansible uses to reach a jump host, but ssh cannot use for a jump. */
-function checkGate(
+/**
+ * Finds what Ansible uses to reach a jump host, but ssh cannot use for a jump. Returns a function that
+ * gives the warning for a host behind it; undefined if there is nothing to warn about.
+ */
+function gateChecker(
   jump: TransportField,
-  { name }: Host,
-  gate: WrittenConnection,
-  readTarget: () => WrittenConnection,
-): HostWarning | undefined {
+  jumpHost: Host,
+  read: ReadConnection,
+): ((target: Host) => HostWarning | undefined) | undefined {
+  const { name } = jumpHost;
+  const gate = read(jumpHost);
   const warning = { code: 'resolve/jump-setting', span: jump.value } as const;
   const { chosenBy } = gate;
   // A transport of another type is an error of its own.
   if (!usesSsh(gate.plugin) && chosenBy !== undefined && chosenBy.layer !== 'transport')
-    return {
+    return () => ({
       ...warning,
       message: (hosts) => `Ansible does not reach \`${name}\`, the jump host of ${hosts}, by ssh`,
       related: [{ span: chosenBy.span, message: 'its connection is set here' }],
       help: 'if it has an ssh server too, write its address as a string: `proxy_jump: admin@192.0.2.1`',
-    };
+    });
   const secret = gate.get('keyFile') ? undefined : (gate.get('key') ?? gate.get('password'));
   if (secret === undefined) return undefined;
-  const target = readTarget();
-  const own = target.get('key') ?? target.get('password');
-  if (own !== undefined && identical(own.value, secret.value)) return undefined;
-  return {
-    ...warning,
-    message: (hosts) => `\`${secret.name}\` of \`${name}\` is not used for the jump to ${hosts}`,
-    related: [{ span: secret.span, message: 'it is set here' }],
-    help: `ssh can only log in to a jump host with a key file or an agent: give \`${name}\` an \`identity_file\``,
+  return (host) => {
+    const target = read(host);
+    const ofTarget = target.get('key') ?? target.get('password');
+    if (ofTarget !== undefined && identical(ofTarget.value, secret.value)) return undefined;
+    return {
+      ...warning,
+      message: (hosts) => `\`${secret.name}\` of \`${name}\` is not used for the jump to ${hosts}`,
+      related: [{ span: secret.span, message: 'it is set here' }],
+      help: `ssh can only log in to a jump host with a key file or an agent: give \`${name}\` an \`identity_file\``,
+    };
   };
 }

@@ -99,7 +99,7 @@ function resolveSelected(
     return outcome.value;
   };
   const inventory = needsConnecting(original, merger.names)
-    ? collect(connectHosts(original, selection, omitsDisabled))
+    ? collect(connectHosts(original, { selection, names: merger.names, omitsDisabled }))
     : original;
   const members = selectHosts(inventory, selection);
   const hosts = resolveHosts(members, selection, merger);

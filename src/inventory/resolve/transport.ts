@@ -1,7 +1,7 @@
 /** The variables that a host's transport sets. Each value has the span of its transport field. */
 import type { Host } from '../model/inventory.js';
 import { sshVariables } from '../model/transport-names.js';
-import type { PluginTransport, Transport } from '../model/transport.js';
+import { findField, type PluginTransport, type Transport } from '../model/transport.js';
 import type { MapNode, Node, StringNode, UnsafeNode } from '../../formats/yaml/node.js';
 import type { Span } from '../../base/source/source.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -29,6 +29,11 @@ export function transportVariables(host: Host): readonly TransportVariable[] {
   return sorted([...byName.values()]);
 }
 
+/** The fields of ssh in the order of their variables, all of which sort after `ansible_connection`. */
+const sortedFields = [...sshVariables]
+  .map(([key, name]) => ({ key, name }))
+  .sort((a, b) => byCodePoint(a.name, b.name));
+
 /** The variables that a transport sets on a host with this address from a range, and this jump. */
 export function writtenVariables(
   transport: Transport | undefined,
@@ -55,13 +60,12 @@ export function writtenVariables(
     case 'ssh':
     case 'untyped': {
       const variables = transport.type === 'ssh' ? [connection('ssh', transport)] : [];
-      for (const { key, value } of transport.fields) {
-        const name = sshVariables.get(key);
-        const emittedValue = value.kind === 'map' ? jump : emitted(key, value, address);
-        if (name !== undefined && emittedValue !== undefined)
-          variables.push({ name, value: emittedValue });
+      for (const { key, name } of sortedFields) {
+        const value = findField(transport, key)?.value;
+        const emittedValue = value?.kind === 'map' ? jump : value && emitted(key, value, address);
+        if (emittedValue !== undefined) variables.push({ name, value: emittedValue });
       }
-      return sorted(variables);
+      return variables;
     }
   }
 }

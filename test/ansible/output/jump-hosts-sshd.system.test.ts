@@ -14,6 +14,14 @@ import { writeInventory } from '../../support/tool.js';
 const execute = promisify(execFile);
 const versions = await ansibleVersions();
 
+/** The settings with which Ansible keeps a connection open, and would reuse it for the same address. */
+const sharedConnections = (network: { clients: string; folder: string }, version: string) => ({
+  PATH: [network.clients, toolPath()].join(delimiter),
+  ANSIBLE_SSH_ARGS: '-o ControlMaster=auto -o ControlPersist=3s',
+  ANSIBLE_SSH_CONTROL_PATH_DIR: join(network.folder, version),
+  ANSIBLE_TIMEOUT: '60',
+});
+
 describe('two jump hosts on real servers', () => {
   let network: Awaited<ReturnType<typeof startSshServers<'outer' | 'inner' | 'app'>>>;
   const folder = temporaryFolder();
@@ -72,15 +80,7 @@ hosts:
       const { code, stdout, stderr } = await ansible.run(
         'ansible-playbook',
         ['-i', inventory, 'play.yml'],
-        {
-          cwd: folder,
-          env: {
-            PATH: [network.clients, toolPath()].join(delimiter),
-            ANSIBLE_SSH_ARGS: '-o ControlMaster=auto -o ControlPersist=3s',
-            ANSIBLE_SSH_CONTROL_PATH_DIR: join(network.folder, ansible.version),
-            ANSIBLE_TIMEOUT: '60',
-          },
-        },
+        { cwd: folder, env: sharedConnections(network, ansible.version) },
       );
       expect(code, stdout + stderr).to.equal(0);
       expect(loginsSince(before)).to.deep.equal([2, 1, 2]);
@@ -96,4 +96,50 @@ hosts:
     expect(stdout).to.equal('app\n');
     expect(loginsSince(before)).to.deep.equal([1, 1, 1]);
   });
+});
+
+describe('two sites whose hosts have the same address and user', () => {
+  let network: Awaited<ReturnType<typeof startSshServers<'eu' | 'us' | 'app'>>>;
+  const folder = temporaryFolder();
+  let inventory = '';
+
+  before(async () => {
+    network = await startSshServers(['eu', 'us', 'app']);
+    const { servers, knownHosts } = network;
+    const login = (name: keyof typeof servers) =>
+      `type: ssh, port: ${servers[name].port}, user: ${name}, identity_file: ${servers[name].key}, extra_args: -F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${knownHosts} -o HostKeyAlias=${name}`;
+    inventory = writeInventory(
+      folder,
+      `
+tags:
+  eu: {transport: {${login('app')}, proxy_jump: {host: gate-eu}}}
+  us: {transport: {${login('app')}, proxy_jump: {host: gate-us}}}
+hosts:
+  - {name: gate-eu, tags: [eu], transport: {${login('eu')}, host: 127.0.0.1}}
+  - {name: gate-us, tags: [us], transport: {${login('us')}, host: 127.0.0.1}, disabled: true}
+  - {name: db-eu, tags: [eu], transport: {host: 127.0.0.1}}
+  - {name: db-us, tags: [us], transport: {host: 127.0.0.1}}
+`,
+    );
+    writeFileSync(
+      join(folder, 'play.yml'),
+      '- {hosts: "db-*", gather_facts: false, serial: 1, tasks: [{raw: \'test "$USER" = app\'}]}\n',
+    );
+  });
+  after(() => {
+    network.stop();
+  });
+
+  for (const ansible of versions)
+    it(`are each reached through the bastion of their tag by ${ansible.label}`, async () => {
+      const logins = () => Object.values(network.servers).map((server) => server.logins());
+      const before = logins();
+      const { code, stdout, stderr } = await ansible.run(
+        'ansible-playbook',
+        ['-i', inventory, 'play.yml'],
+        { cwd: folder, env: sharedConnections(network, ansible.version) },
+      );
+      expect(code, stdout + stderr).to.equal(0);
+      expect(logins().map((count, index) => count - (before[index] ?? 0))).to.deep.equal([1, 1, 2]);
+    });
 });

@@ -15,7 +15,10 @@ describe('literal arguments for a jump host', () => {
         `hosts: [{name: h, transport: {type: ssh, proxy_jump: {host: "${name}"}}}, {name: j}]`,
       ).resolved;
       const hosts = inventory.hosts.map((host) => (host.name === 'j' ? { ...host, name } : host));
-      const [host] = connectHosts({ ...inventory, hosts }, everything).value.hosts;
+      const [host] = connectHosts(
+        { ...inventory, hosts },
+        { selection: everything, names: [], omitsDisabled: false },
+      ).value.hosts;
       expect(host?.jump).to.include({ kind }).and.have.property('value').that.includes(name);
     });
 });
