@@ -99,7 +99,7 @@ for (const ansible of versions)
         }
         expect(hasDisabled).to.deep.equal([false, true, false, true]);
         const env = { INVENTORY_SCRIPT_CACHE_DIR: cache };
-        expect((await runIn(folder, 'cache', env)).stdout).to.include('--include-disabled');
+        expect((await runIn(folder, 'cache show', env)).stdout).to.include('--include-disabled');
       });
 
     for (const source of ['renamed.yaml', 'plugin-renamed.yml'])

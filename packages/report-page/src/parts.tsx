@@ -63,24 +63,31 @@ export function SourceLocation({ location }: { readonly location: string }): JSX
 
 /** Describes the layer that a part comes from. */
 function describeLayer({ kind, name, order }: Pick<Part, 'kind' | 'name' | 'order'>): string {
+  // Among the layers of a host, only its amendments have an order.
+  if (order !== undefined && kind === 'host') return 'an amendment';
+  if (order !== undefined && kind === 'transport') return 'transport in an amendment';
+  return describeKind(kind, name ?? '');
+}
+
+function describeKind(kind: Part['kind'], name: string): string {
   switch (kind) {
     case 'inventory':
       return 'every host';
     case 'tag':
-      return `tag ${name ?? ''}`;
+      return `tag ${name}`;
     case 'host':
-      return order === undefined ? 'the host itself' : 'an amendment';
+      return 'the host itself';
     case 'tag_transport':
-      return `transport of tag ${name ?? ''}`;
+      return `transport of tag ${name}`;
     case 'transport':
-      return order === undefined ? 'its transport' : 'transport in an amendment';
+      return 'its transport';
     case 'host_defaults':
     case 'host_vars':
       return kind;
     case 'group_vars':
-      return `group_vars of ${name ?? ''}`;
+      return `group_vars of ${name}`;
     case 'group':
-      return `group ${name ?? ''}`;
+      return `group ${name}`;
     case 'unattributed':
       return 'an origin that cannot be determined';
     case 'compose':
@@ -88,7 +95,7 @@ function describeLayer({ kind, name, order }: Pick<Part, 'kind' | 'name' | 'orde
     case 'keyed_groups':
       return `ansible.${kind}`;
     case 'tool':
-      return order === undefined ? 'inventory-script' : '';
+      return 'inventory-script';
   }
 }
 

@@ -174,9 +174,9 @@ function TagTransport({
     <Section title="Transport" note="how Ansible reaches its hosts">
       {fields.length === 0 && <Empty>This tag removes the transport of the lower layers.</Empty>}
       <ul class="plain">
-        {model.settings(fields).map(({ path, value, location }) => (
+        {model.settings(fields).map(({ path, text, location }) => (
           <li key={path}>
-            <strong>{path}</strong> <code>{value}</code> <span class="place">{location}</span>
+            <strong>{path}</strong> <code>{text}</code> <span class="place">{location}</span>
           </li>
         ))}
       </ul>

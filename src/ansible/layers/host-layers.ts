@@ -88,48 +88,38 @@ function toolVariables(resolved: ResolvedHost, inventory: Inventory): MapNode {
 }
 
 /** The description of a layer: "tag `home` (order 20)". */
-export function describeLayer({
-  kind,
-  name,
-  order,
-}: Pick<Layer, 'kind' | 'name' | 'order'>): string {
+export function describeLayer(layer: Pick<Layer, 'kind' | 'name' | 'order'>): string {
+  const { kind, name = '', order } = layer;
+  const amendment = name === '' ? 'an amendment' : `an amendment of ${name}`;
   switch (kind) {
     case 'inventory':
       return "the inventory's vars";
     case 'tag':
-      return `tag ${name ?? ''} (order ${order ?? 0})`;
-    case 'host':
-      return order === undefined ? "the host's vars" : describeAmendment(name);
     case 'tag_transport':
-      return `transport of tag ${name ?? ''} (order ${order ?? 0})`;
-    case 'host_defaults':
-    case 'host_vars':
-    case 'vars_files':
-      return kind;
-    case 'group_vars':
-      return `group_vars of ${name ?? ''}`;
-    case 'group':
-      return `group ${name ?? ''}`;
-    case 'unattributed':
-      return 'an origin that cannot be determined';
+      return `${kind === 'tag' ? '' : 'transport of '}tag ${name} (order ${order ?? 0})`;
+    case 'host':
+      return order === undefined ? "the host's vars" : amendment;
     case 'transport':
-      return order === undefined
-        ? "the host's transport"
-        : `transport in ${describeAmendment(name)}`;
+      return order === undefined ? "the host's transport" : `transport in ${amendment}`;
+    case 'group_vars':
+      return `group_vars of ${name}`;
     case 'compose':
     case 'groups':
     case 'keyed_groups':
       return `ansible.${kind}`;
+    case 'host_defaults':
+    case 'host_vars':
+    case 'vars_files':
+      return kind;
+    case 'unattributed':
+      return 'an origin that cannot be determined';
     default:
-      return `${otherLayers[kind]}${name === undefined ? '' : ` ${name}`}`;
+      return `${otherLayers[kind]} ${name}`.trimEnd();
   }
 }
 
-function describeAmendment(sourceName: string | undefined): string {
-  return sourceName === undefined ? 'an amendment' : `an amendment of ${sourceName}`;
-}
-
 const otherLayers = {
+  group: 'group',
   tool: 'inventory-script',
   ansible: "Ansible's own variable",
   play_vars: "the play's vars",

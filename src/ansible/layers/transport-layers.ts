@@ -19,8 +19,8 @@ export function transportLayersOf(host: Host): readonly Layer[] {
   const values = written.map(() => new Map<string, Node>());
   for (const { name, value } of received) {
     // A value that the program derives may have no place in a layer. It then counts as the highest.
-    const found = written.findLastIndex((layer) => isInLayer(value, layer));
-    const index = found < 0 ? written.length - 1 : found;
+    const owner = written.findLastIndex((layer) => isInLayer(value, layer));
+    const index = owner < 0 ? written.length - 1 : owner;
     const replaced = written.slice(0, index).map((layer) => findValue(layer, name));
     for (const [lower, old] of replaced.entries()) if (old) values[lower]?.set(name, old);
     const isWhole = value.kind === 'map' && replaced.some(Boolean);
@@ -39,8 +39,9 @@ export function transportLayersOf(host: Host): readonly Layer[] {
 /** The arguments for a jump through a host exist only for the winner, so a loser shows `{host: NAME}`. */
 function findValue(layer: TransportLayer, variable: string): Node | undefined {
   const options = { address: undefined, jump: ownJump(layer)?.value };
-  const found = writtenVariables(layer.transport, options).find(({ name }) => name === variable);
-  return found?.value.kind === 'null' ? undefined : found?.value;
+  const variables = writtenVariables(layer.transport, options);
+  const value = variables.find(({ name }) => name === variable)?.value;
+  return value?.kind === 'null' ? undefined : value;
 }
 
 const kinds = {

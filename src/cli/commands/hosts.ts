@@ -275,9 +275,10 @@ async function chooseHosts(
       limits.length === 0 ? undefined : new Set(collect(matchHosts(matched, limits)));
     names = first.filter((name) => byName.has(name) && limitedNames?.has(name) !== false);
   }
-  let hosts = names.flatMap((name) => byName.get(name) ?? []);
-  if (options.disabled) hosts = hosts.filter(({ host }) => isDisabled(host));
-  if (request.services.length > 0) hosts = hosts.filter((host) => host.services.length > 0);
+  const hosts = names
+    .flatMap((name) => byName.get(name) ?? [])
+    .filter(({ host }) => !options.disabled || isDisabled(host))
+    .filter(({ services }) => request.services.length === 0 || services.length > 0);
   let shown: ResolvedInventory = { ...resolved, hosts };
   if (isValid && usesValues(request, options))
     shown = collect(await viewAsNamed(inventory, shown, options.play, findUsed(options)));

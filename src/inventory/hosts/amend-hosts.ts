@@ -22,9 +22,9 @@ import { matchAmendments, type KnownHosts } from './match-amendments.js';
 export function amendHosts(
   hosts: readonly Host[],
   amendments: readonly HostDefinition[],
-  known: KnownHosts,
+  knownHosts: KnownHosts,
 ): Outcome<readonly Host[]> {
-  const matched = matchAmendments(hosts, amendments, known);
+  const matched = matchAmendments(hosts, amendments, knownHosts);
   const diagnostics = [...matched.diagnostics];
   const value = hosts.map((host) => {
     const ofHost = matched.value.get(host);

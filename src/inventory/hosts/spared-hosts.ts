@@ -21,7 +21,7 @@ interface Routes {
   /** Finds a host by its name, or else by its address. */
   readonly findHost: (name: string) => Host | undefined;
   /** The hosts that a connection passes through with the jump of each layer. */
-  readonly known: Map<TransportLayer, ReadonlySet<Host>>;
+  readonly byLayer: Map<TransportLayer, ReadonlySet<Host>>;
 }
 
 export function sparedHostFinder(hosts: readonly Host[], listLayers: ListLayers): IsSpared {
@@ -32,7 +32,7 @@ export function sparedHostFinder(hosts: readonly Host[], listLayers: ListLayers)
   const routes: Routes = {
     listLayers,
     findHost: (name) => byName().get(name) ?? byAddress().get(name),
-    known: new Map(),
+    byLayer: new Map(),
   };
   // A default spares a whole entry of `hosts`, so also the other hosts of a jump host's range.
   const findEntries = oncePerObject(
@@ -52,7 +52,7 @@ function findAddressText(host: Host, listLayers: ListLayers): string | undefined
 }
 
 function findRoute(layer: TransportLayer, routes: Routes): ReadonlySet<Host> {
-  return memo(routes.known, layer, () => {
+  return memo(routes.byLayer, layer, () => {
     const jump = ownJump(layer);
     if (jump?.value.kind !== 'map')
       return new Set(listHops(textOf(jump?.value)).flatMap((name) => routes.findHost(name) ?? []));

@@ -84,14 +84,19 @@ function buildHost(node: Node): HostDefinition | undefined {
     else if (key === 'vars') vars = value.kind === 'map' ? value : undefined;
     else if (key === 'transport') {
       transport = value.kind === 'map' ? buildTransport(value) : undefined;
-      if (value.kind === 'null') optOut = { tags: optOut?.tags ?? false, transport: entry };
+      if (value.kind === 'null') optOut = { tags: false, ...optOut, transport: entry };
     } else if (key === 'default_tags' && boolOf(value) === false)
       optOut = { tags: true, transport: optOut?.transport };
     else if (key === 'disabled') disabled = disabledOf(value);
-    else hasEntry ||= key === 'each' || (key === 'amends' && boolOf(value) !== false);
+    else hasEntry ||= makesEntry(entry);
   }
   const host = { name, tags, transport, vars, optOut, disabled, written: undefined };
   return hasEntry ? withSourceEntry(host, node) : host;
+}
+
+/** `amends: false` is the same as no `amends`. */
+function makesEntry({ key, value }: Entry): boolean {
+  return key === 'each' || (key === 'amends' && boolOf(value) !== false);
 }
 
 function disabledOf(node: Node): HostDefinition['disabled'] {

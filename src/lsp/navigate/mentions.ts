@@ -2,6 +2,7 @@
  * Finds where names are defined and used in one file's tree. Every name belongs to a scope: the
  * inventory, a service or an upstream.
  */
+import { listJumpNames } from './jump-names.js';
 import { comparedNames } from '../../inventory/expr/compared-names.js';
 import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
 import type { FileKind } from '../../inventory/schema/locate.js';
@@ -233,17 +234,8 @@ function visitHostReferences(collector: Collector, owner: Node): void {
 function visitJump(collector: Collector, owner: Node): void {
   const jump = nodeAt(owner, 'transport', 'proxy_jump');
   refer(collector, 'host', nodeAt(jump, 'host'));
-  if (jump?.kind !== 'string' || jump.value.includes('{')) return;
-  // ssh's syntax: a comma-separated list of `user@host:port`.
-  for (const { 0: name, index } of jump.value.matchAll(
-    /(?<=^|[,@])[^\s,@:[]+(?=(?::\d+)?(?:,|$))/g,
-  )) {
-    const span = spanWithin(
-      { value: jump.value, span: jump },
-      { start: index, end: index + name.length },
-    );
+  for (const { name, ...span } of listJumpNames(jump))
     addMention(collector, { kind: 'host', name, scope: collector.inventory }, span);
-  }
 }
 
 const kinds = { binaries: 'binary', configs: 'config', processes: 'process' } as const;
