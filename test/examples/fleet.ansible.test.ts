@@ -63,7 +63,7 @@ type Listed = Record<string, { hosts?: string[]; hostvars?: Record<string, objec
 
 for (const ansible of versions)
   describe(`the example of a mixed fleet, in ${ansible.label},`, () => {
-    const cache = temporaryFolder('cache');
+    const cache = join(temporaryFolder('cache'), 'private');
     const list = async (source: string, more = {}) => {
       const env = { ...withCollection, INVENTORY_SCRIPT_CACHE_DIR: cache, ...more };
       const args = ['-i', source, '--list'];

@@ -206,7 +206,7 @@ function noMatch(inventory: ReadInventory, { value, span }: HostPattern): Diagno
   if (disabled !== undefined)
     return diagnostic('ansible/no-match', span, describeDisabled(disabled), {
       related: [locateDisabling(disabled)],
-      help: 'add `--include-disabled` to match it',
+      help: 'Ansible does not know it; `--include-disabled` brings it back for one command',
     });
   if (controllerNames.has(value))
     return diagnostic('ansible/no-match', span, `\`${value}\` is not a host in the inventory`, {

@@ -2,11 +2,18 @@
  * Reports what a layer of a transport drops although it decides which machine is reached: the kind
  * or the jump of a tag, or the address of the host.
  */
+import { shortPluginName } from '../../base/text/ansible-names.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { isInLayer } from '../model/host-owner.js';
 import type { HostDefinition } from '../model/inventory.js';
 import { ownJump } from '../model/jumps.js';
-import { findField, hasFields, type Transport, type TransportLayer } from '../model/transport.js';
+import {
+  findField,
+  hasFields,
+  settingsOf,
+  type Transport,
+  type TransportLayer,
+} from '../model/transport.js';
 import { publicText } from '../resolve/connection-settings.js';
 import type { HostWarning } from '../resolve/host-warnings.js';
 import { findAddress, replacesKind } from './stack-transports.js';
@@ -28,14 +35,19 @@ export function findLoss(stacking: Stacking): HostWarning | undefined {
     replacesKind(lower, higher) || (lower.type === 'untyped' && higher.type === 'local');
   if (!isReplaced) return undefined;
   return (
+    findRespelledPlugin(stacking) ??
     (layer.owner === 'host' ? findReplacedTag(stacking) : undefined) ??
     (layer.owner === 'amendment' ? findDroppedAddress(stacking) : undefined) ??
     findDroppedJump(stacking)
   );
 }
 
-function findLocalAddress({ lower, higher }: Stacking): HostWarning | undefined {
-  const address = findAddress(higher);
+function findLocalAddress(stacking: Stacking): HostWarning | undefined {
+  const { lower, higher } = stacking;
+  const isMendedLater = listFromLayer(stacking)
+    .slice(1)
+    .some((later) => later.type !== 'untyped' || findField(later, 'host') !== undefined);
+  const address = isMendedLater ? undefined : findAddress(higher);
   return (
     address && {
       code: 'check/transport-host',
@@ -46,6 +58,23 @@ function findLocalAddress({ lower, higher }: Stacking): HostWarning | undefined 
       help: 'remove `host`, or add `type: ssh`',
     }
   );
+}
+
+/** `winrm` and `ansible.builtin.winrm` are one plugin to Ansible, but two kinds to us. */
+function findRespelledPlugin({ lower, higher }: Stacking): HostWarning | undefined {
+  const [below, above] = [nameConnection(lower), nameConnection(higher)];
+  if (below === undefined || shortPluginName(below) !== shortPluginName(above ?? ''))
+    return undefined;
+  const repeated = new Set(settingsOf(higher).map(({ key }) => key));
+  if (settingsOf(lower).every(({ key }) => repeated.has(key))) return undefined;
+  return {
+    code: 'resolve/transport-replaced',
+    span: higher,
+    message: (hosts) =>
+      `${describeKind(higher)} drops the options of ${describeKind(lower)} on ${hosts}, because the two names differ`,
+    related: [{ span: lower, message: 'the options are set here' }],
+    help: 'to keep them, write the name of the plugin in the same way in both places',
+  };
 }
 
 function findReplacedTag({ layers, lower, higher }: Stacking): HostWarning | undefined {
@@ -76,7 +105,10 @@ function findDroppedAddress(stacking: Stacking): HostWarning | undefined {
     message: (hosts) =>
       `${describeKind(higher)} replaces the whole transport of ${hosts}, and drops the address`,
     related: [{ span: address.value, message: 'the address is set here' }],
-    help: `${higher.type === 'local' ? '' : `repeat the address as ${repeated}, or `}put the transport on a tag, and add that tag in the amendment`,
+    help:
+      higher.type === 'local'
+        ? 'if its tasks should run on the machine that runs Ansible, add `# inventory-script: ignore resolve/transport-replaced`'
+        : `repeat the address as ${repeated}, or put the transport on a tag, and add that tag in the amendment`,
   };
 }
 
@@ -107,6 +139,10 @@ function listFromLayer({ layers, layer }: Stacking): readonly Transport[] {
 
 /** "`type: ssh`" or "`connection: winrm`". */
 function describeKind(transport: Transport): string {
-  const connection = transport.type === 'plugin' ? publicText(transport.connection) : undefined;
+  const connection = nameConnection(transport);
   return connection === undefined ? `\`type: ${transport.type}\`` : `\`connection: ${connection}\``;
+}
+
+function nameConnection(transport: Transport): string | undefined {
+  return transport.type === 'plugin' ? publicText(transport.connection) : undefined;
 }

@@ -9,8 +9,10 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { loadMixed } from '../../ansible/unconverted/load-mixed.js';
-import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isWithin } from '../../base/source/relative-path.js';
+import { listLeftOut, locateDisabling } from '../../inventory/model/disabled-hosts.js';
+import type { Host } from '../../inventory/model/inventory.js';
 import type { Resolution } from '../../pipeline.js';
 import { asHint } from './seriousness.js';
 import { readConfiguredLevels, withLintLevel } from './settings.js';
@@ -32,10 +34,26 @@ export async function mergeOtherSources(
   environment: Environment,
   options: OpenOptions,
 ): Promise<OtherSources> {
-  const { loaded, resolved } = withDisabledHosts(resolution);
-  const alone = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
   const request = { ...options, sources: environment.sources };
-  return describeOtherSources(await loadMixed(alone, request, new Map()), environment);
+  const merge = ({ loaded, resolved }: Resolution): Promise<Outcome<OpenInventory>> => {
+    const alone = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
+    return loadMixed(alone, request, new Map());
+  };
+  const others = describeOtherSources(await merge(withDisabledHosts(resolution)), environment);
+  const disabled = listLeftOut(resolution.loaded.inventory);
+  if (others.merged === undefined || disabled.length === 0) return others;
+  const listed = new Set((await merge(resolution)).value.listHosts());
+  const stillListed = disabled.filter(({ name }) => listed.has(name)).map(reportStillListed);
+  return { ...others, warnings: [...others.warnings, ...stillListed] };
+}
+
+function reportStillListed(host: Host): Diagnostic {
+  return diagnostic(
+    'lint/disabled-host',
+    locateDisabling(host).span,
+    `\`${host.name}\` is disabled, but another source of Ansible lists it too, so plays still run on it, without its values from here`,
+    { help: 'take it out of the other source as well' },
+  );
 }
 
 /** The diagnostics are those of merging. */

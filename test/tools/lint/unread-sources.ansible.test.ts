@@ -168,3 +168,17 @@ describe('lint with an unread source', function () {
       expect([await run(''), await run(`${code} = warning`)]).to.deep.equal([1, 0]);
     });
 });
+
+describe('lint with a second source', () => {
+  it('warns of the disabled host that the other source still lists', async () => {
+    const system = systemWith({
+      'inventory.yaml':
+        'hosts:\n  - {name: web1, disabled: true}\n  - {name: web2, disabled: true}\n  - {name: web3}\n',
+      'legacy.ini': '[web]\nweb1\n',
+      'ansible.cfg': '[defaults]\ninventory = inventory.yaml,legacy.ini\n',
+    });
+    expectFindings(await listFindings(system, []), [
+      'inventory.yaml:2 warning lint/disabled-host: `web1` is disabled, but another source',
+    ]);
+  }).timeout(120_000);
+});

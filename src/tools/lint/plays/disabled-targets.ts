@@ -2,8 +2,9 @@
  * Finds the tasks and templates that still name a disabled host. Ansible runs `delegate_to: NAME` for a
  * host that it does not know, and then without its address, user or jump host. `hostvars['NAME']` is undefined.
  */
+import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { findLinesIn } from '../../../ansible/file-use/project-text.js';
-import { once } from '../../../base/data/memo.js';
+import { memo } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { textAt, type Span } from '../../../base/source/source.js';
@@ -17,22 +18,27 @@ import { listVariables } from './inventory-variables.js';
 const delegation =
   /\bdelegate_to: +["']?(?:\{\{ *(?<variable>\w+) *\}\}|(?<host>[^\s"',{}]+))["']?(?= *(?:$|[,}#]))/g;
 
-/** `hostvars['db1']`, `hostvars.get("db1")` or `hostvars.db1`. */
+/** `hostvars['db1']`, `hostvars.get("db1")`, `hostvars.db1`, or `hostvars[primary]` with the name of a variable. */
 const lookUp =
-  /\bhostvars(?:(?:\[|\.get\() *\\?["']+(?<host>[^\s"'\\]+)["'\\]+ *[\]),]|\.(?<word>\w+))/g;
+  /\bhostvars(?:(?:\[|\.get\() *\\?["']+(?<host>[^\s"'\\]+)["'\\]+ *[\]),]|\.(?<word>\w+)|\[ *(?<variable>\w+) *\])/g;
 
 export function findDisabledTargets(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const { inventory } = hosts.resolved;
   const disabled = new Map(inventory.hosts.filter(isDisabled).map((host) => [host.name, host]));
   if (disabled.size === 0) return [];
-  const variables = once(() => listVariables(files, hosts));
+  const valuesByName = new Map<string, readonly (string | undefined)[]>();
+  const listValues = (variable: string): (string | undefined)[] =>
+    [
+      ...listVariables(files, hosts).flatMap(({ name, entry }) =>
+        name === variable ? entry.value : [],
+      ),
+      ...findDefinitions(files.use.project, variable).definitions.flatMap(
+        ({ value }) => value ?? [],
+      ),
+    ].map(publicText);
   const listTargets = ({ variable, host, word }: Partial<Record<string, string>> = {}): Host[] => {
     const names =
-      variable === undefined
-        ? [host ?? word]
-        : variables().flatMap(({ name, entry }) =>
-            name === variable ? publicText(entry.value) : [],
-          );
+      variable === undefined ? [host ?? word] : memo(valuesByName, variable, listValues);
     return [...new Set(names)].flatMap((name) => disabled.get(name ?? '') ?? []);
   };
   return listLines(files).flatMap((line) =>
