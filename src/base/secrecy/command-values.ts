@@ -62,8 +62,31 @@ export function readCommands(text: string, isScript: boolean, depth = 0): Comman
     wordAt: createSearch(() => scan().words),
     documentAt: createSearch(() => scan().documents),
   }));
-  return { scan, delimit: (value) => delimit(open(), value) };
+  return { scan, delimit: (value) => amongOptions(text, value, delimit(open(), value)) };
 }
+
+/**
+ * Other options may follow a value without a space. In the query of a URL, it ends at the next `&`, and in a connection string
+ * at the next `;`. Elsewhere, as in `password=a,file_mode=0440`, the sign may belong to it, so the end is unclear.
+ */
+function amongOptions(text: string, value: NamedValue, range: SecretRange): SecretRange {
+  const { name, start, form } = value;
+  if (form !== 'assignment' || range.start !== start || /["'{]/.test(text.charAt(start)))
+    return range;
+  const hidden = text.slice(start, Math.min(range.end, start + maxRest));
+  const before = text.slice(Math.max(0, name - maxQuery), name);
+  const isInQuery = /\?(?:\S*&)?$/.test(before.split(/\s/).at(-1) ?? '');
+  const ofConnectionString = before.endsWith(';') ? hidden.search(/;[\w ]{1,30}=/) : -1;
+  const next = isInQuery ? hidden.search(/&(?:amp;)?[\w.%-]{1,99}=/) : ofConnectionString;
+  if (next >= 0) return { start, end: start + next };
+  const isOption = /[a-z]/.test(text.slice(name, start));
+  return (isOption ? /[,;&]\w/ : /[,;&][\w.-]{1,99}=/).test(hidden)
+    ? { ...range, isRest: true }
+    : range;
+}
+
+/** How far before a name the `?` of a query is searched for. */
+const maxQuery = 300;
 
 function delimit(scanned: Scanned, value: NamedValue): SecretRange {
   const { text, isScript, depth } = scanned;

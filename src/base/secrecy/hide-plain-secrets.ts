@@ -9,7 +9,7 @@ import { asSensitive, isRedacted, redacted } from './secrecy.js';
 import {
   holderBelow,
   isSecretAt,
-  isValueKey,
+  takesLabel,
   nameParts,
   placeAt,
   type Place,
@@ -58,7 +58,7 @@ function hide(node: Value, place: Place): Value {
 
 function hideScalar(node: Value, place: Place): Value {
   // A value may be shown without the map around it, so its label is looked up where it is written.
-  const isLabelled = isValueKey(place.name) && isWrittenSecret(node, nestedSecrets);
+  const isLabelled = takesLabel(place.name) && isWrittenSecret(node, nestedSecrets);
   // An alias has the position of its anchor.
   if (isLabelled || isSecretAt(place, node) || isWrittenSecret(node, secretsBesideAliases))
     return asSensitive(node);

@@ -4,6 +4,7 @@
  */
 import type { OffsetRange } from '../source/ranges.js';
 import { formOf, maxRest, type CommandReader } from './command-values.js';
+import { hasFallback } from './fallback-secrets.js';
 import { mayBePlainSecret } from './plain-secrets.js';
 import { findProgramSecrets } from './program-secrets.js';
 import type { SecretRange } from './redact-text.js';
@@ -35,9 +36,13 @@ const reach = 100;
 const notLiteral =
   /\{[{%]|^(?:\w+ )?\$(?:[{(]|[A-Z_][A-Z\d_]*$)|^--|^<<|^[|>][-+]?$|^(?:null|[Nn]one)$/;
 
+function isLiteral(written: string): boolean {
+  return !notLiteral.test(written) || hasFallback(written);
+}
+
 export function findInlineSecrets(text: string, commands: CommandReader): readonly SecretRange[] {
   const secrets = findProgramSecrets(text, commands).filter((range) =>
-    listReadings(text, range).some((written) => !notLiteral.test(written)),
+    listReadings(text, range).some(isLiteral),
   );
   if (!secretHint.test(text)) return secrets;
   const pattern = new RegExp(name);
@@ -47,7 +52,7 @@ export function findInlineSecrets(text: string, commands: CommandReader): readon
     const value = findValue(text, { start: match.index, end: pattern.lastIndex }, commands);
     if (value === undefined) continue;
     const isSecret = (written: string): boolean =>
-      !notLiteral.test(written) &&
+      isLiteral(written) &&
       !isSwitch(written) &&
       mayBePlainSecret(key, { kind: 'string', value: written });
     const isFound =

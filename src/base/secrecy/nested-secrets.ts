@@ -7,8 +7,9 @@ import { endOfLine, skipWhitespace } from '../yaml-tokens/characters.js';
 import { outlineTokens, type Outline } from '../yaml-tokens/outline.js';
 import type { Token } from '../yaml-tokens/token.js';
 import { scanTokens, streamTokens } from '../yaml-tokens/tokens.js';
+import { hasFallback } from './fallback-secrets.js';
 import type { SecretRange } from './redact-text.js';
-import { classifyName, secretHint } from './secret-names.js';
+import { classifyName, isPrompt, secretHint } from './secret-names.js';
 import { holderBelow, isSecretAt, nameParts, type Place } from './secret-places.js';
 
 /** The value of a secret in a text, without its quotes. */
@@ -23,7 +24,7 @@ const notSecret = /^(?:true|false|yes|no|on|off|null|none|~|[[{]|\$(?:\{|ANSIBLE
 
 /** Whether a written scalar is a string or number, and neither a reference nor encrypted. */
 export function isLiteralText(value: string, isQuoted: boolean): boolean {
-  return !(isQuoted ? reference : notSecret).test(value);
+  return !(isQuoted ? reference : notSecret).test(value) || hasFallback(value);
 }
 
 /** How many block scalars inside each other are searched. */
@@ -108,8 +109,7 @@ function findInOutline(text: string, root: Outline, rootName: string): readonly 
       if (!isLiteralText(written, token.kind === 'quoted')) continue;
       if (!isSecretAt(place, { kind, value: written }) && !(target && holderBelow(place))) continue;
       if (target !== undefined) aliased.set(target, place);
-      // A scalar after its own name needs no structure, and other formats end it elsewhere than YAML.
-      else if (place.holder !== undefined || key !== value.key) secrets.push({ key, ...range });
+      else if (needsStructure(place, value)) secrets.push({ key, ...range });
     }
     if (parts.length === 0) return;
     const holder = isGroup(value) ? place.holder : holderBelow(place);
@@ -124,6 +124,11 @@ function findInOutline(text: string, root: Outline, rootName: string): readonly 
   visit(root, { name: rootName });
   for (const [value, place] of aliased) visit(value, place);
   return secrets;
+}
+
+/** A scalar after its own name needs no structure, and other formats end it elsewhere than YAML. */
+function needsStructure({ name, holder }: Place, { key }: Outline): boolean {
+  return holder !== undefined || name !== key || isPrompt(name);
 }
 
 /** Whether a key such as `vault_servers` names a group or tag of an inventory, and not a variable. */

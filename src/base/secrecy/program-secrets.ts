@@ -14,6 +14,7 @@ const inCommands = [
   String.raw`\bredis-cli${flags}-a ${argument}`,
   String.raw`\bldap(?:search|add|modify|delete)${flags}-w ${argument}`,
   String.raw`\bcurl${flags}(?:-u ?|--user[ =])["']?[^\s:]{1,99}:${argument}`,
+  String.raw`\bsnmp(?:bulk)?(?:walk|get|getnext|set|trap|table)${flags}-c ?${argument}`,
   String.raw`\bsmbclient${flags}-U ?["']?[^\s%]{1,99}%${argument}`,
 ];
 
@@ -30,6 +31,12 @@ const inTexts = [
   String.raw`\b(?:IDENTIFIED|identified) (?:\w{1,9} \w{1,40} )?(?:BY|by) ${argument}`,
   String.raw`\bBearer (?=[a-z]{0,99}[A-Z\d])([\w.~+/=-]{8}[\w.~+/=-]*)`,
   String.raw`(?<=^|["']|[:-] )(?:Bearer|Basic(?= \w[a-z]{0,99}[A-Z\d])) ([\w.~+/=-]+)(?![^\r\n"'])`,
+  // HAProxy, and the communities of SNMP.
+  String.raw`\bstats[ \t]{1,99}auth[ \t]{1,99}[^:\r\n]{1,99}:${argument}`,
+  String.raw`\binsecure-password[ \t]{1,99}${argument}`,
+  String.raw`(?:\b(?:r[ow]|trap)community6?|\bsnmp-server community|\bset (?:service )?snmp community)[ \t]{1,99}${argument}`,
+  String.raw`\b(?:com2sec6?[ \t]{1,99}\S{1,99}|trap2?sink|informsink)[ \t]{1,99}\S{1,99}[ \t]{1,99}${argument}`,
+  String.raw`\bsnmp-server host [^\r\n]{1,99}? version (?:1|2c) ${argument}`,
   String.raw`\bjdbc:oracle:\w{1,9}:\w{1,99}/([^\s@]{1,200})(?=@)`,
   String.raw`\b(?:Pwd|PWD|Password)=\{([^{}\r\n]{1,200})(?=\})`,
   String.raw`\w:([^\s@:]{1,200})(?=@(?:tcp|unix)\()`,

@@ -18,7 +18,8 @@ const one = new RegExp(`${noun}${variant}$|^ansible_(?:\\w+_)?session_key$`);
 const several = new RegExp(`${noun}s${variant}$`);
 const likely = new RegExp(
   '(?:(?<!by|com|sur|over|under|ask|proxy|multi|kee|last|low|high)pass|pwd?|secret|token|masterauth|' +
-    '(?<![^_])(?:salt|pepper|authorization|sig|erlang_cookie)|' +
+    '(?<![^_])(?:salt|pepper|authorization|sig|erlang_cookie|app_?key|r[ow]_?community6?|community_string)|' +
+    'snmp\\w{0,40}communit(?:y|ies)|' +
     `(?:priv|shared|account|gossip|shared_access)_?key)${variant}$`,
 );
 const somewhere = new RegExp(
@@ -52,11 +53,13 @@ const vaultSetting = new RegExp(
 
 /** Most names and texts have none of these, and need no closer look. */
 export const secretHint =
-  /pass|pw|psk|secret|token|key|credential|salt|pepper|auth|cookie|sig|vault_/i;
+  /pass|pw|psk|secret|token|key|credential|salt|pepper|auth|cookie|sig|vault_|communit(?:y|ies)(?!\.)/i;
 
 export function classifyName(key: string): SecretName | undefined {
   if (!secretHint.test(key)) return undefined;
+  if (isPrompt(key)) return 'likely';
   const name = toSnakeCase(key);
+  if (name === 'community') return 'possible';
   if (upstream.test(name) || /(?<![^_])nopassw(?:or)?d$/.test(name)) return undefined;
   if (one.test(name)) return 'secret';
   if (several.test(name)) return 'secrets';
@@ -66,6 +69,16 @@ export function classifyName(key: string): SecretName | undefined {
   if (last === undefined) return undefined;
   const rest = name.slice(last.index + last[0].length).split('_');
   return rest.some((word) => descriptions.has(word)) ? undefined : 'possible';
+}
+
+/** Whether a key is the question for a password, as in the `responses` of `expect`. */
+export function isPrompt(key: string): boolean {
+  return (
+    key.length <= 200 &&
+    /[\s:?*(]/.test(key) &&
+    /ass(?:word|phrase)/i.test(key) &&
+    !/\by(?:es)?[/|]n|\{[{%]/i.test(key)
+  );
 }
 
 /** Whether a key among secrets holds something else, as `name` does in a list of tokens. */
@@ -86,6 +99,8 @@ const settings: readonly (readonly [name: RegExp, value: RegExp])[] = [
   [/server_?tokens$/i, /^(?:on|off|build|prod|productonly|major|minor|min|minimal|os|full);?$/i],
   [/^passwd$/, new RegExp(String.raw`^${nssService}(?:[ \t]+${nssService}){0,9}["']?$`)],
   [/^passwd$/, /^(?:files|compat)(?:[ \t]+[a-z_]+){0,9}["']?$/],
+  // A community of BGP, unlike one of SNMP.
+  [/^community$/i, /^(?:\d+:\d|no[-_](?:export|advertise)|local[-_]as|internet$|none$)/i],
   [/^PASSWD$/, /^(?:ALL$|(?:NO)?(?:EXEC|SETENV):)/],
   // The pattern with which `lineinfile` looks for the line of a password.
   [/./, /^(?:\\s[*+]| )?\(?\.[*+]\)?\$?$/],

@@ -2,7 +2,8 @@
 import { takesValue } from './inline-secrets.js';
 import { canBeSecret, mayBePlainSecret } from './plain-secrets.js';
 import type { InspectedValue } from './secrecy.js';
-import { classifyName, isDescription } from './secret-names.js';
+import { isSecretFile, secretFileLabel } from './secret-files.js';
+import { classifyName, isDescription, isPrompt } from './secret-names.js';
 
 /** Where a value stands. */
 export interface Place {
@@ -39,32 +40,56 @@ export function holderBelow({ name, holder }: Place): string | undefined {
 
 function holdsSecrets(key: string): boolean {
   const name = classifyName(key);
-  return name === 'secret' || name === 'secrets' || name === 'vaulted' || /credentials$/i.test(key);
+  return (
+    name === 'secret' ||
+    name === 'secrets' ||
+    name === 'vaulted' ||
+    /credentials$|snmp\w{0,40}communities$/i.test(key) ||
+    (name === 'likely' && isPrompt(key))
+  );
 }
 
 /** The `name` of each part of a list or map. */
 export function nameParts(parts: readonly Part[]): readonly string[] {
   const label = findLabel(parts);
+  const isOfSecretFile = parts.some(namesSecretFile);
   return parts.map(({ key, scalar }, index) => {
     if (key === undefined) return findFlag(parts[index - 1]?.scalar, scalar) ?? '';
+    if (isOfSecretFile && isContentKey(key)) return secretFileLabel;
     return label !== undefined && isValueKey(key) ? label : key;
   });
+}
+
+function namesSecretFile({ key, scalar }: Part): boolean {
+  return (key === 'dest' || key === 'path') && typeof scalar === 'string' && isSecretFile(scalar);
 }
 
 const labelKey =
   /^(?:name|key|option|variable|var|env|param|parameter|parameter_?key|setting|property|header|field)$/i;
 
-export function isValueKey(key: string): boolean {
-  return /^(?:value|val|parameter_?value|content|data)$/i.test(key);
+/** Whether a neighbour can give the value of this key its name. */
+export function takesLabel(key: string): boolean {
+  return isValueKey(key) || isContentKey(key);
+}
+
+function isContentKey(key: string): boolean {
+  return /^(?:content|line|block|replace)$/.test(key);
+}
+
+function isValueKey(key: string): boolean {
+  return /^(?:value|val|parameter_?value|content|data|answer)$/i.test(key);
 }
 
 /** The name that a value has from the entry beside it, as in `{name: DB_PASSWORD, value: hunter2}`. */
 function findLabel(parts: readonly Part[]): string | undefined {
   return parts
-    .flatMap(({ key = '', scalar }) =>
-      typeof scalar === 'string' && labelKey.test(key) ? scalar : [],
-    )
-    .find((name) => /^[\w./-]+$/.test(name) && classifyName(name) !== undefined);
+    .flatMap(({ key = '', scalar }) => {
+      if (typeof scalar !== 'string') return [];
+      const isLabel =
+        key === 'prompt' ? isPrompt(scalar) : labelKey.test(key) && /^[\w./-]+$/.test(scalar);
+      return isLabel ? scalar : [];
+    })
+    .find((name) => classifyName(name) !== undefined);
 }
 
 /** The name that an item has from the one before it, as in `[--password, hunter2]`. */

@@ -28,6 +28,8 @@ const tokens = [
   String.raw`(?:${tokenPrefixes.join('|')})[\w-]{16}[\w.:+=-]*`,
   // Ordinary names start with these too, but have more than one word.
   String.raw`(?:npm_|hf_|gsk_|sk-|dapi)[A-Za-z\d]{32}\w*`,
+  // The key of a Laravel application.
+  String.raw`base64:[A-Za-z\d+/]{22}[A-Za-z\d+/]*={0,2}`,
   String.raw`A[KS]IA[A-Z\d]{16}\b`,
   String.raw`SG\.[\w-]{16,32}\.[\w-]+`,
   String.raw`eyJ[\w-]{8}[\w-]*\.[\w-]*\.[\w-]{8}[\w.-]*`,

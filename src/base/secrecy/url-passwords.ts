@@ -1,5 +1,6 @@
 /** Finds the credentials in the URLs of a text. */
 import type { OffsetRange } from '../source/ranges.js';
+import { hasFallback } from './fallback-secrets.js';
 import { classifyName } from './secret-names.js';
 
 /** A password may contain `@`, or `/` if it does not look like a port with a path. */
@@ -17,6 +18,7 @@ export function findUrlPasswords(text: string): readonly OffsetRange[] {
   );
   return [...text.matchAll(afterUser), ...text.matchAll(asUser), ...parameters].flatMap((match) => {
     const [start = 0, end = 0] = match.indices?.at(-1) ?? [];
-    return placeholder.test(text.slice(start, end)) ? [] : { start, end };
+    const written = text.slice(start, end);
+    return placeholder.test(written) && !hasFallback(written) ? [] : { start, end };
   });
 }

@@ -1,6 +1,7 @@
 /** Recognises unencrypted secrets in text: in a file that may not parse, in a message, or inside a string. */
 import { overlappingRanges, type OffsetRange } from '../source/ranges.js';
 import { formOf, readCommands, type CommandReader } from './command-values.js';
+import { findFallbackSecrets } from './fallback-secrets.js';
 import { findInlineSecrets } from './inline-secrets.js';
 import { findNestedSecrets, isLiteralText, type WrittenSecret } from './nested-secrets.js';
 import { isPlainSecret } from './plain-secrets.js';
@@ -51,6 +52,7 @@ function findOnLines(text: string, commands: CommandReader): readonly SecretRang
   const findPlain = (plain: string, reader: CommandReader): readonly SecretRange[] => [
     ...findUrlPasswords(plain),
     ...findShapedSecrets(plain),
+    ...findFallbackSecrets(plain),
     ...findInlineSecrets(plain, reader),
   ];
   const encoded = findEncodedSecrets(

@@ -14,6 +14,7 @@ import { withVault } from '../../ansible/templates/open-vault.js';
 import type { Decrypt } from '../../ansible/templates/read-secret.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
+import { isSecretFile } from '../../base/secrecy/secret-files.js';
 import { displayName, type Viewpoint } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
@@ -99,6 +100,7 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
 }
 
 const sensitive: Part = { kind: 'hole', written: 'sensitive', cause: 'secret' };
+const secret: Part = { ...sensitive, written: 'secret' };
 
 function describe(
   from: Viewpoint,
@@ -107,7 +109,8 @@ function describe(
 ): Omit<ShownFile, 'playbooks'> {
   const { path, source, content, conditions, attributes, notifies, span } = write;
   const shown = 'segments' in content ? toParts(content.segments, reveals) : [];
-  const parts = write.isSensitive === true && !reveals ? [sensitive] : shown;
+  const hidden = write.isSensitive === true ? sensitive : isSecretFile(path) && secret;
+  const parts = hidden && !reveals ? [hidden] : shown;
   const common = {
     path,
     source: source && displayName(from, source),

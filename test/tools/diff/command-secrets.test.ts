@@ -28,6 +28,9 @@ const forms: Record<string, (password: string, quote: Quoting) => string> = {
   echo: (word, quote) => `echo ${quote(`password=${word}`)} > /etc/EDIT`,
   printf: (word, quote) => `printf 'password=%s' ${quote(word)} | tee /etc/EDIT`,
   'a here-document': (word) => `cat > /etc/a <<'EOF'\nuser=app password=${word}\nEOF\ndeploy EDIT`,
+  'the query of a URL': (word) =>
+    `curl "https://hub/a?token=${encodeURIComponent(word).replaceAll("'", '%27')}&mode=EDIT"`,
+  'a fallback': (word, quote) => `PGPASSWORD=${quote(`\${WORD:-${word}}`)} psql -c 'EDIT'`,
   chpasswd: (word, quote) => `echo ${quote(`bob:${word}`)} | chpasswd && deploy EDIT`,
   mysqladmin: (word, quote) => `mysqladmin -u root password ${quote(word)} && deploy EDIT`,
 };

@@ -19,30 +19,42 @@ import type { Call } from './model.js';
 
 /** Whether a host skips a task, or an include around it, only because of such a name. */
 export function isAssumedSkipped(catalog: Catalog, step: Step, host: string): boolean {
-  if (step.task === undefined || !catalog.hasHost(host)) return false;
-  const last = listChain(step).findLast((one) => findEntryDoubts(one, host) !== undefined);
-  if (last?.task === undefined || (last !== step && !isInclude(last.task))) return false;
-  const { keep, sharing } = step.run.interpreter;
-  return keep(last, isAssumedSkipped, () =>
-    sharing.share((one) => hasUnread(last, one) && mayRunIfSet(catalog, last as TaskStep, one)),
-  )(host);
+  const gate = findGate(catalog, step, host);
+  return (
+    gate !== undefined && hasUnread(gate, host) && listUnsetNames(catalog, gate, host).length > 0
+  );
 }
 
-function mayRunIfSet({ callsOf }: Catalog, step: TaskStep, host: string): boolean {
+/** The last step on the way to a task that the host gets to: the task itself, or an include that the host skips. */
+export function findGate(catalog: Catalog, step: Step, host: string): TaskStep | undefined {
+  if (step.task === undefined || !catalog.hasHost(host)) return undefined;
+  const last = listChain(step).findLast((one) => findEntryDoubts(one, host) !== undefined);
+  return last?.task && (last === step || isInclude(last.task)) ? (last as TaskStep) : undefined;
+}
+
+/** The unset names that a skipped task reads in its conditions or its loop, if values for them could make it run. */
+export function listUnsetNames(catalog: Catalog, step: TaskStep, host: string): readonly string[] {
+  const { keep, sharing } = step.run.interpreter;
+  return keep(step, listUnsetNames, () => sharing.share((one) => tryAnyValues(catalog, step, one)))(
+    host,
+  );
+}
+
+function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): readonly string[] {
   const unset = new Set<string>();
   const withAnyValue: Overlay = (name) => {
     if (!isUsersName(name) || read({ step, host }, name) !== notSet) return undefined;
     unset.add(name);
     return unknownValue('input', step.node);
   };
-  if (findTaskDoubts(step, host) === undefined)
-    return (
-      findDoubts(step, host, (name) => withAnyItem(step)(name) ?? withAnyValue(name)) !== undefined
-    );
+  if (findTaskDoubts(step, host) === undefined) {
+    const doubts = findDoubts(step, host, (name) => withAnyItem(step)(name) ?? withAnyValue(name));
+    return doubts === undefined ? [] : [...unset];
+  }
   const [loop, entry] = [findLoop(step.task), callsOf(step)(host)[0]];
   if (loop && entry?.kind === 'skipped' && entry.reason.kind === 'empty loop')
     variablesAt({ step, host }).overlay(withAnyValue).compute(loop.value);
-  return unset.size > 0;
+  return [...unset];
 }
 
 /** Whether a call has read such a name, in an argument or in a template. */
@@ -59,7 +71,8 @@ const readsUndefined = oncePerObject((call: Call): boolean => {
   return names.size > 0;
 });
 
-function hasUnread(step: Step, host: string): boolean {
+/** Whether a host has a missing role or an unread file at a step. */
+export function hasUnread(step: Step, host: string): boolean {
   const { keep, sharing } = step.run.interpreter;
   return keep(step, hasUnread, () =>
     sharing.share((one) => listUnreadFiles({ step, host: one }, true).length > 0),

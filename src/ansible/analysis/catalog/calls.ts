@@ -5,13 +5,14 @@ import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
 import { lineOf } from '../../playbooks/model.js';
-import { isInclude, nameOfFile } from '../../playbooks/tasks.js';
+import { isInclude, listLoopVariables, nameOfFile } from '../../playbooks/tasks.js';
 import { findEntryDoubts, hasFlag } from '../../plays/conditions.js';
 import { findTaskDoubts, type Pass } from '../../plays/loops.js';
 import { describeDoubts, fromWhen, type Doubt } from '../../plays/open-conditions.js';
 import { listTags } from '../../plays/tags.js';
 import type { Step, TaskStep } from '../../plays/trace.js';
 import { parseWhen } from '../../templates/decide-condition.js';
+import { unknownFor } from '../../templates/convert-value.js';
 import { isCommonFact } from '../../templates/run-time-names.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { listLeaves, openArguments, segmentsOf, isOn } from '../host-files/arguments.js';
@@ -106,6 +107,30 @@ export function listCalls(
     ...items.passes.flatMap((pass) => evaluate(() => runPass(job, { doubts, items, pass, notes }))),
     ...listLongLoop(step, host, steers(step) ? undefined : items.passes),
   ];
+}
+
+/** The calls of a skipped task, as they would be if the conditions held. An empty loop gets one unknown item. */
+export function listCallsIfRun(
+  renderer: Renderer,
+  step: TaskStep,
+  host: string,
+  conditions: readonly OpenCondition[],
+): readonly Call[] {
+  const { engine, scopes } = renderer;
+  const job: Job = { renderer, step, host, named: nameTask(renderer, step, host) };
+  const passes = engine.evaluate(() => readItems(renderer, step, host).passes) ?? [];
+  const anyItem = listLoopVariables(step.task).map(
+    (name) => [name, unknownFor('run-time', 'only a run knows it')] as const,
+  );
+  return (passes.length > 0 ? passes : [{ locals: anyItem }]).flatMap((pass) => {
+    const locals = new Map<string, Raw>(pass.locals);
+    const call = engine.evaluate(() => {
+      const scope = scopes.open({ step, host }, locals);
+      return makeCall(job, { scope, locals, conditions, loopFailure: undefined }, undefined);
+    });
+    // Whatever makes the task run may also set the names that it lacks.
+    return call ? { ...call, failure: undefined } : [];
+  });
 }
 
 function nameTask(renderer: Renderer, step: TaskStep, host: string): Named {

@@ -13,6 +13,7 @@ import {
   type Segment,
 } from '../../../ansible/analysis/host-files/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
+import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
@@ -106,8 +107,12 @@ const findings = oncePerObject((_tools: Tools) =>
 /** Many hosts may have the same pair of contents. */
 export function compareContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
   const { old, new: current } = writes;
-  if (old.isPrivate || current.isPrivate) return describeContents(writes, tools);
+  if (hidesContent(old) || hidesContent(current)) return describeContents(writes, tools);
   return memo(findings(tools)(old.content), current.content, () => describeContents(writes, tools));
+}
+
+function hidesContent({ isPrivate, path }: FileWrite): boolean {
+  return isPrivate || isSecretFile(path);
 }
 
 function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
@@ -131,8 +136,8 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
     (exact !== whole &&
       certainlyDiffer(digests.ofSegments(exact.old), digests.ofSegments(exact.new)));
   if (
-    writes.old.isPrivate ||
-    writes.new.isPrivate ||
+    hidesContent(writes.old) ||
+    hidesContent(writes.new) ||
     old.kind === 'copy' ||
     current.kind === 'copy'
   )

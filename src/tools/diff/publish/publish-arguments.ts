@@ -22,7 +22,11 @@ import { listChain } from '../../../ansible/analysis/plays/steps.js';
 import { openTemplates } from './looked-up-templates.js';
 import { publishChecks, publishCondition } from './publish-conditions.js';
 import { findEditedTemplate, withEditedTemplates } from './written-items.js';
-import { listRenderedSecrets } from './rendered-secrets.js';
+import {
+  listLabelledSecrets,
+  listRenderedSecrets,
+  listSecretsOfSecretFile,
+} from './rendered-secrets.js';
 import type { SecretPath } from '../secret-paths.js';
 import { partsOfCall, typeOfLeaf, type PartChange } from '../tasks/call-parts.js';
 
@@ -39,11 +43,11 @@ const secretsOf = oncePerObject(
 /** The variables that a call uses as secrets. */
 export function listSecretsOfCall(call: Call): readonly SecretPath[] {
   const { args, keywords } = partsOfCall(call);
-  const labelled = [...secretsOf(call)]
-    .flatMap(listLeaves)
-    .map((leaf): readonly Segment[] => [{ kind: 'text', text: 'password: ' }, ...leaf]);
+  const lines = new Set([args.get('line'), args.get('block')]);
   return [
-    ...labelled.flatMap((leaf) => listRenderedSecrets(leaf)),
+    ...[...secretsOf(call)].flatMap((secret) =>
+      listLeaves(secret).flatMap(lines.has(secret) ? listSecretsOfSecretFile : listLabelledSecrets),
+    ),
     ...[...args, ...keywords].flatMap(([key, value]) =>
       listLeaves(value).flatMap((leaf) => listRenderedSecrets(leaf, holdsCommand(key, value))),
     ),

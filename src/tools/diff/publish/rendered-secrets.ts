@@ -9,6 +9,7 @@ import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
 import type { Path } from '../../../ansible/templates/convert-value.js';
+import { endsWithSecret } from '../../../base/secrecy/secret-files.js';
 import { unquoted } from '../../../base/yaml-tokens/scalars.js';
 import { splitLines } from '../files/file-lines.js';
 import { unnamedLabel, type SecretPath, type SecretTest } from '../secret-paths.js';
@@ -43,6 +44,19 @@ export function listRenderedSecrets(
       label: unnamedLabel,
     }));
   });
+}
+
+/** The same for a file that its name calls a secret. The other values in it, such as the name of a host, stay public. */
+export function listSecretsOfSecretFile(segments: readonly Segment[]): readonly SecretPath[] {
+  return splitLines(segments).flatMap(({ text, pieces }) => {
+    const last = pieces.findLast(({ segment }) => segment.kind === 'value');
+    return last && endsWithSecret(text) ? listLabelledSecrets([last.segment]) : [];
+  });
+}
+
+/** The variables in a value that is a secret as a whole. */
+export function listLabelledSecrets(segments: readonly Segment[]): readonly SecretPath[] {
+  return listRenderedSecrets([{ kind: 'text', text: 'password: ' }, ...segments]);
 }
 
 export function isSecretInput(input: Input, isSecret: SecretTest): boolean {

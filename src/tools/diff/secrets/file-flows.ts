@@ -2,6 +2,12 @@
 import { basename } from 'node:path';
 import { pushAll } from '../../../base/data/arrays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
+import type { WrittenSecret } from '../../../base/secrecy/nested-secrets.js';
+import {
+  endsWithSecret,
+  isSecretFile,
+  secretFileLabel,
+} from '../../../base/secrecy/secret-files.js';
 import { findWrittenSecrets } from '../../../base/secrecy/written-secrets.js';
 import { overlappingRanges, type OffsetRange } from '../../../base/source/ranges.js';
 import type { Source } from '../../../base/source/source.js';
@@ -51,7 +57,14 @@ export const readFlows = /* @__PURE__ */ oncePerObject(({ path, text }: Source):
   const outputs = readOutputs(text);
   const { filled, listWritten } = outputs;
   // A string in double quotes may hold a whole file, and a secret ends with its line there too.
-  const written = findWrittenSecrets(filled.replaceAll('\\n', '\n\n'));
+  const lines = filled.replaceAll('\\n', '\n\n');
+  const whole = { key: secretFileLabel, start: 0, end: lines.length };
+  const written = [
+    ...findWrittenSecrets(lines),
+    ...(templateFile.test(path) && isSecretFile(path) ? [whole] : []),
+  ]
+    .flatMap((secret) => (secret.key === secretFileLabel ? listLastOutputs(lines, secret) : secret))
+    .sort((left, right) => left.start - right.start);
   const toPaths = ({
     key = '',
     ...range
@@ -86,6 +99,18 @@ export const readFlows = /* @__PURE__ */ oncePerObject(({ path, text }: Source):
     loops,
   };
 });
+
+/** The secrets in the content of a file that its name calls a secret: the last output of each line. */
+function listLastOutputs(text: string, content: WrittenSecret): readonly WrittenSecret[] {
+  return [...text.slice(content.start, content.end).matchAll(/.+/g)].flatMap(
+    ({ 0: line, index }) => {
+      const [start, last] = [content.start + index, line.lastIndexOf('Output')];
+      return last >= 0 && endsWithSecret(line)
+        ? { ...content, start: start + last, end: start + line.length }
+        : [];
+    },
+  );
+}
 
 function definesVariables({ key, parts }: Outline): boolean {
   return key === undefined

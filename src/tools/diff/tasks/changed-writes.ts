@@ -10,6 +10,7 @@ import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
+import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { inputsOf } from '../../../inventory/expr/template-files.js';
 import { showCondition } from '../../render/show-content.js';
@@ -21,7 +22,11 @@ import type { FileChange } from '../file-changes.js';
 import { pairFiles, type WritePair } from '../files/pair-files.js';
 import { listExposedSides } from '../publish/publicity.js';
 import type { Publicity } from '../publish/publish-lines.js';
-import { listRenderedSecrets, type ShowPath } from '../publish/rendered-secrets.js';
+import {
+  listRenderedSecrets,
+  listSecretsOfSecretFile,
+  type ShowPath,
+} from '../publish/rendered-secrets.js';
 import type { SecretPath } from '../secret-paths.js';
 import { shareContents } from '../files/shared-contents.js';
 import { describeSuspects } from './describe-calls.js';
@@ -33,7 +38,12 @@ export function pairChangedWrites(
   { differences, catalogs, reached, digests, playbooks: compared }: CatalogDiff,
 ): readonly WritePair[] {
   const writing = differences.filter(
-    (one) => one.host !== otherHost && !one.suspects && !one.hiddenBy && listWrites(one).length > 0,
+    (one) =>
+      one.host !== otherHost &&
+      !one.suspects &&
+      !one.switches &&
+      !one.hiddenBy &&
+      listWrites(one).length > 0,
   );
   if (writing.length === 0) return [];
   const paths = new Set(writing.flatMap(listWrites).map(({ path }) => path));
@@ -84,6 +94,7 @@ export function createFileTest(
     pairs.map(({ host, writes }) => `${host}\n${(writes.new ?? writes.old)?.path ?? ''}`),
   );
   return (one) =>
+    !one.switches &&
     listWrites(one).some((write) => shown.has(`${hostOf(sides, one, write)}\n${write.path}`));
 }
 
@@ -130,11 +141,16 @@ export function listSecretsOfFiles(
   writes: readonly (FileWrite | undefined)[],
 ): readonly SecretPath[] {
   const contents = new Set(writes.map((write) => write?.content));
-  return [...contents].flatMap((content) =>
-    content && 'segments' in content && content.kind !== 'copy'
-      ? listRenderedSecrets(content.segments)
-      : [],
+  const ofSecretFiles = new Set(
+    writes.map((write) => write && !write.isSensitive && isSecretFile(write.path) && write.content),
   );
+  return [...contents].flatMap((content) => {
+    if (!content || !('segments' in content) || content.kind === 'copy') return [];
+    return [
+      ...listRenderedSecrets(content.segments),
+      ...(ofSecretFiles.has(content) ? listSecretsOfSecretFile(content.segments) : []),
+    ];
+  });
 }
 
 export function listExposedByFiles(pairs: readonly WritePair[]): readonly SideKey[] {

@@ -8,6 +8,7 @@ import { itemAt, pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject, memo } from '../../../base/data/memo.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { listSwitchesOfHandler } from '../../../ansible/analysis/catalog/switched-off.js';
 import { getsTo, isGuest } from '../../../ansible/analysis/plays/steps.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
@@ -36,6 +37,7 @@ import { createEditTest } from './edited-tasks.js';
 import { openLoneCalls } from './lone-calls.js';
 import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
 import { withoutIdleRefusals } from './refusals.js';
+import { pairSwitchedCalls } from './switched-calls.js';
 
 interface Job extends PlaybookPair, Reach {
   readonly edits: Edits;
@@ -107,10 +109,10 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
         result.leftOut.set(host, itemAt([...pair.stops.new, ...pair.stops.old], 0).step);
       else if (own.length > 0) pushAll(result.differences, compare(host, own));
     }
+    const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
     if (edits.extent === 'tasks')
-      pushAll(result.differences, listMovesBetweenHosts(job, result.differences.slice(start)));
+      pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
   }
-
   return result;
 }
 
@@ -223,7 +225,7 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
       : listCallsInRow(job, row, host).new,
   );
   const describeLone = openLoneCalls(job, host, pairs);
-  return [...pairs, ...equal].flatMap((pair): Difference | [] => {
+  const differences = [...pairs, ...equal].flatMap((pair): Difference | [] => {
     const calls = mapBoth(pair, (one) => one?.call);
     const causes =
       causesAt(job, pair.old?.row ?? -1, host) | causesAt(job, pair.new?.row ?? -1, host);
@@ -231,7 +233,7 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
     const both = calls.old && calls.new && { old: calls.old, new: calls.new };
     if (both === undefined || difference.hasMoved !== 'no' || !comparer.isSame(both))
       return isIdleHandler(job, host, pair)
-        ? noteIdle(job, host, calls)
+        ? keepIfSwitched(job, difference)
         : {
             ...difference,
             hiddenBy: findHiddenFile(job, causes),
@@ -246,6 +248,28 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
       ? []
       : { ...difference, suspects };
   });
+  return [...differences, ...compareSwitched(job, host, rows, pairs)];
+}
+
+/** Without known hosts, any skipped task may run, which `skipped-tasks.ts` says. */
+function compareSwitched(
+  job: Job,
+  host: string,
+  rows: readonly number[],
+  pairs: readonly CallPair[],
+): readonly Difference[] {
+  const { comparer, standIn, catalogs, edits } = job;
+  if (edits.extent !== 'tasks' || catalogs.new.plays.inventory.unknownHosts !== undefined)
+    return [];
+  return pairSwitchedCalls(job, host, rows, pairs).map(({ switches, ...pair }) => ({
+    host,
+    calls: mapBoth(pair, (placed) => placed?.call),
+    comparer,
+    standIn,
+    causes: causesAt(job, pair.old?.row ?? -1, host) | causesAt(job, pair.new?.row ?? -1, host),
+    hasMoved: 'no',
+    switches,
+  }));
 }
 
 /**
@@ -270,7 +294,18 @@ function findSuspects(
   );
 }
 
-function noteIdle({ result }: Job, host: string, calls: Difference['calls']): [] {
+/** An idle handler counts if it is edited, and a run can switch on a task that notifies it. Others are only noted. */
+function keepIfSwitched(
+  { result, catalogs, stops, edits }: Job,
+  difference: Difference,
+): Difference | [] {
+  const { host, calls } = difference;
+  const step = calls.new?.step;
+  const switches =
+    step && edits.extent === 'tasks' && result.isEdited(step, 'new')
+      ? listSwitchesOfHandler(catalogs.new, step, groupByRun(stops.new).get(step.run) ?? [], host)
+      : [];
+  if (switches.length > 0) return { ...difference, switches };
   for (const call of [calls.old, calls.new])
     if (call) memo(result.idleHandlers, call.step, () => new Set()).add(host);
   return [];

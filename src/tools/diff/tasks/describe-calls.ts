@@ -1,4 +1,5 @@
 /** What changes between two calls, in words that may be published. */
+import { hasUnread } from '../../../ansible/analysis/catalog/assumed-undefined.js';
 import { missesFact, listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listUnrendered } from '../../../ansible/analysis/catalog/unknown.js';
@@ -19,7 +20,7 @@ import {
   withEditedAssertion,
   type PartChange,
 } from './call-parts.js';
-import { line } from '../change-line.js';
+import { line, listSome } from '../change-line.js';
 import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { inputsOf, type Inputs } from '../../../inventory/expr/template-files.js';
@@ -55,7 +56,28 @@ export function describeDifference(
       ? comparePair(difference, { old, new: current }, isInFiles, publicity)
       : call && describeLone(difference, call, isInFiles, publicity);
   const whole = finding && withRefusal(difference, finding, publicity);
-  return call && whole && toDescription(difference, call, whole);
+  return call && whole && toDescription(difference, call, withSwitches(difference, call, whole));
+}
+
+/** Whatever happens to a task that only a run can switch on, it only may change. */
+function withSwitches(difference: Difference, call: Call, finding: Finding): Finding {
+  const remark = describeSwitches(difference, call);
+  return remark === undefined
+    ? finding
+    : { status: 'may change', lines: [...finding.lines, line(' ', [remark])] };
+}
+
+export function describeSwitches(
+  { switches, calls, host }: Difference,
+  { step }: Call,
+): string | undefined {
+  if (switches === undefined) return undefined;
+  const ofOld = calls.new ? 'edited' : 'removed';
+  const state = calls.old ? ofOld : 'new';
+  const names = listSome(switches.map((name) => `\`${name}\``));
+  return hasUnread(step, host)
+    ? `${state}; ${names} may come from a missing role, an unread file or -e`
+    : `${state}; nothing in the project sets ${names}, but a run can, as with -e`;
 }
 
 /** For a difference that only says that the order between hosts changes. */

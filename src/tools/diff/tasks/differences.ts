@@ -32,6 +32,8 @@ export interface Difference {
   readonly hasOtherEntry?: boolean;
   /** Set for a call without a counterpart, if the other side has its task under another `when`. */
   readonly editedCondition?: EditedCondition | undefined;
+  /** Set if the host only makes these calls when a run sets one of these names, as with `-e`. */
+  readonly switches?: readonly string[];
   /** Set if the difference only says that the order between hosts changes. */
   readonly move?: Move;
 }

@@ -22,6 +22,7 @@ import { listReachedHosts } from '../plays/side-users.js';
 import {
   describeDifference,
   describeMoved,
+  describeSwitches,
   inputsOfArguments,
   nameOfCall,
   type CallDescription,
@@ -155,6 +156,7 @@ function createDescriber(
       editedCondition !== undefined,
       difference.hasOtherEntry,
       difference.host === otherHost,
+      describeSwitches(difference, call),
     ];
     const description = memo(
       descriptions(call)(calls.old ?? call),

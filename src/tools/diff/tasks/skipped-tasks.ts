@@ -28,6 +28,7 @@ interface EditedStep {
   readonly step: Step;
   readonly key: SideKey;
   readonly hosts: readonly string[];
+  /** True if a host runs it, or if it is listed as one that a run can switch on. */
   readonly runs: boolean;
 }
 
@@ -75,16 +76,23 @@ export function describeSkippedTasks(sides: Both<PlaySide>, compared: CatalogDif
 }
 
 function listEditedSteps(compared: CatalogDiff): readonly EditedStep[] {
-  const { catalogs } = compared;
+  const { catalogs, differences } = compared;
+  const switched = new Set(
+    differences.flatMap(({ switches, calls }) =>
+      switches ? [calls.old?.step, calls.new?.step] : [],
+    ),
+  );
   return (['old', 'new'] as const).flatMap((key) =>
     [...findEdited(compared)[key]].map(([step, byHost]) => ({
       step,
       key,
       hosts: [...byHost.keys()],
-      runs: [...byHost].some(
-        ([host, calls]) =>
-          calls.length > 0 || (!isWork(step) && mayRunTask(catalogs[key], step, host)),
-      ),
+      runs:
+        switched.has(step) ||
+        [...byHost].some(
+          ([host, calls]) =>
+            calls.length > 0 || (!isWork(step) && mayRunTask(catalogs[key], step, host)),
+        ),
     })),
   );
 }
