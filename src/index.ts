@@ -25,7 +25,7 @@ export { renderGithub } from './base/diagnostics/render-github.js';
 export { renderJson } from './base/diagnostics/render-json.js';
 export { renderSarif, type SarifOptions } from './base/diagnostics/render-sarif.js';
 export { renderText } from './base/diagnostics/render-text.js';
-export { isOrdinaryInventory } from './tools/discover/find-environment.js';
+export { isOrdinaryInventory } from './ansible/environments/find-environment.js';
 export { findInventoryFormats } from './tools/discover/inventory-formats.js';
 export type { Workspace } from './inventory/load/load.js';
 export type { Host, HostDefinition, Inventory, Service, Tag } from './inventory/model/inventory.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { resolveUnconverted } from '../../src/cli/inventory/with-inventory.js';
-import { findUnconvertedSources } from '../../src/tools/discover/find-environment.js';
+import { findUnconvertedSources } from '../../src/ansible/environments/find-environment.js';
 import { nodeToJson } from '../../src/inventory/model/json.js';
 import { loadUnconverted } from '../../src/ansible/unconverted/load-unconverted.js';
 import type { System } from '../../src/base/platform/system.js';

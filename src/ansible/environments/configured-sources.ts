@@ -15,6 +15,8 @@ import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { recognizeFile } from '../../inventory/load/recognize.js';
+import type { Files } from '../files/files.js';
+import type { Environment } from './environment.js';
 import { readPluginConfig } from './plugin-use.js';
 import { listSourceFiles, readIgnoredNames } from './source-folders.js';
 
@@ -80,4 +82,14 @@ export function findNearestConfig(system: System, inventory: string): string | u
   return pathAndParents(dirname(inventory))
     .map((folder) => join(folder, 'ansible.cfg'))
     .find((file) => system.kindOf(file) === 'file');
+}
+
+export function hasInventorySetting(system: System): boolean {
+  return readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST) !== undefined;
+}
+
+/** Where the plays of an environment run. Ansible finds an `ansible.cfg` by being started in its folder. Undefined for the settings in use. */
+export function findPlaybookFolder(files: Files, { config }: Environment): string | undefined {
+  if (config === undefined || config === files.config().file?.path) return undefined;
+  return files.withConfig(config).config().get(settings.PLAYBOOK_DIR)?.value ?? dirname(config);
 }

@@ -12,7 +12,7 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
-import { findKind, isNeverInventory } from '../files/file-kind.js';
+import { findKind, isNeverInventory, looksLikePlaybook } from '../files/file-kind.js';
 import type { Files } from '../files/files.js';
 import { listTypedSources } from './configured-sources.js';
 import type { Environment } from './environment.js';
@@ -29,7 +29,7 @@ export function findEnvironments(
   paths: readonly string[],
 ): readonly Environment[] {
   const { system } = files;
-  const own = paths.filter((path) => !isForeign(root, path));
+  const own = paths.filter((path) => !isForeign(files, root, path));
   const configs = new Set([
     ...listConfigsAbove(system, root),
     ...own.filter((path) => basename(path) === 'ansible.cfg'),
@@ -54,32 +54,84 @@ export function findEnvironments(
   });
   const namedTyped = new Set(configured.flatMap(({ typed }) => typed));
   const typed = searchedTyped.filter((path) => !namedTyped.has(path));
-  const folders = [...groupedBy(own, dirname)].filter(([folder]) => isPlace(files, root, folder));
-  return [
-    ...configured,
-    ...typed.map((path) => toEnvironment([path], [path])),
-    ...folders
+  const folders = [...groupedBy(own, dirname)];
+  const listIn = (isSearched: (folder: string) => boolean): readonly Environment[] =>
+    folders
+      .filter(([folder]) => isSearched(folder))
       .flatMap(([folder, siblings]) =>
         groupSiblings(files, folder, siblings.filter(isNew), searchedTyped),
       )
-      .map(({ sources, ...rest }) => ({ ...toEnvironment(sources, []), ...rest })),
-  ].sort((a, b) => byCodePoint(a.sources[0] ?? '', b.sources[0] ?? ''));
+      .map(({ sources, ...rest }) => ({ ...toEnvironment(sources, []), ...rest }));
+  const usual = [
+    ...configured,
+    ...typed.map((path) => toEnvironment([path], [path])),
+    ...listIn((folder) => isPlace(files, root, folder)),
+  ];
+  return (usual.length > 0 ? usual : listIn(createStartTest(system, root, own))).toSorted((a, b) =>
+    byCodePoint(a.sources[0] ?? '', b.sources[0] ?? ''),
+  );
+}
+
+/** Returns a test for the folders in which Ansible may be started. A project without `group_vars` keeps its hosts there. */
+function createStartTest(system: System, root: string, paths: readonly string[]): (folder: string) => boolean {
+  const starts = paths.filter((path) => basename(path) === 'ansible.cfg' || isPlaybook(system, path));
+  const folders = new Set(starts.flatMap((path) => [root, dirname(path)]));
+  return (folder) => folders.has(folder);
+}
+
+/** The files with hosts and a name such as `hosts` or `inventory`, wherever they lie. They serve only as hints. */
+export function listUnusualInventories(files: Files, root: string): readonly string[] {
+  const skipsFolder = (folder: string): boolean => isForeign(files, root, join(folder, 'any'));
+  return files.walk([root], { maxEntries: 50_000, skipsFolder }).files.filter((path) => {
+    const source = /^(?:hosts|inventory)\b/.test(basename(path)) && !isSample(path) ? readSibling(files, path) : undefined;
+    return source !== undefined && /^\[\w|^ +hosts:/m.test(source.text) && listFilledGroups(files, source).length > 0;
+  });
+}
+
+function isSample(path: string): boolean {
+  return /\.(?:j2|tm?pl|sample|example|dist)$/.test(path);
+}
+
+/** Whether a playbook lies directly in this folder. */
+export function holdsPlaybook(system: System, folder: string): boolean {
+  return system.listFolder(folder)?.some((name) => isPlaybook(system, join(folder, name))) === true;
+}
+
+function isPlaybook(system: System, path: string): boolean {
+  return /\.ya?ml$/.test(path) && looksLikePlaybook(readLeniently(system, path).text);
 }
 
 const placeName = /^(?:inventor|environments$)/;
 
 /**
  * The inventories in these folders serve other people's code, tests or readers. In
- * `inventories/test`, the word is the name of an environment.
+ * `inventories/test`, the word is the name of an environment. So it is in `env/test`, if a folder beside it is
+ * laid out alike.
  */
-function isForeign(root: string, path: string): boolean {
+function isForeign(files: Files, root: string, path: string): boolean {
   const names = [basename(root), ...relativePath(root, dirname(path)).split('/')];
+  const isEnvironment = (index: number): boolean =>
+    placeName.test(names[index - 1] ?? '') ||
+    (names[index] === 'test' && isLikeSibling(files, join(root, ...names.slice(1, index + 1))));
   return names.some(
     (name, index) =>
       index > 0 &&
       (/^(?:roles|(?:ansible_)?collections|molecule|tests|examples|templates|files)$/.test(name) ||
-        (/^(?:test|example)$/.test(name) && !placeName.test(names[index - 1] ?? ''))),
+        (/^(?:test|example)$/.test(name) && !isEnvironment(index))),
   );
+}
+
+/** Whether a folder and one beside it both have `group_vars`, or both have an inventory under the same usual name. */
+function isLikeSibling(files: Files, folder: string): boolean {
+  const { system } = files;
+  return files.keep(isLikeSibling, folder, () => {
+    const siblings = (system.listFolder(dirname(folder)) ?? []).filter(
+      (name) => !/^(?:tests?|examples?|molecule|roles)$/.test(name),
+    );
+    return (system.listFolder(folder) ?? [])
+      .filter((name) => /^(?:group_vars$|hosts\b|inventory\b)/.test(name))
+      .some((name) => siblings.some((other) => system.kindOf(join(dirname(folder), other, name))));
+  });
 }
 
 function listPossibleConfigs(folder: string): readonly string[] {
@@ -174,7 +226,7 @@ function groupSiblings(
   typed: readonly string[],
 ): readonly Pick<Environment, 'sources' | 'isOnlyDynamic'>[] {
   const described = siblings
-    .filter((path) => !isNeverInventory(path) && !/\.(?:j2|tm?pl|sample|example|dist)$/.test(path))
+    .filter((path) => !isNeverInventory(path) && !isSample(path))
     .flatMap((path) => readSibling(files, path) ?? [])
     .map((source) => ({ source, kind: findKind(source), groups: listFilledGroups(files, source) }));
   const isOwnFolder =

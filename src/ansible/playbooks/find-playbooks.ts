@@ -16,7 +16,7 @@ import { maxEntries, maxLength, type ProjectFiles } from './project-files.js';
 import { walkProject } from './project-walk.js';
 import type { Files } from '../files/files.js';
 import { hasPlaySections, looksLikePlaybook } from '../files/file-kind.js';
-import { otherProjectTest } from './other-projects.js';
+import { createOwnerTest } from '../environments/playbook-owners.js';
 
 /**
  * The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working
@@ -62,8 +62,6 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
   const paths = new Set(walk.files);
   const written = findHome(files.all.config());
   const home = written && system.realPath(written);
-  const isOfOther =
-    home && isWithin(root, home) ? otherProjectTest(files.all, home, ownFolders) : undefined;
   const candidates = walk.files.filter(
     (path) =>
       /\.ya?ml(?:\.sample)?$/.test(path) &&
@@ -76,9 +74,10 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
     const source = folders.has(dirname(path)) ? files.all.read(path, maxLength) : undefined;
     return source?.ok === true && hasPlaySections(source.value.text);
   };
-  return candidates.filter(
-    (path) => (evident.has(path) || isBroken(path)) && isOfOther?.(path) !== true,
-  );
+  const playbooks = candidates.filter((path) => evident.has(path) || isBroken(path));
+  const ownHome = home && isWithin(root, home) ? home : undefined;
+  const isOfOther = createOwnerTest(files.all, ownHome, ownFolders, playbooks);
+  return playbooks.filter((path) => !isOfOther(path));
 }
 
 /** Enough to recognize a playbook. */

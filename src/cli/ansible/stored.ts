@@ -8,7 +8,7 @@ import type { Delivery } from '../../tools/cache/write-entry.js';
 import { includesDisabled } from '../../base/platform/include-disabled.js';
 import type { System } from '../../base/platform/system.js';
 import type { HotRequest } from './hot-arguments.js';
-import { findInventory } from '../../tools/discover/find-inventory.js';
+import { findInventory } from '../../ansible/environments/find-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 
 /**

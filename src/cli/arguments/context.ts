@@ -2,7 +2,8 @@
 import type { System } from '../../base/platform/system.js';
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
-import type { UnconvertedSources } from '../../tools/discover/find-environment.js';
+import type { UnconvertedSources } from '../../ansible/environments/find-environment.js';
+import type { FoundProject } from '../../ansible/environments/find-project.js';
 import type { UnconvertedRequest } from '../../ansible/unconverted/ask-ansible.js';
 
 /** Options common to all commands: the inventory, and the format of messages. */
@@ -25,6 +26,8 @@ export interface CommandRequest {
   readonly takesUnconverted?: boolean;
   /** Set by `detectUnconverted` if it has found no inventory. */
   readonly isSearched?: boolean;
+  /** What it has then searched, for a command that may, if that leaves no single inventory. */
+  readonly project?: FoundProject | undefined;
   /** Set by `detectUnconverted`, unless there is none or the command searches for several. */
   readonly environment?: Environment | undefined;
   /** Set by `detectUnconverted` if `environment` has a typed inventory and maybe other sources: how to read those. */

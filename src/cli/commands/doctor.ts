@@ -9,7 +9,7 @@ import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
 import type { System } from '../../base/platform/system.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { fileVariable } from '../../tools/discover/find-inventory.js';
+import { fileVariable } from '../../ansible/environments/find-inventory.js';
 import type { Context } from '../arguments/context.js';
 import { explainNotFound } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
@@ -25,7 +25,7 @@ import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flag
 import { readPlayFlags } from '../inventory/play-flags.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
 import { openAnalysis, type Analysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
-import { findEnvironment } from '../../tools/discover/find-environment.js';
+import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import { unconvertedMember, type Member } from '../../tools/discover/member.js';
 import { inspectInventoryFolders } from '../../tools/doctor/inventory-folder.js';
 import { inspectUnconverted } from '../../tools/doctor/unconverted.js';

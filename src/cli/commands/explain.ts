@@ -7,6 +7,7 @@ import type { System } from '../../base/platform/system.js';
 import { failure } from '../terminal/report-failure.js';
 import { screenWidth } from '../terminal/screen.js';
 import { Misuse } from '../arguments/misuse.js';
+import { detectForHost } from '../inventory/inventory-of-host.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { disabledFlag, flags, printsByJson } from '../flags.js';
 import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
@@ -15,7 +16,6 @@ import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import {
-  detectUnconverted,
   narrowToHost,
   unconvertedFlags,
 } from '../inventory/unconverted-flags.js';
@@ -78,9 +78,9 @@ export const explainCommand = defineCommand({
   prints: printsByJson,
   // A value of several lines is usually the content of a file.
   prose: { keeps: /^\S+ = ".*\\n/ },
-  run(given, options) {
+  async run(given, options) {
     const context = {
-      ...detectUnconverted(given, { ...options, guesses: 'around' }),
+      ...await detectForHost(given, options, options.HOST),
       acceptsGaps: true,
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;

@@ -3,6 +3,7 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { dropOutranked, lookUpValue, plainText } from '../../tools/query/show/look-up-value.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../../base/source/source.js';
+import { detectForHost } from '../inventory/inventory-of-host.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { disabledFlag, flags, printsByFormat, formatFlag } from '../flags.js';
@@ -17,7 +18,6 @@ import {
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import {
-  detectUnconverted,
   narrowToHost,
   unconvertedFlags,
 } from '../inventory/unconverted-flags.js';
@@ -56,7 +56,7 @@ export const getCommand = defineCommand({
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
     const context = narrowToHost(
-      detectUnconverted(given, { ...options, guesses: 'around' }),
+      await detectForHost(given, options, options.HOST),
       options.HOST,
     );
     const { HOST: name, PATH: path, reveal, json } = options;

@@ -78,8 +78,8 @@ export const graphCommand = defineCommand({
     json: 'json',
   }),
   run(given, options) {
-    const guesses = options.output === undefined ? 'around' : undefined;
-    const context = detectUnconverted(given, { ...options, guesses });
+    const searches = options.output === undefined;
+    const context = detectUnconverted(given, { ...options, searches });
     return runGraph(
       context.system,
       { ...context, ...selected(options), format: options.format },

@@ -128,8 +128,8 @@ export const hostsCommand = defineCommand({
     'hosts-file': 'verbatim',
   }),
   run(given, options) {
-    const guesses = options.output === undefined ? 'around' : undefined;
-    const context = detectUnconverted(given, { ...options, guesses });
+    const searches = options.output === undefined;
+    const context = detectUnconverted(given, { ...options, searches });
     return runHosts(
       context.system,
       {

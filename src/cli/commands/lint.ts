@@ -12,7 +12,7 @@ import { filesOperand, targetFlags } from '../several/targets.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { readPlayFlags, extraVarsFlag, playbooksFlag } from '../inventory/play-flags.js';
-import { findLinted } from '../lint/find-linted.js';
+import { sortOperands } from '../lint/sort-operands.js';
 
 export const lintCommand = defineCommand({
   name: 'lint',
@@ -50,6 +50,10 @@ export const lintCommand = defineCommand({
     },
     ...extraVarsFlag,
     ...unconvertedFlags,
+    'without-hosts': {
+      kind: 'switch',
+      description: 'do not fail if the project has no inventory, or one that would have to run; check all else',
+    },
     strict: flags.strict,
     watch: flags.watch,
     format: formatFlag('text', 'json', 'sarif', 'github'),
@@ -64,7 +68,7 @@ export const lintCommand = defineCommand({
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   prose: {},
   run(given, options) {
-    const { context, ...linted } = findLinted(given, options);
+    const { context, ...linted } = sortOperands(given, options);
     const { playbooks, playbookDir, openKeyring } = readPlayFlags(context.system, options);
     const reading = readOpenOptions(context.system, options);
     const request: LintRequest = {
@@ -78,6 +82,7 @@ export const lintCommand = defineCommand({
       dryRun: options['dry-run'],
       consumers: options.consumers.map((argument) => folderAt(context.system, argument)),
       strict: options.strict,
+      acceptsNoHosts: options['without-hosts'],
       format: options.format,
     };
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');

@@ -1,12 +1,12 @@
 /** `render HOST [PATH]`: lists the files that the plays write on a host, or prints one. */
 import { openNamedPlays } from '../../ansible/analysis/plays/named-plays.js';
 import { everything } from '../../inventory/resolve/select.js';
+import { detectForHost } from '../inventory/inventory-of-host.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { disabledFlag, flags, formatFlag, printsByFormat } from '../flags.js';
 import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
 import {
-  detectUnconverted,
   narrowToHost,
   unconvertedFlags,
 } from '../inventory/unconverted-flags.js';
@@ -52,7 +52,7 @@ export const renderCommand = defineCommand({
   prose: {},
   async run(given, options) {
     const { HOST: host, PATH: file, reveal: reveals, strict: isStrict, json } = options;
-    const context = narrowToHost(detectUnconverted(given, { ...options, guesses: 'around' }), host);
+    const context = narrowToHost(await detectForHost(given, options, options.HOST), host);
     const { system, colour } = context;
     if (isMisplaced(system, context, host)) throw new MisplacedInventory(host);
     const play = readPlayFlags(system, options, context.unconverted !== undefined);

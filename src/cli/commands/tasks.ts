@@ -1,4 +1,5 @@
 /** `tasks HOST`: lists what will run on a host, and why the rest will not. */
+import { detectForHost } from '../inventory/inventory-of-host.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { disabledFlag, flags, formatFlag, commonFlags, printsByFormat } from '../flags.js';
@@ -6,7 +7,6 @@ import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
 import {
   unconvertedFlags,
   narrowToHost,
-  detectUnconverted,
 } from '../inventory/unconverted-flags.js';
 import { runTasks } from '../tasks/run-tasks.js';
 
@@ -68,7 +68,7 @@ export const tasksCommand = defineCommand({
   prose: {},
   async run(given, options) {
     const { HOST: host } = options;
-    const context = narrowToHost(detectUnconverted(given, { ...options, guesses: 'around' }), host);
+    const context = narrowToHost(await detectForHost(given, options, options.HOST), host);
     if (isMisplaced(context.system, context, host)) throw new MisplacedInventory(host);
     const play = readPlayFlags(context.system, options, context.unconverted !== undefined);
     return await runTasks(context, { ...options, host, skipTags: options['skip-tags'], play });

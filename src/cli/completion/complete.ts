@@ -8,7 +8,7 @@ import { basename, resolve } from 'node:path';
 import { codes } from '../../base/diagnostics/codes.js';
 import { safeName, serviceGroup } from '../../inventory/model/safe-name.js';
 import type { System } from '../../base/platform/system.js';
-import { findInventory } from '../../tools/discover/find-inventory.js';
+import { findInventory } from '../../ansible/environments/find-inventory.js';
 import type { CommandUsage, Flag, Offer as Offered } from '../arguments/define-command.js';
 import { flagsOf, knownFlags } from '../arguments/known-flags.js';
 import { usages as allUsages } from '../usage.js';

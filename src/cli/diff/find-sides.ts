@@ -29,7 +29,7 @@ import {
   type Machine,
   type Snapshot,
 } from '../../tools/diff/sides/snapshots.js';
-import { listNamed } from '../../tools/discover/find-environment.js';
+import { listNamed } from '../../ansible/environments/find-environment.js';
 
 export interface SingleRequest extends SideRequest {
   /** What `get` would read on this machine, if `files` is empty. */

@@ -34,14 +34,14 @@ import type {
   Refusal,
   SeveralInventories,
 } from './choice.js';
-import { chooseInventory } from './choose-inventory.js';
+import { chooseSides } from './choose-sides.js';
 import { diffSeveral } from './diff-several.js';
 import { noteOtherEnvironments } from './note-other-environments.js';
 import { noteIgnoredPassword, sideMessages } from './side-messages.js';
 
 export async function runDiff(system: System, request: DiffRequest): Promise<CommandResult> {
   const machine = { system, analysis: openAnalysis(system) };
-  const choice = await chooseInventory(machine, request);
+  const choice = await chooseSides(machine, request);
   switch (choice.kind) {
     case 'one':
       return await runSingle(machine, request, choice);

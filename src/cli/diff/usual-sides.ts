@@ -19,7 +19,7 @@ import {
   findEnvironment,
   listNamed,
   notifyOfOtherInventory,
-} from '../../tools/discover/find-environment.js';
+} from '../../ansible/environments/find-environment.js';
 import { explainNotFound, noteLeftOutSources } from '../inventory/locate.js';
 import type { DiffRequest, Refusal } from './choice.js';
 import { findSides, type SingleRequest } from './find-sides.js';

@@ -27,7 +27,7 @@ import {
   type InventoryReport,
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
-import { findInventory } from '../../tools/discover/find-inventory.js';
+import { findInventory } from '../../ansible/environments/find-inventory.js';
 
 interface FormatPlan {
   /** The display name of the inventory. */

@@ -1,8 +1,8 @@
 /** The inventories that a project already has, so that `init --plugin` and `init --link` do not add another. */
 import { join } from 'node:path';
 import { overlay, type System } from '../../base/platform/system.js';
-import { listEnvironmentsBelow } from '../../tools/discover/environments-below.js';
-import { findEnvironment } from '../../tools/discover/find-environment.js';
+import { searchBelow } from '../../ansible/environments/find-project.js';
+import { findEnvironment } from '../../ansible/environments/find-environment.js';
 
 export interface Existing {
   /** The absolute paths of the inventories. */
@@ -27,6 +27,6 @@ export function findExistingInventories(system: System, folder: string): Existin
   const paths =
     located.error.cause === 'several-configured'
       ? located.error.paths
-      : listEnvironmentsBelow(system, folder).flatMap(({ typed }) => typed);
+      : searchBelow(system, folder).environments.flatMap(({ typed }) => typed);
   return paths.length === 0 ? undefined : { paths, areUnconverted: false, isDefault: false };
 }

@@ -10,7 +10,7 @@ import { fileWord } from '../../base/text/shell-word.js';
 import { someNames } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import { findInventory } from '../../tools/discover/find-inventory.js';
+import { findInventory } from '../../ansible/environments/find-inventory.js';
 import type { TextResult } from '../terminal/output.js';
 import { failureMessage } from '../terminal/report-failure.js';
 import { findExistingInventories } from './find-existing.js';

@@ -16,7 +16,7 @@ import { commandFor } from '../../base/text/own-command.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { someNames } from '../../base/text/some-names.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
-import type { FindRequest } from '../../tools/discover/find-inventory.js';
+import type { FindRequest } from '../../ansible/environments/find-inventory.js';
 
 /** Nobody means a file in these folders as a source, whatever it looks like. */
 const inFolderOfPlays = /(?:^|\/)(?:roles|files|templates|tasks|library|\w+_plugins)\//;

@@ -16,22 +16,22 @@ import {
   type FindRequest,
   type Found,
   type NotFound,
-} from '../../tools/discover/find-inventory.js';
+} from '../../ansible/environments/find-inventory.js';
 import {
   describeUnconvertedSetting,
   suggestEnvironments,
-} from '../../tools/discover/environments-below.js';
+} from '../../tools/discover/suggest-environments.js';
 import {
   findTypedInventory,
   listNamed,
   notifyOfOtherInventory,
-} from '../../tools/discover/find-environment.js';
+} from '../../ansible/environments/find-environment.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 import { commandFor } from '../../base/text/own-command.js';
-import { findProjectAbove } from '../../tools/discover/project-above.js';
+import { findProject } from '../../ansible/environments/find-project.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { findProjectPart } from '../../tools/discover/project-parts.js';
 import { notifyOfLeftOutSources } from './left-out-sources.js';
@@ -255,18 +255,19 @@ function nothingNamed(
 
 /** The command is to be run in the folder of the project, so the paths among its arguments start there. */
 function suggestAbove(system: System, request: FindRequest): string | undefined {
-  const { system: above, environment } = findProjectAbove(system) ?? {};
-  if (above === undefined) return undefined;
+  const { system: above, meant } = findProject(system);
+  const { project } = above;
+  if (project === undefined) return undefined;
   const commandLine = request.commandLine?.replace(/(?<= @?)[\w./][\w./-]*(?= |$)/g, (word) => {
     const path = resolve(system.cwd, word);
     const isPath = /[./]/.test(word) && !isAbsolute(word) && system.kindOf(path) !== undefined;
-    return isPath ? relativePath(above.project, path) || '.' : word;
+    return isPath ? relativePath(project, path) || '.' : word;
   });
   return suggestEnvironments(
     above,
-    above.project,
+    project,
     { ...request, commandLine: commandLine ?? '' },
-    environment,
+    meant,
   );
 }
 

@@ -7,14 +7,15 @@ import {
   mergeWithTyped,
   notifyOfOtherInventory,
   type UnconvertedSources,
-} from '../../tools/discover/find-environment.js';
+} from '../../ansible/environments/find-environment.js';
 import { overlay, type FileRead, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { playFlags, readPlayFlags } from './play-flags.js';
-import { guessInventory, type Guess } from './guess-inventory.js';
+import { useMeant } from './use-environment.js';
+import { findProject } from '../../ansible/environments/find-project.js';
 
 export const unconvertedFlags = {
   ...playFlags,
@@ -35,8 +36,8 @@ export interface UnconvertedFlagValues {
   readonly 'ask-vault-pass': boolean;
   readonly 'run-sources': boolean;
   readonly recursive?: boolean;
-  /** Where a command that writes nothing may look for the inventory, if it finds none in the usual places. */
-  readonly guesses?: Guess | undefined;
+  /** True for a command that writes nothing. It searches the project if the usual places have no inventory. */
+  readonly searches?: boolean;
 }
 
 /** Sets `environment`, and `unconverted` if it has no typed inventory. Only a command with `--recursive` takes several of ours. */
@@ -54,9 +55,9 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   const request = { ...context, hasPassword: vault.length > 0 || options['run-sources'] };
   const located = options.recursive === true ? undefined : findEnvironment(recording, request);
   const isOpen = located?.ok === false && located.error.cause === 'nothing-named';
-  const guess = isOpen && !options['run-sources'] ? options.guesses : undefined;
-  const guessed = guess && guessInventory(context, guess);
-  if (guessed !== undefined) return detectUnconverted(guessed, { ...options, guesses: undefined });
+  const project = isOpen && options.searches && !options['run-sources'] ? findProject(system) : undefined;
+  const guessed = project && useMeant(context, project);
+  if (guessed !== undefined) return detectUnconverted(guessed, { ...options, searches: false });
   const environment = located?.ok === true ? located.value : undefined;
   const detected =
     located === undefined
@@ -82,6 +83,7 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
     environment,
     mixed,
     isSearched: isOpen,
+    project,
     system: overlay(system, { readFile }),
   };
 }

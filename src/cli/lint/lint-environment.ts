@@ -1,16 +1,15 @@
 /**
- * `lint` for an environment that Ansible reads, and for a project without any.
+ * `lint` for an environment that Ansible reads.
  * Loads late: `lint` of a typed inventory does not need it.
  */
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import { settings as ansibleSettings } from '../../formats/ansible-config/settings.js';
-import { findTypedInventory } from '../../tools/discover/find-environment.js';
-import type { FindRequest } from '../../tools/discover/find-inventory.js';
+import { findTypedInventory } from '../../ansible/environments/find-environment.js';
+import type { FindRequest } from '../../ansible/environments/find-inventory.js';
 import type { Member } from '../../tools/discover/member.js';
-import { lintUnconverted, lintWithoutHosts } from '../../tools/lint/lint-project.js';
-import type { PlaybookChoice } from '../../tools/lint/plays/open-project.js';
+import { lintUnconverted } from '../../tools/lint/lint-project.js';
 import { readConfiguredLevels } from '../../tools/lint/settings.js';
 import { resolveUnconverted } from '../inventory/with-inventory.js';
 import {
@@ -19,12 +18,9 @@ import {
   weighFindings,
   type Opened,
 } from '../several/check-unconverted.js';
-import type { CheckReport } from '../terminal/check-result.js';
-import { applyStrict, summarize, type LintReport } from './lint-report.js';
+import { acceptUnreadSources, type Settings } from './lint-without-hosts.js';
+import { summarize, type LintReport } from './lint-report.js';
 
-interface Settings extends PlaybookChoice {
-  readonly strict: boolean;
-}
 
 export function lintEnvironment(member: Member, opened: Opened, settings: Settings): LintReport {
   const skipped = skipWithoutAnsible(member, opened);
@@ -37,7 +33,7 @@ export function lintEnvironment(member: Member, opened: Opened, settings: Settin
   );
   return {
     file: member.name,
-    diagnostics: weighFindings(member, opened, findings, settings.strict),
+    diagnostics: weighFindings(member, opened, settings.acceptsNoHosts ? acceptUnreadSources(inventory, member.environment, findings) : findings, settings.strict),
     describe: (left) => [describeResult(member, opened, left, summarize(inventory.isSound, left))],
     isSkipped: opened.skipReason !== undefined,
     varsFiles: [...inventory.varsFiles.keys()],
@@ -61,21 +57,3 @@ export function findExcusedEnvironment(
     : undefined;
 }
 
-/** Adds what the rules that need no hosts find in `folders` to a report that there is no inventory. */
-export function addFindingsWithoutHosts(
-  files: Files,
-  folders: readonly string[],
-  report: CheckReport,
-  settings: Settings,
-): CheckReport {
-  const findings = applyStrict(
-    folders.flatMap((folder) => lintWithoutHosts(files, folder, settings)),
-    settings.strict,
-  );
-  if (findings.length === 0) return report;
-  return {
-    ...report,
-    diagnostics: [...report.diagnostics, ...findings],
-    lines: [...report.lines, `the rules that need no hosts found ${summarize(true, findings)}`],
-  };
-}

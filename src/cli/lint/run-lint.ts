@@ -25,23 +25,25 @@ import {
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
 import {
-  addFindingsWithoutHosts,
-  findExcusedEnvironment,
-  lintEnvironment,
-} from './lint-environment.js';
+findExcusedEnvironment, lintEnvironment } from './lint-environment.js';
+import { addFindingsWithoutHosts, lintOnlyPlaybooks, offerWithoutHosts } from './lint-without-hosts.js';
 import { finishReport, type LintReport } from './lint-report.js';
 import { lintAllTyped, lintTyped, type TypedSettings } from './lint-typed.js';
 import { reconcileReports } from '../../tools/lint/reconcile-reports.js';
 import { findProjectPart } from '../../tools/discover/project-parts.js';
 import type { Files } from '../../ansible/files/files.js';
-import { findProjectAbove } from '../../tools/discover/project-above.js';
+import { findProject } from '../../ansible/environments/find-project.js';
+import { runFolder } from '../../base/source/display-name.js';
+import { hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
 import { reportOnParts } from './lint-parts.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
-import type { Linted } from './find-linted.js';
-import { listNamed } from '../../tools/discover/find-environment.js';
+import type { Linted } from './sort-operands.js';
+import { listNamed } from '../../ansible/environments/find-environment.js';
 
 export interface LintRequest extends CommandRequest, TypedSettings, Omit<Linted, 'context'> {
   readonly format: 'text' | 'json' | 'sarif' | 'github';
+  /** True for `--without-hosts`. */
+  readonly acceptsNoHosts: boolean;
 }
 
 /** The maximum number of findings printed in one run. */
@@ -79,13 +81,14 @@ async function lintOne(system: System, request: LintRequest): Promise<CheckRepor
     refuseFix(request);
     const opened = await analysis.open(environment, request.reading);
     const member = unconvertedMember(system, environment);
-    return finishReport(lintEnvironment(member, opened, request));
+    const report = finishReport(lintEnvironment(member, opened, request));
+    return opened.value.listHosts().length > 0 ? report : offerWithoutHosts(system, report);
   }
   const located = locateInventory(system, request);
   if (located.ok)
     return finishReport(await lintTyped(system, analysis.files, located.value, request));
   const report = { diagnostics: [located.error], lines: ['no inventory'] };
-  const folders = listFolders(system, [request.file ?? '.']);
+  const folders = listFolders(system, [request.file ?? runFolder(system)]);
   return located.error.code === 'load/not-found'
     ? lintWithoutInventory(analysis.files, folders, report, request)
     : report;
@@ -96,11 +99,12 @@ async function lintSeveral(
   targets: Targets,
   request: LintRequest,
 ): Promise<CheckReport> {
-  const inventories = await chooseInventories(system, targets, {
+  const chosen = await chooseInventories(system, targets, {
     ...takeUnconverted(request.reading),
     playbooks: request.playbooks,
     readsPlays: true,
   });
+  const inventories = request.isImplied === true ? requireAll(chosen) : chosen;
   const { allMembers, allPaths, errors, files } = inventories;
   if (allMembers.length > 0 && allPaths.length === 0) refuseFix(request);
   const reports = reconcileReports(files.system, await lintMembers(system, inventories, request));
@@ -116,7 +120,13 @@ async function lintSeveral(
     : report;
 }
 
-/** A role or a collection needs no inventory. For any other folder, `failure` stands. */
+/** Only a search that the user has asked for may pass without reading all that it finds. */
+function requireAll(inventories: Inventories): Inventories {
+  const members = inventories.members.map((member) => ({ ...member, isRequired: true, isOptional: false, isBesideTyped: false }));
+  return { ...inventories, members, allMembers: members };
+}
+
+/** A role or a collection needs no inventory. For any other folder, `failure` stands unless the user accepts it. */
 function lintWithoutInventory(
   files: Files,
   folders: readonly string[],
@@ -126,9 +136,14 @@ function lintWithoutInventory(
   const { system } = files;
   const parts = folders.flatMap((folder) => findProjectPart(system, folder) ?? []);
   const isAll = parts.length > 0 && parts.length === failure.diagnostics.length;
-  const isNamed = listNamed(system, []).length > 0 || findMissingSource(system) !== undefined;
-  return isAll && !request.fix && !isNamed && !findProjectAbove(system)
-    ? reportOnParts(system, parts, undefined, request)
+  const isNamed = listNamed(system, []).length > 0;
+  if (isAll && !request.fix && !isNamed && !findMissingSource(system) && findProject(system).environments.length === 0)
+    return reportOnParts(system, parts, undefined, request);
+  // What `-i` names must exist, and a folder without playbooks is probably the wrong one.
+  const [folder, other] = folders;
+  const isPlain = !isNamed && !request.fix && request.file === undefined && other === undefined;
+  return isPlain && folder !== undefined && hasPlaybooks(files, system.realPath(folder))
+    ? lintOnlyPlaybooks(files, folder, failure, request)
     : addFindingsWithoutHosts(files, folders, failure, request);
 }
 

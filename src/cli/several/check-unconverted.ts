@@ -5,7 +5,7 @@
  * Loads late: most projects with typed inventories have no such environment.
  */
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
-import { findPlaybookFolder } from '../../ansible/environments/playbook-folder.js';
+import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';

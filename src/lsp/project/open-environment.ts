@@ -1,7 +1,7 @@
 /** Reads an environment for the editor. No state is read, no source runs, and nothing is decrypted. */
 import { dirname } from 'node:path';
 import type { Analysis } from '../../ansible/analysis/analysis.js';
-import { findPlaybookFolder } from '../../ansible/environments/playbook-folder.js';
+import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import type { Files } from '../../ansible/files/files.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../ansible/playbooks/model.js';

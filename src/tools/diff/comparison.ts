@@ -41,6 +41,8 @@ export type Doubt =
   | { readonly kind: 'uncompared-file'; readonly uncompared: UncomparedFile }
   /** A changed file that nothing is known to use. */
   | ({ readonly kind: 'other-file' } & OtherFile)
+  /** One of those that is a playbook, and is taken to run only with the inventory of its own folder. */
+  | { readonly kind: 'other-playbook'; readonly name: string }
   /** A task that writes no file of its own, and was edited or reads a changed value. */
   | ({ readonly kind: 'other-task' } & TaskChange)
   /** An edit for which the ledger has found neither an effect nor a reason. */

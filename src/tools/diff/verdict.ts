@@ -51,6 +51,7 @@ export function weigh(doubt: Doubt, { depth, doubts }: Remainder, hasChanges: bo
       return 'caveat';
     case 'private-source':
     case 'other-file':
+    case 'other-playbook':
     case 'unread-vault':
       return 'remark';
   }

@@ -11,11 +11,11 @@ import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
-import { holdsPlaybook } from './project-above.js';
+import { holdsPlaybook } from '../../ansible/environments/find-environments.js';
 import { isNamed, typedMember, unconvertedMember, type Member } from './member.js';
 import { mergeNamed, type Expansion } from './merge-named.js';
 import type { Targets } from './targets.js';
-import { findEnvironment, isLocked } from './find-environment.js';
+import { findEnvironment, isLocked } from '../../ansible/environments/find-environment.js';
 
 export interface Operands extends Pick<Targets, 'operands' | 'flagCount' | 'isRecursive'> {
   /** Finds the one typed inventory of an operand that is not searched. */

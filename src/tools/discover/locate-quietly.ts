@@ -4,7 +4,7 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { nowhere } from '../../base/source/source.js';
 import type { Operands } from './expand-operands.js';
-import { findInventory, type NotFound } from './find-inventory.js';
+import { findInventory, type NotFound } from '../../ansible/environments/find-inventory.js';
 
 export function locateQuietly(
   system: System,

@@ -5,7 +5,7 @@ import { findKindOfSource } from '../../ansible/files/file-kind.js';
 import { isCollection, listRolesIn, looksLikeRole } from '../../ansible/playbooks/role-folder.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { listEnvironmentsBelow } from './environments-below.js';
+import { searchBelow } from '../../ansible/environments/find-project.js';
 import { relativePath } from '../../base/source/relative-path.js';
 
 /** A playbook, a role or a file of one, a folder of roles, or a collection. */
@@ -57,6 +57,6 @@ function hasInventory(system: System, folder: string): boolean {
   if (basename(folder) === 'roles') return false;
   const inside = ['inventory', 'hosts', 'hosts.ini'].map((name) => resolve(folder, name));
   return (
-    listEnvironmentsBelow(system, folder).length > 0 || findFormat(system, inside) !== 'unknown'
+    searchBelow(system, folder).environments.length > 0 || findFormat(system, inside) !== 'unknown'
   );
 }

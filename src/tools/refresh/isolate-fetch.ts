@@ -1,6 +1,6 @@
 /** Gives the programs of a source an environment without the inventory of the run that started them. */
 import { chainVariable, readFetchChain } from '../discover/fetch-chain.js';
-import { fileVariable } from '../discover/find-inventory.js';
+import { fileVariable } from '../../ansible/environments/find-inventory.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { anchorPaths } from '../../inventory/host-sources/fetch-environment.js';
 

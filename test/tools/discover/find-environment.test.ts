@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { describeEnvironment } from '../../../src/ansible/environments/environment.js';
 import { findEnvironments } from '../../../src/ansible/environments/find-environments.js';
 import { openFiles } from '../../../src/ansible/files/files.js';
-import { findEnvironment } from '../../../src/tools/discover/find-environment.js';
+import { findEnvironment } from '../../../src/ansible/environments/find-environment.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
 

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { openAnalysis } from '../../../src/ansible/analysis/analysis.js';
 import { findUses } from '../../../src/tools/diff/inventory/consumers.js';
 import { chooseInventories } from '../../../src/tools/discover/choose-inventories.js';
-import { listEnvironmentsBelow } from '../../../src/tools/discover/environments-below.js';
+import { searchBelow } from '../../../src/ansible/environments/find-project.js';
 import { fail } from '../../../src/base/data/result.js';
 import { lintOptionsFor } from '../../../src/tools/lint/neighbours.js';
 import { inventoryFinder } from '../../../src/lsp/session/find-inventories.js';
@@ -64,7 +64,7 @@ describe('the same inventories are found by', () => {
     },
     'the editor': () => inventoryFinder(system)(['/w']),
     'the hint for a folder without one': () =>
-      listEnvironmentsBelow(system, '/w').flatMap(({ typed }) => typed),
+      searchBelow(system, '/w').environments.flatMap(({ typed }) => typed),
   };
   for (const [name, search] of Object.entries(searches))
     it(name, async () => {

@@ -4,6 +4,7 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
+import { hasOwnInventory } from '../../../ansible/environments/playbook-owners.js';
 import { findKind } from '../../../ansible/files/file-kind.js';
 import type { Files } from '../../../ansible/files/files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
@@ -35,6 +36,7 @@ export function accountForRest(
 ): readonly Doubt[] {
   const projects = once(openProjects);
   const [uncompared, others]: [UncomparedFile[], OtherFile[]] = [[], []];
+  const playbooks: Doubt[] = [];
   for (const file of unclaimed) {
     if (!differs(files, file)) continue;
     const paths = mapBoth(file, (path, key) => files[key].system.kindOf(path) && path);
@@ -47,12 +49,23 @@ export function accountForRest(
     if (content && projects().some((project) => mayHoldVariables(project, path, content)))
       uncompared.push({ ...name, kind: 'variables', role: undefined, hosts, isUncertain: true });
     else others.push(name);
+    if (isOfOtherInventory(files[paths.new ? 'new' : 'old'], path, projects))
+      playbooks.push({ kind: 'other-playbook', name: name.file });
   }
   const byName = (left: OtherFile, right: OtherFile): number => byCodePoint(left.file, right.file);
   return [
     ...doubtUncompared(uncompared.sort(byName)),
     ...others.sort(byName).map((file): Doubt => ({ kind: 'other-file', ...file })),
+    ...playbooks,
   ];
+}
+
+function isOfOtherInventory(files: Files, path: string, projects: () => readonly Project[]): boolean {
+  const source = /\.ya?ml$/.test(path) ? files.read(path, maxLength) : undefined;
+  if (source?.ok !== true || findKind(source.value) !== 'playbook') return false;
+  return pathAndParents(dirname(path)).some(
+    (folder) => projects().some(({ root }) => folder !== root && isWithin(root, folder)) && hasOwnInventory(files, folder),
+  );
 }
 
 /** Documentation, and settings whose keys are common names of variables too, such as `name` or `env`. */

@@ -117,6 +117,10 @@ const wordings: { readonly [Each in Kind]: Wording<DoubtOf<Each>> } = {
     word: (doubts, quote) =>
       `${naming('Encrypted files are assumed to override no visible value')(doubts, quote)} (${quote('--vault-password-file')} reads them)`,
   },
+  'other-playbook': {
+    as: 'assumption',
+    word: naming('These playbooks are assumed to run only with the inventory of their own folder'),
+  },
   'left-out-guest': {
     as: 'assumption',
     word: naming('These groups and hosts may get other results, but were too many to compare'),

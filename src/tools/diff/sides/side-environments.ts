@@ -8,7 +8,7 @@ import type { GitFailure } from '../../../base/git/repository.js';
 import { overlay, type System } from '../../../base/platform/system.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { inventoryNames } from '../../../base/text/inventory-names.js';
-import { findEnvironment } from '../../discover/find-environment.js';
+import { findEnvironment } from '../../../ansible/environments/find-environment.js';
 import { mapBoth, type Both } from '../both.js';
 import type { SideOrigin } from './side.js';
 

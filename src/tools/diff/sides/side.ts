@@ -11,7 +11,7 @@ import {
   describeEnvironment,
   type Environment,
 } from '../../../ansible/environments/environment.js';
-import { findPlaybookFolder } from '../../../ansible/environments/playbook-folder.js';
+import { findPlaybookFolder } from '../../../ansible/environments/configured-sources.js';
 import { defaultIgnoredNames } from '../../../ansible/environments/source-folders.js';
 import {
   listDocuments,

@@ -1,14 +1,6 @@
 /**
- * Decides which inventories `diff` compares. If the command line and the settings lead to none that a side has, the
- * first of these rows that fits applies:
- *
- * | The project has                                 | `diff`                                       |
- * | ----------------------------------------------- | -------------------------------------------- |
- * | a mistyped `-i`, or a broken inventory          | refuses                                      |
- * | a named inventory that is kept out of Git       | reads it for both sides, except for Markdown |
- * | other inventories                               | compares all, and each must be read          |
- * | its root above the working directory            | starts again there                           |
- * | a missing source, or playbooks but no inventory | leaves the place of the source to stand-ins  |
+ * Gives both sides of `diff` their environments. `find-project.ts` says which there are; this adds what only two
+ * revisions need: an inventory may be on one side alone, be kept out of Git, or be missing, so that stand-ins take its place.
  */
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { findFormat } from '../../ansible/environments/source-format.js';
@@ -27,15 +19,15 @@ import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
 import { followFolders, isAbsent } from '../../tools/diff/sides/side-environments.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
-import { findUnconvertedSources } from '../../tools/discover/find-environment.js';
-import { findProjectAbove, findPlaybooksAbove } from '../../tools/discover/project-above.js';
-import { guessInventory, hasInventorySetting } from '../inventory/guess-inventory.js';
-import { assumeInventories, hasPlaybooks } from './assume-inventory.js';
+import { findUnconvertedSources } from '../../ansible/environments/find-environment.js';
+import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
+import { useMeant } from '../inventory/use-environment.js';
+import { assumeInventory, hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
 import type { Choice, DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders } from './complete-pair.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
 
-export async function chooseInventory(machine: Machine, request: DiffRequest): Promise<Choice> {
+export async function chooseSides(machine: Machine, request: DiffRequest): Promise<Choice> {
   const { options } = request;
   const sorted = await sortOperands(machine.system, options);
   if (!sorted.areSeveral) return await chooseOne(machine, request, options);
@@ -110,7 +102,8 @@ async function search(
   if (!isDefault || !isAbsent(origins)) return undefined;
   const { system } = machine;
   const { options } = request;
-  const guessed = 'code' in located ? guess(system, request, 'below') : undefined;
+  const project = 'code' in located && !forbidsSearch(request) ? findProject(system) : undefined;
+  const guessed = project?.system.project === undefined ? startWithMeant(request, project) : undefined;
   if (guessed !== undefined) return guessed;
   const sorted = { paths: [], revisions: options.operands, areSides: false, areSeveral: true };
   const recursive = { ...request, options: { ...options, recursive: true } };
@@ -141,7 +134,7 @@ async function findPairs(
   const isHere = options.files.length + sorted.paths.length === 0;
   const above = isHere ? lookUpward(machine.system, asTyped) : undefined;
   if (above !== undefined) return above;
-  const assuming = { ...options, assume: assumeInventories };
+  const assuming = { ...options, assume: assumeInventory };
   const assumed = await pairInventories(machine, sorted, assuming, options.play.playbooks);
   if (!assumed.ok) return refusal;
   return assumed.value.map((pair) =>
@@ -150,26 +143,18 @@ async function findPairs(
 }
 
 function lookUpward(system: System, request: DiffRequest): Choice | undefined {
-  if (system.project !== undefined || hasInventorySetting(system) || forbidsSearch(request))
-    return undefined;
-  const guessed = request.options.recursive ? undefined : guess(system, request, 'around');
+  const project = system.project !== undefined || forbidsSearch(request) ? undefined : findProject(system);
+  const above = project?.system;
+  if (above?.project === undefined) return undefined;
+  const guessed = request.options.recursive ? undefined : startWithMeant(request, project);
   if (guessed !== undefined) return guessed;
-  const above = findProjectAbove(system)?.system ?? findPlaybooksAbove(system);
-  if (above === undefined) return undefined;
   notify(system, `using the project in \`${displayName(above, above.project)}\``);
   return { kind: 'again', system: above, request };
 }
 
 /** Starts again with the one inventory that `explain` would take. */
-function guess(
-  system: System,
-  request: DiffRequest,
-  where: 'below' | 'around',
-): Choice | undefined {
-  const { command, options } = request;
-  const guessed = forbidsSearch(request)
-    ? undefined
-    : guessInventory({ ...command, system, files: options.files }, where);
+function startWithMeant({ command, options }: DiffRequest, project: FoundProject | undefined): Choice | undefined {
+  const guessed = project && useMeant({ ...command, system: project.system, files: options.files }, project);
   if (guessed === undefined) return undefined;
   const { files } = guessed;
   const named = { command: guessed, options: { ...options, files }, isGuessed: files.length > 0 };

@@ -1,14 +1,14 @@
 /** Reads the operands of `lint`, which may be inventories, or parts of the project that these belong to. */
 import { displayName, runFolder } from '../../base/source/display-name.js';
-import { listEnvironmentsBelow } from '../../tools/discover/environments-below.js';
-import { findProjectAbove } from '../../tools/discover/project-above.js';
+import { notify } from '../../base/platform/notices.js';
 import { findProjectPart, type ProjectPart } from '../../tools/discover/project-parts.js';
 import type { Targets } from '../../tools/discover/targets.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { detectUnconverted, type UnconvertedFlagValues } from '../inventory/unconverted-flags.js';
 import { targetsOf, type TargetOptions } from '../several/targets.js';
-import { findMissingSource } from '../../ansible/environments/configured-sources.js';
+import { listNamed } from '../../ansible/environments/find-environment.js';
+import { findMissingSource, hasInventorySetting } from '../../ansible/environments/configured-sources.js';
 
 export interface Linted {
   readonly context: Context;
@@ -16,19 +16,24 @@ export interface Linted {
   readonly targets: Targets | undefined;
   /** The playbooks and roles among the operands. If there are any, only their findings are shown. */
   readonly parts: readonly ProjectPart[];
-  /** True if there are parts, and their project neither has an inventory nor names one. */
+  /** True if the project neither has an inventory nor names one. */
   readonly lacksInventory?: boolean;
+  /** True if nobody has asked for `targets`: the project has no default, so all its inventories are checked. */
+  readonly isImplied?: boolean;
 }
 
 type Options = TargetOptions & UnconvertedFlagValues & { readonly fix: boolean };
 
-export function findLinted(given: Context, options: Options): Linted {
+export function sortOperands(given: Context, options: Options): Linted {
   const isSearch = options.recursive || options.changed === true || options.affected !== undefined;
+  const isPlain = !isSearch && !options.fix && listNamed(given.system, given.files).length === 0;
   const sorted = options.FILE.map((word) => ({
     word,
     part: isSearch ? undefined : findProjectPart(given.system, word),
   }));
-  const parts = sorted.flatMap(({ part }) => part ?? []);
+  // In the folder of a role, `lint` means that role.
+  const here = isPlain && !hasInventorySetting(given.system) && findProjectPart(given.system, '.');
+  const parts = here ? [here] : sorted.flatMap(({ part }) => part ?? []);
   if (parts.length > 0 && options.fix)
     throw new Misuse('--fix changes only inventories, and not a playbook or role');
   const FILE = sorted.flatMap(({ word, part }) => (part ? [] : word));
@@ -37,23 +42,15 @@ export function findLinted(given: Context, options: Options): Linted {
   const named = { ...given, files, file: files[0] };
   const targets = targetsOf(named, { ...options, FILE });
   if (targets !== undefined) return { context: named, targets, parts };
-  const guess = parts.length > 0 ? 'around' : 'below';
-  const context = detectUnconverted(named, {
-    ...options,
-    guesses: options.fix ? undefined : guess,
-  });
-  return parts.length > 0 && context.isSearched === true && !findMissingSource(context.system)
-    ? { ...findAll(context, options), parts }
-    : { context, targets, parts };
-}
-
-/** A playbook or role serves every environment of its project. Sources that would run are never guessed. */
-function findAll(context: Context, options: Options): Omit<Linted, 'parts'> {
-  const { cwd } = context.system;
-  const hasBelow = listEnvironmentsBelow(context.system, cwd).length > 0;
-  const system = hasBelow ? context.system : findProjectAbove(context.system)?.system;
-  if (system === undefined || options['run-sources'])
-    return { context, targets: undefined, lacksInventory: system === undefined };
-  const operands = [displayName(system, runFolder(system))];
-  return { context: { ...context, system }, targets: { operands, isRecursive: true } };
+  const context = detectUnconverted(named, { ...options, searches: !options.fix });
+  const { project } = context;
+  if (project === undefined || findMissingSource(context.system)) return { context, targets, parts };
+  const { system, environments } = project;
+  if (system.project !== undefined && parts.length === 0)
+    notify(system, `using the project in \`${displayName(system, system.project)}\``);
+  const inProject = { ...context, system };
+  if (environments.length === 0) return { context: inProject, targets, parts, lacksInventory: true };
+  // A playbook or role serves every environment of its project.
+  const all = { operands: [displayName(system, runFolder(system))], isRecursive: true };
+  return { context: inProject, targets: all, parts, isImplied: parts.length === 0 };
 }

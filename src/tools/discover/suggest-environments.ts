@@ -1,69 +1,28 @@
 /**
- * Finds the environments below a folder that has no inventory of its own, to use or suggest them.
+ * Words the environments below a folder as the flags or commands that choose them.
  * Loads late: only a command that is given no inventory needs it.
  */
 import { basename, dirname, join } from 'node:path';
 import { describeSetting } from '../../ansible/environments/inventory-setting.js';
 import type { Environment } from '../../ansible/environments/environment.js';
-import { findEnvironments } from '../../ansible/environments/find-environments.js';
+import { exists, searchBelow } from '../../ansible/environments/find-project.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
-import { openFiles } from '../../ansible/files/files.js';
-import { overlay, type System } from '../../base/platform/system.js';
+import type { System } from '../../base/platform/system.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
-import { isWorldWritable, readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import type { FindRequest } from './find-inventory.js';
+import type { FindRequest } from '../../ansible/environments/find-inventory.js';
 
 /** A hint is not worth a long search. */
 const maxSuggested = 2000;
-const maxSearched = 50_000;
 const maxShown = 4;
 
-/** Nearer ones come first. */
-export function listEnvironmentsBelow(system: System, folder: string): readonly Environment[] {
-  return search(system, folder, isVerbose(system) ? maxSearched : maxSuggested).environments;
-}
-
-/** The one environment below `folder`. Undefined if there may be another. */
-export function findOnlyEnvironment(system: System, folder: string): Environment | undefined {
-  const { environments, isComplete } = search(system, folder, maxSearched);
-  const [only, other] = environments;
-  const isUsable = only !== undefined && exists(system, only) && !only.isOnlyDynamic;
-  return isComplete && other === undefined && isUsable ? only : undefined;
-}
-
-/** False if anyone else could have planted settings or an inventory in the folder. */
-export function isTrusted(system: System, folder: string): boolean {
-  const machine = system.machine();
-  const isOwn =
-    machine.userId === undefined || machine.metadataOf(folder)?.owner === machine.userId;
-  return isOwn && !isWorldWritable(system, folder);
-}
-
-function exists(system: System, { sources }: Environment): boolean {
-  return sources.every((source) => system.kindOf(source) !== undefined);
-}
-
-function search(
-  system: System,
-  folder: string,
-  maxEntries: number,
-): { readonly environments: readonly Environment[]; readonly isComplete: boolean } {
-  const files = openFiles(overlay(system, { cwd: runFolder(system) }));
-  const skipsFolder = (path: string): boolean =>
-    /^(?:roles|ansible_collections)$/.test(basename(path)) ||
-    (system.project !== undefined && !isTrusted(system, path));
-  const walk = files.walk([folder], { maxEntries, skipsFolder });
-  const depthOf = ({ sources: [first = ''] }: Environment): number =>
-    (isInventoryName(basename(first)) ? dirname(first) : first).split('/').length;
-  const environments = findEnvironments(files, folder, walk.files).toSorted(
-    (a, b) => depthOf(a) - depthOf(b),
-  );
-  return { environments, isComplete: walk.isComplete };
+function listEnvironmentsBelow(system: System, folder: string): readonly Environment[] {
+  return searchBelow(system, folder, isVerbose(system) ? undefined : maxSuggested).environments;
 }
 
 /**

@@ -8,16 +8,16 @@ import {
   describeSetting,
   findReplacingSetting,
   isNamedBy,
-} from '../../ansible/environments/inventory-setting.js';
-import { listTypedSources } from '../../ansible/environments/configured-sources.js';
-import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
+} from './inventory-setting.js';
+import { listTypedSources } from './configured-sources.js';
+import { describeEnvironment, type Environment } from './environment.js';
 import {
   findFormat,
   formatOf,
   readLeniently,
   resolveSources,
-} from '../../ansible/environments/source-format.js';
-import { findKindOfSource } from '../../ansible/files/file-kind.js';
+} from './source-format.js';
+import { findKindOfSource } from '../files/file-kind.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { notify } from '../../base/platform/notices.js';
 import type { System } from '../../base/platform/system.js';

@@ -7,8 +7,8 @@ import { dirname, join, resolve } from 'node:path';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
-import { findConfiguredInventories } from '../../ansible/environments/configured-sources.js';
-import type { Environment } from '../../ansible/environments/environment.js';
+import { findConfiguredInventories } from './configured-sources.js';
+import type { Environment } from './environment.js';
 
 export interface FindRequest {
   /** FILE or `-i FILE`, if specified. */

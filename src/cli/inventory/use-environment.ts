@@ -1,0 +1,46 @@
+/** Gives a command the environment that a search has found, as if the user had named it. */
+import { dirname } from 'node:path';
+import { hasInventorySetting } from '../../ansible/environments/configured-sources.js';
+import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
+import { notifyOfOtherInventory } from '../../ansible/environments/find-environment.js';
+import type { FoundProject } from '../../ansible/environments/find-project.js';
+import { notify } from '../../base/platform/notices.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { displayName, runFolder } from '../../base/source/display-name.js';
+import { counted } from '../../base/text/counted.js';
+
+interface Naming {
+  readonly system: System;
+  readonly files: readonly string[];
+  readonly file: string | undefined;
+}
+
+/** Takes the environment that the user must mean, and says which it is. Undefined if there is no such one. */
+export function useMeant<Request extends Naming>(request: Request, { system, meant }: FoundProject): Request | undefined {
+  if (meant === undefined) return undefined;
+  if (system.project === undefined) return useEnvironment(request, meant, ', the only inventory here');
+  const reason = ` of the project in \`${displayName(system, system.project)}\``;
+  const named = useEnvironment({ ...request, system }, meant, reason);
+  if (meant.origin === 'found' && dirname(meant.sources[0] ?? '') === system.project)
+    notifyOfOtherInventory(system, meant.sources[0] ?? '');
+  return named;
+}
+
+/** `reason` ends the notice. Undefined if Ansible would not use the settings of the environment. */
+export function useEnvironment<Request extends Naming>(
+  request: Request,
+  { sources, origin, config }: Environment,
+  reason: string,
+): Request | undefined {
+  const { system } = request;
+  const isOwn = config === undefined || dirname(config) === runFolder(system);
+  if (!isOwn && system.env.ANSIBLE_CONFIG !== undefined) return undefined;
+  const own = isOwn ? system : overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: config } });
+  // Other settings may be in use, or Ansible may distrust the folder of these.
+  if (origin === 'configured' && !hasInventorySetting(own)) return undefined;
+  const name = describeEnvironment(system, { sources: sources.slice(0, 1) });
+  const more = sources.length > 1 ? ` with ${counted(sources.length - 1, 'more source')}` : '';
+  notify(system, `using \`${name}\`${more}${reason}`);
+  const files = origin === 'configured' ? [] : sources.map((path) => displayName(system, path));
+  return { ...request, system: own, files, file: files[0] };
+}

@@ -1,0 +1,105 @@
+/**
+ * `lint` for a project whose hosts are not in Git. A deleted inventory looks the same, so that is an error unless the
+ * user passes `--without-hosts`.
+ * Loads late: most projects have an inventory.
+ */
+import { findMissingSource } from '../../ansible/environments/configured-sources.js';
+import { describeSource, type Environment } from '../../ansible/environments/environment.js';
+import { exists, findProject } from '../../ansible/environments/find-project.js';
+import { listUnusualInventories } from '../../ansible/environments/find-environments.js';
+import type { Files } from '../../ansible/files/files.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { nowhere } from '../../base/source/source.js';
+import { shellWord } from '../../base/text/shell-word.js';
+import { lintWithoutHosts } from '../../tools/lint/lint-project.js';
+import type { PlaybookChoice } from '../../tools/lint/plays/open-project.js';
+import { asHint } from '../../tools/lint/seriousness.js';
+import type { CheckReport } from '../terminal/check-result.js';
+import { applyStrict, summarize } from './lint-report.js';
+
+export interface Settings extends PlaybookChoice {
+  readonly strict: boolean;
+  /** True for `--without-hosts`. */
+  readonly acceptsNoHosts: boolean;
+}
+
+const offer = 'pass `--without-hosts` to accept a check without hosts';
+
+/** `failure` says that there is no inventory. */
+export function lintOnlyPlaybooks(files: Files, folder: string, failure: CheckReport, settings: Settings): CheckReport {
+  const findings = applyStrict(lintWithoutHosts(files, folder, settings), settings.strict);
+  const errors = settings.acceptsNoHosts ? [] : explainAbsence(files, folder, failure.diagnostics);
+  return {
+    ...failure,
+    diagnostics: [...errors, ...findings],
+    lines: [
+      `playbooks and roles: ${summarize(true, findings)}`,
+      'there is no inventory, so the rules that need hosts did not run',
+    ],
+  };
+}
+
+/** The flag is offered only if there is no inventory to name. */
+function explainAbsence(files: Files, folder: string, errors: readonly Diagnostic[]): readonly Diagnostic[] {
+  const { system } = files;
+  if (hasReadableInventory(system)) return errors;
+  const [unusual, other] = listUnusualInventories(files, folder);
+  const example = unusual && `\`-i ${shellWord(describeSource(system, unusual))}\``;
+  if (findMissingSource(system) === undefined) {
+    const help = example ? `name ${other ? 'one, as with' : 'it with'} ${example}` : `name one with \`-i FILE\`, or ${offer}`;
+    return [diagnostic('load/not-found', nowhere, `no inventory was found${example ? ' in the usual places' : ''}`, { help })];
+  }
+  return errors.map((error) => withHelp(error, example ? `try ${example}` : offer));
+}
+
+/** For the report on an environment of which no host could be read. */
+export function offerWithoutHosts(system: System, report: CheckReport): CheckReport {
+  const first = report.diagnostics.find(({ code, severity }) => code === 'import/needs-running' && severity === 'error');
+  if (first === undefined || hasReadableInventory(system, first.span.source.path)) return report;
+  return { ...report, diagnostics: report.diagnostics.map((finding) => (finding === first ? withHelp(finding, offer) : finding)) };
+}
+
+function hasReadableInventory(system: System, unread = ''): boolean {
+  return findProject(system).environments.some(
+    (environment) =>
+      exists(system, environment) && !environment.isOnlyDynamic && !environment.sources.some((source) => isWithin(source, unread)),
+  );
+}
+
+function withHelp(error: Diagnostic, more: string): Diagnostic {
+  return { ...error, help: error.help === undefined ? more : `${error.help}; or ${more}` };
+}
+
+/** Makes hints of the sources that would have to run, and of those that the settings name and that are missing. */
+export function acceptUnreadSources(
+  { files: { system } }: OpenInventory,
+  { origin, sources }: Environment,
+  findings: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  const missing = origin === 'named' ? [] : sources.filter((source) => system.kindOf(source) === undefined);
+  const isAccepted = ({ code, span }: Diagnostic): boolean =>
+    code === 'import/needs-running' || (code === 'import/ansible-failed' && missing.includes(span.source.path));
+  return findings.map((finding) => (isAccepted(finding) ? asHint(finding) : finding));
+}
+
+/** Adds what the rules that need no hosts find in `folders` to a report that there is no inventory. */
+export function addFindingsWithoutHosts(
+  files: Files,
+  folders: readonly string[],
+  report: CheckReport,
+  settings: Settings,
+): CheckReport {
+  const findings = applyStrict(
+    folders.flatMap((folder) => lintWithoutHosts(files, folder, settings)),
+    settings.strict,
+  );
+  if (findings.length === 0) return report;
+  return {
+    ...report,
+    diagnostics: [...report.diagnostics, ...findings],
+    lines: [...report.lines, `the rules that need no hosts found ${summarize(true, findings)}`],
+  };
+}
