@@ -4,19 +4,10 @@
  * Loads late: Ansible names the inventory when it calls `--list`.
  */
 import { basename, dirname, join, resolve } from 'node:path';
-import {
-  describeSetting,
-  findReplacingSetting,
-  isNamedBy,
-} from './inventory-setting.js';
+import { describeSetting, findReplacingSetting, isNamedBy } from './inventory-setting.js';
 import { listTypedSources } from './configured-sources.js';
 import { describeEnvironment, type Environment } from './environment.js';
-import {
-  findFormat,
-  formatOf,
-  readLeniently,
-  resolveSources,
-} from './source-format.js';
+import { findFormat, formatOf, readLeniently, resolveSources } from './source-format.js';
 import { findKindOfSource } from '../files/file-kind.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { notify } from '../../base/platform/notices.js';

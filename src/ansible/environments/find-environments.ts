@@ -73,8 +73,14 @@ export function findEnvironments(
 }
 
 /** Returns a test for the folders in which Ansible may be started. A project without `group_vars` keeps its hosts there. */
-function createStartTest(system: System, root: string, paths: readonly string[]): (folder: string) => boolean {
-  const starts = paths.filter((path) => basename(path) === 'ansible.cfg' || isPlaybook(system, path));
+function createStartTest(
+  system: System,
+  root: string,
+  paths: readonly string[],
+): (folder: string) => boolean {
+  const starts = paths.filter(
+    (path) => basename(path) === 'ansible.cfg' || isPlaybook(system, path),
+  );
   const folders = new Set(starts.flatMap((path) => [root, dirname(path)]));
   return (folder) => folders.has(folder);
 }
@@ -83,8 +89,15 @@ function createStartTest(system: System, root: string, paths: readonly string[])
 export function listUnusualInventories(files: Files, root: string): readonly string[] {
   const skipsFolder = (folder: string): boolean => isForeign(files, root, join(folder, 'any'));
   return files.walk([root], { maxEntries: 50_000, skipsFolder }).files.filter((path) => {
-    const source = /^(?:hosts|inventory)\b/.test(basename(path)) && !isSample(path) ? readSibling(files, path) : undefined;
-    return source !== undefined && /^\[\w|^ +hosts:/m.test(source.text) && listFilledGroups(files, source).length > 0;
+    const source =
+      /^(?:hosts|inventory)\b/.test(basename(path)) && !isSample(path)
+        ? readSibling(files, path)
+        : undefined;
+    return (
+      source !== undefined &&
+      /^\[\w|^ +hosts:/m.test(source.text) &&
+      listFilledGroups(files, source).length > 0
+    );
   });
 }
 

@@ -36,7 +36,8 @@ export interface FoundProject {
 
 export function findProject(system: System): FoundProject {
   const here = searchBelow(system, runFolder(system));
-  if (system.project !== undefined || hasInventorySetting(system)) return { ...here, meant: undefined };
+  if (system.project !== undefined || hasInventorySetting(system))
+    return { ...here, meant: undefined };
   const tree = here.environments.length > 0 ? undefined : workTreeOf(system, system.cwd);
   if (tree === undefined) return here;
   const folders = pathAndParents(system.cwd).filter(
@@ -58,7 +59,11 @@ export function findProject(system: System): FoundProject {
 const maxSearched = 50_000;
 
 /** The environments below a folder, also those that Git ignores. */
-export function searchBelow(system: System, folder: string, maxEntries = maxSearched): FoundProject {
+export function searchBelow(
+  system: System,
+  folder: string,
+  maxEntries = maxSearched,
+): FoundProject {
   const files = openFiles(overlay(system, { cwd: runFolder(system) }));
   const skipsFolder = (path: string): boolean =>
     /^(?:roles|ansible_collections)$/.test(basename(path)) ||
@@ -70,7 +75,8 @@ export function searchBelow(system: System, folder: string, maxEntries = maxSear
     (a, b) => depthOf(a) - depthOf(b),
   );
   const [only, other] = environments;
-  const isMeant = isComplete && other === undefined && only && exists(system, only) && !only.isOnlyDynamic;
+  const isMeant =
+    isComplete && other === undefined && only && exists(system, only) && !only.isOnlyDynamic;
   return { system, environments, isComplete, meant: isMeant ? only : undefined };
 }
 

@@ -26,7 +26,9 @@ export function createOwnerTest(
   const withPlaybooks = new Set(playbooks.map((path) => dirname(path)));
   // The inventory is in the folder of its playbooks, or in one such as `inventory` directly below it.
   const ownHomes = ownFolders.flatMap((folder) =>
-    (/^(?:inventory|hosts)$/.test(basename(folder)) ? [folder, dirname(folder)] : [folder]).filter((path) => withPlaybooks.has(path)),
+    (/^(?:inventory|hosts)$/.test(basename(folder)) ? [folder, dirname(folder)] : [folder]).filter(
+      (path) => withPlaybooks.has(path),
+    ),
   );
   const findUser = (folder: string): string | undefined =>
     home !== undefined && !isWithin(home, folder) && !isWithin(folder, home)

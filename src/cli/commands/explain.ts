@@ -15,10 +15,7 @@ import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
-import {
-  narrowToHost,
-  unconvertedFlags,
-} from '../inventory/unconverted-flags.js';
+import { narrowToHost, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import { runExplain } from '../explain/explain-host.js';
@@ -80,7 +77,11 @@ export const explainCommand = defineCommand({
   prose: { keeps: /^\S+ = ".*\\n/ },
   async run(given, options) {
     const context = {
-      ...await detectForHost(given, options, options.HOST),
+      ...(await detectForHost(
+        given,
+        options,
+        options.all || options.HOST?.includes('/') ? undefined : options.HOST,
+      )),
       acceptsGaps: true,
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;

@@ -17,10 +17,7 @@ import {
 } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
-import {
-  narrowToHost,
-  unconvertedFlags,
-} from '../inventory/unconverted-flags.js';
+import { narrowToHost, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -55,10 +52,7 @@ export const getCommand = defineCommand({
   ],
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
-    const context = narrowToHost(
-      await detectForHost(given, options, options.HOST),
-      options.HOST,
-    );
+    const context = narrowToHost(await detectForHost(given, options, options.HOST), options.HOST);
     const { HOST: name, PATH: path, reveal, json } = options;
     const { system, colour } = context;
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);

@@ -52,7 +52,8 @@ export const lintCommand = defineCommand({
     ...unconvertedFlags,
     'without-hosts': {
       kind: 'switch',
-      description: 'do not fail if the project has no inventory, or one that would have to run; check all else',
+      description:
+        'do not fail if the project has no inventory, or one that would have to run; check all else',
     },
     strict: flags.strict,
     watch: flags.watch,

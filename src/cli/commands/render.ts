@@ -6,10 +6,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { disabledFlag, flags, formatFlag, printsByFormat } from '../flags.js';
 import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
-import {
-  narrowToHost,
-  unconvertedFlags,
-} from '../inventory/unconverted-flags.js';
+import { narrowToHost, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { runRender } from '../render/run-render.js';
 import { failure } from '../terminal/report-failure.js';
@@ -52,7 +49,7 @@ export const renderCommand = defineCommand({
   prose: {},
   async run(given, options) {
     const { HOST: host, PATH: file, reveal: reveals, strict: isStrict, json } = options;
-    const context = narrowToHost(await detectForHost(given, options, options.HOST), host);
+    const context = narrowToHost(await detectForHost(given, options, host), host);
     const { system, colour } = context;
     if (isMisplaced(system, context, host)) throw new MisplacedInventory(host);
     const play = readPlayFlags(system, options, context.unconverted !== undefined);

@@ -4,10 +4,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { disabledFlag, flags, formatFlag, commonFlags, printsByFormat } from '../flags.js';
 import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
-import {
-  unconvertedFlags,
-  narrowToHost,
-} from '../inventory/unconverted-flags.js';
+import { unconvertedFlags, narrowToHost } from '../inventory/unconverted-flags.js';
 import { runTasks } from '../tasks/run-tasks.js';
 
 export const tasksCommand = defineCommand({
@@ -68,7 +65,7 @@ export const tasksCommand = defineCommand({
   prose: {},
   async run(given, options) {
     const { HOST: host } = options;
-    const context = narrowToHost(await detectForHost(given, options, options.HOST), host);
+    const context = narrowToHost(await detectForHost(given, options, host), host);
     if (isMisplaced(context.system, context, host)) throw new MisplacedInventory(host);
     const play = readPlayFlags(context.system, options, context.unconverted !== undefined);
     return await runTasks(context, { ...options, host, skipTags: options['skip-tags'], play });

@@ -103,7 +103,8 @@ async function search(
   const { system } = machine;
   const { options } = request;
   const project = 'code' in located && !forbidsSearch(request) ? findProject(system) : undefined;
-  const guessed = project?.system.project === undefined ? startWithMeant(request, project) : undefined;
+  const guessed =
+    project?.system.project === undefined ? startWithMeant(request, project) : undefined;
   if (guessed !== undefined) return guessed;
   const sorted = { paths: [], revisions: options.operands, areSides: false, areSeveral: true };
   const recursive = { ...request, options: { ...options, recursive: true } };
@@ -143,7 +144,8 @@ async function findPairs(
 }
 
 function lookUpward(system: System, request: DiffRequest): Choice | undefined {
-  const project = system.project !== undefined || forbidsSearch(request) ? undefined : findProject(system);
+  const project =
+    system.project !== undefined || forbidsSearch(request) ? undefined : findProject(system);
   const above = project?.system;
   if (above?.project === undefined) return undefined;
   const guessed = request.options.recursive ? undefined : startWithMeant(request, project);
@@ -153,8 +155,12 @@ function lookUpward(system: System, request: DiffRequest): Choice | undefined {
 }
 
 /** Starts again with the one inventory that `explain` would take. */
-function startWithMeant({ command, options }: DiffRequest, project: FoundProject | undefined): Choice | undefined {
-  const guessed = project && useMeant({ ...command, system: project.system, files: options.files }, project);
+function startWithMeant(
+  { command, options }: DiffRequest,
+  project: FoundProject | undefined,
+): Choice | undefined {
+  const guessed =
+    project && useMeant({ ...command, system: project.system, files: options.files }, project);
   if (guessed === undefined) return undefined;
   const { files } = guessed;
   const named = { command: guessed, options: { ...options, files }, isGuessed: files.length > 0 };

@@ -3,7 +3,10 @@
  * Loads late: most runs name their inventory.
  */
 import { openAnalysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
-import { findPlaybookFolder, hasInventorySetting } from '../../ansible/environments/configured-sources.js';
+import {
+  findPlaybookFolder,
+  hasInventorySetting,
+} from '../../ansible/environments/configured-sources.js';
 import { isMixed, type Environment } from '../../ansible/environments/environment.js';
 import type { FoundProject } from '../../ansible/environments/find-project.js';
 import { validatePath } from '../../pipeline.js';
@@ -14,17 +17,28 @@ export async function listInventoriesWith(
   host: string,
   options: OpenOptions,
 ): Promise<readonly Environment[]> {
-  if (!isComplete || hasInventorySetting(system) || environments.some(({ isOnlyDynamic }) => isOnlyDynamic)) return [];
+  if (
+    !isComplete ||
+    hasInventorySetting(system) ||
+    environments.some(({ isOnlyDynamic }) => isOnlyDynamic)
+  )
+    return [];
   const analysis = openAnalysis(system);
   const listHosts = async (environment: Environment): Promise<readonly string[] | undefined> => {
     const [typed, other] = environment.typed;
     // This way reads no state.
     if (typed !== undefined && other === undefined && !isMixed(environment)) {
       const { valid, loaded } = validatePath(system, typed);
-      return valid ? (loaded.inventory.allHosts ?? loaded.inventory.hosts).map(({ name }) => name) : undefined;
+      return valid
+        ? (loaded.inventory.allHosts ?? loaded.inventory.hosts).map(({ name }) => name)
+        : undefined;
     }
     const playbookDir = options.playbookDir ?? findPlaybookFolder(analysis.files, environment);
-    const { value } = await analysis.open(environment, { ...options, playbookDir, needsAllSources: true });
+    const { value } = await analysis.open(environment, {
+      ...options,
+      playbookDir,
+      needsAllSources: true,
+    });
     return value.isSound && value.unreadSources.length === 0 ? value.listHosts() : undefined;
   };
   const matches: Environment[] = [];

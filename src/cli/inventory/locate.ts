@@ -263,12 +263,7 @@ function suggestAbove(system: System, request: FindRequest): string | undefined 
     const isPath = /[./]/.test(word) && !isAbsolute(word) && system.kindOf(path) !== undefined;
     return isPath ? relativePath(project, path) || '.' : word;
   });
-  return suggestEnvironments(
-    above,
-    project,
-    { ...request, commandLine: commandLine ?? '' },
-    meant,
-  );
+  return suggestEnvironments(above, project, { ...request, commandLine: commandLine ?? '' }, meant);
 }
 
 /** In the repository of a role or a collection, `init` would be bad advice. */

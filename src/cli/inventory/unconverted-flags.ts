@@ -55,7 +55,8 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   const request = { ...context, hasPassword: vault.length > 0 || options['run-sources'] };
   const located = options.recursive === true ? undefined : findEnvironment(recording, request);
   const isOpen = located?.ok === false && located.error.cause === 'nothing-named';
-  const project = isOpen && options.searches && !options['run-sources'] ? findProject(system) : undefined;
+  const project =
+    isOpen && options.searches && !options['run-sources'] ? findProject(system) : undefined;
   const guessed = project && useMeant(context, project);
   if (guessed !== undefined) return detectUnconverted(guessed, { ...options, searches: false });
   const environment = located?.ok === true ? located.value : undefined;

@@ -16,9 +16,13 @@ interface Naming {
 }
 
 /** Takes the environment that the user must mean, and says which it is. Undefined if there is no such one. */
-export function useMeant<Request extends Naming>(request: Request, { system, meant }: FoundProject): Request | undefined {
+export function useMeant<Request extends Naming>(
+  request: Request,
+  { system, meant }: FoundProject,
+): Request | undefined {
   if (meant === undefined) return undefined;
-  if (system.project === undefined) return useEnvironment(request, meant, ', the only inventory here');
+  if (system.project === undefined)
+    return useEnvironment(request, meant, ', the only inventory here');
   const reason = ` of the project in \`${displayName(system, system.project)}\``;
   const named = useEnvironment({ ...request, system }, meant, reason);
   if (meant.origin === 'found' && dirname(meant.sources[0] ?? '') === system.project)

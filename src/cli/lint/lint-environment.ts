@@ -21,7 +21,6 @@ import {
 import { acceptUnreadSources, type Settings } from './lint-without-hosts.js';
 import { summarize, type LintReport } from './lint-report.js';
 
-
 export function lintEnvironment(member: Member, opened: Opened, settings: Settings): LintReport {
   const skipped = skipWithoutAnsible(member, opened);
   if (skipped !== undefined) return { ...skipped, describe: () => skipped.lines };
@@ -33,7 +32,14 @@ export function lintEnvironment(member: Member, opened: Opened, settings: Settin
   );
   return {
     file: member.name,
-    diagnostics: weighFindings(member, opened, settings.acceptsNoHosts ? acceptUnreadSources(inventory, member.environment, findings) : findings, settings.strict),
+    diagnostics: weighFindings(
+      member,
+      opened,
+      settings.acceptsNoHosts
+        ? acceptUnreadSources(inventory, member.environment, findings)
+        : findings,
+      settings.strict,
+    ),
     describe: (left) => [describeResult(member, opened, left, summarize(inventory.isSound, left))],
     isSkipped: opened.skipReason !== undefined,
     varsFiles: [...inventory.varsFiles.keys()],
@@ -56,4 +62,3 @@ export function findExcusedEnvironment(
     ? { sources, typed: [], origin: 'configured', config: undefined }
     : undefined;
 }
-

@@ -29,7 +29,12 @@ export interface Settings extends PlaybookChoice {
 const offer = 'pass `--without-hosts` to accept a check without hosts';
 
 /** `failure` says that there is no inventory. */
-export function lintOnlyPlaybooks(files: Files, folder: string, failure: CheckReport, settings: Settings): CheckReport {
+export function lintOnlyPlaybooks(
+  files: Files,
+  folder: string,
+  failure: CheckReport,
+  settings: Settings,
+): CheckReport {
   const findings = applyStrict(lintWithoutHosts(files, folder, settings), settings.strict);
   const errors = settings.acceptsNoHosts ? [] : explainAbsence(files, folder, failure.diagnostics);
   return {
@@ -43,29 +48,51 @@ export function lintOnlyPlaybooks(files: Files, folder: string, failure: CheckRe
 }
 
 /** The flag is offered only if there is no inventory to name. */
-function explainAbsence(files: Files, folder: string, errors: readonly Diagnostic[]): readonly Diagnostic[] {
+function explainAbsence(
+  files: Files,
+  folder: string,
+  errors: readonly Diagnostic[],
+): readonly Diagnostic[] {
   const { system } = files;
   if (hasReadableInventory(system)) return errors;
   const [unusual, other] = listUnusualInventories(files, folder);
   const example = unusual && `\`-i ${shellWord(describeSource(system, unusual))}\``;
   if (findMissingSource(system) === undefined) {
-    const help = example ? `name ${other ? 'one, as with' : 'it with'} ${example}` : `name one with \`-i FILE\`, or ${offer}`;
-    return [diagnostic('load/not-found', nowhere, `no inventory was found${example ? ' in the usual places' : ''}`, { help })];
+    const help = example
+      ? `name ${other ? 'one, as with' : 'it with'} ${example}`
+      : `name one with \`-i FILE\`, or ${offer}`;
+    return [
+      diagnostic(
+        'load/not-found',
+        nowhere,
+        `no inventory was found${example ? ' in the usual places' : ''}`,
+        { help },
+      ),
+    ];
   }
   return errors.map((error) => withHelp(error, example ? `try ${example}` : offer));
 }
 
 /** For the report on an environment of which no host could be read. */
 export function offerWithoutHosts(system: System, report: CheckReport): CheckReport {
-  const first = report.diagnostics.find(({ code, severity }) => code === 'import/needs-running' && severity === 'error');
+  const first = report.diagnostics.find(
+    ({ code, severity }) => code === 'import/needs-running' && severity === 'error',
+  );
   if (first === undefined || hasReadableInventory(system, first.span.source.path)) return report;
-  return { ...report, diagnostics: report.diagnostics.map((finding) => (finding === first ? withHelp(finding, offer) : finding)) };
+  return {
+    ...report,
+    diagnostics: report.diagnostics.map((finding) =>
+      finding === first ? withHelp(finding, offer) : finding,
+    ),
+  };
 }
 
 function hasReadableInventory(system: System, unread = ''): boolean {
   return findProject(system).environments.some(
     (environment) =>
-      exists(system, environment) && !environment.isOnlyDynamic && !environment.sources.some((source) => isWithin(source, unread)),
+      exists(system, environment) &&
+      !environment.isOnlyDynamic &&
+      !environment.sources.some((source) => isWithin(source, unread)),
   );
 }
 
@@ -79,9 +106,11 @@ export function acceptUnreadSources(
   { origin, sources }: Environment,
   findings: readonly Diagnostic[],
 ): readonly Diagnostic[] {
-  const missing = origin === 'named' ? [] : sources.filter((source) => system.kindOf(source) === undefined);
+  const missing =
+    origin === 'named' ? [] : sources.filter((source) => system.kindOf(source) === undefined);
   const isAccepted = ({ code, span }: Diagnostic): boolean =>
-    code === 'import/needs-running' || (code === 'import/ansible-failed' && missing.includes(span.source.path));
+    code === 'import/needs-running' ||
+    (code === 'import/ansible-failed' && missing.includes(span.source.path));
   return findings.map((finding) => (isAccepted(finding) ? asHint(finding) : finding));
 }
 

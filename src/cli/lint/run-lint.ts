@@ -24,9 +24,12 @@ import {
   type CheckReport,
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
+import { findExcusedEnvironment, lintEnvironment } from './lint-environment.js';
 import {
-findExcusedEnvironment, lintEnvironment } from './lint-environment.js';
-import { addFindingsWithoutHosts, lintOnlyPlaybooks, offerWithoutHosts } from './lint-without-hosts.js';
+  addFindingsWithoutHosts,
+  lintOnlyPlaybooks,
+  offerWithoutHosts,
+} from './lint-without-hosts.js';
 import { finishReport, type LintReport } from './lint-report.js';
 import { lintAllTyped, lintTyped, type TypedSettings } from './lint-typed.js';
 import { reconcileReports } from '../../tools/lint/reconcile-reports.js';
@@ -122,7 +125,12 @@ async function lintSeveral(
 
 /** Only a search that the user has asked for may pass without reading all that it finds. */
 function requireAll(inventories: Inventories): Inventories {
-  const members = inventories.members.map((member) => ({ ...member, isRequired: true, isOptional: false, isBesideTyped: false }));
+  const members = inventories.members.map((member) => ({
+    ...member,
+    isRequired: true,
+    isOptional: false,
+    isBesideTyped: false,
+  }));
   return { ...inventories, members, allMembers: members };
 }
 
@@ -137,7 +145,13 @@ function lintWithoutInventory(
   const parts = folders.flatMap((folder) => findProjectPart(system, folder) ?? []);
   const isAll = parts.length > 0 && parts.length === failure.diagnostics.length;
   const isNamed = listNamed(system, []).length > 0;
-  if (isAll && !request.fix && !isNamed && !findMissingSource(system) && findProject(system).environments.length === 0)
+  if (
+    isAll &&
+    !request.fix &&
+    !isNamed &&
+    !findMissingSource(system) &&
+    findProject(system).environments.length === 0
+  )
     return reportOnParts(system, parts, undefined, request);
   // What `-i` names must exist, and a folder without playbooks is probably the wrong one.
   const [folder, other] = folders;

@@ -8,7 +8,10 @@ import { Misuse } from '../arguments/misuse.js';
 import { detectUnconverted, type UnconvertedFlagValues } from '../inventory/unconverted-flags.js';
 import { targetsOf, type TargetOptions } from '../several/targets.js';
 import { listNamed } from '../../ansible/environments/find-environment.js';
-import { findMissingSource, hasInventorySetting } from '../../ansible/environments/configured-sources.js';
+import {
+  findMissingSource,
+  hasInventorySetting,
+} from '../../ansible/environments/configured-sources.js';
 
 export interface Linted {
   readonly context: Context;
@@ -44,12 +47,14 @@ export function sortOperands(given: Context, options: Options): Linted {
   if (targets !== undefined) return { context: named, targets, parts };
   const context = detectUnconverted(named, { ...options, searches: !options.fix });
   const { project } = context;
-  if (project === undefined || findMissingSource(context.system)) return { context, targets, parts };
+  if (project === undefined || findMissingSource(context.system))
+    return { context, targets, parts };
   const { system, environments } = project;
   if (system.project !== undefined && parts.length === 0)
     notify(system, `using the project in \`${displayName(system, system.project)}\``);
   const inProject = { ...context, system };
-  if (environments.length === 0) return { context: inProject, targets, parts, lacksInventory: true };
+  if (environments.length === 0)
+    return { context: inProject, targets, parts, lacksInventory: true };
   // A playbook or role serves every environment of its project.
   const all = { operands: [displayName(system, runFolder(system))], isRecursive: true };
   return { context: inProject, targets: all, parts, isImplied: parts.length === 0 };

@@ -60,11 +60,17 @@ export function accountForRest(
   ];
 }
 
-function isOfOtherInventory(files: Files, path: string, projects: () => readonly Project[]): boolean {
+function isOfOtherInventory(
+  files: Files,
+  path: string,
+  projects: () => readonly Project[],
+): boolean {
   const source = /\.ya?ml$/.test(path) ? files.read(path, maxLength) : undefined;
   if (source?.ok !== true || findKind(source.value) !== 'playbook') return false;
   return pathAndParents(dirname(path)).some(
-    (folder) => projects().some(({ root }) => folder !== root && isWithin(root, folder)) && hasOwnInventory(files, folder),
+    (folder) =>
+      projects().some(({ root }) => folder !== root && isWithin(root, folder)) &&
+      hasOwnInventory(files, folder),
   );
 }
 
