@@ -16,6 +16,8 @@ export interface Lookups {
   readonly members?: Members;
   /** What Ansible gives a name that nothing sets, such as `ansible_host`. */
   readonly readDefault?: (name: string) => Node | undefined;
+  /** What a keyword such as `remote_user` gives a name that nothing sets. */
+  readonly readFromKeyword?: ((name: string) => Value | undefined) | undefined;
   readonly facts?: HostVariables['facts'];
   readonly openFinder?: HostVariables['openFinder'];
   /** What `hostvars` has for a host. Without it, `hostvars` is unknown. */
@@ -81,6 +83,7 @@ export function toVariables(
     openFinder,
     get: (name) =>
       choose(name, read(name)) ??
+      choose(name, lookups.readFromKeyword?.(name) ?? notSet) ??
       (isTask && name === 'ansible_host' ? (readDefault?.(name) ?? unknown(name)) : undefined),
     members,
     lacks: (name) => readMagic(name) === notSet,

@@ -1,7 +1,8 @@
 /**
- * Finds the folder of a project, and the files in it that look like playbooks. Parses nothing.
+ * Finds the folder of a project, and the files in it that look like playbooks.
  * A playbook is a `.yml`, `.yaml` or `.yml.sample` file with a list whose items have `hosts` or
- * `import_playbook`. Beside playbooks or `ansible.cfg`, `tasks` or `roles` is enough. If the inventory is a repository of its own
+ * `import_playbook`. Beside playbooks or `ansible.cfg`, `tasks` or `roles` is enough, unless the list is data.
+ * If the inventory is a repository of its own
  * inside the project of `ansible.cfg`, such as a submodule, the outer project counts.
  */
 import { basename, dirname, join } from 'node:path';
@@ -16,7 +17,9 @@ import { maxEntries, maxLength, type ProjectFiles } from './project-files.js';
 import { walkProject } from './project-walk.js';
 import type { Files } from '../files/files.js';
 import { hasPlaySections, looksLikePlaybook } from '../files/file-kind.js';
+import type { Project } from './model.js';
 import { otherProjectTest } from './other-projects.js';
+import { isEvidentPlaybook } from './play-signs.js';
 
 /**
  * The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working
@@ -46,11 +49,12 @@ export interface Search {
   readonly ownFolders: readonly string[];
   /** Files that are known to be something else, and need not be read again. */
   readonly otherFiles: ReadonlySet<string>;
+  readonly openFolder: Project['openFolder'];
 }
 
 export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly string[] {
   const { system } = files;
-  const { root, ownFolders, otherFiles } = search;
+  const { root, ownFolders, otherFiles, openFolder } = search;
   const walk = walkProject(files.all, root, (folder) =>
     ownFolders.some((own) => isWithin(folder, own)),
   );
@@ -74,7 +78,9 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
   const folders = new Set([home ?? root, ...[...evident].map((path) => dirname(path))]);
   const isBroken = (path: string): boolean => {
     const source = folders.has(dirname(path)) ? files.all.read(path, maxLength) : undefined;
-    return source?.ok === true && hasPlaySections(source.value.text);
+    if (source?.ok !== true || !hasPlaySections(source.value.text)) return false;
+    const content = files.parseIf(path).root;
+    return content === undefined || isEvidentPlaybook({ files, openFolder }, content);
   };
   return candidates.filter(
     (path) => (evident.has(path) || isBroken(path)) && isOfOther?.(path) !== true,

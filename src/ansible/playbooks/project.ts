@@ -90,6 +90,7 @@ function readProject(all: Files, request: ProjectRequest): Project {
           root,
           ownFolders: ownFolders.map((folder) => system.realPath(folder)),
           otherFiles: new Set(request.inventoryFiles),
+          openFolder,
         });
   const inRun = runFolderOpener();
   const readPlays = playReader(files, (path, run) => {

@@ -7,6 +7,7 @@ import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from './model.js';
+import { isTemplated } from './name-pattern.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 
 export interface Task {
@@ -78,6 +79,12 @@ export function tasksOfPlay({ node }: Play): readonly Task[] {
 
 export function includesTasks({ action }: Task): boolean {
   return /^(?:include|\w+_tasks)$/.test(action);
+}
+
+/** Whether a file of tasks is loaded with the playbook. The old `include` does that unless it has a loop or a template. */
+export function importsTasks(task: Task): boolean {
+  if (task.action !== 'include') return task.action === 'import_tasks';
+  return findLoop(task) === undefined && !isTemplated(nameOfFile(task));
 }
 
 /** Whether a task leads to a role or to other tasks. */

@@ -125,8 +125,9 @@ export function createTemplateRunner(
           tolerance: forValues,
           attempt: (job: Job) => computeItems(job, plugin),
         };
-        const value = tryAll(levels, lookups, question);
-        return value.kind === 'several' ? levels.run(openChoices(lookups, false), question) : value;
+        const ofLoop = { ...lookups, readFromKeyword: undefined };
+        const value = tryAll(levels, ofLoop, question);
+        return value.kind === 'several' ? levels.run(openChoices(ofLoop, false), question) : value;
       },
       decide: (condition, ignoresErrors) =>
         verdictOf(

@@ -4,12 +4,13 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { PlayLayers } from '../layers/play-view.js';
 import { dropRepeatsOf } from '../playbooks/role-order.js';
-import { notSet, nodeOf, unknownValue, type Value } from '../playbooks/value.js';
+import { knownValue, notSet, nodeOf, unknownValue, type Value } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import type { Rank } from './choose-value.js';
 import { mayBeComputed } from './computed-names.js';
 import { noHost } from './hosts.js';
 import { lookupsOfHost } from './hostvars.js';
+import { findKeyword, keywordVariables } from './keyword-variables.js';
 import { membersAt } from './membership.js';
 import { listGivenFacts } from './play-vars.js';
 import {
@@ -39,13 +40,34 @@ export function read(viewpoint: Viewpoint, name: string): Value {
 
 /** What Ansible gives a name that nothing sets. Undefined if that is not known, as for the address of a delegated task. */
 export function readDefault(viewpoint: Viewpoint, name: string): Node | undefined {
-  const { step } = viewpoint;
-  const isDelegated = [...step.scope.keywords, step.node].some(
-    (node) => nodeAt(node, 'delegate_to') ?? nodeAt(node, 'local_action'),
-  );
-  if (name !== 'ansible_host' || isDelegated || read(viewpoint, 'ansible_ssh_host') !== notSet)
+  if (
+    name !== 'ansible_host' ||
+    isDelegated(viewpoint.step) ||
+    read(viewpoint, 'ansible_ssh_host') !== notSet
+  )
     return undefined;
   return nodeOf(readAnsibleValue(viewpoint, 'inventory_hostname') ?? notSet);
+}
+
+function isDelegated({ scope, node }: Step): boolean {
+  return [...scope.keywords, node].some(
+    (owner) => nodeAt(owner, 'delegate_to') ?? nodeAt(owner, 'local_action'),
+  );
+}
+
+/** What a keyword such as `remote_user` gives a name that nothing sets. Undefined if no keyword does. */
+export function readFromKeyword(viewpoint: Viewpoint, name: string): Value | undefined {
+  const { step } = viewpoint;
+  const { keyword, alias } = keywordVariables.get(name) ?? {};
+  const written =
+    keyword === undefined || viewpoint.ignoresKeywords ? undefined : findKeyword(step, keyword);
+  if (written === undefined || (alias !== undefined && read(viewpoint, alias) !== notSet))
+    return undefined;
+  // The variables of the host that a task is delegated to beat the keyword.
+  const value = isDelegated(step)
+    ? undefined
+    : nodeOf(variablesAt({ ...viewpoint, ignoresKeywords: true }).evaluate(written));
+  return value?.kind === 'string' ? knownValue(value) : unknownValue('run-time', written, name);
 }
 
 /** Use it within one computation for one host, since it remembers what it has read. */
@@ -56,6 +78,7 @@ export function variablesAt(viewpoint: Viewpoint): Variables {
     readMagic: (name) => readMagic(viewpoint, name),
     members: membersAt(viewpoint.step),
     readDefault: (name) => readDefault(viewpoint, name),
+    readFromKeyword: (name) => readFromKeyword(viewpoint, name),
     facts: listGivenFacts(viewpoint.step),
     openFinder: finderAt(viewpoint.step),
     lookupsOf: viewpoint.host === noHost ? undefined : (host) => lookupsOfHost(viewpoint, host),

@@ -266,6 +266,8 @@ export interface State {
 
 /** Who reads, and where. */
 export interface Viewpoint {
+  /** True where keywords such as `remote_user` have set no variables yet: in these keywords, and in a loop. */
+  readonly ignoresKeywords?: true;
   readonly step: Step;
   readonly host: string;
   /** True while an inherited `when` is evaluated. It must not count as true then. */

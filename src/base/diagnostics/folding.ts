@@ -48,7 +48,12 @@ export function foldFindings(findings: readonly Foldable[]): readonly Diagnostic
       folds.flatMap(({ hosts = [] }) => hosts),
     );
     const places = others
-      .filter(({ diagnostic: { span } }) => span.end > 0 && span.start !== diagnostic.span.start)
+      .filter(
+        ({ diagnostic: { span } }) =>
+          span.end > 0 &&
+          (span.start !== diagnostic.span.start ||
+            span.source.path !== diagnostic.span.source.path),
+      )
       .slice(0, fold.isBrief ? 0 : maxRelated)
       .map((other) => ({
         span: other.diagnostic.span,

@@ -12,6 +12,7 @@ import {
   loadPlaybook,
 } from '../../playbooks/refusals/loaded-refusals.js';
 import type { Refusal } from '../../playbooks/refusals/model.js';
+import { importsTasks, includesTasks } from '../../playbooks/tasks.js';
 import { findEntryDoubts } from '../../plays/conditions.js';
 import { placeOf } from '../../plays/find-files.js';
 import { describeDoubts } from '../../plays/open-conditions.js';
@@ -29,10 +30,11 @@ export function findRefusalsOfPlaybook(
 
 /** Empty unless the step is the start of a file or role that an include loads. */
 export function findRefusalsOfInclude(step: Step): readonly JudgedRefusal[] {
+  const task = step.parent?.task;
   const isIncluded =
     step.kind === 'role'
       ? step.use?.how === 'include_role'
-      : step.kind === 'file' && step.parent?.task?.action === 'include_tasks';
+      : step.kind === 'file' && task !== undefined && includesTasks(task) && !importsTasks(task);
   return isIncluded ? judgeIncluded(step) : [];
 }
 

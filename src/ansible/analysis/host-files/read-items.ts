@@ -38,7 +38,7 @@ export interface Items {
 export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: string): Items {
   const loop = findLoop(step.task);
   if (loop === undefined) return { passes: [{ index: 0, locals: new Map() }], inputs: [] };
-  const scope = scopes.open({ step, host });
+  const scope = scopes.open({ step, host, ignoresKeywords: true });
   const withInputs = (raw: Raw, inputs: Inputs): Raw =>
     deferred(() => {
       engine.note(inputs);

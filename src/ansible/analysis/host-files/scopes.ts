@@ -6,10 +6,11 @@ import { decisive } from '../../../inventory/expr/template-files.js';
 import { textOf } from '../../playbooks/fields.js';
 import { keyOf, nodeOf, knownValue, notSet, type Value } from '../../playbooks/value.js';
 import { readMagicOfHost, readOfHost } from '../../plays/hostvars.js';
+import { hasKeywordVariables } from '../../plays/keyword-variables.js';
 import { membersAt } from '../../plays/membership.js';
 import { listGivenFacts } from '../../plays/play-vars.js';
 import { readMagic } from '../../plays/ranks.js';
-import { read, readDefault } from '../../plays/read.js';
+import { read, readDefault, readFromKeyword } from '../../plays/read.js';
 import { outsideRoles } from '../../plays/sources.js';
 import type { Step, Viewpoint } from '../../plays/trace.js';
 import { deferred, unknownFor } from '../../templates/convert-value.js';
@@ -35,13 +36,13 @@ export interface Scopes extends Tracer {
 export function createScopes(engine: Engine, finderOf: Context['finderOf']): Scopes {
   const plain = new Map<Step, Map<string, TemplateScope>>();
   const open: Scopes['open'] = (viewpoint, locals) =>
-    locals === undefined
+    locals === undefined && !(viewpoint.ignoresKeywords && hasKeywordVariables(viewpoint.step))
       ? memo(
           memo(plain, viewpoint.step, () => new Map()),
           viewpoint.host,
           () => openTask(context, viewpoint, new Map()),
         )
-      : openTask(context, viewpoint, locals);
+      : openTask(context, viewpoint, locals ?? new Map());
   const unset = new Map<Step, Set<string>>();
   const unsetAt: Scopes['unsetAt'] = (step) => memo(unset, step, () => new Set());
   const context: Context = {
@@ -150,6 +151,9 @@ const managed = { type: 'string', env: [], ini: ['defaults.ansible_managed'] } a
 function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | undefined {
   const { step } = viewpoint;
   const { project } = step.run.interpreter;
+  const ofKeyword = readFromKeyword(viewpoint, name);
+  if (ofKeyword !== undefined)
+    return textOf(nodeOf(ofKeyword)) ?? unknownFor('run-time', 'only a run sets it');
   if (name === 'ansible_host')
     return textOf(readDefault(viewpoint, name)) ?? unknownFor('run-time', 'only a run sets it');
   if (name === 'ansible_managed') {

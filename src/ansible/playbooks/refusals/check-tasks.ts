@@ -12,11 +12,12 @@ import {
   type Node,
 } from '../../../formats/yaml/node.js';
 import { itemsOf, mapsOf } from '../fields.js';
-import { isTaskKeyword, keywordsOf } from '../keywords.js';
+import { allCores, isTaskKeyword, keywordsOf } from '../keywords.js';
 import { checkKeys, checkValues, findSlip, isText, quoteKey } from './check-fields.js';
 import type { Findings, Form, Refusal } from './model.js';
 
 const blockParts = ['block', 'rescue', 'always'];
+const mayImport = /^(?:import_tasks|import_role|include)$/;
 
 export function checkTaskList(list: ListNode, form: Form, { refusals, imports }: Findings): void {
   const seen = new Set<Node>();
@@ -32,7 +33,7 @@ export function checkTaskList(list: ListNode, form: Form, { refusals, imports }:
           if (part?.kind === 'list') enter(part, true);
       } else {
         pushAll(refusals, checkTask(node, form));
-        if (node.entries.some(({ key }) => /^import_(?:tasks|role)$/.test(shortPluginName(key))))
+        if (node.entries.some(({ key }) => mayImport.test(shortPluginName(key))))
           imports.push({ node, form });
       }
     }
@@ -75,12 +76,22 @@ function checkTask(task: MapNode, form: Form): readonly Refusal[] {
     form,
   );
   return [
+    ...(name === 'include' ? [refuseRemovedInclude(module)] : []),
     ...checkArguments(module, task),
     ...checkPairs(module),
     ...[...ofKeys, ...checkLoops(keywords)].map((refusal) => ({ ...refusal, isOptional: true })),
     ...checkValues(task, 'task'),
     ...(/^(?:import|include)_(?:tasks|role)$/.test(name) ? checkInclude(module, task, form) : []),
   ];
+}
+
+function refuseRemovedInclude(module: Entry): Refusal {
+  return {
+    span: module,
+    message: '`include` was removed in ansible-core 2.16',
+    cores: { ...allCores, first: 16 },
+    help: 'use `import_tasks`, or `include_tasks` if the task has a loop or the name of the file depends on the host',
+  };
 }
 
 /**

@@ -3,18 +3,18 @@
  * Conditions do not matter for that. An import whose name is not certain is not followed.
  */
 import { pushAll } from '../../../base/data/arrays.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { findMisspelled } from '../../../base/text/suggest.js';
+import { memo } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { mapsOf, textOf } from '../fields.js';
+import { textOf } from '../fields.js';
 import type { Place } from '../locate-files.js';
 import type { RoleSearch } from '../locations.js';
 import type { Play, Playbook, Project, RoleUse } from '../model.js';
+import { isEvidentPlaybook } from '../play-signs.js';
 import { distinctGaps, noteWrongKind, type Gap } from '../project-files.js';
 import { findRoleFiles, readRoleTask, searchBelow } from '../roles.js';
 import { linksOf, locateTasks } from '../scopes.js';
-import { readTasks, taskSections, tasksOfPlay, type Task } from '../tasks.js';
+import { importsTasks, readTasks, tasksOfPlay, type Task } from '../tasks.js';
 import { checkFile } from './check-file.js';
 import type { Form, Refusal } from './model.js';
 
@@ -37,7 +37,8 @@ const ofPlays = new WeakMap<Play, Loaded>();
 export function loadPlaybook(project: Project, playbook: Playbook): Loaded {
   return memo(ofPlaybooks, playbook, () => {
     const roots = playbook.paths.flatMap((path) => project.files.parseIf(path).root ?? []);
-    if (!project.isNamed && !roots.some(isEvidentPlaybook)) return { refusals: [], gaps: [] };
+    if (!project.isNamed && !roots.some((root) => isEvidentPlaybook(project, root)))
+      return { refusals: [], gaps: [] };
     const findings = roots.map((root) => checkFile(root, 'playbook'));
     const forms = new Map(
       findings.flatMap(({ imports }) => imports.map(({ node, form }) => [node, form] as const)),
@@ -59,23 +60,6 @@ export function listRoleRefusals(project: Project, play: Play, use: RoleUse): re
 export function listFileRefusals(play: Play, file: LoadedFile): readonly Refusal[] {
   return collect(file.place.project, play, [file]).refusals;
 }
-
-const signsOfPlay = [...taskSections, 'roles', 'gather_facts', 'become', 'import_playbook'];
-
-/**
- * Whether a file has a key that marks a play, such as `tasks` or `roles`, or a typo of one. `hosts` is not enough,
- * since data and the settings of other tools have lists with that key too.
- */
-export const isEvidentPlaybook = oncePerObject((root: Node): boolean =>
-  mapsOf(root).some(({ entries }) =>
-    entries.some(
-      ({ key }) =>
-        signsOfPlay.includes(key) ||
-        key.endsWith('.import_playbook') ||
-        findMisspelled(key, signsOfPlay) !== undefined,
-    ),
-  ),
-);
 
 /** Something that Ansible loads, and that may lead to more. */
 type Part = RoleUse | LoadedFile;
@@ -140,7 +124,7 @@ function listInRole(project: Project, play: Play, use: RoleUse): readonly Part[]
 function listImported(task: Task, { place, search, form }: LoadedFile): readonly Part[] {
   if (task.action === 'import_role')
     return readRoleTask(place.project.files, task, search).filter((use) => 'role' in use);
-  if (task.action !== 'import_tasks') return [];
+  if (!importsTasks(task)) return [];
   const { paths, isGuess } = locateTasks(place, task, search.resolve);
   const below = searchBelow(search, task);
   return isGuess ? [] : paths.map((file) => ({ place: { ...place, file }, search: below, form }));

@@ -22,7 +22,7 @@ export interface Refusal {
 /** What a file is loaded as. `tasks or handlers` allows all that either of them does. */
 export type Form = 'playbook' | 'metadata' | 'tasks' | 'handlers' | 'tasks or handlers';
 
-/** An `import_playbook`, an `import_tasks`, an `import_role`, or an entry in a list of roles. */
+/** An `import_playbook`, an `import_tasks`, an `import_role`, an `include`, or an entry in a list of roles. */
 export interface Import {
   readonly node: Node;
   /** For a task, the form of the list that holds it. Otherwise `playbook` for a playbook, and `tasks` for a role. */

@@ -1,5 +1,5 @@
 /**
- * The playbooks and includes that Ansible refuses on only one side. A file that it refuses on both sides gives no entry.
+ * The playbooks and includes that Ansible refuses on only one side, or for a new reason. Each file gives at most one entry.
  * Imports are only followed if a changed file has a refusal, or imports something else.
  */
 import { resolve } from 'node:path';
@@ -12,13 +12,13 @@ import {
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
+import { isEvidentPlaybook } from '../../../ansible/playbooks/play-signs.js';
 import { checkFile } from '../../../ansible/playbooks/refusals/check-file.js';
 import {
   describeRefusal,
   judgeRefusals,
   type JudgedRefusal,
 } from '../../../ansible/playbooks/refusals/judge.js';
-import { isEvidentPlaybook } from '../../../ansible/playbooks/refusals/loaded-refusals.js';
 import type { Findings, Form } from '../../../ansible/playbooks/refusals/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { displayName } from '../../../base/source/display-name.js';
@@ -33,6 +33,7 @@ import { toUnreadChange, type CallChange } from '../task-changes.js';
 import type { CatalogDiff } from './differences.js';
 import type { EditedFile, Edits } from './edits.js';
 import { namePlaybook } from './list-changes.js';
+import { listUnmatched, type Located } from './match-refusals.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 
 export interface RefusedChanges {
@@ -56,6 +57,8 @@ interface Finding {
   readonly side: SideKey;
   readonly loading: Loading;
   readonly refusal: JudgedRefusal;
+  /** True if Ansible refuses the other side too, for another reason. */
+  readonly isFurther: boolean;
 }
 
 export function listRefusedChanges(
@@ -72,19 +75,18 @@ export function listRefusedChanges(
     sides[side].inventory.files.system.realPath(span.source.path);
   const findings = (['new', 'old'] as const).flatMap((side) => {
     const others = groupedBy(loadings[otherOf(side)], ({ key }) => key);
-    const identify = (key: SideKey, refusal: JudgedRefusal): string =>
-      sides[key].identify(realPathOf(key, refusal));
+    const locate = (key: SideKey, refusals: readonly JudgedRefusal[]): readonly Located[] =>
+      refusals.map((refusal) => ({ refusal, file: sides[key].identify(realPathOf(key, refusal)) }));
     return loadings[side].flatMap((loading): readonly Finding[] => {
       const counterparts = others.get(loading.key) ?? [];
-      const refused = new Set(
-        counterparts.flatMap(({ refusals }) =>
-          refusals.map((refusal) => identify(otherOf(side), refusal)),
-        ),
-      );
-      if (side === 'old' && (counterparts.length === 0 || refused.size > 0)) return [];
-      return [...groupedBy(loading.refusals, (refusal) => identify(side, refusal))].flatMap(
-        ([file, [refusal]]) => (refused.has(file) ? [] : { side, loading, refusal }),
-      );
+      const refused = [...new Set(counterparts.flatMap(({ refusals }) => refusals))];
+      if (side === 'old' && (counterparts.length === 0 || refused.length > 0)) return [];
+      const added = listUnmatched(locate(side, loading.refusals), locate(otherOf(side), refused));
+      const isFurther = refused.some(({ isCertain }) => isCertain);
+      return Array.from(groupedBy(added, ({ file }) => file).values(), (inFile) => {
+        const { refusal } = inFile.find((located) => located.refusal.isCertain) ?? inFile[0];
+        return { side, loading, refusal, isFurther };
+      });
     });
   });
   const alike = groupedBy(
@@ -154,6 +156,11 @@ function readRoot({ plays }: Catalog, path: string): Node | undefined {
   return path !== '' && files.system.kindOf(path) ? files.parseIf(path).root : undefined;
 }
 
+function isEvident(catalog: Catalog, path: string): boolean {
+  const root = readRoot(catalog, path);
+  return root !== undefined && isEvidentPlaybook(catalog.plays.project, root);
+}
+
 function checkPath(catalog: Catalog, path: string, form: Form): readonly Findings[] {
   const root = readRoot(catalog, path);
   return root === undefined ? [] : [checkFile(root, form)];
@@ -188,12 +195,17 @@ function listPlaybooks(
   const withoutPlays = new Map<string, () => readonly string[]>();
   for (const { kind, span } of project.gaps)
     if (kind === 'invalid') withoutPlays.set(system.realPath(span.source.path), () => []);
-  for (const { kind, paths, listHosts } of suspects) {
-    const root = kind === 'playbook' && readRoot(catalogs[otherOf(key)], paths[otherOf(key)]);
-    if (root && isEvidentPlaybook(root) && reached.has(side.identify(paths[key])))
+  const other = otherOf(key);
+  for (const { kind, paths, listHosts } of suspects)
+    if (
+      kind === 'playbook' &&
+      isEvident(catalogs[other], paths[other]) &&
+      reached.has(side.identify(paths[key]))
+    )
       withoutPlays.set(paths[key], listHosts);
-  }
-  for (const { path } of project.playbooks) withoutPlays.delete(system.realPath(path));
+  for (const { path } of withoutPlays.size === 0 ? [] : project.playbooks)
+    if (project.isNamed || isEvident(catalogs[key], path))
+      withoutPlays.delete(system.realPath(path));
   const hostsOf = (play: Play): readonly string[] => listReachedHosts(side, plays, play);
   return [
     ...project.playbooks
@@ -268,6 +280,7 @@ function describe(
   const [{ side, loading, refusal }] = group;
   const { module } = loading;
   const subject = { playbook: 'the playbook', include_role: 'the role' }[module] ?? 'the file';
+  const forWhat = group.every(({ isFurther }) => isFurther) ? ' for a new reason' : '';
   const reached = group.flatMap((finding) => finding.loading.listHosts());
   const byConditions = [...groupedBy(reached, ({ conditions }) => conditions.join('\n')).values()];
   const certainStatus = side === 'new' ? 'fails' : 'works again';
@@ -276,7 +289,10 @@ function describe(
     ...toUnreadChange({
       span: refusal.span,
       name: undefined,
-      reason: describeRefusal(refusal, side === 'new' ? subject : `${subject} on the old side`),
+      reason: describeRefusal(
+        refusal,
+        side === 'new' ? subject + forWhat : `${subject} on the old side`,
+      ),
       hosts: inHostOrder(
         sides.new,
         entries.flatMap(({ host }) => (host === otherHost ? [] : host)),

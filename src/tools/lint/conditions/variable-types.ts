@@ -27,7 +27,8 @@ import {
   unknown,
   type Possible,
 } from './possible-types.js';
-import { weighValues } from './weigh-values.js';
+import { isOfPlays, runsWithTester } from './reaching-definitions.js';
+import { weighValues, type Reach } from './weigh-values.js';
 import type { Conditions } from './written-conditions.js';
 
 type LookUp = Context['lookUp'];
@@ -60,6 +61,14 @@ export function openVariableTypes(
     return (path) =>
       (byFile.get(path)?.length ?? 0) > maxPossibles ? undefined : byFile.get(path);
   };
+  const runsWith = runsWithTester(use.project);
+  const findReach = (conditions: Conditions, name: string, isDirect: boolean): Reach => ({
+    listCandidates: () =>
+      listCandidates(use.project, plays(), conditions.owners.at(-1) ?? conditions.value, name),
+    runsWith: (definition) => runsWith(definition, conditions.value.source),
+    needsRun: (definition) =>
+      isDirect && isOfPlays(definition) && !isAtHand(definition, conditions),
+  });
   return (conditions) => {
     const byPath = new Map<string, readonly Possible[]>();
     let reads = 0;
@@ -79,13 +88,12 @@ export function openVariableTypes(
             ++reads > maxReads
               ? unknown
               : keys.reduce(lookInto, ofDefinition(name, definition, inner));
-          return weighValues(choose(definitions, conditions, name), read, () =>
-            listCandidates(
-              use.project,
-              plays(),
-              conditions.owners.at(-1) ?? conditions.value,
-              name,
-            ),
+          // A value in `hostvars`, or one that another value needs, may have been set for another host or task.
+          const isDirect = depth === 0 && path[0] === name;
+          return weighValues(
+            choose(definitions, conditions, name),
+            read,
+            findReach(conditions, name, isDirect),
           );
         });
     return lookUpAt(0);
@@ -138,9 +146,11 @@ function alike(items: readonly Possible[]): readonly Possible[] {
 /** Splits the definitions into those that reach the task, and those that the nearest one replaces. */
 function choose(
   definitions: readonly Definition[],
-  { keyword, value: { source }, owners }: Conditions,
+  conditions: Conditions,
   name: string,
 ): readonly [nearest: readonly Definition[], others: readonly Definition[]] {
+  const { owners } = conditions;
+  const { source } = conditions.value;
   const own = placeOf(source);
   const isSetByRole = definitions.some(({ span }) => placeOf(span.source).role === own.role);
   const relevant = definitions.filter(({ kind, span }) => {
@@ -148,14 +158,8 @@ function choose(
     const isNear = own.role === undefined || !isSetByRole || role === own.role;
     return (own.isTest || !isTest) && (isNear || kind === 'set_fact' || /^role_[pe]/.test(kind));
   });
-  const { start = 0, end = 0 } = owners.at(-1) ?? {};
   const isHere = ({ span }: Definition): boolean => span.source.path === source.path;
-  const earlier = relevant.findLast(
-    (one) =>
-      isHere(one) &&
-      /^(?:set_fact|register)$/.test(one.kind) &&
-      one.span.start < (keyword === 'when' ? start : end),
-  );
+  const earlier = relevant.findLast((definition) => isSetEarlier(definition, conditions));
   if (earlier !== undefined) return [[earlier], relevant.filter((one) => one !== earlier)];
   const written = owners.map((owner) => nodeAt(owner, 'vars', name));
   const innermost = relevant.findLast(({ value }) => value && written.includes(value));
@@ -165,6 +169,31 @@ function choose(
       ? !isHere(one) || !/^(?:task vars|play_vars)$/.test(one.kind)
       : one === innermost || /^(?:set_fact|register|include_vars|vars_files)$/.test(one.kind);
   return [relevant.filter(reaches), []];
+}
+
+/** Whether a task before the condition sets it, in the same play or file of tasks. */
+function isSetEarlier({ kind, span }: Definition, { keyword, value, owners }: Conditions): boolean {
+  const { start = 0, end = 0 } = owners.at(-1) ?? {};
+  const [outermost] = owners;
+  const first = outermost && nodeAt(outermost, 'hosts') ? outermost.start : 0;
+  return (
+    span.source.path === value.source.path &&
+    /^(?:set_fact|register)$/.test(kind) &&
+    first <= span.start &&
+    span.start < (keyword === 'when' ? start : end)
+  );
+}
+
+/** Whether the text alone shows that a task gets a value: an earlier task, its own `vars` or its own role sets it. */
+function isAtHand(definition: Definition, conditions: Conditions): boolean {
+  const { name, kind, span, value } = definition;
+  if (kind === 'role_defaults' || kind === 'role_vars')
+    return placeOf(span.source).role === placeOf(conditions.value.source).role;
+  return (
+    isSetEarlier(definition, conditions) ||
+    (value !== undefined &&
+      conditions.owners.some((owner) => nodeAt(owner, 'vars', name) === value))
+  );
 }
 
 const placeOf = oncePerObject(({ path, name }: Source) => ({

@@ -8,6 +8,15 @@ interface Weighed {
   readonly possibles: readonly Possible[];
 }
 
+/** What is known about the way from the places that set a variable to a condition. */
+export interface Reach {
+  readonly listCandidates: () => readonly Candidates[];
+  /** Whether a playbook may run both the definition and the condition. */
+  readonly runsWith: (definition: Definition) => boolean;
+  /** Whether only the candidates can show that the task gets this value. */
+  readonly needsRun: (definition: Definition) => boolean;
+}
+
 /**
  * A value counts if a host gets it at the task, unless one that may be a boolean may replace it there. The
  * others, and those in `replaced`, only keep an edit from being offered.
@@ -15,15 +24,19 @@ interface Weighed {
 export function weighValues(
   [definitions, replaced]: readonly [readonly Definition[], readonly Definition[]],
   read: (definition: Definition) => readonly Possible[],
-  listCandidates: () => readonly Candidates[],
+  { listCandidates, runsWith, needsRun }: Reach,
 ): readonly Possible[] {
   if (definitions.length === 0) return [{ type: 'undefined' }];
   const values = definitions.map((definition) => ({ definition, possibles: read(definition) }));
-  const candidates = values.length > 1 && !values.every(isSound) ? listCandidates() : [];
-  // Without a run in which the task has a value, none is known to lose.
+  const isBlameless = values.every(isSound);
+  const candidates =
+    !isBlameless && (values.length > 1 || definitions.some(needsRun)) ? listCandidates() : [];
+  const mayReach = ({ definition }: Weighed): boolean =>
+    isBlameless || (runsWith(definition) && !(candidates.length > 0 && needsRun(definition)));
+  // Without a run in which the task has a value, all count that may reach it.
   const lists = candidates.some((list) => list.length > 0)
     ? candidates.flatMap((list) => findValues(list, values))
-    : [values.filter(isLoaded)];
+    : [values.filter(isLoaded).filter(mayReach)];
   const counted = new Set(lists.flatMap(listCounted));
   const lose = (one: Possible): Possible => ({ ...one, mayLose: true });
   const weighed = values

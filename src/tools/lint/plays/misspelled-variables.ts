@@ -11,7 +11,6 @@ import { listNeeded } from '../../../ansible/templates/needed-variables.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { classifyName } from '../../../base/secrecy/secret-names.js';
 import { spanOf, type Span } from '../../../base/source/source.js';
 import { didYouMean } from '../../../base/text/suggest.js';
@@ -21,6 +20,7 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, isOfInventory, type Variable } from './inventory-variables.js';
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
+import type { UnreadFinding } from './name-pairs.js';
 import { isThirdParty } from './third-party.js';
 import { missingRoleTester, unreadTester, missingReaderTester } from './unread-tests.js';
 import { openUnsetReads } from './unset-reads.js';
@@ -34,7 +34,7 @@ export function findMisspelled(
   hosts: LintedHosts | undefined,
   variables: readonly Variable[],
   isChecked: (variable: Variable) => boolean,
-): readonly Foldable[] {
+): readonly UnreadFinding[] {
   const { project } = files.use;
   const all = [...variables.filter(isChecked), ...listOfPlays(project, variables)].filter(
     ({ name }) => name.length >= minLength,
@@ -46,7 +46,7 @@ export function findMisspelled(
   const reachesMissing = missingReaderTester(project, hosts);
   const hasKnownWords = wordTester(project);
   const isOfMissingRole = missingRoleTester(project);
-  const check = (variable: Variable, twin: string): Foldable | [] => {
+  const check = (variable: Variable, twin: string): UnreadFinding | [] => {
     const { name, layer, entry } = variable;
     const isPrivate = twin === `_${name}` || name === `_${twin}`;
     const isMadeOfTwin = listNeeded(entry.value).some((need) => need.name === twin);
@@ -66,13 +66,15 @@ export function findMisspelled(
       related: [{ span, message: `\`${twin}\` is read here` }],
     });
     const finding = hideSecret(plain, entry, twin);
+    const pair = { unread: name, meant: twin, mayBeRead: reachesMissing(variable) };
     // Who sets both names in one place has not confused them.
     if (isOpen || findEntry(layer.vars, twin))
-      return isOfInventory(layer) ? { diagnostic: asHint(finding) } : [];
-    if (isHint) return { diagnostic: asHint(finding) };
+      return isOfInventory(layer) ? { diagnostic: asHint(finding), pair } : [];
+    if (isHint) return { diagnostic: asHint(finding), pair };
     // A value that needs the twin has a finding of its own, which names this variable.
     return {
       diagnostic: finding,
+      pair,
       explainedBy: [{ ...finding, code: 'lint/undefined-variable', span }],
     };
   };

@@ -12,6 +12,7 @@ import { findWrittenUses } from '../../../ansible/analysis/uses.js';
 import type { Play, Project } from '../../../ansible/playbooks/model.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { hasWord } from '../../../ansible/playbooks/word-search.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { textAt, type Source, type Span } from '../../../base/source/source.js';
@@ -34,8 +35,19 @@ const textBefore = ({ source, start }: Span): string =>
   source.text.slice(Math.max(0, start - maxContext), start);
 
 export function findNeverSet(files: LintedFiles): readonly Foldable[] {
-  return listSuspects(files).flatMap((suspect) => check(files, suspect) ?? []);
+  return [...listNeverSet(files).values()];
 }
+
+/** Maps each name to its finding. */
+export const listNeverSet = oncePerObject(
+  (files: LintedFiles): ReadonlyMap<string, Foldable> =>
+    new Map(
+      listSuspects(files).flatMap((suspect) => {
+        const finding = check(files, suspect);
+        return finding ? [[suspect.name, finding] as const] : [];
+      }),
+    ),
+);
 
 function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldable | undefined {
   const { project } = files.use;
@@ -68,7 +80,7 @@ function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldab
   const explainedBy = places.map((span) => diagnostic('lint/unread-variable', span, ''));
   return isCertain && defaults === 0
     ? { diagnostic: finding, explainedBy }
-    : { diagnostic: asHint(finding) };
+    : { diagnostic: asHint(finding), explainedBy: [diagnostic('lint/unread-variable', read, '')] };
 }
 
 /** The names of other roles and inventories are similar by chance. */

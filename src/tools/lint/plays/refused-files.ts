@@ -2,16 +2,14 @@
 import { dirname, join, relative } from 'node:path';
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
+import { isEvidentPlaybook } from '../../../ansible/playbooks/play-signs.js';
 import { checkFile } from '../../../ansible/playbooks/refusals/check-file.js';
 import {
   judgeRefusals,
   stateRefusal,
   type JudgedRefusal,
 } from '../../../ansible/playbooks/refusals/judge.js';
-import {
-  isEvidentPlaybook,
-  loadPlaybook,
-} from '../../../ansible/playbooks/refusals/loaded-refusals.js';
+import { loadPlaybook } from '../../../ansible/playbooks/refusals/loaded-refusals.js';
 import type { Form, Refusal } from '../../../ansible/playbooks/refusals/model.js';
 import { listDistinctScopes } from '../../../ansible/playbooks/scope-files.js';
 import { findCoreVersion } from '../../../ansible/templates/controller.js';
@@ -81,7 +79,7 @@ function createFormFinder(project: Project): (root: Node) => Form | undefined {
       return system.kindOf(join(dirname(path), '..', 'tasks')) ? 'metadata' : undefined;
     const isPlaybook = mapsOf(root).some(
       (item) =>
-        (nodeAt(item, 'hosts') !== undefined && isEvidentPlaybook(item)) ||
+        (nodeAt(item, 'hosts') !== undefined && isEvidentPlaybook(project, item)) ||
         item.entries.some(({ key }) => key.endsWith('import_playbook')),
     );
     if (isPlaybook) return 'playbook';

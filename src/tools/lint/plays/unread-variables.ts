@@ -17,6 +17,7 @@ import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { asHint } from '../seriousness.js';
 import { findMisspelled, hideSecret } from './misspelled-variables.js';
+import { joinPairs, type UnreadFinding } from './name-pairs.js';
 import { firstWord, missingRoleTester, unreadTester, missingReaderTester } from './unread-tests.js';
 import { openUnsetReads, type UnsetRead } from './unset-reads.js';
 
@@ -58,7 +59,9 @@ export function findUnreadVariables(
     if (roles === undefined || !isUnread(variable)) return [];
     const meant = openUnsetReads(files).findSimilar(variable.name, `${firstWord(variable.name)}_`);
     const mayBeRead = meant === undefined && reachesMissing(variable);
-    const finding = meant ? reportMeant(variable, meant) : report(variable, roles, mayBeRead);
+    const finding = meant
+      ? reportMeant(variable, meant, reachesMissing(variable))
+      : report(variable, roles, mayBeRead);
     // Without an inventory, any name may start with that of a group.
     return hosts === undefined || mayBeRead
       ? { ...finding, diagnostic: asHint(finding.diagnostic) }
@@ -75,9 +78,9 @@ export function findUnreadVariables(
     if (!roleWords.has(word) || byPrefix.has(word) || !mayHavePrefix(name)) return [];
     if (hosts === undefined || reported.has(identifyPlace(entry))) return [];
     const meant = isUnread(variable) && openUnsetReads(files).findSimilar(name, `${word}_`);
-    return meant ? reportMeant(variable, meant) : [];
+    return meant ? reportMeant(variable, meant, reachesMissing(variable)) : [];
   });
-  return [...withPrefix, ...misspelled, ...namedAfterRole];
+  return joinPairs(files, [...withPrefix, ...misspelled, ...namedAfterRole]);
 }
 
 function identifyPlace({ source, start }: Span): string {
@@ -97,7 +100,11 @@ function startsWithGroup(name: string, groups: ReadonlySet<string>): boolean {
   return [...name.matchAll(/_|$/g)].some(({ index }) => groups.has(name.slice(0, index)));
 }
 
-function reportMeant({ name, entry }: Variable, meant: UnsetRead): Foldable {
+function reportMeant(
+  { name, entry }: Variable,
+  meant: UnsetRead,
+  mayBeRead: boolean,
+): UnreadFinding {
   const message = `nothing reads \`${name}\`, while the role \`${meant.role.name}\` reads \`${meant.name}\`, which nothing sets`;
   const finding = diagnostic('lint/unread-variable', spanOf(entry), message, {
     help: didYouMean(meant.name),
@@ -105,7 +112,7 @@ function reportMeant({ name, entry }: Variable, meant: UnsetRead): Foldable {
   });
   return {
     diagnostic: hideSecret(finding, entry, meant.name),
-    fold: { key: `${entry.source.path}\n${message}`, name, describe: () => message },
+    pair: { unread: name, meant: meant.name, mayBeRead },
   };
 }
 
@@ -113,7 +120,7 @@ function report(
   { name, entry }: Variable,
   roles: readonly RoleNames[],
   mayBeRead: boolean,
-): Foldable {
+): UnreadFinding {
   const prefix = `${firstWord(name)}_`;
   const endings = roles
     .flatMap(({ defaults }) => defaults)
@@ -129,5 +136,6 @@ function report(
       : didYouMean(similar);
   const key = [entry.source.path, owner?.role.path, similar, mayBeRead].join('\n');
   const finding = diagnostic('lint/unread-variable', spanOf(entry), describe([name]), { help });
-  return { diagnostic: hideSecret(finding, entry, similar), fold: { key, name, describe } };
+  const pair = similar === undefined ? undefined : { unread: name, meant: similar, mayBeRead };
+  return { diagnostic: hideSecret(finding, entry, similar), fold: { key, name, describe }, pair };
 }
