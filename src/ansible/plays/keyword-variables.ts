@@ -24,7 +24,7 @@ export const keywordVariables: ReadonlyMap<string, KeywordVariable> = new Map([
 
 /** The nearest value of a keyword. Null takes back an inherited one. A play may spell `remote_user` as `user`. */
 export function findKeyword(step: Step, keyword: string): Node | undefined {
-  if (step.isLoading || step.kind === 'play') return undefined;
+  if (step.isLoading) return undefined;
   const nearest = [...step.scope.keywords, step.node]
     .map((node) => nodeAt(node, keyword))
     .findLast(Boolean);

@@ -78,7 +78,9 @@ export function variablesAt(viewpoint: Viewpoint): Variables {
     readMagic: (name) => readMagic(viewpoint, name),
     members: membersAt(viewpoint.step),
     readDefault: (name) => readDefault(viewpoint, name),
-    readFromKeyword: (name) => readFromKeyword(viewpoint, name),
+    // The start of a play reads `vars_files`, before any task has keywords.
+    readFromKeyword:
+      viewpoint.step.kind === 'play' ? undefined : (name) => readFromKeyword(viewpoint, name),
     facts: listGivenFacts(viewpoint.step),
     openFinder: finderAt(viewpoint.step),
     lookupsOf: viewpoint.host === noHost ? undefined : (host) => lookupsOfHost(viewpoint, host),

@@ -6,6 +6,8 @@ export interface Explainable {
   readonly diagnostic: Diagnostic;
   /** Findings about the same mistake. This one is needless if one of them is printed, and is as severe. */
   readonly explainedBy?: readonly Diagnostic[];
+  /** Like `explainedBy`, for findings that may not exist at all. Only one that is printed makes this one needless. */
+  readonly yieldsTo?: readonly Diagnostic[];
 }
 
 /** Equal for a finding and its mention in `explainedBy`. */

@@ -29,8 +29,8 @@ export function applyLevels<T extends Explainable>(
   const rankOf = (cause: Diagnostic): number =>
     mostSevere.get(identify(cause)) ??
     (settings.levelOf(cause.code) === 'off' ? Infinity : severityRanks.hint);
-  return levelled.filter(
-    ({ diagnostic: { severity }, explainedBy = [] }) =>
-      severity === 'error' || explainedBy.every((cause) => rankOf(cause) > severityRanks[severity]),
-  );
+  return levelled.filter(({ diagnostic: { severity }, explainedBy = [], yieldsTo = [] }) => {
+    const causes = [...explainedBy, ...yieldsTo.filter((cause) => mostSevere.has(identify(cause)))];
+    return severity === 'error' || causes.every((cause) => rankOf(cause) > severityRanks[severity]);
+  });
 }

@@ -9,6 +9,7 @@ import { readMagicOfHost, readOfHost } from '../../plays/hostvars.js';
 import { hasJoinsWithin, membersAt } from '../../plays/membership.js';
 import { listGivenFacts } from '../../plays/play-vars.js';
 import { readMagic } from '../../plays/ranks.js';
+import { readFromKeyword } from '../../plays/read.js';
 import { finderAt, outsideRoles } from '../../plays/sources.js';
 import type { Step } from '../../plays/trace.js';
 import type { ResultNote } from '../../templates/notes.js';
@@ -52,7 +53,10 @@ export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePla
     memo(
       values,
       name,
-      () => findParts(layersOf(name), name) ?? findValue(step, hostName, name, layersOf(name)),
+      () =>
+        findParts(layersOf(name), name) ??
+        findValue(step, hostName, name, layersOf(name)) ??
+        findInKeywords(step, hostName, name),
     );
   const listNotes = whole
     ? openNotes(step, hostName, whole)
@@ -85,6 +89,11 @@ function findParts({ possible }: ScopeLayers, name: string): Node | undefined {
   return result?.kind === 'unknown' && hidesLower === true && combines === 'replace'
     ? result.parts
     : undefined;
+}
+
+function findInKeywords(step: Step, host: string, name: string): Node | undefined {
+  const value = readFromKeyword({ step, host }, name);
+  return value && (nodeOf(value) ?? undecidedAt(step.node));
 }
 
 function forTemplates(plays: Plays): Plays {

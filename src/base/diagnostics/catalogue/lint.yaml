@@ -356,7 +356,8 @@ lint/overridden-by-play:
 lint/unread-variable:
   cause: >-
     Nothing in the project reads a variable, although it is named like those of a role, or almost like one that is read. If
-    it is misspelled, or the role has renamed it, the default stays in force.
+    it is misspelled, or the role has renamed it, the default stays in force. One pair of names gives one finding, at the
+    rarer name.
   example:
     inventory.yaml: |
       hosts: [{name: web1, vars: {app_prot: 8080}}]
@@ -863,8 +864,8 @@ lint/unlisted-host:
 lint/refused-file:
   cause: >-
     Ansible refuses to load a playbook, a file of tasks or the metadata of a role. A keyword is misspelled, stands in the wrong
-    place or has a value of the wrong kind, a task has two modules or none, or a quote or template is not closed. It is a hint if the
-    installed version may accept it.
+    place or has a value of the wrong kind, a task has two modules or none, a quote or template is not closed, or a task
+    uses `include`, which ansible-core 2.16 removed. It is a hint if the installed version may accept it.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]

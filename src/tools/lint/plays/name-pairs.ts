@@ -78,10 +78,6 @@ function reportAtRead(
     }),
     secrets,
   };
-  return [
-    {
-      diagnostic: isHint ? asHint(finding) : finding,
-      explainedBy: [{ ...finding, code: 'lint/undefined-variable' }],
-    },
-  ];
+  if (isHint) return [{ diagnostic: asHint(finding) }];
+  return [{ diagnostic: finding, explainedBy: [{ ...finding, code: 'lint/undefined-variable' }] }];
 }

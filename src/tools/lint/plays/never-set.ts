@@ -80,7 +80,7 @@ function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldab
   const explainedBy = places.map((span) => diagnostic('lint/unread-variable', span, ''));
   return isCertain && defaults === 0
     ? { diagnostic: finding, explainedBy }
-    : { diagnostic: asHint(finding), explainedBy: [diagnostic('lint/unread-variable', read, '')] };
+    : { diagnostic: asHint(finding), yieldsTo: [diagnostic('lint/unread-variable', read, '')] };
 }
 
 /** The names of other roles and inventories are similar by chance. */

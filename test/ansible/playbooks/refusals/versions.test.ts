@@ -15,6 +15,7 @@ async function run(version: string, keyword: string, args: readonly string[]): P
   const files = {
     ...project('/old', 'command: go'),
     ...project('/new', `command: go, ${keyword}`),
+    '/new/more.yml': '- ping:\n',
     '/python/ansible/release.py': `__version__ = '${version}'\n`,
   };
   const system = memorySystem(files, { cwd: '/new', env: { PYTHONPATH: '/python' } });
@@ -37,6 +38,15 @@ describe('the installed version of ansible-core', () => {
   for (const [version, keyword, summary] of rows)
     it(`decides with ${version} about \`${keyword}\``, async () => {
       expect(await run(version, keyword, ['tasks', 'web1'])).to.contain(`web1: ${summary}`);
+    });
+
+  for (const [version, summary] of [
+    ['2.15.13', '2 tasks run\n'],
+    ['2.16.0', '0 tasks run, 1 fails'],
+  ] as const)
+    it(`decides with ${version} about \`include\``, async () => {
+      const tasks = 'args: {}}, {include: more.yml';
+      expect(await run(version, tasks, ['tasks', 'web1'])).to.contain(`web1: ${summary}`);
     });
 
   it('only may refuse a playbook if it is newer than our lists', async () => {

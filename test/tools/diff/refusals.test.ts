@@ -1,0 +1,93 @@
+/** `diff --tasks` compares the refusals of Ansible one by one. */
+import { expect } from 'chai';
+import { runCommandLine } from '../../support/command-line.js';
+import { memorySystem } from '../../support/memory-system.js';
+
+const main = 'roles/shop/tasks/main.yml';
+const more = 'roles/shop/tasks/a.yml';
+const project = {
+  'inventory.yaml': 'hosts: [{name: web1}]',
+  'site.yml': '- {hosts: all, roles: [shop]}\n',
+  [main]: '- include: a.yml\n- import_tasks: b.yml\n- command: go\n',
+  [more]: '- command: a\n',
+  'roles/shop/tasks/b.yml': '- command: b\n',
+};
+
+type Files = Readonly<Record<string, string>>;
+
+/** The place and the reason of each refusal in the report. */
+async function listRefusals(edits: Files, old: Files = {}): Promise<readonly string[]> {
+  const side = (folder: string, files: Files): Files =>
+    Object.fromEntries(Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text]));
+  const files = {
+    ...side('/old', { ...project, ...old }),
+    ...side('/new', { ...project, ...old, ...edits }),
+    '/python/ansible/release.py': "__version__ = '2.22.0'\n",
+  };
+  const system = memorySystem(files, { cwd: '/new', env: { PYTHONPATH: '/python' } });
+  const { stdout, stderr } = await runCommandLine(system, ['diff', '/old', '/new', '--tasks']);
+  expect(stderr).to.equal('');
+  return Array.from(
+    stdout.matchAll(/(\w+\.yml:\d+).*\n +Ansible refuses (.*)/g),
+    ([, place = '', reason = '']) => `${place} ${reason.split(/[,;]/)[0] ?? ''}`,
+  );
+}
+
+const removed = '`include` was removed in ansible-core 2.16';
+const further = 'the playbook for a new reason';
+const accepted = { [main]: '- import_tasks: a.yml\n' };
+
+const rows: readonly (readonly [title: string, edits: Files, refusals: string[], old?: Files])[] = [
+  [
+    'a first `include`',
+    { [main]: '- ansible.builtin.include: a.yml\n' },
+    [`main.yml:1 the playbook: ${removed}`],
+    accepted,
+  ],
+  [
+    'the last `include` is replaced',
+    accepted,
+    [`main.yml:1 the playbook on the old side: ${removed}`],
+  ],
+  ['an old refusal moves', { [main]: `- ping:\n${project[main]}` }, []],
+  ['the line of an old refusal is edited', { [main]: project[main].replace('a.yml', 'b.yml') }, []],
+  [
+    'another slip in the same file',
+    { [main]: `${project[main]}  becom: true\n` },
+    [`main.yml:4 ${further}: \`becom\` is no keyword`],
+  ],
+  [
+    'the same slip once more',
+    { [main]: `- include: b.yml\n${project[main]}` },
+    [`main.yml:1 ${further}: ${removed}`],
+  ],
+  [
+    'a slip is mended, and made in another task',
+    { [main]: '- import_tasks: a.yml\n- include: b.yml\n- command: go\n' },
+    [`main.yml:2 ${further}: ${removed}`],
+  ],
+  [
+    'a slip behind an `include`',
+    { [more]: '- command: a\n  becom: true\n' },
+    [`a.yml:2 ${further}: \`becom\` is no keyword`],
+  ],
+  [
+    'a slip behind an `include` with a loop',
+    { [more]: '- command: a\n  becom: true\n' },
+    ['a.yml:2 the file: `becom` is no keyword'],
+    { [main]: '- {include: a.yml, loop: [1]}\n' },
+  ],
+  [
+    'a playbook that comes to look like data',
+    { 'site.yml': '- {hosts: all, rules: [absent]}\n' },
+    ['site.yml:1 the playbook: `rules` is no keyword of a play'],
+    { 'site.yml': '- {hosts: all, roles: [absent]}\n' },
+  ],
+];
+
+describe('refusals in a diff', () => {
+  for (const [title, edits, expected, old] of rows)
+    it(title, async () => {
+      expect(await listRefusals(edits, old)).to.deep.equal(expected);
+    });
+});
