@@ -66,9 +66,9 @@ describe('a pair of similar names', () => {
 
   it('points at each place without showing a password', async () => {
     const reads = Array.from({ length: 3 }, () => 'db_password');
-    const { stdout } = await runCommandLine(systemWith(project(2, reads, 'app', 'db_pasword')), [
+    const { stderr } = await runCommandLine(systemWith(project(2, reads, 'app', 'db_pasword')), [
       'lint',
     ]);
-    expect(stdout).to.contain('host_vars/web2.yml').and.not.contain('of-web');
+    expect(stderr).to.contain('host_vars/web2.yml').and.not.contain('of-web');
   });
 });
