@@ -6,6 +6,8 @@ export interface Explainable {
   readonly diagnostic: Diagnostic;
   /** Findings about the same mistake. This one is needless if one of them is printed, and is as severe. */
   readonly explainedBy?: readonly Diagnostic[];
+  /** Like `explainedBy`, for findings that may not exist at all. Only one that is printed makes this one needless. */
+  readonly yieldsTo?: readonly Diagnostic[];
 }
 
 /** Equal for a finding and its mention in `explainedBy`. */
@@ -48,7 +50,12 @@ export function foldFindings(findings: readonly Foldable[]): readonly Diagnostic
       folds.flatMap(({ hosts = [] }) => hosts),
     );
     const places = others
-      .filter(({ diagnostic: { span } }) => span.end > 0 && span.start !== diagnostic.span.start)
+      .filter(
+        ({ diagnostic: { span } }) =>
+          span.end > 0 &&
+          (span.start !== diagnostic.span.start ||
+            span.source.path !== diagnostic.span.source.path),
+      )
       .slice(0, fold.isBrief ? 0 : maxRelated)
       .map((other) => ({
         span: other.diagnostic.span,
