@@ -94,7 +94,7 @@ function expected(kind: string, line: string): RegExp {
 
 function answersAtOnce(kind: string, line: string, isInside: boolean): boolean {
   if (kind === 'only a role') return line === 'lint';
-  if (line === 'diff') return true;
+  if (line === 'diff' || line === 'lint') return true;
   if (kind === 'several environments') return false;
   if (isInside) return looksUpward.test(line);
   return kind !== 'a folder' || !/^(?:validate|report)/.test(line);

@@ -9,8 +9,6 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { findFormat, readLeniently } from './source-format.js';
 import type { Files } from '../files/files.js';
-import { maxLength } from '../playbooks/project-files.js';
-import { walkProject } from '../playbooks/project-walk.js';
 import { findKind } from '../files/file-kind.js';
 
 /**
@@ -61,6 +59,10 @@ export function hasOwnInventory({ system }: Files, folder: string): boolean {
   );
 }
 
+/** Limits on the search for a reference. Beyond `maxEntries`, there may be one. */
+const maxEntries = 50_000;
+const maxLength = 1024 * 1024;
+
 /** By a link, or by a path such as `../builders/roles` in any file, such as a playbook or a Makefile. */
 function refersTo(all: Files, home: string, folder: string): boolean {
   const { system } = all;
@@ -72,7 +74,7 @@ function refersTo(all: Files, home: string, folder: string): boolean {
     const read = all.read(path, maxLength);
     return read.ok && (read.value.text.includes(way) || read.value.text.includes(folder));
   };
-  const walk = walkProject(all, home);
+  const walk = all.keep(refersTo, home, () => all.walk([home], { maxEntries }));
   return (
     !walk.isComplete ||
     [...entries, ...walk.files].some((path) => isWithin(folder, system.realPath(path))) ||

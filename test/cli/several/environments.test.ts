@@ -177,7 +177,7 @@ describe('lint without any inventory', () => {
         '[load/not-found]',
         '[lint/duplicate-key]',
       ]);
-      expect(stdout).to.include('the rules that need no hosts found 1 warning');
+      expect(stdout).to.include('playbooks and roles: 1 warning');
     });
 
   it('passes if the configured source is missing, and that finding has a lower level', async () => {

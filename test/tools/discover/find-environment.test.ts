@@ -195,7 +195,7 @@ describe('without an inventory, the message', () => {
   });
 
   it('offers --recursive only where it works', async () => {
-    expect((await run(project, 'lint')).stderr).to.contain('`--recursive`');
+    expect((await run(project, 'validate')).stderr).to.contain('`--recursive`');
     expect((await run(project, 'report', '-o', 'a.html')).stderr).to.not.contain('--recursive');
   });
 
