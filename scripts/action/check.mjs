@@ -195,7 +195,10 @@ async function comment() {
     const subject = [...files, ...playbooks].join('\n');
     await updateComment(review, { subject, secrets: extraVars.join('\n'), text, hasChanges });
   } catch (error) {
-    log('warning', `the comment was not written: ${error.message}; ${review.help}`);
+    const help = error.isPassing
+      ? 'an earlier comment may be out of date, so run the job again'
+      : review.help;
+    log('warning', `the comment was not written: ${error.message}; ${help}`);
   }
 }
 

@@ -13,6 +13,8 @@ export interface ReviewServer {
   /** The APIs are below `/github` and `/gitlab`, and accept the token `secret`. */
   readonly url: string;
   readonly comments: Comment[];
+  /** The first answers the next request that fits it with 502, after or without doing the work. */
+  readonly faults: { readonly request: RegExp; readonly isDone: boolean }[];
   readonly close: () => void;
 }
 
@@ -25,16 +27,21 @@ const update =
 
 export async function startReviewServer(): Promise<ReviewServer> {
   const comments: Comment[] = [];
+  const faults: ReviewServer['faults'] = [];
   const server = createServer((request, response) => {
-    void answer(request, comments).then((body) => {
-      response
-        .writeHead(body === undefined ? 403 : 200, { connection: 'close' })
-        .end(JSON.stringify(body));
-    });
+    const fault = faults[0]?.request.test(`${request.method ?? ''} ${request.url ?? ''}`)
+      ? faults.shift()
+      : undefined;
+    void (fault?.isDone === false ? Promise.resolve({}) : answer(request, comments)).then(
+      (body) => {
+        const status = body === undefined ? 403 : 200;
+        response.writeHead(fault ? 502 : status, { connection: 'close' }).end(JSON.stringify(body));
+      },
+    );
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
-  return { url: `http://127.0.0.1:${port}`, comments, close: () => void server.close() };
+  return { url: `http://127.0.0.1:${port}`, comments, faults, close: () => void server.close() };
 }
 
 /** Undefined to refuse the request. */
