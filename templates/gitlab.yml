@@ -10,8 +10,11 @@ spec:
     stage:
       default: test
     image:
-      description: an image with Node.js, npm and Git, and with ansible-core or apt for an ordinary inventory
+      description: an image with Node.js, npm and Git, and with ansible-core, Python or apt for an ordinary inventory
       default: node:22
+    ansible-core:
+      description: the version of ansible-core to install, such as "2.18"; by default that of the image, or else the newest that its Python can run
+      default: ""
     file:
       description: inventories, or folders that contain them, one on each line
       default: .
@@ -50,6 +53,7 @@ inventory-script:
     GIT_DEPTH: "0"
     INPUT_REPOSITORY: $[[ inputs.repository ]]
     INPUT_VERSION: $[[ inputs.version ]]
+    INPUT_ANSIBLE_CORE: $[[ inputs.ansible-core ]]
     INPUT_FILE: $[[ inputs.file ]]
     INPUT_PLAYBOOK: $[[ inputs.playbook ]]
     INPUT_ALL_PLAYBOOKS: $[[ inputs.all-playbooks ]]
@@ -66,6 +70,12 @@ inventory-script:
     paths: [.inventory-script]
     when: always
   script:
+    # Runners clone with umask 0000, and an ansible.cfg in a world-writable folder is ignored.
+    # A user who does not own the clone cannot change that, and names the file instead.
+    - |
+      if ! find . -name .git -prune -o -type d -perm -0002 -exec chmod o-w {} + 2> /dev/null && [ -f ansible.cfg ]; then
+        export ANSIBLE_CONFIG="${ANSIBLE_CONFIG:-$PWD/ansible.cfg}"
+      fi
     - sources=$(mktemp -d)
     - git init --quiet "$sources"
     # A server finds a commit only by its whole name, so a shortened one needs the history.
@@ -79,8 +89,17 @@ inventory-script:
     - git -C "$sources" switch --quiet --detach -- "$commit"
     - folder=$(node "$sources/scripts/action/install.mjs" install .inventory-script)
     - |
-      if ! command -v ansible-inventory > /dev/null && node "$folder/scripts/action/needs-ansible.mjs"; then
-        apt-get update -qq && apt-get install -y -qq --no-install-recommends ansible-core ||
+      install_with_apt() { apt-get update -qq && apt-get install -y -qq --no-install-recommends "$1"; }
+      install_with_pip() {
+        ansible=$(mktemp -d)
+        { python3 -m venv "$ansible" > /dev/null 2>&1 || { install_with_apt python3-venv && python3 -m venv "$ansible"; }; } &&
+          "$ansible/bin/pip" install --quiet --no-cache-dir "$1" && export PATH="$ansible/bin:$PATH"
+      }
+      if [ -n "$INPUT_ANSIBLE_CORE" ]; then
+        install_with_pip "ansible-core==$INPUT_ANSIBLE_CORE.*" ||
+          { echo "error: ansible-core $INPUT_ANSIBLE_CORE could not be installed; it may need an image with another Python"; exit 2; }
+      elif ! command -v ansible-inventory > /dev/null && node "$folder/scripts/action/needs-ansible.mjs"; then
+        install_with_pip 'ansible-core<2.23' || install_with_apt ansible-core ||
           echo "warning: ansible-core could not be installed"
       fi
     - node "$folder/scripts/action/check.mjs"

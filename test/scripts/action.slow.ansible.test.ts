@@ -295,7 +295,7 @@ describe('in the CI of examples/company,', function () {
 
     expect(existsSync(join(runner, 'apt.log')), 'installed without need').to.equal(false);
     repository.write({ 'hosts.ini': 'web1\n' });
-    const withoutAnsible = `command() { return 1; }\n${job.script.join('\n')}`;
+    const withoutAnsible = `PATH=${runner}/python:$PATH\ncommand() { return 1; }\n${job.script.join('\n')}`;
     await shell(withoutAnsible, {
       ...variables,
       INPUT_VERSION: pinned,

@@ -26,6 +26,9 @@ export function createJobRunner(
   const searchPath = `${runner}:${process.env.PATH ?? ''}`;
   writeFiles(runner, {
     npm: `#!/bin/sh\necho "$1" >> '${runner}/npm.log'\n[ "$1" != run ] || ln -s '${projectRoot}/dist' dist\n`,
+    // Without the variable PIP_LOG, it fails as it does on Debian without python3-venv.
+    'python/python3': `#!/bin/sh\n[ -n "$PIP_LOG" ] && mkdir "$3/bin" && cp '${runner}/python/pip' "$3/bin"\n`,
+    'python/pip': '#!/bin/sh\necho "$@" >> "$PIP_LOG"\n',
     'apt-get': `#!/bin/sh\necho "$@" >> '${runner}/apt.log'\n`,
   });
 

@@ -12,7 +12,7 @@
  */
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { findFormat } from '../../ansible/environments/source-format.js';
-import { isWorldWritable } from '../../formats/ansible-config/read-config.js';
+import { skipsConfigIn } from '../../formats/ansible-config/read-config.js';
 import type { System } from '../../base/platform/system.js';
 import { notify } from '../../base/platform/notices.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
@@ -194,5 +194,5 @@ function hasOtherSettings({ system, analysis }: Machine, { member }: InventoryPa
   const { origin, config } = member.environment;
   if (origin !== 'configured' || config === undefined) return false;
   if (config === analysis.files.config().file?.path) return false;
-  return system.env.ANSIBLE_CONFIG !== undefined || isWorldWritable(system, dirname(config));
+  return system.env.ANSIBLE_CONFIG !== undefined || skipsConfigIn(system, dirname(config));
 }

@@ -7,7 +7,10 @@ import type { System } from '../../base/platform/system.js';
 import { expandPath } from './expand-path.js';
 import { parseConfig, type ParsedConfig } from './parse-config.js';
 import type { SettingDefinition, SettingType, SettingValues } from './settings.js';
-import { runFolder } from '../../base/source/display-name.js';
+import { notify } from '../../base/platform/notices.js';
+import { displayName, runFolder } from '../../base/source/display-name.js';
+import { fileWord } from '../../base/text/shell-word.js';
+import { escapeControls } from '../../base/text/terminal.js';
 
 export interface Setting<Value> {
   readonly value: Value;
@@ -45,17 +48,32 @@ export function isWorldWritable(system: System, folder: string): boolean {
   return ((system.machine().modeOf(folder) ?? 0) & 0o002) !== 0;
 }
 
-function listCandidates(system: System): readonly string[] {
+/** Whether the folder is skipped for that reason. If it has an `ansible.cfg`, the command says so. */
+export function skipsConfigIn(system: System, folder: string): boolean {
+  const path = join(folder, 'ansible.cfg');
+  if (!isWorldWritable(system, folder)) return false;
+  if (system.kindOf(path) === 'file') notify(system, describeSkippedConfig(system, path));
+  return true;
+}
+
+function describeSkippedConfig(system: System, path: string): string {
+  const word = dirname(path) === system.cwd ? '.' : fileWord(displayName(system, dirname(path)));
+  return escapeControls(
+    `\`${displayName(system, path)}\` is ignored, as it is by Ansible, because its folder is world-writable; run \`chmod o-w ${word}\``,
+  );
+}
+
+/** A later one is looked at only if the earlier ones cannot be read. */
+function* listCandidates(system: System): Iterable<string> {
   const { cwd, env } = system;
   const folder = runFolder(system);
-  const named =
-    env.ANSIBLE_CONFIG === undefined ? [] : [expandPath(system, cwd, env.ANSIBLE_CONFIG)];
-  return [
-    ...named.map((path) => (system.kindOf(path) === 'folder' ? join(path, 'ansible.cfg') : path)),
-    ...(isWorldWritable(system, folder) ? [] : [join(folder, 'ansible.cfg')]),
-    expandPath(system, cwd, '~/.ansible.cfg'),
-    '/etc/ansible/ansible.cfg',
-  ];
+  if (env.ANSIBLE_CONFIG !== undefined) {
+    const named = expandPath(system, cwd, env.ANSIBLE_CONFIG);
+    yield system.kindOf(named) === 'folder' ? join(named, 'ansible.cfg') : named;
+  }
+  if (!skipsConfigIn(system, folder)) yield join(folder, 'ansible.cfg');
+  yield expandPath(system, cwd, '~/.ansible.cfg');
+  yield '/etc/ansible/ansible.cfg';
 }
 
 function readConfigFile(system: System, path: string): ConfigFile | undefined {

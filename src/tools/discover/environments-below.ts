@@ -13,7 +13,7 @@ import { isVerbose } from '../../base/platform/verbosity.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
-import { isWorldWritable, readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { readAnsibleConfig, skipsConfigIn } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import type { FindRequest } from './find-inventory.js';
@@ -41,7 +41,7 @@ export function isTrusted(system: System, folder: string): boolean {
   const machine = system.machine();
   const isOwn =
     machine.userId === undefined || machine.metadataOf(folder)?.owner === machine.userId;
-  return isOwn && !isWorldWritable(system, folder);
+  return !skipsConfigIn(system, folder) && isOwn;
 }
 
 function exists(system: System, { sources }: Environment): boolean {
