@@ -5,11 +5,12 @@ import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js'
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { System } from '../../base/platform/system.js';
 import { collectionName } from '../../base/text/collection-names.js';
+import { findCoreVersion, isOldCore } from './python-packages.js';
 
 const rootName = 'ansible_collections';
 
 /** Ansible before 2.19 also reads the setting under its plural name. */
-const pathsSetting = {
+const withPluralName = {
   type: 'pathspec',
   env: ['ANSIBLE_COLLECTIONS_PATHS', ...settings.COLLECTIONS_PATHS.env],
   ini: ['defaults.collections_paths', ...settings.COLLECTIONS_PATHS.ini],
@@ -20,11 +21,19 @@ const homeSetting = { type: 'path', env: ['ANSIBLE_HOME'], ini: ['defaults.home'
 /** The collections paths that Ansible searches, in order. New collections go to the first. */
 export function listCollectionsPaths(system: System, config: AnsibleConfig): readonly string[] {
   const home = config.get(homeSetting)?.value ?? expandPath(system, system.cwd, '~/.ansible');
-  const paths = config.get(pathsSetting)?.value ?? [
+  const paths = readPaths(system, config) ?? [
     join(home, 'collections'),
     '/usr/share/ansible/collections',
   ];
   return paths.map(withoutRootName);
+}
+
+/** The plural name counts unless the installed version is known to ignore it. */
+function readPaths(system: System, config: AnsibleConfig): readonly string[] | undefined {
+  const current = config.get(settings.COLLECTIONS_PATHS);
+  const older = config.get(withPluralName);
+  const version = older?.origin === current?.origin ? undefined : findCoreVersion(system);
+  return (version === undefined || isOldCore(version) ? older : current)?.value;
 }
 
 /** Like Ansible, accepts a collections path that ends in `ansible_collections`. */

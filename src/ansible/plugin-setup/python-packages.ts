@@ -68,3 +68,18 @@ export function findProgramOfWheel(system: System, packages: string): string | u
     .find((folder) => system.kindOf(join(folder, 'libexec/inventory-script')) === 'folder');
   return prefix && join(prefix, 'bin/inventory-script');
 }
+
+/** The version of the installed ansible-core. Undefined without Ansible, or if its command is a wrapper. */
+export function findCoreVersion(system: System): string | undefined {
+  for (const folder of listInstallationFolders(system)) {
+    const read = system.readFile(join(folder, 'ansible/release.py'));
+    if ('bytes' in read)
+      return /^__version__ = ['"]([\w.+]+)['"]/m.exec(Buffer.from(read.bytes).toString())?.[1];
+  }
+  return undefined;
+}
+
+/** Whether a version of ansible-core is older than 2.19. */
+export function isOldCore(version: string): boolean {
+  return /^2\.1[0-8]\./.test(version);
+}

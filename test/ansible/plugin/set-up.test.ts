@@ -33,6 +33,24 @@ describe('collection install', () => {
       );
     });
 
+  for (const [installed, setting, env, path] of [
+    ['2.18.6', 'collections_paths = a', {}, 'a'],
+    ['2.19.0', 'collections_paths = a', {}, 'home/.ansible/collections'],
+    ['2.18.6', 'collections_path = a', { ANSIBLE_COLLECTIONS_PATHS: 'b' }, 'b'],
+    ['2.19.0', 'collections_path = a', { ANSIBLE_COLLECTIONS_PATHS: 'b' }, 'a'],
+  ] as const)
+    it(`installs in ${path} for ansible-core ${installed}, given ${setting} and ${JSON.stringify(env)}`, async () => {
+      const folder = writeFolder({
+        'ansible.cfg': `[defaults]\n${setting}\n`,
+        'python/ansible/release.py': `__version__ = '${installed}'\n`,
+      });
+      const { stdout } = await runIn(folder, 'collection install', {
+        ...env,
+        PYTHONPATH: 'python',
+      });
+      expect(stdout).to.include(` in ${path}\n`);
+    });
+
   it('replaces another version whole, and then has nothing to do', async () => {
     const folder = writeFolder({ [`${core}/MANIFEST.json`]: '', [`${core}/plugins/old.py`]: '' });
     expect((await runIn(folder, 'collection install .')).stdout).to.match(/^installed/);
