@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { foldFindings } from '../../base/diagnostics/folding.js';
 import { someNames } from '../../base/text/some-names.js';
-import { passwordHelp } from '../vars-files/read-vars-file.js';
+import { asksToOpen } from '../vars-files/read-vars-file.js';
 
 const missingValueCodes = new Set([
   'upstream/no-state',
@@ -29,9 +29,10 @@ export function isOfEncryptedFile({ code, help }: Diagnostic): boolean {
 
 /** Whether a warning is about a variables file for which no password was given. One that does not fit, or is ignored, is news. */
 export function lacksPassword(warning: Diagnostic): boolean {
-  const { help, message } = warning;
   return (
-    isOfEncryptedFile(warning) && help === passwordHelp && message.includes('` is encrypted, and ')
+    isOfEncryptedFile(warning) &&
+    asksToOpen(warning) &&
+    warning.message.includes('` is encrypted, and ')
   );
 }
 

@@ -21,7 +21,11 @@ export function findEncodingFault(
     'import/ansible-failed',
     span,
     `Ansible cannot read \`${span.source.name}\`: ${cause}`,
-    { help: 'save the file as UTF-8 without a byte-order mark' },
+    {
+      help:
+        (decoded.ok ? undefined : decoded.error.help) ??
+        'save the file as UTF-8 without a byte-order mark',
+    },
   );
 }
 

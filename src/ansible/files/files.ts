@@ -13,6 +13,8 @@ import {
   type System,
   type Unreadable,
 } from '../../base/platform/system.js';
+import { gitCryptMark } from '../../base/secrecy/vault-text.js';
+import { isGitCrypt } from '../../base/source/git-crypt.js';
 import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { Source } from '../../base/source/source.js';
@@ -39,7 +41,7 @@ export interface Files {
   config(): AnsibleConfig;
   /** What the loader of typed inventories reads through. */
   store(): FileStore;
-  /** The text of a file. One of more than `maxBytes` is neither decoded nor kept. */
+  /** The text of a file. One of more than `maxBytes` is neither decoded nor kept. One of git-crypt reads as a vault. */
   read(path: string, maxBytes?: number): Result<Source, NotRead>;
   /** Parses a file as Ansible does. The error may quote the file. */
   parse(source: Source): Result<Node, Diagnostic>;
@@ -188,6 +190,8 @@ function readSaved(
   if ('bytes' in read && read.bytes.length > maxBytes) return tooLarge;
   return memo(contents, path, () => {
     if (!('bytes' in read)) return fail(read);
+    if (isGitCrypt(read.bytes))
+      return ok(toSource(path, gitCryptMark + Buffer.from(read.bytes).toString('base64')));
     const decoded = decodeOnce(read.bytes);
     return decoded.ok
       ? ok(toSource(path, decoded.value.text))

@@ -1,13 +1,14 @@
 /** Words for what could not be read. Each role and file is named once, and many of a kind share a line. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { unlockHelp } from '../../base/source/git-crypt.js';
 import { nowhere } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
-import { passwordHelp } from '../vars-files/read-vars-file.js';
+import { asksToOpen, passwordHelp } from '../vars-files/read-vars-file.js';
 import { lineOf } from './model.js';
-import { distinctGaps, type Gap } from './project-files.js';
+import { distinctGaps, isOfGitCrypt, type Gap } from './project-files.js';
 
 /** Starts a sentence about what could not be read. */
 export const gapLead = 'plays may see other values, because';
@@ -91,7 +92,7 @@ export function foldGapWarnings(all: readonly Diagnostic[]): readonly Diagnostic
 
 /** The encrypted files that a warning from `warnOfGaps` asks a password for. */
 export function listEncryptedOf(warning: Diagnostic): readonly Gap[] {
-  const gaps = warning.help === passwordHelp ? gapsOfWarnings.get(warning) : undefined;
+  const gaps = asksToOpen(warning) ? gapsOfWarnings.get(warning) : undefined;
   return gaps?.filter(({ kind }) => kind === 'encrypted') ?? [];
 }
 
@@ -99,8 +100,10 @@ export const namesHelp = '--verbose names them';
 
 export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {
   const all = [...gaps];
+  const needsPassword = all.some((gap) => gap.kind === 'encrypted' && !isOfGitCrypt(gap));
+  const advice = needsPassword ? passwordHelp : unlockHelp;
   return describeGaps(all).map(({ kind, text }) => {
-    const help = kind === 'encrypted' ? passwordHelp : undefined;
+    const help = kind === 'encrypted' ? advice : undefined;
     const warning = diagnostic('ansible/unread-play-file', nowhere, `${gapLead} ${text}`, { help });
     gapsOfWarnings.set(warning, all);
     return warning;

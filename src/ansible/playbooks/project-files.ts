@@ -14,7 +14,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { Result } from '../../base/data/result.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files, NotRead } from '../files/files.js';
 import { isVisible } from '../files/hidden-entries.js';
 
@@ -44,6 +44,13 @@ export interface Gap {
 export function hasWrongShape({ kind, span }: Gap): boolean {
   // The span of a syntax error is no node.
   return kind === 'invalid' && 'kind' in span;
+}
+
+const lockedByGitCrypt = 'is encrypted with git-crypt';
+
+/** Whether it is a file that no vault password opens. */
+export function isOfGitCrypt({ kind, message }: Gap): boolean {
+  return kind === 'encrypted' && message.endsWith(lockedByGitCrypt);
 }
 
 /** `root` is undefined if there is a gap, or if the file was not worth parsing. */
@@ -147,8 +154,8 @@ export function openProjectFiles(
       const source = contentOf(path);
       if (!('text' in source)) return unread(source.kind, path, source.reason);
       if (isVaultText(source.text) && places.admits(path)) {
-        memo(encrypted, path, () => false);
-        return unread('encrypted', path, 'is encrypted');
+        if (!isGitCryptText(source.text)) memo(encrypted, path, () => false);
+        return unread('encrypted', path, encrypted.has(path) ? 'is encrypted' : lockedByGitCrypt);
       }
       return test?.(source.text) === false ? {} : memo(parsed, path, () => parse(path, source));
     },

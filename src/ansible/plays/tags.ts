@@ -57,7 +57,7 @@ export function isSelected(step: Step): Verdict {
 
 /** The flag that leaves out a task with these tags, if any does. */
 export function findRefusal(
-  { tags: only, skipTags }: RunFlags,
+  { tags: only, skipTags }: Pick<RunFlags, 'tags' | 'skipTags'>,
   given: readonly string[],
 ): '--tags' | '--skip-tags' | undefined {
   const tags = given.length === 0 ? ['untagged'] : given;

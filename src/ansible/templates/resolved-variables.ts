@@ -13,7 +13,7 @@ import { carrierNames } from '../output/host-carriers.js';
 import { readBack } from '../output/read-back.js';
 import type { HostVariables, TemplateInventory } from './template-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
-import { passwordHelp } from '../vars-files/read-vars-file.js';
+import { adviseToOpen } from '../vars-files/read-vars-file.js';
 import type { ResultNote } from './notes.js';
 
 /** Sentences about what a play may do to a variable, whose `value` is that of the host. */
@@ -84,7 +84,7 @@ const describeUnread = /* @__PURE__ */ oncePerObject(
         kind: 'unread-file',
         subject: source.name,
         text: isEncrypted
-          ? `\`${source.name}\` is encrypted, and may set other values; ${passwordHelp}`
+          ? `\`${source.name}\` is encrypted, and may set other values; ${adviseToOpen(source)}`
           : `\`${source.name}\` cannot be read, and may set other values`,
       })),
 );

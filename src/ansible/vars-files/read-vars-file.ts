@@ -3,7 +3,7 @@
  * hold secrets.
  */
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { withValue } from '../../inventory/resolve/overlay.js';
 import { maxFileBytes } from '../../base/platform/system.js';
@@ -12,7 +12,8 @@ import { displayName } from '../../base/source/display-name.js';
 import { positionAt } from '../../base/source/position.js';
 import { startOf, type Source } from '../../base/source/source.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { unlockHelp } from '../../base/source/git-crypt.js';
+import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files, NotRead } from '../files/files.js';
 
 /** A file, and the group or host that it is for. */
@@ -33,7 +34,7 @@ export function readVarsFile(files: Files, { kind, owner, path }: VarsPath): Var
     const empty = { path, name: displayName(files.system, path), text: '' };
     return asUnread(file, empty, reasons[read.error.failure] ?? 'cannot be opened');
   }
-  if (file.isEncrypted) return asUnread(file, read.value, 'is encrypted', passwordHelp);
+  if (file.isEncrypted) return asUnread(file, read.value, 'is encrypted', adviseToOpen(read.value));
   const vars = parseVars(files, read.value);
   return vars.ok
     ? { ...file, vars: vars.value, unread: undefined }
@@ -42,14 +43,24 @@ export function readVarsFile(files: Files, { kind, owner, path }: VarsPath): Var
 
 export const passwordHelp = 'pass its password with `--vault-password-file FILE` or `--vault-id`';
 
+/** How to read a file that is encrypted as a whole. */
+export function adviseToOpen({ text }: Source): string {
+  return isGitCryptText(text) ? unlockHelp : passwordHelp;
+}
+
+/** Whether a warning has such advice. */
+export function asksToOpen({ help }: Diagnostic): boolean {
+  return help === passwordHelp || help === unlockHelp;
+}
+
 /** Positions in the result count the lines of the decrypted text, as `ansible-vault view` shows it. */
 export async function decryptVarsFile(
   files: Files,
   file: VarsFile,
   keyring: Decrypter,
 ): Promise<VarsFile> {
-  if (!file.isEncrypted || !keyring.isConfigured) return file;
   const { source } = file.vars;
+  if (!file.isEncrypted || isGitCryptText(source.text) || !keyring.isConfigured) return file;
   const decrypted = await files.decrypt(source, keyring);
   if (!decrypted.ok)
     return asUnread(

@@ -4,13 +4,15 @@ import type { System } from '../platform/system.js';
 import type { Blobs } from './blobs.js';
 import { addListing, listingArguments, type Tree } from './commit-files.js';
 import type { Commit, GitFailure, Repository } from './repository.js';
-import { systemOf } from './tree-system.js';
+import { isExecutable, systemOf } from './tree-system.js';
 
 export interface RevisionTree {
   /** Reads files as they are in the commit. */
   readonly system: System;
   /** Like `system`, but files that are not in the commit are read from disk. */
   readonly withUntracked: System;
+  /** Set for a commit. Its answer is undefined for a path that is no file of it. */
+  readonly isExecutable?: (path: string) => boolean | undefined;
 }
 
 /** Commits that share their `blobs` fetch an equal file once. */
@@ -23,6 +25,16 @@ export async function openRevision(
   const listed = await run(listingArguments(id));
   if (!listed.ok)
     return fail({ problem: `git cannot list the files of commit ${id} in \`${root}\`` });
+  return ok(openListing(base, root, listed.value.stdout, blobs));
+}
+
+/** `listing` has the form of `git ls-tree`. */
+export function openListing(
+  base: System,
+  root: string,
+  listing: string,
+  blobs: Blobs,
+): RevisionTree {
   const tree: Tree = {
     base,
     root,
@@ -31,6 +43,10 @@ export async function openRevision(
     blobs,
     failedModules: new Map(),
   };
-  addListing(tree, listed.value.stdout, '');
-  return ok({ system: systemOf(tree, false), withUntracked: systemOf(tree, true) });
+  addListing(tree, listing, '');
+  return {
+    system: systemOf(tree, false),
+    withUntracked: systemOf(tree, true),
+    isExecutable: (path) => isExecutable(tree, path),
+  };
 }

@@ -114,6 +114,11 @@ export function systemOf(tree: Tree, withUntracked: boolean): System {
   });
 }
 
+export function isExecutable(tree: Tree, path: string): boolean | undefined {
+  const location = locate(tree, path);
+  return location.kind === 'file' ? location.entry.mode === '100755' : undefined;
+}
+
 function read(tree: Tree, location: Location): FileRead {
   const failed = (failure: Unreadable['failure'], detail: string): FileRead => ({
     failure,

@@ -36,7 +36,7 @@ export function openScanner(system: System): FileScanner | undefined {
       try {
         if (statSync(path).size > maxFileBytes) return undefined;
         const text = readFileSync(path, 'utf8');
-        return text.includes(replacementCharacter) || text.startsWith('\ufeff') ? undefined : text;
+        return text.includes(replacementCharacter) || /^[\ufeff\0]/.test(text) ? undefined : text;
       } catch {
         return undefined;
       }

@@ -3,6 +3,7 @@
  * gives the same text as clean UTF-8, or a failure that names its encoding. It is never changed silently.
  */
 import { fail, ok, type Result } from '../data/result.js';
+import { isGitCrypt, unlockHelp } from './git-crypt.js';
 import { firstInvalidByte } from './utf8.js';
 
 export type Encoding = 'UTF-8' | 'UTF-16' | 'Windows-1252';
@@ -20,6 +21,8 @@ export interface NotText {
   readonly reason: string;
   /** The first invalid byte, if the input is otherwise UTF-8. */
   readonly invalid?: InvalidByte;
+  /** Set if another encoding would not help. */
+  readonly help?: string;
 }
 
 export interface InvalidByte {
@@ -49,6 +52,7 @@ export function decodeText(
   bytes: Uint8Array,
   { utf16 = false, windows1252 = false }: OtherEncodings = {},
 ): Result<DecodedText, NotText> {
+  if (isGitCrypt(bytes)) return fail({ reason: 'encrypted with git-crypt', help: unlockHelp });
   if (startsWith(bytes, [0xff, 0xfe, 0, 0]) || startsWith(bytes, [0, 0, 0xfe, 0xff]))
     return fail({ reason: 'UTF-32, not UTF-8 text' });
   const order = markedByteOrder(bytes);

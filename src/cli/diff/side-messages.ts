@@ -43,7 +43,7 @@ export function noteIgnoredPassword(
   { play, openOrdinaryKeyring }: CompareSettings,
 ): string {
   const locked = comparisons.find(({ doubts }) =>
-    doubts.some(({ kind }) => kind === 'unread-vault'),
+    doubts.some((doubt) => doubt.kind === 'unread-vault' && !doubt.isGitCrypt),
   );
   const openKeyring = locked?.isUnconverted ? openOrdinaryKeyring : play.openKeyring;
   const hasNote = locked !== undefined && play.audience === 'people' && !isVerbose(system);

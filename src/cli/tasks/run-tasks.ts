@@ -3,6 +3,7 @@
  * certainly fails, and with `--strict` for anything that could not be read.
  * Loads late: only `tasks` needs it.
  */
+import { readTagFlags } from '../../ansible/analysis/catalog/configured-tags.js';
 import type { CatalogQuestion } from '../../ansible/analysis/catalog/catalog.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import { openPlays, openProjectOf } from '../../ansible/analysis/plays/open-plays.js';
@@ -102,26 +103,15 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
   );
 }
 
-const runTags = { type: 'list', env: ['ANSIBLE_RUN_TAGS'], ini: ['tags.run'] } as const;
-const skippedTags = { type: 'list', env: ['ANSIBLE_SKIP_TAGS'], ini: ['tags.skip'] } as const;
-
-/** As in Ansible, the flags add to the tags of the settings. */
 function readRunFlags(
   system: System,
   inventory: OpenInventory,
   options: TasksOptions,
 ): Outcome<CatalogQuestion['flags']> {
-  const config = inventory.files.config();
-  const join = (...lists: readonly (readonly string[] | undefined)[]): readonly string[] =>
-    [...new Set(lists.flatMap((list = []) => list.map((tag) => tag.trim())))].filter(
-      (tag) => tag !== '',
-    );
-  const tags = join(config.get(runTags)?.value, options.tags);
   const limit = options.limit ? readLimit(system, inventory, options.limit) : undefined;
   return {
     value: {
-      tags: tags.length === 0 ? ['all'] : tags,
-      skipTags: join(config.get(skippedTags)?.value, options.skipTags),
+      ...readTagFlags(inventory.files.config(), options),
       limit: limit?.value,
     },
     diagnostics: limit?.diagnostics ?? [],

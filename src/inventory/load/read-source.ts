@@ -58,7 +58,8 @@ function checkShebang(value: Source, hasBom: boolean): Outcome<Source> {
 /** Reports invalid UTF-8 at the offending byte, which is otherwise hard to find. */
 function describeFault(source: (text: string) => Source, fault: NotText): Diagnostic {
   const message = `the file is ${describeNotText(fault)}`;
-  if (fault.invalid === undefined) return diagnostic('load/not-text', startOf(source('')), message);
+  if (fault.invalid === undefined)
+    return diagnostic('load/not-text', startOf(source('')), message, { help: fault.help });
   const { text, offset, latin1 } = fault.invalid;
   return diagnostic(
     'load/not-text',

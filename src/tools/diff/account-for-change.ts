@@ -12,6 +12,7 @@ import { accountForRest } from './account/other-files.js';
 import { locateProject } from './account/reaches-environment.js';
 import type { Claims } from './account/unclaimed-files.js';
 import { listUnfoundFiles } from './account/unfound-roles.js';
+import { listUnseenEdits } from './account/unseen-edits.js';
 import { mapBoth, type Both } from './both.js';
 import {
   doubtUncompared,
@@ -62,13 +63,14 @@ export function accountForChange(
     claimants.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
   );
   const search = { files, hosts, claimed, listProjects: listFollowed };
-  const unfound = listUnfoundFiles(changed, search).filter(({ file }) => !named.has(file));
-  const unfoundNames = new Set(unfound.map(({ file }) => file));
-  const rest = unclaimed.filter(
-    (file) => !unfoundNames.has(displayName(files.new.system, file.new)),
+  const unseen = listUnseenEdits({ claimants, unclaimed, listProjects, hosts });
+  const uncompared = [...listUnfoundFiles(changed, search), ...unseen].filter(
+    ({ file }) => !named.has(file),
   );
+  const names = new Set(uncompared.map(({ file }) => file));
+  const rest = unclaimed.filter((file) => !names.has(displayName(files.new.system, file.new)));
   const ofRest = accountForRest(rest, { files, hosts, openProjects: listProjects });
-  const ofFiles = [...doubtUncompared(unfound), ...ofRest];
+  const ofFiles = [...doubtUncompared(uncompared), ...ofRest];
   // What the projects lack may read a file that nothing else uses.
   const missing =
     depth !== 'values' && hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
@@ -88,16 +90,16 @@ export function accountForChange(
     ),
     listProjects: listFollowed,
   });
-  const unexplained = ledger.unexplained.map((edit): Doubt => ({
-    kind: 'unexplained-edit',
-    ...edit,
-  }));
   return {
     depth,
     comparesPlays: false,
-    doubts: [...doubts, ...unexplained],
+    doubts: [...doubts, ...ledger.unexplained.map(doubtEdit)],
     idleEdits: withoutNoticed(ledger.idle, claimants),
   };
+}
+
+function doubtEdit(edit: Edit): Doubt {
+  return { kind: 'unexplained-edit', ...edit };
 }
 
 /** Leaves out the edits inside the tasks that have a notice. */

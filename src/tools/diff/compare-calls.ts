@@ -6,6 +6,7 @@ import type { Call } from '../../ansible/analysis/catalog/model.js';
 import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
 import { withoutCovered } from './account/covered-files.js';
 import { listAssumptions } from './account/assumptions.js';
+import { listRetaggedFiles } from './account/retagged-tasks.js';
 import { mapBoth, type Both } from './both.js';
 import { doubtUncompared, type Comparison, type Doubt } from './comparison.js';
 import type { Evidence } from './evidence.js';
@@ -159,8 +160,13 @@ function listDoubts(
   others: CallFindings['readers'],
   tasks: CallFindings['tasks'],
 ): readonly Doubt[] {
+  const uncompared = withoutCovered(request.uncompared, edits, compared);
+  const listed = new Set(uncompared.map(({ file }) => file));
+  const retagged = listRetaggedFiles(sides, edits, compared).filter(
+    ({ file }) => !listed.has(file),
+  );
   return [
-    ...doubtUncompared(withoutCovered(request.uncompared, edits, compared)),
+    ...doubtUncompared([...uncompared, ...retagged]),
     ...others.map((task): Doubt => ({ kind: 'other-task', ...task })),
     ...listAssumptions(sides, edits, compared, new Set(tasks.flatMap(({ hosts }) => hosts))),
   ];

@@ -71,7 +71,7 @@ export type Doubt =
   /** A role or file that was not read, and may read the changed values of other hosts. */
   | { readonly kind: 'unread-reader'; readonly name: string }
   /** An encrypted file of variables, which is taken to override no visible value. */
-  | { readonly kind: 'unread-vault'; readonly name: string }
+  | { readonly kind: 'unread-vault'; readonly name: string; readonly isGitCrypt: boolean }
   /** The place of a task that seems unchanged, and takes a name for undefined that something unread may set. */
   | { readonly kind: 'assumed-undefined'; readonly name: string };
 

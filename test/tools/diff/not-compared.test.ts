@@ -168,15 +168,16 @@ describe('the files that diff does not compare, with Git', () => {
     expect(describeFiles(stdout)).to.equal('shared/key: web1');
   });
 
-  it('omit a file whose mode has changed, and have both names of a renamed one', async () => {
+  it('have a template whose mode has changed, and both names of a renamed one', async () => {
     const { root, commit, system } = testRepository(project);
     chmodSync(join(root, 'templates/motd.j2'), 0o755);
     commit({ 'roles/app/templates/app.yml': undefined, 'roles/app/templates/b.yml': 'a: 1\n' });
     const { stdout } = await runCommandLine(system(), ['diff', 'HEAD~1', 'HEAD']);
     expect(stdout.split('\n').slice(2)).to.deep.equal([
-      '2 changed files not compared; the compared values are the same',
+      '3 changed files not compared; the compared values are the same',
       '',
       'Not compared',
+      '  templates/motd.j2  it becomes executable',
       '  roles/app/: templates/app.yml (removed), templates/b.yml (added)  reaches 1 host: web1',
       '  --tasks compares the tasks and files of each host',
       '',

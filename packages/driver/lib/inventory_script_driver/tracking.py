@@ -39,6 +39,8 @@ wraps(Host, "set_variable")(set_variable)
 def inspect_vault(loader: Any, path: str) -> str:
     with suppress(OSError), open(path, "rb") as file:
         head = file.read(15)
+        if head.startswith(b"\0GITCRYPT\0"):
+            return "closed"
         if head == b"$ANSIBLE_VAULT;":
             with suppress(AnsibleError):
                 loader._vault.decrypt(head + file.read())

@@ -5,6 +5,7 @@ import { listEncryptedOf } from '../../../ansible/playbooks/gap-messages.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { System } from '../../../base/platform/system.js';
 import { displayName } from '../../../base/source/display-name.js';
+import { gitCryptHeader, isGitCrypt } from '../../../base/source/git-crypt.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import type { Both } from '../both.js';
 import type { Doubt } from '../comparison.js';
@@ -28,5 +29,7 @@ function toNewSide(path: string, sides: Both<PlaySide> | undefined): string {
 
 /** A file has one name, however many links lead to it. */
 export function doubtVault(system: System, path: string): Doubt {
-  return { kind: 'unread-vault', name: displayName(system, system.realPath(path)) };
+  const read = system.readFile(path, gitCryptHeader.length);
+  const name = displayName(system, system.realPath(path));
+  return { kind: 'unread-vault', name, isGitCrypt: 'bytes' in read && isGitCrypt(read.bytes) };
 }

@@ -115,7 +115,7 @@ const wordings: { readonly [Each in Kind]: Wording<DoubtOf<Each>> } = {
   'unread-vault': {
     as: 'assumption',
     word: (doubts, quote) =>
-      `${naming('Encrypted files are assumed to override no visible value')(doubts, quote)} (${quote('--vault-password-file')} reads them)`,
+      `${naming('Encrypted files are assumed to override no visible value')(doubts, quote)} (${doubts.every(({ isGitCrypt }) => isGitCrypt) ? 'those of git-crypt are not read' : `${quote('--vault-password-file')} reads them`})`,
   },
   'left-out-guest': {
     as: 'assumption',

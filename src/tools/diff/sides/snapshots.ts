@@ -2,6 +2,7 @@
 import { createAnalysis, type Analysis } from '../../../ansible/analysis/analysis.js';
 import { ok, type Result } from '../../../base/data/result.js';
 import type { Blobs } from '../../../base/git/blobs.js';
+import { openCommitView } from '../../../base/git/commit-view.js';
 import type { Commit, GitFailure, Repository } from '../../../base/git/repository.js';
 import { openRevision, type RevisionTree } from '../../../base/git/revision-tree.js';
 import { hideIgnored, readIgnored, type IgnoreTest } from '../../../base/git/unignored-tree.js';
@@ -21,6 +22,8 @@ export interface Snapshot extends Pick<SideName, 'kind' | 'name' | 'commit'> {
   readonly tree: RevisionTree | undefined;
   /** Whether a path is in a role or collection that is read from the disk, because Git ignores it. */
   readonly isInstalled: (path: string) => boolean;
+  /** Undefined for a path that is no file, and if Git ignores the modes of the working tree. */
+  readonly isExecutable: (path: string) => boolean | undefined;
   readonly analysis: Analysis;
 }
 
@@ -37,12 +40,25 @@ export interface Snapshots extends Both<Snapshot> {
 const never = (): boolean => false;
 
 export function snapshotOfDisk({ analysis }: Machine, kind: SideName['kind'], name = ''): Snapshot {
-  return { kind, name, commit: undefined, tree: undefined, isInstalled: never, analysis };
+  const { system } = analysis.files;
+  const isExecutable: Snapshot['isExecutable'] = (path) => {
+    const mode = system.kindOf(path) === 'file' ? system.machine().modeOf(path) : undefined;
+    return mode === undefined ? undefined : (mode & 0o100) !== 0;
+  };
+  return {
+    kind,
+    name,
+    commit: undefined,
+    tree: undefined,
+    isInstalled: never,
+    isExecutable,
+    analysis,
+  };
 }
 
 /**
- * A side without a commit is the working tree. It lacks the files that Git ignores, so that a clean
- * one has no differences.
+ * A side without a commit is the working tree. It lacks the files that Git ignores, and has the others as Git
+ * would commit them, so that a clean one has no differences.
  */
 export async function openSnapshots(
   machine: Machine,
@@ -51,8 +67,12 @@ export async function openSnapshots(
 ): Promise<Result<Snapshots, GitFailure>> {
   const { system } = machine;
   const disk = machine.analysis.files.system;
-  const isIgnored = await readIgnored(system, repository);
   const blobs: Blobs = new Map();
+  const [isIgnored, view] = await Promise.all([
+    readIgnored(system, repository),
+    commits.old && commits.new ? undefined : openCommitView(disk, repository, blobs),
+  ]);
+  const workTree = view?.system ?? disk;
   const [before, after] = await Promise.all(
     [commits.old, commits.new].map(
       async (commit) => commit && (await openRevision(system, repository, commit, blobs)),
@@ -63,18 +83,23 @@ export async function openSnapshots(
   const revisions = [before, after].flatMap((opened) => opened?.value ?? []);
   const untracked = await listUntrackedExtraFiles(machine.analysis.files, revisions);
   const inGit = { repository, isIgnored: isIgnored ?? never };
+  const ofDisk = snapshotOfDisk(machine, 'working tree');
   const present = (revision: RevisionTree | undefined, commit: Commit | undefined): Snapshot => {
-    const visible = revision ?? (isIgnored && hideIgnored(disk, isIgnored));
-    if (visible === undefined) return { ...snapshotOfDisk(machine, 'working tree'), ...inGit };
+    const isExecutable =
+      revision?.isExecutable ?? (view?.trustsModes ? ofDisk.isExecutable : () => undefined);
+    const visible =
+      revision ??
+      (isIgnored || workTree !== disk ? hideIgnored(workTree, inGit.isIgnored) : undefined);
+    if (visible === undefined) return { ...ofDisk, ...inGit, isExecutable };
     const fromDisk = revision ? untracked : new Set(listExtraFiles(machine.analysis.files));
-    const own = withFilesOfDisk(visible, disk, fromDisk);
+    const own = withFilesOfDisk(visible, workTree, fromDisk);
     const { tree, isInstalled } = isIgnored
       ? addInstalledRoles(own, disk, isIgnored)
       : { tree: own, isInstalled: never };
     const kind = commit ? 'revision' : 'working tree';
     const analysis = createAnalysis(system, machine.analysis.files.atRevision(tree));
     const name = commit?.revision ?? '';
-    return { kind, name, commit: commit?.id, ...inGit, tree, isInstalled, analysis };
+    return { kind, name, commit: commit?.id, ...inGit, tree, isInstalled, isExecutable, analysis };
   };
   return ok({
     old: present(before?.value, commits.old),

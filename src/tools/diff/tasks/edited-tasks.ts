@@ -75,7 +75,7 @@ export const findRespelled = oncePerObject((compared: CatalogDiff): ReadonlySet<
 });
 
 /** Equal for tasks that differ only in names and tags, in the spelling of the module, or in `key=value` against YAML. */
-function keyOfTask({ task }: Step): string {
+export function keyOfTask({ task }: Step): string {
   if (task === undefined) return '';
   const { module, entries, freeForm } = callOf(task);
   const own = findModule(task.node);
