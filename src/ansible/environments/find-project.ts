@@ -15,7 +15,7 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { isWorldWritable } from '../../formats/ansible-config/read-config.js';
+import { skipsConfigIn } from '../../formats/ansible-config/read-config.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import { openFiles } from '../files/files.js';
 import { hasInventorySetting } from './configured-sources.js';
@@ -113,5 +113,5 @@ function isTrusted(system: System, folder: string): boolean {
   const machine = system.machine();
   const isOwn =
     machine.userId === undefined || machine.metadataOf(folder)?.owner === machine.userId;
-  return isOwn && !isWorldWritable(system, folder);
+  return !skipsConfigIn(system, folder) && isOwn;
 }
