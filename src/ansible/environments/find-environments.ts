@@ -85,12 +85,13 @@ function createStartTest(
   return (folder) => folders.has(folder);
 }
 
-/** The files with hosts and a name such as `hosts` or `inventory`, wherever they lie. They serve only as hints. */
+/** The files with hosts and a name such as `hosts` or `static_inventories/a.yml`, wherever they lie. They serve only as hints. */
 export function listUnusualInventories(files: Files, root: string): readonly string[] {
   const skipsFolder = (folder: string): boolean => isForeign(files, root, join(folder, 'any'));
   return files.walk([root], { maxEntries: 50_000, skipsFolder }).files.filter((path) => {
     const source =
-      /^(?:hosts|inventory)\b/.test(basename(path)) && !isSample(path)
+      /(?:^|\/)(?:hosts|inventory)\b[^/]*$|inventor[^/]*\/[^/]+$/.test(relativePath(root, path)) &&
+      !isSample(path)
         ? readSibling(files, path)
         : undefined;
     return (

@@ -154,9 +154,9 @@ function lintWithoutInventory(
   )
     return reportOnParts(system, parts, undefined, request);
   // What `-i` names must exist, and a folder without playbooks is probably the wrong one.
-  const [folder, other] = folders;
-  const isPlain = !isNamed && !request.fix && request.file === undefined && other === undefined;
-  return isPlain && folder !== undefined && hasPlaybooks(files, system.realPath(folder))
+  const [folder] = folders;
+  const isPlain = !isNamed && !request.fix && failure.diagnostics.length === 1;
+  return isPlain && folder === runFolder(system) && hasPlaybooks(files, system.realPath(folder))
     ? lintOnlyPlaybooks(files, folder, failure, request)
     : addFindingsWithoutHosts(files, folders, failure, request);
 }
