@@ -1,5 +1,6 @@
 /** The files and folders that Ansible loads for the plays of a project, and for whom. */
 import { basename, dirname, join } from 'node:path';
+import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -7,12 +8,13 @@ import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { listCollections } from '../playbooks/collections.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import { hasRoleFiles, listRoleFolders } from '../playbooks/locations.js';
-import type { Play, PlaybookFolder, Project } from '../playbooks/model.js';
+import type { Play, PlaybookFolder, Project, RoleUse } from '../playbooks/model.js';
 import { fitsPattern, toPattern, wildcard } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
-import { guessMissingRoles } from './guess-roles.js';
-import { contentsOf } from '../playbooks/scopes.js';
+import { listRequirements } from '../playbooks/requirements.js';
+import { listNamesakes } from '../playbooks/tracked-roles.js';
+import { contentsOf, linksOf } from '../playbooks/scopes.js';
 
 /** A play, the hosts that have the variables of a group or host, or all hosts. */
 export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string } | 'all';
@@ -74,7 +76,7 @@ function listRoleParents(
   const ofCollections = listCollections(system, folder).map(({ path }) => join(path, 'roles'));
   return [
     ...[...listRoleFolders(system, folder), ...ofCollections].map((path) => [path, true] as const),
-    ...[folder.path, ...folder.workingFolders].map((path) => [path, false] as const),
+    ...[folder.path, folder.config.start].map((path) => [path, false] as const),
   ];
 }
 
@@ -142,7 +144,7 @@ const listPlaces = oncePerObject((project: Project) => {
       for (const path of taskFiles) add(path, 'tasks', [play]);
       if (use !== undefined) memo(playsOfRoles, use.role.path, () => new Set()).add(play);
     }
-    for (const path of guessMissingRoles(project, play, gaps))
+    for (const path of followNamesakes(project, play))
       memo(playsOfRoles, path, () => new Set()).add(play);
     if (gaps.some(hidesRoles))
       for (const [parent, isHome] of listRoleParents(project, play.folder))
@@ -164,6 +166,28 @@ const listPlaces = oncePerObject((project: Project) => {
   return { places, openRoles };
 });
 
+/** The machine that deploys may find a missing role in any folder of that name. Returns these, and the roles that they use. */
+function followNamesakes(project: Project, play: Play): ReadonlySet<string> {
+  const toUses = (gap: Gap): readonly RoleUse[] =>
+    listNamesakes(project.files, gap, play.folder).map((role) => ({
+      role,
+      how: 'roles',
+      node: play.node,
+      params: undefined,
+      vars: [],
+      args: undefined,
+    }));
+  const paths = new Set<string>();
+  const uses = contentsOf(project, play).gaps.flatMap(toUses);
+  for (const use of uses) {
+    if (paths.has(use.role.path)) continue;
+    paths.add(use.role.path);
+    const { entries, calls, gaps } = linksOf(project, play, use);
+    pushAll(uses, [...entries, ...calls.map((call) => call.use), ...gaps.flatMap(toUses)]);
+  }
+  return paths;
+}
+
 type Add = (path: string, kind: Place['kind'], users: Iterable<FileUser>, role?: string) => void;
 
 /** The settings and plugins with which Ansible runs. */
@@ -174,7 +198,7 @@ function addSurroundings(project: Project, add: Add): void {
       new Set(project.plays.filter((play) => play.folder === folder)),
     );
     for (const path of listPluginFolders(project, folder)) add(path, 'content', plays);
-    for (const path of listRequirements(project, folder)) add(path, 'settings', plays);
+    for (const path of listRequirements(project.files, folder)) add(path, 'settings', plays);
     if (folder.config.file) add(folder.config.file.path, 'settings', plays);
   }
   // A playbook that only imports others has plugins too.
@@ -245,18 +269,4 @@ function listPluginFolders(project: Project, folder: PlaybookFolder): readonly s
       join(home, 'meta', 'runtime.yml'),
     ]),
   ];
-}
-
-/** They decide which versions of roles and collections run. */
-function listRequirements(
-  { root, files }: Project,
-  { path, config }: PlaybookFolder,
-): readonly string[] {
-  const isRequirements = (file: string): boolean =>
-    /requirements.*\.ya?ml$/.test(basename(file)) ||
-    (basename(file) === 'galaxy.yml' && !!files.readIf(file, (text) => /^[ -]*src:/m.test(text)));
-  return [root, path, dirname(config.file?.path ?? path)]
-    .flatMap((parent) => ['', 'roles', 'collections'].map((folder) => join(parent, folder)))
-    .flatMap((folder) => files.listNames(folder).map((name) => join(folder, name)))
-    .filter(isRequirements);
 }

@@ -9,7 +9,7 @@ const calledRole =
   /(?:include|import)_role\b[^]{0,200}?\b(?:name|role)["']? *[:=] *["']?((?:[\w./-]|\{\{[^{}\n]{0,200}\}\})+)/g;
 
 /** The names after the tasks that call roles, or in the `meta/` of a role, all words of its dependencies. */
-export function listCalledRoles(path: string, text: string): readonly string[] {
+function listCalledRoles(path: string, text: string): readonly string[] {
   return /[/\\]meta[/\\][^/\\]+$/.test(path)
     ? (/\bdependencies\b[^]*/.exec(text)?.[0].match(/\w[\w./-]*/g) ?? [])
     : Array.from(text.matchAll(calledRole), ([, name = '']) => name);

@@ -16,7 +16,11 @@ import {
 import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { Source } from '../../base/source/source.js';
-import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import {
+  readAnsibleConfig,
+  startWithConfig,
+  type AnsibleConfig,
+} from '../../formats/ansible-config/read-config.js';
 import type { VaultFault } from '../../formats/vault/identities.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
@@ -148,8 +152,7 @@ function present(state: State): Files {
 
 function nameConfig(state: State, path: string): State {
   const { disk, revision } = state;
-  const configure = (system: System): System =>
-    overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: path } });
+  const configure = (system: System): System => startWithConfig(system, path);
   return {
     ...state,
     disk: configure(disk),

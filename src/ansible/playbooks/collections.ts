@@ -1,4 +1,4 @@
-/** Where the collections of a playbook are: installed, beside it, or the very repository that holds it. */
+/** Where the collections of a playbook are: installed, beside it, the very repository that holds it, or among Ansible's Python packages. */
 import { dirname, join, sep } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
@@ -84,11 +84,22 @@ export function findCollection(
   name: string,
 ): string | undefined {
   if (!/^\w+\.\w+$/.test(name)) return undefined;
-  return findInstalled(system, folder, name) ?? listSourceCollections(system, folder).get(name);
+  return (
+    findInstalled(system, folder, name) ??
+    listSourceCollections(system, folder).get(name) ??
+    // Every role searches `ansible.legacy`, which is no folder.
+    (/^ansible\.(?:builtin|legacy)$/.test(name)
+      ? undefined
+      : findIn(system, folder.listPackaged(), name))
+  );
 }
 
 function findInstalled(system: System, folder: PlaybookFolder, name: string): string | undefined {
-  return listCollectionFolders(system, folder)
+  return findIn(system, listCollectionFolders(system, folder), name);
+}
+
+function findIn(system: System, parents: readonly string[], name: string): string | undefined {
+  return parents
     .map((parent) => join(parent, ...name.split('.')))
     .find((candidate) => system.kindOf(candidate) === 'folder');
 }
@@ -118,7 +129,7 @@ export function findCollectionAround(
   const index = parts.indexOf('ansible_collections');
   if (index < 0 || index + 3 > parts.length) return undefined;
   const name = parts.slice(index + 1, index + 3).join('.');
-  const home = findInstalled(system, folder, name);
+  const home = findInstalled(system, folder, name) ?? findIn(system, folder.listPackaged(), name);
   const own = parts.slice(0, index + 3).join(sep);
   return home !== undefined && system.realPath(home) === system.realPath(own) ? name : undefined;
 }

@@ -4,14 +4,14 @@
  * `import_playbook`. Beside playbooks or `ansible.cfg`, `tasks` or `roles` is enough. If the inventory is a repository of its own
  * inside the project of `ansible.cfg`, such as a submodule, the outer project counts.
  */
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
-import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { findHome, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { maxEntries, maxLength, type ProjectFiles } from './project-files.js';
 import { walkProject } from './project-walk.js';
 import type { Files } from '../files/files.js';
@@ -29,15 +29,6 @@ export function findRoot(system: System, folder: string, config: AnsibleConfig):
   const [own, outer] = [system.realPath(tree), system.realPath(workTreeOf(system, home) ?? home)];
   const isPart = isWithin(outer, own) && system.kindOf(join(own, 'ansible.cfg')) === undefined;
   return isPart ? outer : own;
-}
-
-/** The folder of `ansible.cfg`, unless those are the settings of a user or of the machine. */
-function findHome({ file }: AnsibleConfig): string | undefined {
-  const isGeneral =
-    file === undefined ||
-    basename(file.path) === '.ansible.cfg' ||
-    file.path === '/etc/ansible/ansible.cfg';
-  return isGeneral ? undefined : dirname(file.path);
 }
 
 export interface Search {

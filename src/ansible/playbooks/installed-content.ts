@@ -2,7 +2,7 @@
  * The roles and collections outside a project that its playbooks can use. Nothing else outside it may
  * be read. The answer depends only on the settings and the disk, not on which roles were looked up.
  */
-import { dirname, join, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -45,7 +45,11 @@ export function installedContentTest(
     const parents = pathAndParents(path);
     return (
       parents.some((parent) => isRole(folder, parent)) ||
-      parents.some((parent) => homes(folder).has(parent))
+      parents.some((parent) => homes(folder).has(parent)) ||
+      parents.some(
+        (parent) =>
+          basename(parent) === 'ansible_collections' && folder.listPackaged().includes(parent),
+      )
     );
   };
 }

@@ -5,16 +5,22 @@
  * `galaxy.yml` or `MANIFEST.json`, or is below a folder `ansible_collections`.
  */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { once } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Span } from '../../base/source/source.js';
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
-import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import {
+  readAnsibleConfig,
+  startWithConfig,
+  type AnsibleConfig,
+} from '../../formats/ansible-config/read-config.js';
+import type { Files } from '../files/files.js';
+import { listPackageFolders } from '../plugin-setup/python-packages.js';
 import { findCollection, listSourceCollections, oncePerFolder } from './collections.js';
 import type { PlaybookFolder, Role } from './model.js';
 import type { ProjectFiles } from './project-files.js';
-import { runFolder } from '../../base/source/display-name.js';
 
 const rolesPath = {
   type: 'pathspec',
@@ -30,24 +36,29 @@ export const privateRoleVars = {
 
 /** If the working directory has no settings of the project, the nearest above the playbook count. */
 export function openPlaybookFolder(
-  system: System,
+  all: Files,
   path: string,
-  root: string,
-  config: AnsibleConfig,
+  project: Pick<PlaybookFolder, 'root' | 'inventoryFolders'>,
 ): PlaybookFolder {
+  const { system, machine } = all;
+  const { file } = all.config();
   const hasOwn =
     system.env.ANSIBLE_CONFIG !== undefined ||
-    (config.file !== undefined && isWithin(root, system.realPath(config.file.path)));
-  const home = pathAndParents(hasOwn ? root : path).find(
-    (folder) => isWithin(root, folder) && system.kindOf(join(folder, 'ansible.cfg')) === 'file',
+    (file !== undefined && isWithin(project.root, system.realPath(file.path)));
+  const nearest = (hasOwn ? [] : pathAndParents(path))
+    .filter((folder) => isWithin(project.root, folder))
+    .map((folder) => join(folder, 'ansible.cfg'))
+    .find((candidate) => system.kindOf(candidate) === 'file');
+  const config =
+    nearest === undefined ? all.config() : readAnsibleConfig(startWithConfig(system, nearest));
+  // A revision does not have a virtual environment that lies in the project.
+  const listPackaged = once(() =>
+    listPackageFolders(machine, config)
+      .map((folder) => join(folder, 'ansible_collections'))
+      .filter((folder) => machine.kindOf(folder) === 'folder')
+      .map((folder) => machine.realPath(folder)),
   );
-  if (hasOwn || home === undefined) return { path, config, workingFolders: [runFolder(system)] };
-  const nearest = readSettingsFile(system, join(home, 'ansible.cfg'));
-  return {
-    path,
-    config: { file: nearest.file, get: (setting) => config.get(setting) ?? nearest.get(setting) },
-    workingFolders: [runFolder(system), home],
-  };
+  return { ...project, path, config, listPackaged };
 }
 
 /** The value of `roles_path`. */
@@ -106,14 +117,12 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
   };
   const inCollection = findIn(qualified === null ? listSearched(search) : [qualified[1] ?? '']);
   if (inCollection !== undefined) return inCollection;
-  const others = [...(parent ? [dirname(parent.path)] : []), folder.path, ...folder.workingFolders];
+  const others = [...(parent ? [dirname(parent.path)] : []), folder.path, folder.config.start];
   for (const place of [...listRoleFolders(system, folder), ...others]) {
     const path = resolve(place, name);
     if (!isRole(path)) continue;
-    const isPlain = !isAbsolute(name) && !name.includes('..');
-    const shortName = isPlain && !name.startsWith('roles/') ? name : basename(path);
     return {
-      name: shortName,
+      name: nameOfRole(name, path),
       path: system.realPath(path),
       collection: undefined,
       defaultCollection,
@@ -122,6 +131,12 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
   // A playbook among the sources of a collection finds its roles once that is installed.
   const sources = /^\w+$/.test(name) ? [...listSourceCollections(system, folder)] : [];
   return findIn(sources.flatMap(([own, home]) => (isWithin(home, folder.path) ? own : [])));
+}
+
+/** A role that is written as a path has the name of its folder. */
+export function nameOfRole(written: string, path: string): string {
+  const isPath = isAbsolute(written) || written.includes('..') || written.startsWith('roles/');
+  return isPath ? basename(path) : written;
 }
 
 /** The collections in which Ansible looks for a short name. The keyword does not count for dependencies. */

@@ -38,8 +38,11 @@ export interface PlaybookFolder {
   /** The real path. Its `group_vars` and `host_vars` apply to the plays. */
   readonly path: string;
   readonly config: AnsibleConfig;
-  /** The folders in which `ansible-playbook` may be started. */
-  readonly workingFolders: readonly string[];
+  /** The root of its project, and the folders of the inventory in use. */
+  readonly root: string;
+  readonly inventoryFolders: readonly string[];
+  /** The `ansible_collections` among Ansible's Python packages. They are looked for on the first call. */
+  readonly listPackaged: () => readonly string[];
   /** Set if the playbooks that lead here change where roles are found. Each such way is a folder of its own. */
   readonly run?: RunCollections;
 }
@@ -77,6 +80,22 @@ export interface Role {
   readonly collection: string | undefined;
   /** Ansible's default collection when it reads the role. */
   readonly defaultCollection?: string | undefined;
+  /** Set if the role is a guess, because Ansible's search path lacks it. */
+  readonly needs?: NeededSetting;
+}
+
+/** What makes Ansible find a role. */
+export interface NeededSetting {
+  readonly setting: 'roles_path' | 'collections_path';
+  /** The absolute path of the folder that the setting lacks. */
+  readonly folder: string;
+  /** The same folder, as it would be written in `file`. */
+  readonly entry: string;
+  /** The display name of the `ansible.cfg`, which need not exist. */
+  readonly file: string;
+  readonly collection?: string;
+  /** Set if the folder has the sources of `collection`, which Ansible finds only through a link. */
+  readonly needsLink?: true;
 }
 
 /** One place that names a role. */

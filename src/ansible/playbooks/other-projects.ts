@@ -34,7 +34,7 @@ export function otherProjectTest(
       .some((folder) => !isWithin(folder, home) && memo(verdicts, folder, isOther));
 }
 
-function hasInventory({ system }: Files, folder: string): boolean {
+export function hasInventory({ system }: Files, folder: string): boolean {
   const isInventory = (path: string): boolean =>
     system.kindOf(path) === 'folder'
       ? findFormat(system, [path]) !== 'unknown'

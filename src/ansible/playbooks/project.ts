@@ -69,7 +69,7 @@ function readProject(all: Files, request: ProjectRequest): Project {
   const folders = new Map<string, PlaybookFolder>();
   const openFolder = (path: string): PlaybookFolder =>
     memo(folders, system.realPath(path), (folder) =>
-      openPlaybookFolder(system, folder, root, config),
+      openPlaybookFolder(all, folder, { root, inventoryFolders }),
     );
   /** The folders whose settings say what is installed. They are all known once the plays are read. */
   const users = new Set(inventoryFolders.map(openFolder));

@@ -17,9 +17,10 @@ import {
 } from './name-pattern.js';
 import type { ProjectFiles } from './project-files.js';
 import type { Task } from './tasks.js';
+import { guessRole } from './tracked-roles.js';
 
 /** The roles that fit the fixed text of a name, or those in the task's loop if it has all of them. */
-export function guessRoles(
+export function listPossibleRoles(
   files: ProjectFiles,
   written: string,
   task: Task,
@@ -30,7 +31,12 @@ export function guessRoles(
     ? [...listInFolders(files, written, search), ...listInCollections(files, written, search)]
     : listWritten(written, task);
   const roles = names
-    .flatMap((name) => findRole(files, name, search) ?? [])
+    .flatMap(
+      (name) =>
+        findRole(files, name, search) ??
+        (isFixed ? undefined : guessRole(files, name, search)) ??
+        [],
+    )
     .filter(({ path }) => files.admits(path));
   if (!isFixed) return roles.length === names.length ? roles : [];
   // Several names may lead to one folder. The first is the plainest.
@@ -64,7 +70,7 @@ function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSea
   );
   return [
     ...homes.flatMap((home) => namesIn(home, expandPattern(files, home, name))),
-    ...[...homes, folder.path, ...folder.workingFolders].flatMap((parent) =>
+    ...[...homes, folder.path, folder.config.start].flatMap((parent) =>
       namesIn(
         parent,
         [name, ...deeper].flatMap((own) => expandPattern(files, parent, own)).filter(isRole),

@@ -12,8 +12,9 @@ import { findRole, type RoleSearch } from './locations.js';
 import type { Role, RoleUse } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
 import type { Gap, ProjectFiles } from './project-files.js';
-import { guessRoles } from './role-candidates.js';
+import { listPossibleRoles } from './role-candidates.js';
 import type { Task } from './tasks.js';
+import { guessRole } from './tracked-roles.js';
 import { memo } from '../../base/data/memo.js';
 import { keywordsOf } from './keywords.js';
 
@@ -79,7 +80,9 @@ export function readRoleTask(
     ...entry,
   });
   const candidates =
-    how === 'include_role' && isTemplated(written) ? guessRoles(files, written, task, search) : [];
+    how === 'include_role' && isTemplated(written)
+      ? listPossibleRoles(files, written, task, search)
+      : [];
   if (candidates.length > 0) return candidates.map(use);
   const role = locateRole(files, written, node, search);
   return ['message' in role ? role : use(role)];
@@ -109,7 +112,8 @@ function locateRole(
   const note = (kind: Gap['kind'], reason: string): Gap =>
     files.noteRole(kind, written, node, `the role \`${written}\` ${reason}`);
   if (isTemplated(name)) return note('templated', 'has a name that only a run decides');
-  const role = name === '' ? undefined : findRole(files, name, search);
+  const role =
+    name === '' ? undefined : (findRole(files, name, search) ?? guessRole(files, name, search));
   if (role === undefined) return note('missing-role', 'is not installed');
   return files.admits(role.path) ? role : note('outside', 'is outside the project');
 }

@@ -11,6 +11,8 @@ export interface RevisionTree {
   readonly system: System;
   /** Like `system`, but files that are not in the commit are read from disk. */
   readonly withUntracked: System;
+  /** Whether `system` shows an absolute path that is not in the commit, but is installed where Git ignores it. */
+  readonly isInstalled?: (path: string) => boolean;
 }
 
 /** Commits that share their `blobs` fetch an equal file once. */

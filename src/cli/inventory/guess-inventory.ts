@@ -2,10 +2,10 @@
 import { dirname } from 'node:path';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { notify } from '../../base/platform/notices.js';
-import { overlay, type System } from '../../base/platform/system.js';
+import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { counted } from '../../base/text/counted.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { readAnsibleConfig, startWithConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import {
   findOnlyEnvironment,
@@ -54,7 +54,7 @@ function use<Request extends Naming>(
   const { system } = request;
   const isOwn = config === undefined || dirname(config) === runFolder(system);
   if (!isOwn && system.env.ANSIBLE_CONFIG !== undefined) return undefined;
-  const own = isOwn ? system : overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: config } });
+  const own = isOwn ? system : startWithConfig(system, config);
   // Other settings may be in use, or Ansible may distrust the folder of these.
   if (origin === 'configured' && !hasInventorySetting(own)) return undefined;
   const name = describeEnvironment(system, { sources: sources.slice(0, 1) });

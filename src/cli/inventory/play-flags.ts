@@ -1,7 +1,8 @@
 /** The flags of commands that show what a play sees. */
 import { resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { openFiles } from '../../ansible/files/files.js';
+import { openPlaybookFolder } from '../../ansible/playbooks/locations.js';
 import { findCollectionPlaybook } from '../../ansible/playbooks/collections.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -72,7 +73,8 @@ export function readPlayFlags(
 /** The path of a playbook, which may be named as in `acme.web.deploy`. */
 function locatePlaybook(system: System, name: string): string {
   if (system.kindOf(resolve(system.cwd, name)) === 'file') return name;
-  const folder = { path: runFolder(system), config: readAnsibleConfig(system), workingFolders: [] };
+  const root = runFolder(system);
+  const folder = openPlaybookFolder(openFiles(system), root, { root, inventoryFolders: [] });
   const path = findCollectionPlaybook(system, folder, name);
   if (path !== undefined) return path;
   const expected = /^\w+\.\w+\.[\w.]+$/.test(name)

@@ -2,12 +2,15 @@
  * Reads Ansible's settings as Ansible does: from the environment, or else from the first
  * `ansible.cfg` that can be read. Ansible itself need not be installed. Does not know the defaults.
  */
-import { dirname, join } from 'node:path';
-import type { System } from '../../base/platform/system.js';
+import { basename, dirname, join } from 'node:path';
+import { once } from '../../base/data/memo.js';
+import { notify } from '../../base/platform/notices.js';
+import { overlay, type System } from '../../base/platform/system.js';
 import { expandPath } from './expand-path.js';
 import { parseConfig, type ParsedConfig } from './parse-config.js';
 import type { SettingDefinition, SettingType, SettingValues } from './settings.js';
-import { runFolder } from '../../base/source/display-name.js';
+import { displayName, runFolder } from '../../base/source/display-name.js';
+import { escapeControls } from '../../base/text/terminal.js';
 
 export interface Setting<Value> {
   readonly value: Value;
@@ -21,6 +24,8 @@ export interface ConfigFile extends ParsedConfig {
 
 export interface AnsibleConfig {
   readonly file: ConfigFile | undefined;
+  /** The folder in which Ansible starts: that of its `ansible.cfg`, unless the user names the file with ANSIBLE_CONFIG. */
+  readonly start: string;
   /** Undefined if the setting is not set, or is an empty string or path, or an invalid integer. */
   get<Type extends SettingType>(
     definition: SettingDefinition<Type>,
@@ -40,20 +45,54 @@ export function readSettingsFile(system: System, path: string): AnsibleConfig {
   return configure(system, readConfigFile(system, path), {});
 }
 
+/** The system of an Ansible that finds the `ansible.cfg` at `path` by starting in its folder, unless the user has named it. */
+export function startWithConfig(system: System, path: string): System {
+  if (path === findNamed(system)) return system;
+  const folder = dirname(path);
+  if (isWorldWritable(system, folder)) {
+    const name = escapeControls(displayName(system, path));
+    notify(
+      system,
+      `reading \`${name}\`, which Ansible ignores because its folder is world-writable: run \`chmod o-w\` on the folder, or name the file in ANSIBLE_CONFIG`,
+    );
+  }
+  return overlay(system, { env: { ...system.env, ANSIBLE_CONFIG: path, PWD: folder } });
+}
+
+/** The folder of `ansible.cfg`, unless those are the settings of a user or of the machine. */
+export function findHome({ file }: Pick<AnsibleConfig, 'file'>): string | undefined {
+  const isGeneral =
+    file === undefined ||
+    basename(file.path) === '.ansible.cfg' ||
+    file.path === '/etc/ansible/ansible.cfg';
+  return isGeneral ? undefined : dirname(file.path);
+}
+
+function findStart(system: System, file: ConfigFile | undefined): string {
+  const home = findHome({ file });
+  // `startWithConfig` names the file too, and leaves its folder in PWD.
+  const isElsewhere = file?.path === findNamed(system) && system.env.PWD !== home;
+  return home === undefined || isElsewhere ? runFolder(system) : home;
+}
+
 /** Ansible skips such a folder, where anyone could plant settings that run a password script. */
 export function isWorldWritable(system: System, folder: string): boolean {
   return ((system.machine().modeOf(folder) ?? 0) & 0o002) !== 0;
 }
 
-function listCandidates(system: System): readonly string[] {
+function findNamed(system: System): string | undefined {
   const { cwd, env } = system;
+  if (env.ANSIBLE_CONFIG === undefined) return undefined;
+  const path = expandPath(system, cwd, env.ANSIBLE_CONFIG);
+  return system.kindOf(path) === 'folder' ? join(path, 'ansible.cfg') : path;
+}
+
+function listCandidates(system: System): readonly string[] {
   const folder = runFolder(system);
-  const named =
-    env.ANSIBLE_CONFIG === undefined ? [] : [expandPath(system, cwd, env.ANSIBLE_CONFIG)];
   return [
-    ...named.map((path) => (system.kindOf(path) === 'folder' ? join(path, 'ansible.cfg') : path)),
+    ...[findNamed(system) ?? []].flat(),
     ...(isWorldWritable(system, folder) ? [] : [join(folder, 'ansible.cfg')]),
-    expandPath(system, cwd, '~/.ansible.cfg'),
+    expandPath(system, system.cwd, '~/.ansible.cfg'),
     '/etc/ansible/ansible.cfg',
   ];
 }
@@ -79,12 +118,19 @@ function configure(
   file: ConfigFile | undefined,
   variables: System['env'],
 ): AnsibleConfig {
+  const start = findStart(system, file);
+  const started = once(() => overlay(system, { env: { ...system.env, PWD: start } }));
   return {
     file,
+    start,
     get({ type, env, ini }) {
       const read = (text: string, origin: string, folder: string) => {
         const value = converters[type](text, (path) =>
-          expandPath(system, folder, path.split('{{CWD}}').join(runFolder(system))),
+          expandPath(
+            path.includes('PWD') ? started() : system,
+            folder,
+            path.split('{{CWD}}').join(start),
+          ),
         );
         return value === undefined ? undefined : { value, origin };
       };

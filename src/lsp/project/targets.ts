@@ -1,8 +1,8 @@
 /** The roles, files, handlers, groups and hosts that a name in a playbook, task or template stands for. */
 import { basename, dirname } from 'node:path';
-import { guessMissingRoles } from '../../ansible/analysis/guess-roles.js';
 import { textOf } from '../../ansible/playbooks/fields.js';
 import { locate, locateForTask, type Place } from '../../ansible/playbooks/locate-files.js';
+import { listNamesakes } from '../../ansible/playbooks/tracked-roles.js';
 import type { RoleSearch } from '../../ansible/playbooks/locations.js';
 import type { Play, Project, Role, RoleUse } from '../../ansible/playbooks/model.js';
 import { listNamedTargets } from '../../ansible/playbooks/named-targets.js';
@@ -184,7 +184,7 @@ function locateOfTask(reading: Reading, task: Task): readonly string[] {
     : locateForTask(reading, action === 'template' ? 'templates' : 'files', name, task).paths;
 }
 
-/** The file with which each role starts. One that Ansible's settings do not find may be in `roles/` all the same. */
+/** The file with which each role starts. A missing role leads to its namesakes in the project. */
 function listEntrances(
   { project, play }: Reading,
   uses: readonly (RoleUse | Gap)[],
@@ -195,7 +195,7 @@ function listEntrances(
       .slice(0, 1);
   return uses.flatMap((use) => {
     if ('role' in use) return listFirst(use.role, use.args);
-    const [path] = play ? guessMissingRoles(project, play, [use]) : [];
-    return path === undefined ? [] : listFirst({ name: use.name, path, collection: undefined });
+    const namesakes = play ? listNamesakes(project.files, use, play.folder) : [];
+    return namesakes.flatMap((role) => listFirst(role));
   });
 }

@@ -1,4 +1,5 @@
 /** All that `diff` has found out about one inventory. It may hold secrets, so no printer imports it. */
+import type { NeededSetting } from '../../ansible/playbooks/model.js';
 import type { Span } from '../../base/source/source.js';
 import type { Both } from './both.js';
 import type { FileChange, TaskChange } from './file-changes.js';
@@ -45,6 +46,12 @@ export type Doubt =
   | ({ readonly kind: 'other-task' } & TaskChange)
   /** An edit for which the ledger has found neither an effect nor a reason. */
   | ({ readonly kind: 'unexplained-edit' } & Edit)
+  /** A role that Ansible's search path lacks on both sides, and that was guessed. */
+  | ({ readonly kind: 'guessed-role' } & RoleOffPath)
+  /** A guessed role that Ansible found before the change, or that needs another setting since. */
+  | ({ readonly kind: 'lost-role' } & RoleOffPath)
+  /** A role that was guessed before the change, and that Ansible finds now. */
+  | ({ readonly kind: 'regained-role' } & RoleOffPath)
   /** A source of the inventory without which the sides were compared. */
   | { readonly kind: 'left-out-source'; readonly file: string; readonly reason: string }
   /** The hosts are not known, so stand-ins were compared. `isAccepted` is true for `--without-hosts`. */
@@ -74,6 +81,11 @@ export type Doubt =
   | { readonly kind: 'unread-vault'; readonly name: string }
   /** The place of a task that seems unchanged, and takes a name for undefined that something unread may set. */
   | { readonly kind: 'assumed-undefined'; readonly name: string };
+
+export interface RoleOffPath {
+  readonly name: string;
+  readonly needs: Omit<NeededSetting, 'folder'>;
+}
 
 /** A source of hosts for which there are stand-ins. */
 export interface UnreadSource {

@@ -15,6 +15,7 @@ import { accountForChange, type Claimant } from './account-for-change.js';
 import { listLockedFiles } from './account/locked-files.js';
 import { compareLoneInventory } from './account/lone-inventory.js';
 import { listOwnLookups } from './account/own-lookups.js';
+import { compareSearchPaths } from './account/search-paths.js';
 import { mapBoth, type Both } from './both.js';
 import { compareCalls, type CallFindings } from './compare-calls.js';
 import { compareInventories } from './compare.js';
@@ -218,14 +219,21 @@ async function compareProjects(
         evidence: undefined,
       };
   const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
+  const comparesPlays = options.takesAll || options.playbooks.length > 0;
+  const readsRoles = comparesPlays || options.depth !== 'values' || changed.reachable.length > 0;
+  const ofRoles = readsRoles ? compareSearchPaths(sides) : [];
   const comparison: Comparison = {
     ...diff,
     ...onHosts,
     names,
     depth: options.depth,
-    comparesPlays: options.takesAll || options.playbooks.length > 0,
+    comparesPlays,
     notices,
-    doubts: [...doubts, ...lookups.map((name): Doubt => ({ kind: 'own-lookup', name }))],
+    doubts: [
+      ...doubts,
+      ...ofRoles,
+      ...lookups.map((name): Doubt => ({ kind: 'own-lookup', name })),
+    ],
     idleEdits: [],
   };
   return { value: { comparison, claims, evidence }, diagnostics };

@@ -11,7 +11,7 @@ import type { CallChange, TaskNotice } from './task-changes.js';
 import type { Verdict, Weight } from './verdict.js';
 
 export type { InventoryEntry, Verdict };
-export type { UnreadSource } from './comparison.js';
+export type { RoleOffPath, UnreadSource } from './comparison.js';
 export type { Action, Cause, SideName, Subject, UncomparedFile } from './model.js';
 
 export interface Place {

@@ -27,11 +27,26 @@ export interface Verdict {
   readonly sparesFiles: boolean;
 }
 
+/** The kinds whose weight does not depend on the rest of the comparison. */
+const fixedWeights = {
+  'unexplained-edit': 'difference',
+  'lost-role': 'difference',
+  'regained-role': 'difference',
+  'assumed-undefined': 'assumption',
+  'unknown-hosts': 'assumption',
+  'left-out-guest': 'assumption',
+  'left-out-source': 'caveat',
+  'own-lookup': 'caveat',
+  'unread-reader': 'caveat',
+  'guessed-role': 'remark',
+  'private-source': 'remark',
+  'other-file': 'remark',
+  'unread-vault': 'remark',
+} as const;
+
 export function weigh(doubt: Doubt, { depth, doubts }: Remainder, hasChanges: boolean): Weight {
   const isOfTasks = depth === 'tasks';
   switch (doubt.kind) {
-    case 'unexplained-edit':
-      return 'difference';
     case 'uncompared-file':
       return isOfTasks || isUnreadSource(doubt.uncompared, doubts) ? 'difference' : 'news';
     // With `--tasks`, the tasks that these two may affect are among the differences.
@@ -39,20 +54,10 @@ export function weigh(doubt: Doubt, { depth, doubts }: Remainder, hasChanges: bo
       return isOfTasks ? 'remark' : 'news';
     case 'unread-values':
       return isOfTasks ? 'remark' : 'caveat';
-    case 'assumed-undefined':
-    case 'unknown-hosts':
-    case 'left-out-guest':
-      return 'assumption';
     case 'missing-code':
       return weighMissingCode(doubts, hasChanges && !isOfTasks);
-    case 'left-out-source':
-    case 'own-lookup':
-    case 'unread-reader':
-      return 'caveat';
-    case 'private-source':
-    case 'other-file':
-    case 'unread-vault':
-      return 'remark';
+    default:
+      return fixedWeights[doubt.kind];
   }
 }
 

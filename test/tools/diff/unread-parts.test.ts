@@ -11,6 +11,7 @@ const project = {
   'test/group_vars/all.yml': vault,
   'site.yml': '- {hosts: all, roles: [agent], tasks: [command: probe a]}\n',
   'shared/agent/tasks/main.yml': '- command: start\n',
+  'attic/agent/tasks/main.yml': '- command: begin\n',
 };
 
 describe('diff -r with parts that it cannot read', () => {
@@ -36,9 +37,9 @@ describe('diff -r with parts that it cannot read', () => {
     [['--tasks'], 1],
     [[], 0],
   ] as const)
-    it(`names the setting for an edited role once, and exits with ${code}`, async () => {
+    it(`names the setting for an edited role once for each inventory, and exits with ${code}`, async () => {
       const { stdout, exitCode } = await diffWorkingTree(project, ofRole, ['-r', ...flags]);
-      expect(stdout.match(/add `shared` to `roles_path`/g)).to.have.length(1);
+      expect(stdout.match(/add `shared` to `roles_path`/g)).to.have.length(2);
       expect(exitCode).to.equal(code);
     });
 });

@@ -1032,7 +1032,7 @@ lint/installed-condition:
 lint/not-checked:
   cause: >-
     `lint` could not read a part of the project, such as a role that is not installed. It does not report variables that this
-    part may read.
+    part may read. A role that Ansible's search path lacks, and that was guessed, gets this hint too.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]

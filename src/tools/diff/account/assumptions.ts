@@ -12,6 +12,7 @@ import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
 import { distinctGaps } from '../../../ansible/playbooks/project-files.js';
 import { isUnreadCode, listFilesOfPlays } from '../../../ansible/playbooks/reads.js';
+import { findRequirements } from '../../../ansible/playbooks/requirements.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { displayName } from '../../../base/source/display-name.js';
@@ -22,7 +23,6 @@ import type { CatalogDiff } from '../tasks/differences.js';
 import { findRespelled, identifyTask } from '../tasks/edited-tasks.js';
 import type { Edits } from '../tasks/edits.js';
 import { doubtVault } from './locked-files.js';
-import { findRequirements } from './requirements.js';
 
 /** `named` has the hosts of the tasks that the review lists. */
 export function listAssumptions(

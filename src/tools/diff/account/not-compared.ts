@@ -14,6 +14,7 @@ import { showsAllOfPatterns } from './play-hosts.js';
 import { haveSameMeaning, omitPlayVars, omitRoleParameters } from './same-meaning.js';
 import { findReaches, listReachedHosts, sortHosts, type Reach } from '../plays/side-users.js';
 import { listStillNamed } from './still-named.js';
+import { explainNamesake } from './unfound-roles.js';
 
 export function listNotCompared(
   sides: Both<PlaySide>,
@@ -53,8 +54,10 @@ export function listNotCompared(
       );
       const isPartlyCovered = open.length < reaches.flatMap(({ users }) => users).length;
       if (hosts.size === 0 && isPartlyCovered) return [];
+      const reason = first.role && explainNamesake(first.plays.project, first.role);
       return {
         ...own,
+        ...(reason && { reason, isUncertain: true }),
         kind: first.kind,
         role: first.role && displayName(system, first.role),
         hosts: sortHosts(sides.new, hosts),

@@ -1,11 +1,12 @@
 /**
- * Finds the changed files of roles that the repository has, but that lie outside the search path of the plays that name
- * them. That happens if `roles_path` or `collections_path` is set only where the playbooks are deployed.
+ * Finds the changed files of roles that lie outside the search path of the plays that name them, and that were not
+ * guessed, as when the repository has two of that name.
  */
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
+import { listRoleUses } from '../../../ansible/analysis/role-uses.js';
 import type { Files } from '../../../ansible/files/files.js';
-import { readCollectionName } from '../../../ansible/playbooks/collections.js';
+import { adviseOnSettings, findNeededSetting } from '../../../ansible/playbooks/needed-setting.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { looksLikeRole } from '../../../ansible/playbooks/role-folder.js';
@@ -43,10 +44,10 @@ export function listUnfoundFiles(
         .flatMap(listMissing)
         .filter(({ kind }) => kind === 'missing-role');
       const reason =
-        explainUnfound(system, role, missing) ??
+        explainUnfound(files.new, role, missing) ??
         (edited.some((file) => claimed.has(file.new))
           ? undefined
-          : explainByNeighbour(system, role, missing));
+          : explainByNeighbour(files.new, role, missing));
       if (reason === undefined) return [];
       return edited.map((file): UncomparedFile => {
         const kinds = mapBoth(file, (path, key) => files[key].system.kindOf(path));
@@ -75,48 +76,35 @@ function findRoleFolder(system: System, path: string): string | undefined {
   return part && dirname(part);
 }
 
-function explainUnfound(system: System, role: string, missing: readonly Gap[]): string | undefined {
-  const [reason] = missing.flatMap((gap) => {
-    const remedy = findRemedy(system, role, gap);
-    return remedy === undefined ? [] : `the role \`${gap.name}\` is not found; ${remedy}`;
+/** Says why a folder counts for the plays of a project, although they only name a missing role that it may be, or serve. */
+export function explainNamesake(project: Project, role: string): string | undefined {
+  const missing = listMissing(project).filter(({ kind }) => kind === 'missing-role');
+  const { all } = project.files;
+  const reason = explainUnfound(all, role, missing) ?? explainByNeighbour(all, role, missing);
+  return (
+    reason && (listRoleUses(project).some((use) => use.role.path === role) ? undefined : reason)
+  );
+}
+
+function explainUnfound(files: Files, role: string, missing: readonly Gap[]): string | undefined {
+  const [reason] = missing.flatMap(({ name, span }) => {
+    if (!role.endsWith(name.slice(name.lastIndexOf('.') + 1))) return [];
+    const searches = (collection: string): boolean => span.source.text.includes(collection);
+    const needs = findNeededSetting(files.system, role, { name, config: files.config(), searches });
+    return needs ? `the role \`${name}\` is not found; ${adviseOnSettings([needs])}` : [];
   });
   return reason;
 }
 
 /** A role that is not found may use the roles beside it, which no play then names. */
 function explainByNeighbour(
-  system: System,
+  files: Files,
   role: string,
   missing: readonly Gap[],
 ): string | undefined {
   const names = new Set(missing.map(({ name }) => name.split(/[./]/).at(-1)));
-  const [reason] = (system.listFolder(dirname(role)) ?? [])
+  const [reason] = (files.system.listFolder(dirname(role)) ?? [])
     .filter((name) => names.has(name.split('.').at(-1)))
-    .flatMap((name) => explainUnfound(system, join(dirname(role), name), missing) ?? []);
+    .flatMap((name) => explainUnfound(files, join(dirname(role), name), missing) ?? []);
   return reason && `it may be needed, but ${reason}`;
-}
-
-/** What makes Ansible find the folder under the name of a missing role. Undefined if the name does not fit. */
-function findRemedy(system: System, role: string, { name, span }: Gap): string | undefined {
-  const addTo = (setting: string, folder: string): string =>
-    `add \`${displayName(system, folder) || '.'}\` to \`${setting}\` in ansible.cfg, or to ANSIBLE_${setting.toUpperCase()}`;
-  const inRoles = role.lastIndexOf(`${sep}roles${sep}`);
-  const home = role.slice(0, Math.max(inRoles, 0));
-  const isLaidOut = basename(dirname(dirname(home))) === 'ansible_collections';
-  const collection = isLaidOut
-    ? home.split(sep).slice(-2).join('.')
-    : home && readCollectionName(system, home);
-  const shortName = role.slice(inRoles).split(sep).slice(2).join('.');
-  // A short name means a role of a collection only with the keyword `collections`.
-  const isOfCollection =
-    collection &&
-    (name === `${collection}.${shortName}` ||
-      (name === shortName && span.source.text.includes(collection)));
-  if (isOfCollection)
-    return isLaidOut
-      ? addTo('collections_path', join(home, '..', '..', '..'))
-      : `link \`${displayName(system, home)}\` as \`ansible_collections/${collection.replace('.', '/')}\` in a folder of \`collections_path\``;
-  return !isLaidOut && role.endsWith(sep + name)
-    ? addTo('roles_path', role.slice(0, -name.length - 1))
-    : undefined;
 }

@@ -76,6 +76,7 @@ export function arrange(
     const isSaid =
       sharesEntries &&
       review.verdict.areHostsKnown &&
+      !doubts.some(({ kind }) => kind === 'lost-role' || kind === 'regained-role') &&
       sectionsOf(body, isUnfolded).length + listClosingLines(body).length === 0;
     const head = review.doubts.filter(({ kind }) => kind !== 'unread-vault');
     return isSaid ? [] : { review: { ...review, doubts: head }, body };

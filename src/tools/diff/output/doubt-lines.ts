@@ -1,10 +1,11 @@
 /** The words for each kind of doubt: a section of the review, or a sentence at its end. */
+import { adviseOnSettings } from '../../../ansible/playbooks/needed-setting.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { line, listSome, type DiffSection } from '../change-line.js';
-import type { Review, ShownDoubt, ShownRemainder, UnreadSource } from '../review.js';
+import type { Review, RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } from '../review.js';
 import { listEditSections } from './edit-lines.js';
 import { listNamedTasks } from './file-sections.js';
 import { listUncomparedSections } from './uncompared-lines.js';
@@ -38,6 +39,21 @@ function naming(
     `${sentence}: ${listSome([...new Set(doubts.map(({ name }) => quote(name)))])}`;
 }
 
+/** A sentence about roles outside the search path, which ends with the settings that they need. */
+function advising(
+  describe: (roles: string) => string,
+): (doubts: readonly RoleOffPath[], quote: Quote) => string {
+  return (doubts, quote) => {
+    const names = [...new Set(doubts.map(({ name }) => quote(name)))];
+    const advice = adviseOnSettings(
+      doubts.map(({ needs }) => needs),
+      quote,
+    );
+    const roles = `the ${names.length === 1 ? 'role' : 'roles'} ${listSome(names)}`;
+    return `${describe(roles)}: ${advice}`;
+  };
+}
+
 /** Such as "`aws_ec2.yml` was not run". */
 function describeUnreadSources(sources: readonly UnreadSource[], quote: Quote): string {
   const clauses = Array.from(
@@ -69,6 +85,20 @@ const wordings: { readonly [Each in Kind]: Wording<DoubtOf<Each>> } = {
     as: 'opening',
     word: (doubts, quote) =>
       `Both sides read ${listSome(doubts.map(({ name }) => quote(name)))} from outside Git, so ${doubts.length === 1 ? 'its' : 'their'} own changes are not compared`,
+  },
+  'lost-role': {
+    as: 'opening',
+    word: advising(
+      (roles) => `After this change, Ansible does not find ${roles}, so this review reads a guess`,
+    ),
+  },
+  'regained-role': {
+    as: 'opening',
+    word: naming('Ansible now finds what was outside its search path, and was only guessed'),
+  },
+  'guessed-role': {
+    as: 'assumption',
+    word: advising((roles) => `Ansible does not find ${roles}, so this review reads a guess`),
   },
   'other-task': {
     as: 'section',

@@ -23,10 +23,27 @@ export function summaryOf(review: Review, sections: readonly DiffSection[]): str
     : [];
   const open = countOpen(review, selectDoubts(review, 'uncompared-file').length);
   const listForms = review.depth === 'tasks' ? listFormsForTasks : listFormsForValues;
-  const forms = listForms(review, inInventory, open).map((parts) =>
-    parts.filter((part) => part !== '').join('; '),
+  const ofRoles = countMovedRoles(review);
+  // Ansible may fail now, so "no task changes" would mislead.
+  const isAlone = ofRoles.length > 0 && review.tasks.length + review.files.length === 0;
+  const others = isAlone
+    ? [[...inInventory, ...open], [moreBelow]]
+    : listForms(review, inInventory, open);
+  const forms = others.map((parts) =>
+    [...ofRoles, ...parts].filter((part) => part !== '').join('; '),
   );
   return forms.find(({ length }) => length <= maxLength) ?? forms.at(-1) ?? '';
+}
+
+/** The roles that leave Ansible's search path, or come into it. */
+function countMovedRoles(review: Review): readonly string[] {
+  const count = (kind: 'lost-role' | 'regained-role'): number =>
+    new Set(selectDoubts(review, kind).map(({ name }) => name)).size;
+  const [lost, regained] = [count('lost-role'), count('regained-role')];
+  return [
+    ...(lost === 0 ? [] : [`${counted(lost, 'role fails', 'roles fail')} to load`]),
+    ...(regained === 0 ? [] : [`${counted(regained, 'role is', 'roles are')} now found`]),
+  ];
 }
 
 /** The parts of each form of the first line, from the longest form to the shortest. */

@@ -43,7 +43,7 @@ export function addInstalledRoles(
       return added.length === 0 ? own : [...new Set([...(own ?? []), ...added])].sort();
     },
   });
-  return { tree: { ...tree, system: withInstalled }, isInstalled };
+  return { tree: { ...tree, system: withInstalled, isInstalled }, isInstalled };
 }
 
 function isRoleOrCollection(disk: System, path: string): boolean {

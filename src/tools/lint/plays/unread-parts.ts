@@ -1,7 +1,11 @@
-/** Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of cause. */
+/** Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of cause, and the guessed roles. */
+import { listRoleUses } from '../../../ansible/analysis/role-uses.js';
+import { adviseOnSettings, dismissGuesses } from '../../../ansible/playbooks/needed-setting.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { distinctGaps, type Gap } from '../../../ansible/playbooks/project-files.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { memo } from '../../../base/data/memo.js';
+import { displayName } from '../../../base/source/display-name.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { someNames } from '../../../base/text/some-names.js';
@@ -22,7 +26,35 @@ const reportedGaps: Readonly<
 };
 
 export function findUnreadPlayFiles({ use }: LintedFiles): readonly Foldable[] {
-  return listGaps(use.project).flatMap(({ kind, name, span, message }) => {
+  return [...reportGaps(use.project), ...reportGuesses(use.project)];
+}
+
+/** They have the code of missing roles, so that a project which lets those fail its check sees these fail too. */
+function reportGuesses(project: Project): readonly Foldable[] {
+  const hints = new Map<string, Foldable>();
+  const uses = listRoleUses(project);
+  dismissGuesses(
+    project.files.system,
+    uses.map(({ role }) => role),
+  );
+  for (const { role, node } of uses) {
+    const { name, path, needs } = role;
+    if (needs === undefined) continue;
+    const help = adviseOnSettings([needs]);
+    const place = displayName(project.files.system, path);
+    const message = `Ansible does not find the role \`${name}\`; it was guessed to be \`${place}\``;
+    const describe = (names: readonly string[]): string =>
+      `${someNames(names)} are roles that Ansible does not find; they were guessed to be in \`${displayName(project.files.system, needs.folder) || '.'}\``;
+    memo(hints, `${name}\n${help}`, () => ({
+      diagnostic: diagnostic('lint/not-checked', node, message, { help }),
+      fold: { key: help, name, describe, isBrief: true },
+    }));
+  }
+  return [...hints.values()];
+}
+
+function reportGaps(project: Project): readonly Foldable[] {
+  return listGaps(project).flatMap(({ kind, name, span, message }) => {
     const [plural, help] = reportedGaps[kind] ?? [];
     // This program's own roles read no variable that users name.
     if (plural === undefined || name.startsWith('inventory_script.core.')) return [];
