@@ -13,6 +13,8 @@ export interface RevisionTree {
   readonly withUntracked: System;
   /** Set for a commit. Its answer is undefined for a path that is no file of it. */
   readonly isExecutable?: (path: string) => boolean | undefined;
+  /** Whether `system` shows an absolute path that is not in the commit, but is installed where Git ignores it. */
+  readonly isInstalled?: (path: string) => boolean;
 }
 
 /** Commits that share their `blobs` fetch an equal file once. */
