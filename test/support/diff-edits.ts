@@ -11,17 +11,35 @@ export type DiffEdit = (
 ) => Promise<CommandOutput>;
 
 /** Two copies in memory. Files and places are printed as they would be for a repository. */
-export const diffFolders: DiffEdit = async (files, edit, flags) => {
+export const diffFolders: DiffEdit = diffFoldersBelow('');
+
+/** The same with both copies below a folder such as `/builds`. */
+export function diffFoldersBelow(parent: string): DiffEdit {
+  const [old, current] = [`${parent}/old`, `${parent}/new`];
   const copy = (folder: string, own: Files) =>
     Object.entries(own).flatMap(([path, entry]) =>
       entry === undefined ? [] : [[posix.join(folder, path), entry] as const],
     );
-  const entries = [...copy('/old', files), ...copy('/new', { ...files, ...edit })];
-  const system = memorySystem(Object.fromEntries(entries), { cwd: '/new' });
-  const run = await runCommandLine(system, ['diff', '/old', '/new', ...flags]);
-  const stdout = run.stdout.replaceAll(/(?:\.\.)?\/old\//g, '');
-  return { ...run, stdout: stdout.replaceAll(/ (\S+:\d+:\d+) → \1$/gm, ' $1') };
-};
+  return async (files, edit, flags) => {
+    const entries = [...copy(old, files), ...copy(current, { ...files, ...edit })];
+    const system = memorySystem(Object.fromEntries(entries), { cwd: current });
+    const run = withoutParent(
+      await runCommandLine(system, ['diff', old, current, ...flags]),
+      parent,
+    );
+    const stdout = run.stdout.replaceAll(/(?:\.\.)?\/old\//g, '');
+    return { ...run, stdout: stdout.replaceAll(/ (\S+:\d+:\d+) → \1$/gm, ' $1') };
+  };
+}
+
+/** Takes the folder above a project out of the absolute paths in an output. */
+export function withoutParent(run: CommandOutput, parent: string): CommandOutput {
+  return {
+    ...run,
+    stdout: run.stdout.replaceAll(parent, ''),
+    stderr: run.stderr.replaceAll(parent, ''),
+  };
+}
 
 export const diffWorkingTree: DiffEdit = (files, edit, flags) => {
   const { write, system } = testRepository(files);

@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { runCommandLine, type CommandOutput } from './command-line.js';
-import { diffFolders, type DiffEdit } from './diff-edits.js';
+import { diffFolders, diffFoldersBelow, withoutParent, type DiffEdit } from './diff-edits.js';
 import { fixtureFolder } from './golden.js';
 import { memorySystem } from './memory-system.js';
 
@@ -32,12 +32,30 @@ export function describeTranscripts(name: string, diff: DiffEdit = diffFolders):
   });
 }
 
+/** Defines the same tests with the project below `parent`, which must not change the output. */
+export function describeTranscriptsBelow(parent: string, name: string): void {
+  describe(`transcripts below ${parent}: ${name}`, () => {
+    const text = readFileSync(fixtureFolder('transcripts', name), 'utf8');
+    const [sharedFiles = '', ...transcripts] = text.split(/^(?==== )/m);
+    for (const transcript of transcripts)
+      it(headingOf(transcript), async () => {
+        const actual = await replay(sharedFiles, transcript, diffFoldersBelow(parent), parent);
+        expect(actual.trimEnd()).to.equal(transcript.trimEnd());
+      });
+  });
+}
+
 /** Runs the commands of a transcript, and returns it with their actual output. */
-async function replay(sharedFiles: string, transcript: string, diff: DiffEdit): Promise<string> {
+async function replay(
+  sharedFiles: string,
+  transcript: string,
+  diff: DiffEdit,
+  parent = '',
+): Promise<string> {
   const [ownFiles = '', ...commands] = transcript.split(/^(?=\$ )/m);
   expect(commands).to.not.be.empty;
   const text = sharedFiles + ownFiles;
-  const run = ownFiles.includes('«') ? openVersions(text, diff) : openProject(text);
+  const run = ownFiles.includes('«') ? openVersions(text, diff) : openProject(text, parent);
   let actual = ownFiles;
   for (const command of commands.map(headingOf)) {
     const args = [...command.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
@@ -50,10 +68,10 @@ async function replay(sharedFiles: string, transcript: string, diff: DiffEdit): 
 
 type Runner = (args: readonly string[]) => Promise<CommandOutput>;
 
-function openProject(text: string): Runner {
-  const entries = listFiles(text).map(([path, own]) => [`/fleet/${path}`, own] as const);
-  const system = memorySystem(Object.fromEntries(entries), { cwd: '/fleet' });
-  return (args) => runCommandLine(system, args);
+function openProject(text: string, parent: string): Runner {
+  const entries = listFiles(text).map(([path, own]) => [`${parent}/fleet/${path}`, own] as const);
+  const system = memorySystem(Object.fromEntries(entries), { cwd: `${parent}/fleet` });
+  return async (args) => withoutParent(await runCommandLine(system, args), parent);
 }
 
 /** The output lacks the two lines that name the sides. */

@@ -22,10 +22,10 @@ import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
 import { distinctGaps, type Gap } from '../playbooks/project-files.js';
 import { outlineProject } from '../playbooks/project-walk.js';
-import { isTemplateFile } from '../playbooks/reads.js';
 import { varsKinds } from '../vars-files/vars-folder.js';
 import { indexNames } from './name-index.js';
 import { listMissing } from './project-gaps.js';
+import { classifyPath, isTemplateFile } from '../files/path-kind.js';
 
 export type { Definition };
 
@@ -85,7 +85,9 @@ export function findSetFor({ files, root }: Project, name: string, host: string)
     );
   const setsName = (text: string): boolean =>
     text.startsWith(`${name}:`) || text.includes(`\n${name}:`);
-  const others = walked.filter((path) => /\.ya?ml$/.test(path) && !isTemplateFile(path, root));
+  const others = walked.filter(
+    (path) => /\.ya?ml$/.test(path) && !isTemplateFile({ files, root }, path),
+  );
   return [...inVarsFolders, ...others].flatMap((path) => {
     const map = files.readIf(path, setsName) && files.parseIf(path).root;
     return map?.kind === 'map' ? definitionsIn(map)(name).flatMap(({ key }) => key ?? []) : [];
@@ -151,21 +153,19 @@ const partsOfRoles: Readonly<Record<string, Definition['kind']>> = {
 /** What the keys of a map in this file are. Undefined if the file cannot set variables. */
 function findPurpose(project: Project, path: string): Purpose | undefined {
   const loadedAs = listLoaded(project).kinds.get(project.files.system.realPath(path));
-  const names = path.split(sep);
-  const index = names.findLastIndex((name) => name === 'group_vars' || name === 'host_vars');
+  const { kind: folderKind, inner } = classifyPath(project, path);
+  const names = inner.split(sep);
   const isYaml = /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path));
-  if (index >= 0 && (isYaml || index === names.length - 2) && !path.endsWith('~')) {
-    const owner = names[index + 1]?.replace(/\.(?:ya?ml|json)$/, '');
-    return { kind: names[index] === 'group_vars' ? 'group_vars' : 'host_vars', owner };
+  const isInVarsFolder = folderKind === 'group_vars' || folderKind === 'host_vars';
+  if (isInVarsFolder && (isYaml || names.length === 1) && !path.endsWith('~')) {
+    return { kind: folderKind, owner: names[0]?.replace(/\.(?:ya?ml|json)$/, '') };
   }
   const [role, part = ''] = findRolePart(project, path) ?? [];
   const kind = partsOfRoles[part];
   if (isYaml && (kind === 'role_defaults' || kind === 'role_vars')) return { kind, owner: role };
   if (loadedAs !== undefined) return { kind: loadedAs };
   if (role !== undefined) return isYaml && kind !== undefined ? { kind } : undefined;
-  return path.endsWith('.j2') || names.includes('templates', project.root.split(sep).length)
-    ? undefined
-    : { kind: 'file' };
+  return path.endsWith('.j2') || folderKind === 'templates' ? undefined : { kind: 'file' };
 }
 
 const rolesByPath = oncePerObject(
@@ -180,21 +180,10 @@ function findRolePart(project: Project, path: string): readonly [string, string]
     const home = dirname(part);
     const name = rolesByPath(project).get(home) ?? rolesByPath(project).get(system.realPath(home));
     if (name !== undefined) return [name, basename(part)];
-    const isPart = /^(?:defaults|vars|meta|tasks|handlers|files|templates)$/.test(basename(part));
-    if (isPart && isRoleFolder(project, home)) return [basename(home), basename(part)];
   }
-  return undefined;
-}
-
-/** A folder of playbooks may have `tasks/` and `vars/` too, but has no `main.yml` in them. */
-function isRoleFolder({ files, plays }: Project, folder: string): boolean {
-  return (
-    basename(dirname(folder)) === 'roles' ||
-    (!plays.some((play) => play.folder.path === folder) &&
-      ['tasks', 'defaults'].some((part) =>
-        files.listNames(folder + sep + part).some((name) => /^main(?:\.ya?ml)?$/.test(name)),
-      ))
-  );
+  const { role, kind } = classifyPath(project, path);
+  const hasPlays = project.plays.some((play) => play.folder.path === role);
+  return role === undefined || hasPlays ? undefined : [basename(role), kind];
 }
 
 /** The real paths of the files of `vars_files` and `include_vars`, and the names that lead to none. */

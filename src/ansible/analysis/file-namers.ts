@@ -19,6 +19,7 @@ import { fitsPattern, hasFixedText, wildcard } from '../playbooks/name-pattern.j
 import { maxLength, openProjectFiles } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import { varsKinds } from '../vars-files/vars-folder.js';
+import { classifyPath, liesIn, findVarsParent, type ProjectPlace } from '../files/path-kind.js';
 
 /** Where the relative names in a file start. */
 export interface Origins {
@@ -48,8 +49,11 @@ interface Written extends FileName {
 }
 
 /** Whether a file is one in which names are searched. */
-function mayNameFiles(path: string): boolean {
-  return /\.(?:ya?ml|j2|jinja2?)$|[/\\](?:templates|group_vars|host_vars)[/\\]/.test(path);
+function mayNameFiles(place: ProjectPlace, path: string): boolean {
+  return (
+    /\.(?:ya?ml|j2|jinja2?)$/.test(path) ||
+    liesIn(place, path, 'templates', 'group_vars', 'host_vars')
+  );
 }
 
 /** The files of a project in which names are searched. */
@@ -61,7 +65,7 @@ export function listReaders(all: Files, root: string): readonly string[] {
       .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
       .flatMap((folder) => (files.admits(folder) ? files.listFiles(folder) : []));
     return [...walk.files, ...inVarsFolders].filter(
-      (path) => mayNameFiles(path.slice(root.length)) && files.admits(path),
+      (path) => mayNameFiles({ files: all, root }, path) && files.admits(path),
     );
   });
 }
@@ -74,7 +78,7 @@ export function listTemplatesAround(all: Files, root: string, folder: string): r
     (all.system.listFolder(parent) ?? [])
       .map((name) => join(parent, name))
       .filter((path) => {
-        if (mayNameFiles(path.slice(root.length)) || all.system.realPath(path) !== path)
+        if (mayNameFiles({ files: all, root }, path) || all.system.realPath(path) !== path)
           return false;
         const source = all.system.kindOf(path) === 'file' ? all.read(path, maxLength) : undefined;
         return source?.ok === true && includesTemplate.test(source.value.text);
@@ -84,10 +88,11 @@ export function listTemplatesAround(all: Files, root: string, folder: string): r
     .flatMap((parent) => all.keep(listTemplatesAround, parent, () => listIn(parent)));
 }
 
-export function listNames(root: string, source: Source): readonly FileName[] {
+export function listNames(place: ProjectPlace, source: Source): readonly FileName[] {
   const { path, text } = source;
   const isTemplate =
-    /\.(?:j2|jinja2?)$|(?:^|\/)templates\//.test(relativePath(root, path)) ||
+    /\.(?:j2|jinja2?)$/.test(path) ||
+    liesIn(place, path, 'templates') ||
     (!/\.(?:ya?ml|json)$/.test(path) && includesTemplate.test(text));
   return (isTemplate ? listNamesInTemplate : listNamesInYaml)(source);
 }
@@ -100,7 +105,7 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
     const source = all.read(file, maxLength);
     if (!source.ok) continue;
     // Most words recur in many files, and a large project has hundreds of thousands.
-    for (const { path, folders, range } of listNames(root, source.value)) {
+    for (const { path, folders, range } of listNames({ files: all, root }, source.value)) {
       if (folders === undefined && !memo(specific, path, isSpecific)) continue;
       const last = path.includes('/') ? basename(path) : path;
       const index = last.includes(wildcard) ? templated : literal;
@@ -121,7 +126,8 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
     folders !== undefined &&
     path === `${wildcard}/${wildcard}` &&
     dirname(place) !== root &&
-    !/[/\\](?:roles|group_vars|host_vars)[/\\]/.test(place.slice(root.length)) &&
+    !classifyPath({ files: all, root }, place).isInRoles &&
+    findVarsParent({ files: all, root }, place) === undefined &&
     [place, dirname(place)].every(isWord);
   const compiled = oncePerObject((originsOf: OriginFinder) =>
     oncePerObject((name: Written) => compile(name, root, originsOf(name.file))),

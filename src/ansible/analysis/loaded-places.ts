@@ -13,6 +13,7 @@ import type { Gap } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import { guessMissingRoles } from './guess-roles.js';
 import { contentsOf } from '../playbooks/scopes.js';
+import { classifyPath } from '../files/path-kind.js';
 
 /** A play, the hosts that have the variables of a group or host, or all hosts. */
 export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string } | 'all';
@@ -98,13 +99,13 @@ function isUnreadPlaybook({ gaps, files }: Project, path: string): boolean {
 }
 
 function findOwner(
-  { plays, inventoryFolders, files }: Project,
+  { plays, inventoryFolders, files, root }: Project,
   path: string,
 ): FileUser | undefined {
-  const [, parent = '', kind, entry = ''] =
-    /^(.*)[/\\](group_vars|host_vars)[/\\]([^/\\]+)/.exec(path) ?? [];
+  const { kind, home: parent = '', inner } = classifyPath({ files, root }, path);
+  const [entry = ''] = inner.split(/[/\\]/);
   const isRead =
-    kind !== undefined &&
+    (kind === 'group_vars' || kind === 'host_vars') &&
     (basename(path) === entry || variablesName.test(basename(path))) &&
     (inventoryFolders.some((folder) => files.system.realPath(folder) === parent) ||
       plays.some(({ folder }) => folder.path === parent));

@@ -20,9 +20,9 @@ import {
   mayNameFolder,
 } from './file-namers.js';
 import { listLinkedPaths } from './linked-paths.js';
+import { liesIn, type ProjectPlace } from '../files/path-kind.js';
 
-const ofAnsible =
-  /(?:^|\/)(?:tasks|handlers|meta|defaults|vars|templates|files|library|module_utils|(?:\w+_)?plugins|(?:group|host)_vars)\/|\.(?:cfg|py|ps1)$|(?:requirements[^/]*|galaxy)\.ya?ml$/;
+const ofAnsible = /\.(?:cfg|py|ps1)$|(?:requirements[^/]*|galaxy)\.ya?ml$/;
 
 /** Each file costs a search of the project. For more of them, the index of `file-users.ts` is quicker. */
 export const maxQuickFiles = 10;
@@ -38,7 +38,10 @@ export function mayBeReached(
   const chain = new Set([path]);
   for (const file of chain) {
     const isPlain = system.kindOf(file) === 'file' && system.realPath(file) === file;
-    const isOwn = ofAnsible.test(relativePath(root, file)) || sources.includes(file);
+    const isOwn =
+      !liesIn({ files: all, root }, file, 'other') ||
+      ofAnsible.test(file) ||
+      sources.includes(file);
     if (!isPlain || !isWithin(root, file) || isOwn || isPlaybook(all, file)) return true;
     if (chain.size > maxQuickFiles || listLinkedPaths(all, root, file).length > 0) return true;
     for (const namer of listPossibleNamers(all, root, sources, file)) chain.add(namer);
@@ -72,12 +75,14 @@ function listPossibleNamers(
     folders
       .slice(0, written.split(`${wildcard}/`).length)
       .some((folder) => dirname(file) === folder || memo(searched, folder, isSearched));
-  const others = walkProject(all, root).files.filter((file) => mayBeLoaded.test(file));
+  const others = walkProject(all, root).files.filter((file) =>
+    mayBeLoaded({ files: all, root }, file),
+  );
   const near = listTemplatesAround(all, root, dirname(path));
   return [...listReaders(all, root), ...others, ...near, ...sources].filter((file) => {
     const source = all.read(file, maxLength);
     if (file === path || !source.ok || !hasWord.test(source.value.text)) return false;
-    return listNames(root, source.value).some((written) => {
+    return listNames({ files: all, root }, source.value).some((written) => {
       if (!mayEndAlike(written.path, places)) return false;
       const tail = written.path.replace(leadingFolders, '').replace(/\/$/, '');
       const isOpen = !isSpecific(tail);
@@ -98,7 +103,13 @@ function mayEndAlike(name: string, places: readonly string[]): boolean {
   return places.some((place) => place.endsWith(end));
 }
 
-const mayBeLoaded = /\.json$|[/\\](?:tasks|handlers|meta|defaults|vars)[/\\][^/\\]+$(?<!\.ya?ml)/;
+/** Ansible also loads JSON, and files without the ending of YAML. */
+function mayBeLoaded(place: ProjectPlace, path: string): boolean {
+  return (
+    path.endsWith('.json') ||
+    (!/\.ya?ml$/.test(path) && liesIn(place, path, 'tasks', 'handlers', 'meta', 'defaults', 'vars'))
+  );
+}
 
 const leadingFolders = new RegExp(String.raw`^(?:(?:\.\.?|${inRole}|${wildcard})/)+`);
 

@@ -9,6 +9,7 @@ import type { Project } from '../playbooks/model.js';
 import { maxLength, type TextTest } from '../playbooks/project-files.js';
 import { listFilesOfPlays } from '../playbooks/reads.js';
 import { wordSearcher } from '../playbooks/word-search.js';
+import { liesIn } from '../files/path-kind.js';
 
 export interface NameIndex {
   /** All files that it searches. */
@@ -34,7 +35,7 @@ export const indexNames = oncePerObject((project: Project): NameIndex => {
       /(?:^|\/)\.[^./]/.test(relativePath(project.root, path)) && project.files.admits(path),
   );
   const paths = [...new Set([...listProjectFiles(project), ...hidden])].filter(
-    (path) => !documentation.test(basename(path)) || /[/\\]templates[/\\]/.test(path),
+    (path) => !documentation.test(basename(path)) || liesIn(project, path, 'templates'),
   );
   const texts = paths.map((path) => {
     const source = project.files.all.read(path, maxLength);

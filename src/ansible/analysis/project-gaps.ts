@@ -3,6 +3,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Project } from '../playbooks/model.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { contentsOf } from '../playbooks/scopes.js';
+import { classifyPath, findVarsParent } from '../files/path-kind.js';
 
 /** A cycle or a templated name only leaves open which files run, and all of them are searched. */
 const hidingKinds: ReadonlySet<Gap['kind']> = new Set([
@@ -28,8 +29,8 @@ export const listMissing = oncePerObject((project: Project): readonly Gap[] =>
 );
 
 /** Whether it matters that a file cannot be read. Keys, archives and the like hold no variables. */
-export function mayHoldVariables(path: string): boolean {
-  return /[/\\](?:group|host)_vars[/\\]|\.j2$/.test(path)
-    ? true
-    : /\.ya?ml$/.test(path) && !/[/\\]roles[/\\].+[/\\]files[/\\]/.test(path);
+export function mayHoldVariables(project: Project, path: string): boolean {
+  if (path.endsWith('.j2') || findVarsParent(project, path) !== undefined) return true;
+  const { kind, role } = classifyPath(project, path);
+  return /\.ya?ml$/.test(path) && (kind !== 'files' || role === undefined);
 }

@@ -20,10 +20,11 @@ import {
 import type { Project } from '../playbooks/model.js';
 import { fitsPattern } from '../playbooks/name-pattern.js';
 import { distinctGaps, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
-import { isTemplateFile, mayRead } from '../playbooks/reads.js';
+import { mayRead } from '../playbooks/reads.js';
 import { callsLookup } from '../templates/lookup-reads.js';
 import { indexNames } from './name-index.js';
 import { listMissing, mayHoldVariables } from './project-gaps.js';
+import { isTemplateFile } from '../files/path-kind.js';
 
 export type { Use };
 
@@ -96,7 +97,7 @@ function* searchFiles(
     if (own.has(files.system.realPath(path))) continue;
     const source = files.readIf(path, (text) => !isVaultText(text));
     if (source === undefined) {
-      const { gap } = mayHoldVariables(path) ? files.parseIf(path) : {};
+      const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
     } else if (
       memo(computing(mayCompute), source, () => mayCompute(source.text)) ||
@@ -130,13 +131,13 @@ function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
 function readFile(project: Project, source: Source): { reads: Reads; gap?: Gap | undefined } {
   const [{ files }, { path }] = [project, source];
   if (path.endsWith('.py')) return { reads: readsInPython(source) };
-  if (isTemplateFile(path, project.root) || !/\.ya?ml/.test(path))
+  if (isTemplateFile(project, path) || !/\.ya?ml/.test(path))
     return { reads: readsInTemplate(source) };
   if (['typed', 'dynamic'].includes(findKind(source)))
     return { reads: readInventory(files, source) };
   const { root, gap } = files.parseIf(path);
   return root === undefined
-    ? { reads: readsInTemplate(source), gap: mayHoldVariables(path) ? gap : undefined }
+    ? { reads: readsInTemplate(source), gap: mayHoldVariables(project, path) ? gap : undefined }
     : { reads: readsIn(root) };
 }
 

@@ -7,7 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, once } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
 import { listSourceFiles } from '../environments/source-folders.js';
 import { findEnvironments } from '../environments/find-environments.js';
@@ -16,6 +16,7 @@ import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Project } from '../playbooks/model.js';
 import { findSourceFolders } from '../vars-files/play-settings.js';
 import { readSourceNames, type SourceNames } from './source-names.js';
+import { classifyPath, liesIn } from '../files/path-kind.js';
 
 export interface OtherInventory extends SourceNames {
   readonly source: Source;
@@ -81,16 +82,22 @@ function listInventories(project: Project, own: readonly string[]): readonly Oth
   });
 }
 
-const foreignFolder =
-  /(?:^|\/)(?:roles|templates|files|ansible_collections|group_vars|host_vars)\//;
-
 function lookalikeTester(
   { root, files }: Project,
   own: readonly string[],
 ): (path: string) => boolean {
   const besideOwn = new Set(own.map((path) => dirname(path)));
   return (path) => {
-    const isForeign = foreignFolder.test(relativePath(root, path)) && !besideOwn.has(dirname(path));
+    const { isInRoles, isInCollections } = classifyPath({ root, files }, path);
+    const isContent = liesIn(
+      { root, files },
+      path,
+      'templates',
+      'files',
+      'group_vars',
+      'host_vars',
+    );
+    const isForeign = (isContent || isInRoles || isInCollections) && !besideOwn.has(dirname(path));
     const source = isForeign || isNeverInventory(path) ? undefined : files.readIf(path, () => true);
     const kind = source === undefined || isPasswordFile(source) ? 'other' : findKind(source);
     return kind === 'encrypted'

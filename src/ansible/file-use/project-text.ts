@@ -7,6 +7,7 @@ import { memo, once } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Project } from '../playbooks/model.js';
+import { classifyPath, findVarsParent } from '../files/path-kind.js';
 
 export interface ProjectText {
   /** For each real path, the links that lead to it. The folders of a link's own path are resolved. */
@@ -36,7 +37,8 @@ export function openProjectText(project: Project): ProjectText {
   const { system } = files;
   const findLines: ProjectText['findLines'] = (pattern, paths) =>
     listProjectFiles(project).flatMap((path) => {
-      if (documentation.test(basename(path)) || path.includes('/ansible_collections/')) return [];
+      if (documentation.test(basename(path)) || classifyPath(project, path).isInCollections)
+        return [];
       if (paths?.test(path) === false) return [];
       const source = files.readIf(path, (text) => pattern.test(text));
       return source === undefined ? [] : findLinesIn(source, pattern);
@@ -44,7 +46,7 @@ export function openProjectText(project: Project): ProjectText {
   const listLinks = once(() => {
     const paths = new Set(listProjectFiles(project));
     for (const path of paths)
-      if (/\/(?:group|host)_vars\/.*\//.test(path)) paths.add(dirname(path));
+      if (findVarsParent(project, dirname(path)) !== undefined) paths.add(dirname(path));
     const [links, folders] = [new Map<string, string[]>(), new Map<string, string>()];
     for (const path of paths) {
       const folder = memo(folders, dirname(path), (name) => system.realPath(name));

@@ -21,7 +21,8 @@ import { itemsOf, stringsIn } from './fields.js';
 import { visitCodeOfFile } from './file-reads.js';
 import type { Project } from './model.js';
 import { isTemplated, replaceTemplates, wildcard, type NamePattern } from './name-pattern.js';
-import { isTemplateFile, listFilesOfPlays } from './reads.js';
+import { listFilesOfPlays } from './reads.js';
+import { classifyPath, isTemplateFile } from '../files/path-kind.js';
 
 export interface GroupRead {
   readonly pattern: NamePattern;
@@ -50,7 +51,7 @@ const listInProject = oncePerObject((project: Project): readonly GroupRead[] => 
     return hosts && stringsIn(itemsOf(hosts)).some(isTemplated) ? listInPatterns(hosts) : [];
   });
   const own = listProjectFiles(project).filter(
-    (path) => !/\/ansible_collections\/|\.(?:md|rst|adoc)$/.test(path),
+    (path) => !/\.(?:md|rst|adoc)$/.test(path) && !classifyPath(project, path).isInCollections,
   );
   const sources = [...new Set([...listFilesOfPlays(project), ...own])].flatMap(
     (path) => project.files.readIf(path, mayReadGroups) ?? [],
@@ -59,7 +60,9 @@ const listInProject = oncePerObject((project: Project): readonly GroupRead[] => 
 });
 
 function listInFile({ files, root: folder }: Project, source: Source): readonly GroupRead[] {
-  const parsed = isTemplateFile(source.path, folder) ? undefined : files.all.parse(source);
+  const parsed = isTemplateFile({ files, root: folder }, source.path)
+    ? undefined
+    : files.all.parse(source);
   const root = parsed?.ok === true ? parsed.value : undefined;
   const reads: GroupRead[] = [];
   visitCodeOfFile(source, root, (code, form) => {

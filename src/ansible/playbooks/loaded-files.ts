@@ -12,6 +12,7 @@ import { contentsOf } from './scopes.js';
 import { nameOfFile } from './tasks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { liesIn } from '../files/path-kind.js';
 
 export interface FileReference extends Located {
   readonly how: 'vars_files' | 'include_vars' | 'lookup';
@@ -119,7 +120,7 @@ function enterFolders({ files }: Project, paths: readonly string[]): readonly st
 function listLookups(project: Project): readonly { span: Span; text: string }[] {
   const namesFolder = (text: string): boolean => /(?:group|host)_vars/.test(text);
   const mayHaveCode = (path: string): boolean =>
-    /\.(?:ya?ml|j2)$|[/\\](?:templates|group_vars|host_vars)[/\\]/.test(path);
+    /\.(?:ya?ml|j2)$/.test(path) || liesIn(project, path, 'templates', 'group_vars', 'host_vars');
   return listProjectFiles(project)
     .filter(mayHaveCode)
     .flatMap((path) => {

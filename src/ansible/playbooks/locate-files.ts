@@ -2,7 +2,7 @@
  * Finds the files that a play or task names. A template in a name matches any text within one segment
  * of the path, so a templated name has candidates.
  */
-import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { looksLikePlaybook } from '../files/file-kind.js';
 import { stringsIn } from './fields.js';
 import type { PlaybookFolder, Project, Role, RoleUse } from './model.js';
@@ -13,6 +13,7 @@ import type { ResolvedName } from './resolve-name.js';
 import type { Span } from '../../base/source/source.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { liesIn } from '../files/path-kind.js';
 
 /** Where a name is written. */
 export interface Place {
@@ -68,7 +69,7 @@ export function locate(place: Place, subfolder: string, name: string): Located {
 
 /** Ansible also looks for variables beside a task, where `{{ system }}_{{ version }}.yml` fits other files of tasks. */
 function holdsTasks({ files, root }: Project, path: string): boolean {
-  const isBesideTasks = /(?:^|[/\\])(?:tasks|handlers)[/\\].*\.ya?ml$/.test(relative(root, path));
+  const isBesideTasks = /\.ya?ml$/.test(path) && liesIn({ files, root }, path, 'tasks', 'handlers');
   return isBesideTasks && files.parseIf(path).root?.kind === 'list';
 }
 

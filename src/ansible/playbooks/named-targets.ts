@@ -9,7 +9,8 @@ import { itemsOf } from './fields.js';
 import { visitCodeOfFile } from './file-reads.js';
 import type { Play, Project } from './model.js';
 import { isTemplated } from './name-pattern.js';
-import { isTemplateFile, listFilesOfPlays } from './reads.js';
+import { listFilesOfPlays } from './reads.js';
+import { isTemplateFile } from '../files/path-kind.js';
 
 export interface NamedTarget {
   readonly name: string;
@@ -80,7 +81,9 @@ function withNeighbours(all: readonly Omit<NamedTarget, 'isBeside'>[]): readonly
 
 function listInCode({ files, root: folder }: Project, source: Source): readonly NamedTarget[] {
   const targets: NamedTarget[] = [];
-  const root = isTemplateFile(source.path, folder) ? undefined : files.parseIf(source.path).root;
+  const root = isTemplateFile({ files, root: folder }, source.path)
+    ? undefined
+    : files.parseIf(source.path).root;
   visitCodeOfFile(source, root, (code, form) => {
     const all = scanJinja(code.value, form).flatMap((token, index, tokens) => {
       const how = findHow(token, index, tokens);

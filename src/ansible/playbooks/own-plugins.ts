@@ -13,8 +13,8 @@ export interface OwnPlugins {
 }
 
 export const listOwnPlugins = oncePerObject(({ files, root }: Project): OwnPlugins => {
-  const paths = walkProject(files.all, root).files.filter((path) =>
-    /\.py$|[/\\]library[/\\][^/\\]+$/.test(path),
+  const paths = walkProject(files.all, root).files.filter(
+    (path) => path.endsWith('.py') || basename(dirname(path)) === 'library',
   );
   const namesIn = (folder: RegExp): ReadonlySet<string> =>
     new Set(

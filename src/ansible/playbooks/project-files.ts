@@ -17,6 +17,7 @@ import type { Result } from '../../base/data/result.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files, NotRead } from '../files/files.js';
 import { isVisible } from '../files/hidden-entries.js';
+import { classifyPath } from '../files/path-kind.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {
@@ -223,7 +224,8 @@ function openPlaces(
   return {
     isOwn,
     admits: (path) => isOwn(path) || isInInstalled(system.realPath(path)),
-    isInstalled: (path) => !isOwn(path) || path.includes(`${sep}ansible_collections${sep}`),
+    isInstalled: (path) =>
+      !isOwn(path) || classifyPath({ files: { system }, root: roots[0] }, path).isInCollections,
   };
 }
 

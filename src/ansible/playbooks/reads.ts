@@ -2,7 +2,7 @@
  * Finds where the tasks, templates and variables of a scope read a variable. A file is parsed only if
  * its text has the name, or computes one. A read through `hostvars` is kept apart, since it ignores the play.
  */
-import { basename, sep } from 'node:path';
+import { basename } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -12,6 +12,7 @@ import { fitsPattern, hasFixedText } from './name-pattern.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
 import { keyOfFiles, listDistinctScopes, listPlayFiles, listTaskFiles } from './scope-files.js';
+import { liesIn, isTemplateFile } from '../files/path-kind.js';
 
 /**
  * The places that read a variable by its name, and so get the value of their scope. A lookup that has a
@@ -45,20 +46,11 @@ export function mayRead(name: string): TextTest {
   };
 }
 
-/** The folders above `root` say nothing about a file, and neither does the name of a role. */
-export function isTemplateFile(path: string, root: string): boolean {
-  const own = path.startsWith(root + sep) ? path.slice(root.length) : path;
-  return (
-    /(?<![/\\]roles)[/\\]templates[/\\]/.test(own) ||
-    !/\.(?:ya?ml|json)(?:\.sample)?$|[/\\][^./\\]+$/.test(path)
-  );
-}
-
 /** Whether a path is that of a template or a file of tasks that is encrypted, or cannot be opened. */
-export function isUnreadCode({ files }: Project, path: string): boolean {
+export function isUnreadCode(project: Project, path: string): boolean {
   return (
-    /\.j2$|[/\\](?:templates|tasks|handlers)[/\\]/.test(path) &&
-    !files.readIf(path, (text) => !isVaultText(text))
+    (path.endsWith('.j2') || liesIn(project, path, 'templates', 'tasks', 'handlers')) &&
+    !project.files.readIf(path, (text) => !isVaultText(text))
   );
 }
 
@@ -72,7 +64,7 @@ function scanIf(project: Project, path: string, test: TextTest): Reads | undefin
   const { files } = project;
   const source = files.readIf(path, test);
   if (source === undefined) return undefined;
-  const root = isTemplateFile(path, project.root) ? undefined : files.parseIf(path).root;
+  const root = isTemplateFile(project, path) ? undefined : files.parseIf(path).root;
   return root === undefined ? readsInTemplate(source) : readsIn(root);
 }
 

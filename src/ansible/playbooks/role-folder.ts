@@ -1,14 +1,12 @@
 /** Recognizes the folders of roles and collections by their contents, without a play that names them. */
 import { basename, dirname, join } from 'node:path';
 import type { System } from '../../base/platform/system.js';
+import { hasMainFiles } from '../files/path-kind.js';
 
-/** A folder of playbooks may have `tasks/` and `vars/` too, but has no `main.yml` in them. */
+/** In a folder named `roles`, any file of tasks is enough. */
 export function looksLikeRole(system: System, folder: string): boolean {
-  const namesIn = (part: string): readonly string[] => system.listFolder(join(folder, part)) ?? [];
-  return (
-    (basename(dirname(folder)) === 'roles' && namesIn('tasks').length > 0) ||
-    ['tasks', 'defaults', 'meta'].some((part) => namesIn(part).some((name) => /^main\b/.test(name)))
-  );
+  const hasTasks = (): boolean => (system.listFolder(join(folder, 'tasks')) ?? []).length > 0;
+  return (basename(dirname(folder)) === 'roles' && hasTasks()) || hasMainFiles(system, folder);
 }
 
 /** The folder itself if it is a role, or else the roles of a collection or of a folder named `roles`. */

@@ -31,6 +31,7 @@ import {
   tasksOfPlay,
   type Task,
 } from './tasks.js';
+import { liesIn } from '../files/path-kind.js';
 
 /** A role that a task imports or includes. */
 export interface RoleCall {
@@ -311,7 +312,7 @@ export function locateTasks(
 ): { paths: readonly string[]; isGuess: boolean; gap?: Gap } {
   const { files } = place.project;
   const name = resolve?.(nameOfFile(task), task.node) ?? nameOfFile(task);
-  const part = place.file.includes(`${sep}handlers${sep}`) ? 'handlers' : 'tasks';
+  const part = liesIn(place.project, place.file, 'handlers') ? 'handlers' : 'tasks';
   const located = locateForTask(place, part, name, task);
   const existing = located.paths.filter((path) => files.system.kindOf(path) === 'file');
   const paths = existing.filter(

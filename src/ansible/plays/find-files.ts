@@ -2,7 +2,7 @@
  * Finds the files that a task names, for one host. A name that is not known has candidates, and a gap
  * beside them unless they are all that it can name.
  */
-import { dirname, join, sep } from 'node:path';
+import { dirname, join } from 'node:path';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
@@ -19,6 +19,7 @@ import type { Task } from '../playbooks/tasks.js';
 import { nodeOf } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import type { Step } from './trace.js';
+import { liesIn } from '../files/path-kind.js';
 
 export function placeOf({ run, play, use, parents, node }: Step): Place {
   const { project } = run.interpreter;
@@ -26,11 +27,11 @@ export function placeOf({ run, play, use, parents, node }: Step): Place {
 }
 
 /** The folder in which Ansible first looks for what the task of a step names. */
-function subfolderOf({ task, node }: Step): string {
+function subfolderOf({ run, task, node }: Step): string {
   if (task?.action === 'include_vars') return 'vars';
   if (task?.action === 'template') return 'templates';
   if (task?.action === 'copy') return 'files';
-  return node.source.path.includes(`${sep}handlers${sep}`) ? 'handlers' : 'tasks';
+  return liesIn(run.interpreter.project, node.source.path, 'handlers') ? 'handlers' : 'tasks';
 }
 
 /** A task that runs again in the same roles is not looked up again. */

@@ -6,6 +6,7 @@ import { openFiles } from '../../ansible/files/files.js';
 import { walkProject } from '../../ansible/playbooks/project-walk.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
 
 const tagsKeyword = /\btags: *(\[[^\]]{0,500}\]|(?:\s*\n *- .*){1,50}|[^\n}]*)/g;
 
@@ -15,7 +16,8 @@ export function listTaskTags(system: System): readonly string[] {
     const read = /\.ya?ml$/.test(path) ? files.read(path, 1024 * 1024) : undefined;
     // Plays and tasks are lists, whereas an inventory or a file of variables is a map.
     return read?.ok &&
-      (/^(?!---) *[^\s#]/m.exec(read.value.text)?.[0].endsWith('-') || /[/\\]meta[/\\]/.test(path))
+      (/^(?!---) *[^\s#]/m.exec(read.value.text)?.[0].endsWith('-') ||
+        liesIn({ files }, path, 'meta'))
       ? read.value.text
       : [];
   });

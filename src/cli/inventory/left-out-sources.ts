@@ -3,7 +3,7 @@
  * commands say which ones they leave out, and how to merge them.
  * Loads late: most commands name a file, or no inventory.
  */
-import { dirname, relative } from 'node:path';
+import { dirname } from 'node:path';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { readLeniently } from '../../ansible/environments/source-format.js';
@@ -17,9 +17,13 @@ import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { someNames } from '../../base/text/some-names.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { FindRequest } from '../../tools/discover/find-inventory.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
 
-/** Nobody means a file in these folders as a source, whatever it looks like. */
-const inFolderOfPlays = /(?:^|\/)(?:roles|files|templates|tasks|library|\w+_plugins)\//;
+/** Nobody means a file in the folders of roles and plays as a source, whatever it looks like. */
+function isOfPlays(system: System, root: string, path: string): boolean {
+  const { kind, isInRoles } = classifyPath({ files: { system }, root }, path);
+  return isInRoles || ['files', 'templates', 'tasks', 'plugins'].includes(kind);
+}
 
 /** `typed` is the path of the inventory that the folder in `request` stands for. */
 export function notifyOfLeftOutSources(system: System, typed: string, request: FindRequest): void {
@@ -42,7 +46,7 @@ function listSourcesBeside(system: System, typed: string): readonly string[] {
     ? overlay(system, { listFolder: (path) => (path === folder ? system.listFolder(path) : []) })
     : system;
   const isOrdinary = (path: string): boolean =>
-    !inFolderOfPlays.test(relative(folder, path)) &&
+    !isOfPlays(system, folder, path) &&
     system.kindOf(path) === 'file' &&
     ['static', 'dynamic'].includes(findKind(readLeniently(system, path))) &&
     listTypedSources(system, [path]).length === 0;

@@ -2,7 +2,6 @@
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
 import { visitCodeOfFile } from '../../ansible/playbooks/file-reads.js';
-import { isTemplateFile } from '../../ansible/playbooks/reads.js';
 import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
@@ -13,6 +12,7 @@ import {
   placeholder,
   type JinjaCode,
 } from '../complete/jinja-cursor.js';
+import { findVarsParent, isTemplateFile } from '../../ansible/files/path-kind.js';
 
 export type Slot =
   | { readonly kind: 'group' | 'role variable' }
@@ -31,9 +31,13 @@ export function findSlot(source: Source, offset: number, files: Files): Slot | u
   const { path, text } = source;
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset).slice(-1000);
   const marked = { ...source, text: text.slice(0, offset) + placeholder + text.slice(offset) };
-  if (isTemplateFile(path, files.system.cwd)) return toSlot(findCursor(marked.text, 'template'));
+  if (isTemplateFile({ files }, path)) return toSlot(findCursor(marked.text, 'template'));
   if (/^\s*[#;]/.test(line) && !line.includes('{')) return undefined;
-  if (/[/\\](?:group|host)_vars[/\\]/.test(path) && /^\w*$/.test(line) && !path.endsWith('.json'))
+  if (
+    findVarsParent({ files }, path) !== undefined &&
+    /^\w*$/.test(line) &&
+    !path.endsWith('.json')
+  )
     return { kind: 'role variable' };
   const parsed = files.parse(marked);
   const root = parsed.ok && parsed.value.kind !== 'string' ? parsed.value : undefined;

@@ -4,7 +4,6 @@ import { listOwnNames } from '../../ansible/layers/own-names.js';
 import { listRoles, readDefaults } from '../../ansible/playbooks/all-files.js';
 import { definitionsIn } from '../../ansible/playbooks/file-definitions.js';
 import type { Project, Role } from '../../ansible/playbooks/model.js';
-import { isTemplateFile } from '../../ansible/playbooks/reads.js';
 import { listPart } from '../../ansible/playbooks/roles.js';
 import { contentsOf } from '../../ansible/playbooks/scopes.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
@@ -24,6 +23,7 @@ import type { Snapshot } from './workspace.js';
 import { askAt, subjectOf } from './ask-at-cursor.js';
 import { descend } from '../../ansible/analysis/answers/origins.js';
 import { listLayersInFile, listPlaysOfFile } from '../../ansible/analysis/answers/visible-names.js';
+import { findVarsParent, isTemplateFile } from '../../ansible/files/path-kind.js';
 
 type Offer = Pick<Candidate, 'label' | 'kind' | 'detail' | 'rank'>;
 
@@ -63,8 +63,8 @@ export async function completeInProject(
 function withValidText(snapshot: Snapshot, source: Source, offset: number): Snapshot {
   const { files } = snapshot.analysis;
   if (
-    isTemplateFile(source.path, files.system.cwd) ||
-    !/\.ya?ml$|_vars[/\\]/.test(source.path) ||
+    isTemplateFile({ files }, source.path) ||
+    (!/\.ya?ml$/.test(source.path) && findVarsParent({ files }, source.path) === undefined) ||
     files.parse(source).ok
   )
     return snapshot;

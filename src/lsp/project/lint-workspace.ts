@@ -22,6 +22,7 @@ import {
   type OpenEnvironment,
 } from './open-environment.js';
 import type { Snapshot } from './workspace.js';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
 
 export interface ProjectFinding extends Diagnostic {
   /** What `lint --fix` would do. */
@@ -81,7 +82,7 @@ function isSyntaxError(files: Files, { code, span: { source } }: Diagnostic): bo
   return (
     file?.ok === true &&
     /\.ya?ml$/.test(source.path) &&
-    !/(?:group|host)_vars[/\\]/.test(source.path) &&
+    findVarsParent({ files }, source.path) === undefined &&
     !files.parse(file.value).ok
   );
 }

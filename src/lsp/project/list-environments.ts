@@ -20,6 +20,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { hasOwnSection } from '../../inventory/load/recognize.js';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
 
 export interface EnvironmentSettings {
   readonly folders: readonly string[];
@@ -56,9 +57,10 @@ export async function searchEnvironments(
   const ignoredBy = new Map<string, readonly Environment[]>();
   const findIgnored = (files: Files, path: string): readonly Environment[] => {
     const root = roots.find((folder) => isWithin(folder, path));
-    if (root === undefined || searched.some((own) => hasFile(own, path))) return [];
+    if (root === undefined || searched.some((own) => hasFile(files, own, path))) return [];
     const beside = searchBeside(files, root, path, searched).filter(
-      (other) => mayUse(other, path) && other.sources.some((source) => !unignored.has(source)),
+      (other) =>
+        mayUse(files, other, path) && other.sources.some((source) => !unignored.has(source)),
     );
     // The search looks only where inventories usually are, and a private one may be anywhere.
     const standsAlone = beside.length === 0 && !unignored.has(path) && hasHosts(files, path);
@@ -88,13 +90,8 @@ async function listAround(analysis: Analysis, folder: string): Promise<readonly 
   return config === undefined ? own : await analysis.listEnvironments(dirname(config));
 }
 
-/** For a file in `group_vars` or `host_vars`, the folder that has these. */
-function findVarsParent(path: string): string | undefined {
-  return /^(.*)[/\\](?:group|host)_vars[/\\]/.exec(path)?.[1];
-}
-
 function mayBeOfInventory(files: Files, path: string): boolean {
-  if (findVarsParent(path) !== undefined) return true;
+  if (findVarsParent({ files }, path) !== undefined) return true;
   const read = files.read(path);
   if (!read.ok) return false;
   const kind = findKind(read.value);
@@ -104,7 +101,7 @@ function mayBeOfInventory(files: Files, path: string): boolean {
 }
 
 function hasHosts(files: Files, path: string): boolean {
-  const read = findVarsParent(path) === undefined ? files.read(path) : undefined;
+  const read = findVarsParent({ files }, path) === undefined ? files.read(path) : undefined;
   return read?.ok === true && listFilledGroups(files, read.value).length > 0;
 }
 
@@ -116,7 +113,7 @@ function searchBeside(
   searched: readonly Environment[],
 ): readonly Environment[] {
   const { system } = files;
-  const beside = pathAndParents(findVarsParent(path) ?? path)
+  const beside = pathAndParents(findVarsParent({ files }, path) ?? path)
     .filter((folder) => isWithin(root, folder) && system.kindOf(folder) === 'folder')
     .flatMap((folder) => (system.listFolder(folder) ?? []).map((name) => join(folder, name)))
     .filter((file) => system.kindOf(file) === 'file');
@@ -125,16 +122,16 @@ function searchBeside(
 }
 
 /** Whether the file is one of its sources, or in their folder, `group_vars` or `host_vars`. */
-function hasFile({ sources }: Environment, path: string): boolean {
+function hasFile(files: Files, { sources }: Environment, path: string): boolean {
   return sources.some(
-    (source) => isWithin(source, path) || dirname(source) === findVarsParent(path),
+    (source) => isWithin(source, path) || dirname(source) === findVarsParent({ files }, path),
   );
 }
 
 /** A typed inventory may include the files below its folder. */
-function mayUse(environment: Environment, path: string): boolean {
+function mayUse(files: Files, environment: Environment, path: string): boolean {
   return (
-    hasFile(environment, path) ||
+    hasFile(files, environment, path) ||
     isNamedBy(environment, path) ||
     environment.typed.some((typed) => isWithin(dirname(typed), path))
   );

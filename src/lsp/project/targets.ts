@@ -28,6 +28,7 @@ import { findHandlers } from './handlers.js';
 import type { OpenEnvironment, ProjectView } from './open-environment.js';
 import { parseDocument, readDocument, wordAt, type Cursor } from './variable-at.js';
 import { listPlaysAt, findUse } from '../../ansible/analysis/answers/in-file.js';
+import { classifyPath, findVarsParent } from '../../ansible/files/path-kind.js';
 
 /** One way in which Ansible reads the file. */
 interface Reading extends Place {
@@ -96,13 +97,12 @@ function findGroup({ project, inventory }: OpenEnvironment, word: Span): readonl
   ];
 }
 
-const rolePart = /^(.*)[/\\](?:tasks|handlers|meta|templates|vars|defaults)[/\\]/;
-
 /** A file that no play reaches is read as if a playbook at the root did. */
 function listReadings(project: Project, source: Source, offset: number): readonly Reading[] {
   const fileUse = findUse(project, source.path);
   const file = source.path;
-  const path = rolePart.exec(file)?.[1];
+  const path =
+    findVarsParent(project, file) === undefined ? classifyPath(project, file).home : undefined;
   const role =
     path === undefined ? undefined : { name: basename(path), path, collection: undefined };
   const readings = listPlaysAt(fileUse, source, offset).map((play): Reading => {

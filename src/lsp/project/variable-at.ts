@@ -1,7 +1,6 @@
 /** The variable that is read or set at a place in a file of a project. */
 import { findDefinitions, type Definition } from '../../ansible/analysis/definitions.js';
 import { readsIn, readsInTemplate } from '../../ansible/playbooks/file-reads.js';
-import { isTemplateFile } from '../../ansible/playbooks/reads.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';
 import { textAt, type Source, type Span } from '../../base/source/source.js';
@@ -9,6 +8,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import type { ProjectView } from './open-environment.js';
 import type { WrittenVariable } from '../../ansible/analysis/answers/in-file.js';
+import { isTemplateFile } from '../../ansible/files/path-kind.js';
 
 export interface VariableAt extends WrittenVariable {
   /** The word at the cursor. */
@@ -31,9 +31,7 @@ export function listSources({ opened }: ProjectView): readonly Source[] {
 
 /** Undefined for a template, and for text that is not valid YAML. */
 export function parseDocument({ project }: ProjectView, source: Source): Node | undefined {
-  const parsed = isTemplateFile(source.path, project.root)
-    ? undefined
-    : project.files.all.parse(source);
+  const parsed = isTemplateFile(project, source.path) ? undefined : project.files.all.parse(source);
   return parsed?.ok === true ? parsed.value : undefined;
 }
 

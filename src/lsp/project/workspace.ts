@@ -16,6 +16,7 @@ import {
   type ListEnvironments,
   type NamedEnvironment,
 } from './list-environments.js';
+import { classifyPath, findVarsParent, type ProjectPlace } from '../../ansible/files/path-kind.js';
 
 export interface WorkspaceSettings extends EnvironmentSettings {
   /** False if no program may be started. */
@@ -69,7 +70,7 @@ export function openWorkspace(machine: System, settings: WorkspaceSettings): Wor
     for (const path of disk.changedAmong(paths)) saved.add(path);
   };
   const catchUp = (): void => {
-    if ([...saved].some((path) => !isOnlyContent(path))) environments = undefined;
+    if ([...saved].some((path) => !isOnlyContent(analysis, path))) environments = undefined;
     if (saved.size > maxChanges) analysis = openAnalysis(disk.system);
     else for (const path of saved) analysis = analysis.change(path);
     for (const path of saved.size > 0 ? buffers.keys() : edited) {
@@ -114,11 +115,10 @@ function isNamed({ name }: NamedEnvironment, wanted: string): boolean {
 }
 
 /** No change of such a file adds or removes an environment. */
-function isOnlyContent(path: string): boolean {
-  return (
-    /[/\\](?:roles[/\\].+[/\\]|(?:group|host)_vars[/\\])/.test(path) &&
-    basename(path) !== 'ansible.cfg'
-  );
+function isOnlyContent(place: ProjectPlace, path: string): boolean {
+  const { isInRoles, role } = classifyPath(place, path);
+  const isContent = (isInRoles && role !== undefined) || findVarsParent(place, path) !== undefined;
+  return isContent && basename(path) !== 'ansible.cfg';
 }
 
 function confine(machine: System, { folders, isTrusted, ansiblePath }: WorkspaceSettings): System {

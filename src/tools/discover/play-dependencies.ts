@@ -1,5 +1,5 @@
 /** The files and folders through which the playbooks of a project change what its hosts get. */
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { isPlaybook, maxQuickFiles, mayBeReached } from '../../ansible/analysis/may-be-reached.js';
 import { findRoot } from '../../ansible/playbooks/find-playbooks.js';
 import { isSkippedFolder, outlineProject } from '../../ansible/playbooks/project-walk.js';
@@ -20,6 +20,7 @@ import { listOwnFiles } from '../../ansible/playbooks/service-code.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
 
 interface PlayDependencies {
   /** The variables folders beside the playbooks, and the files of such folders that plays load by name. */
@@ -123,7 +124,7 @@ function listVariables(project: Project): readonly string[] {
   return [
     ...folders,
     ...folders.flatMap((folder) => files.listFiles(folder)),
-    ...loaded.filter((path) => varsKinds.some((kind) => path.includes(sep + kind + sep))),
+    ...loaded.filter((path) => findVarsParent(project, path) !== undefined),
   ];
 }
 

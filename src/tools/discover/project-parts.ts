@@ -1,12 +1,12 @@
 /** Tells the playbooks, roles and collections among the paths of a command line from the inventories. */
-import { basename, dirname, resolve } from 'node:path';
+import { join, basename, resolve } from 'node:path';
 import { findFormat, readLeniently } from '../../ansible/environments/source-format.js';
 import { findKindOfSource } from '../../ansible/files/file-kind.js';
-import { isCollection, listRolesIn, looksLikeRole } from '../../ansible/playbooks/role-folder.js';
+import { isCollection, listRolesIn } from '../../ansible/playbooks/role-folder.js';
 import type { System } from '../../base/platform/system.js';
-import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { listEnvironmentsBelow } from './environments-below.js';
 import { relativePath } from '../../base/source/relative-path.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
 
 /** A playbook, a role or a file of one, a folder of roles, or a collection. */
 export interface ProjectPart {
@@ -34,14 +34,11 @@ export function findProjectPart(system: System, word: string): ProjectPart | und
   return isPart ? { path, isPlaybook: false, roles } : undefined;
 }
 
-/** The role in whose `tasks/`, `templates/` or the like the path lies. */
+/** The role in whose `tasks/`, `templates/` or the like the path lies. It may be one of these folders. */
 function findRoleAround(system: System, path: string): string | undefined {
-  const part = pathAndParents(path).find(
-    (folder) =>
-      /^(?:tasks|handlers|defaults|vars|meta|templates)$/.test(basename(folder)) &&
-      looksLikeRole(system, dirname(folder)),
-  );
-  return part && dirname(part);
+  const place = { files: { system } };
+  const { kind, role } = classifyPath(place, join(path, 'main.yml'));
+  return kind === 'files' || kind === 'plugins' ? undefined : role;
 }
 
 /** A project can look like a role, and keep its inventory in `vars/`. */

@@ -16,6 +16,7 @@ import { listPlayFolders, openProjects, type PlayFolder } from './play-folders.j
 import type { Sources, SourcesRequest } from './read-sources.js';
 import { reportRetypedVariables, type RetypedVariable } from './retyped-keys.js';
 import type { WrittenInventory } from './write/write-inventory.js';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
 
 export interface Conversion {
   /** With the names that the variables have in the sources. */
@@ -90,7 +91,7 @@ function listReaders(
   const { system } = project.files;
   const imported = new Set([...files, ...varsParents].map((path) => system.realPath(path)));
   return findWrittenUses(project, name).filter(({ span: { source } }) => {
-    const parent = /^(.*)[\\/](?:group|host)_vars[\\/]/.exec(source.path)?.[1];
+    const parent = findVarsParent(project, source.path);
     return parent === undefined
       ? !imported.has(source.path) && !['typed', 'static'].includes(findKind(source))
       : !imported.has(parent) && folders.some(({ path }) => path === parent);

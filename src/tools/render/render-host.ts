@@ -19,6 +19,7 @@ import { displayName, type Viewpoint } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
 import { countCauses, toParts, type Part } from './show-content.js';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
 
 export interface RenderRequest {
   readonly host: string;
@@ -87,7 +88,9 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
   const catalog = openCatalog(plays, {});
   const unknown = listUnknownOf(catalog, host, tasks);
   const broken = unknown.flatMap(({ kind, span: { source } }) =>
-    kind === 'invalid' && /[/\\](?:group|host)_vars[/\\]/.test(source.path) ? source.path : [],
+    kind === 'invalid' && findVarsParent(plays.project, source.path) !== undefined
+      ? source.path
+      : [],
   );
   return {
     host,

@@ -17,6 +17,7 @@ import { listCreated } from '../../playbooks/run-time.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { viewAsPlay } from '../../layers/play-view.js';
 import { findReaders } from '../plays/find-readers.js';
+import { classifyPath, liesIn, findVarsParent } from '../../files/path-kind.js';
 
 /** A place in a file, or with only a `source` the whole file. */
 export interface FilePosition {
@@ -54,8 +55,6 @@ type StepLister = (run: PlayRun, host: string) => readonly Step[];
 /** Each step costs a view of its hosts. */
 const maxSteps = 200;
 
-const inVarsFolder = /^(.*)[/\\](?:group|host)_vars[/\\]/;
-
 /** A template outside a role is found only through the tasks that name it. */
 export function findUse(project: Project, path: string): FileUse | undefined {
   const target = project.files.system.realPath(path);
@@ -68,7 +67,16 @@ export function findUse(project: Project, path: string): FileUse | undefined {
     .sort((a, b) => b.length - a.length)[0];
   if (
     role !== undefined &&
-    /^[/\\](?:defaults|vars|tasks|handlers|meta|templates)[/\\]/.test(target.slice(role.length))
+    liesIn(
+      { files: project.files, root: role },
+      target,
+      'defaults',
+      'vars',
+      'tasks',
+      'handlers',
+      'meta',
+      'templates',
+    )
   )
     return { users: [...new Set(inRoles.map(({ play }) => play))], kind: 'content', role };
   const search = (): ReturnType<typeof openFileUses> => openFileUses(project, []);
@@ -138,7 +146,7 @@ function isOfInventory(
   variable?: WrittenVariable,
 ): boolean {
   return (
-    inVarsFolder.test(source.path) ||
+    findVarsParent(inventory, source.path) !== undefined ||
     inventory.sourceFiles.some(({ path }) => path === source.path) ||
     (variable?.definition?.kind === 'file' && isLinkedAsVars(inventory, source))
   );
@@ -170,7 +178,9 @@ function addUsers(
   const isEmpty = (): boolean => hostsByStep.size === 0;
   const listStarts = startLister(use);
   // What a task sets or loads is there only after it.
-  const isLate = isLasting || (kind !== undefined && /[/\\]vars[/\\](?!main\b)/.test(source.path));
+  const file = classifyPath(project, source.path);
+  const isLate =
+    isLasting || (kind !== undefined && file.kind === 'vars' && !/^main\b/.test(file.inner));
   if (isEmpty())
     addSteps(places, own, (run, host) => [
       ...listStarts(run, host),
@@ -180,7 +190,7 @@ function addUsers(
     !isEmpty() ||
     kind !== undefined ||
     use?.kind === 'playbook' ||
-    inVarsFolder.test(source.path)
+    findVarsParent(project, source.path) !== undefined
   )
     return;
   // Plays may name a role of this name, while Ansible's settings for finding it are not in the project.
@@ -214,9 +224,9 @@ export function listPlaysAt(
 }
 
 /** The variables folders beside a playbook count only for its plays. */
-function findPlaybookDir({ plays }: Project, { path }: Source): string | undefined {
-  const parent = inVarsFolder.exec(path)?.[1] ?? dirname(path);
-  return plays.some(({ folder }) => folder.path === parent) ? parent : undefined;
+function findPlaybookDir(project: Project, { path }: Source): string | undefined {
+  const parent = findVarsParent(project, path) ?? dirname(path);
+  return project.plays.some(({ folder }) => folder.path === parent) ? parent : undefined;
 }
 
 /** The hosts that get the map of variables which has the cursor. */
@@ -224,8 +234,9 @@ function listOwners(
   shown: ResolvedInventory,
   source: Source,
   variable: WrittenVariable | undefined,
-  { files: { system } }: Project,
+  project: Project,
 ): readonly ResolvedHost[] {
+  const { system } = project.files;
   const target = system.realPath(source.path);
   const answers = new Map<object, boolean>();
   const isHere = (span: Span): boolean => system.realPath(span.source.path) === target;
@@ -234,7 +245,7 @@ function listOwners(
     (variable === undefined ||
       isInDefinition(variable, value) ||
       (value.start <= variable.start && variable.start <= value.end));
-  const isWhole = inVarsFolder.test(source.path);
+  const isWhole = findVarsParent(project, source.path) !== undefined;
   return shown.hosts.filter((host) =>
     layersOf(host, shown.inventory).some(({ vars }) =>
       memo(answers, vars, () => (isWhole ? isHere(vars) : vars.entries.some(hasCursor))),

@@ -18,6 +18,7 @@ import { variablesAt } from '../../plays/read.js';
 import type { GapWrite, PlayRun, Step, TaskStep } from '../../plays/trace.js';
 import { nameOf } from '../host-files/contents.js';
 import type { Call, Unknown } from './model.js';
+import { liesIn } from '../../files/path-kind.js';
 
 export function toUnknown(gap: Gap, step: Step | undefined): Unknown {
   return { kind: 'unknown', gap, step, span: gap.span, role: step?.use?.role.name };
@@ -76,11 +77,14 @@ export function listMissed(step: Step, host: string): readonly Unknown[] {
 }
 
 /** When a role is loaded, the interpreter also notes its broken files of tasks. These are entries only where they run. */
-export function indexGaps({ gaps }: PlayRun): ReadonlyMap<number, readonly GapWrite[]> {
+export function indexGaps({
+  gaps,
+  interpreter,
+}: PlayRun): ReadonlyMap<number, readonly GapWrite[]> {
   const isEarly = ({ step, gap }: GapWrite): boolean =>
     (step.kind === 'role' || step.kind === 'play') &&
     /^(?:invalid|encrypted)$/.test(gap.kind) &&
-    !/[/\\]meta[/\\]/.test(gap.span.source.path);
+    !liesIn(interpreter.project, gap.span.source.path, 'meta');
   return groupedBy(
     gaps.filter((write) => !isEarly(write) && !isOurs(write.gap.name)),
     ({ time, step }) => time ?? step.time,

@@ -11,6 +11,7 @@ import { stringsIn } from '../../playbooks/fields.js';
 import type { Project } from '../../playbooks/model.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
 import { walkProject } from '../../playbooks/project-walk.js';
+import { classifyPath, liesIn } from '../../files/path-kind.js';
 
 export type Words = readonly string[];
 
@@ -88,7 +89,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
   const ofTemplate: WordReader['ofTemplate'] = (path, isCode = false) =>
     memo(templates, `${isCode} ${path}`, () => readTemplate(path, isCode));
   const ofNamed = (path: string): Words =>
-    /[/\\](?:tasks|handlers|meta|defaults|(?:group_|host_)?vars)[/\\]/.test(path) ||
+    !liesIn(project, path, 'templates', 'files', 'plugins', 'other') ||
     !files.readIf(path, isTemplated)
       ? [wordOfPath(files.system.realPath(path))]
       : ofTemplate(path);
@@ -129,7 +130,7 @@ function createFileSearch({
   files,
   root,
 }: Project): (text: string, from: string) => readonly string[] {
-  const roleOf = (path: string): string => /^.*\/roles\/[^/]+/.exec(path)?.[0] ?? '';
+  const roleOf = (path: string): string => classifyPath({ files, root }, path).role ?? '';
   const byName = once(() =>
     groupedBy(walkProject(files.all, root).files, (path) => basename(path)),
   );

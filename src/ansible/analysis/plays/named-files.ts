@@ -7,6 +7,7 @@ import { nameOfFile } from '../../playbooks/tasks.js';
 import type { Verdict } from '../../playbooks/value.js';
 import { appliesTo, type Plays } from './open-plays.js';
 import { getsTo, listNamedFiles, listSteps, type PlayRun, type Step } from './steps.js';
+import { liesIn } from '../../files/path-kind.js';
 
 /**
  * Those of the `hosts` for which a task of the play may name the file. They all stay unless a name with a
@@ -22,7 +23,7 @@ export function narrowToRenderers(
   const { system } = project.files;
   const target = system.realPath(path);
   const isWrittenIn = (file: string): boolean =>
-    !/[/\\](?:defaults|vars)[/\\]/.test(file) &&
+    !liesIn(project, file, 'defaults', 'vars') &&
     system.realPath(file) !== target &&
     project.files.readIf(file, (text) => text.includes(basename(path))) !== undefined;
   if (listFilesOfPlays(project).some(isWrittenIn)) return hosts;

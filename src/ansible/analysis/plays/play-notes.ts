@@ -17,6 +17,7 @@ import { listCreated } from '../../playbooks/run-time.js';
 import type { ListPlayNotes } from '../../templates/resolved-variables.js';
 import { listAllFiles } from '../../../inventory/resolve/host-files.js';
 import type { ResultNote } from '../../templates/notes.js';
+import { liesIn } from '../../files/path-kind.js';
 
 export interface PlayNotes {
   /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
@@ -94,7 +95,7 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
 function isRunByTasks(project: Project, { span: { source } }: Gap): boolean {
   const path = project.files.system.realPath(source.path);
   return (
-    /[/\\](?:tasks|handlers)[/\\]/.test(path) ||
+    liesIn(project, path, 'tasks', 'handlers') ||
     listNamedFiles(project).some(({ how, paths }) => how === 'include_vars' && paths.includes(path))
   );
 }

@@ -3,19 +3,20 @@ import { basename } from 'node:path';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Play, Project } from '../../playbooks/model.js';
-import { isTemplateFile, listFilesOfScope } from '../../playbooks/reads.js';
+import { listFilesOfScope } from '../../playbooks/reads.js';
 import { listDistinctScopes } from '../../playbooks/scope-files.js';
 import { listMentions } from '../mentions.js';
 import { indexPossibleSteps } from './written-scopes.js';
+import { liesIn, isTemplateFile } from '../../files/path-kind.js';
 
 /** Of plays that share the role, it may list only one. */
 export function listReaching(project: Project, path: string): readonly Play[] {
   const plays = (indexPlays(project).get(path) ?? []).map(({ play }) => play);
-  if (isTemplateFile(path, project.root))
+  if (isTemplateFile(project, path))
     return listMentions(project, basename(path)).some(({ source }) => source.path !== path)
       ? plays
       : [];
-  return /[/\\]tasks[/\\]/.test(path)
+  return liesIn(project, path, 'tasks')
     ? plays.filter((play) => indexPossibleSteps(project, play, path).size > 0)
     : plays;
 }

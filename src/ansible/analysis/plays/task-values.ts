@@ -15,6 +15,7 @@ import { openWithoutInventory } from './interpreter.js';
 import type { Plays } from './open-plays.js';
 import { listStepsIn, type PlayRun, type Step } from './steps.js';
 import { listLayers, viewHost, type PlayLayer } from './values.js';
+import { classifyPath, liesIn } from '../../files/path-kind.js';
 
 /**
  * The values that one host may have at one step, highest first. Only the last one can be certain. In the
@@ -110,7 +111,9 @@ function mayJudge(step: Step, owner: Node, host: string): boolean {
 
 /** One that runs the role of a file, and one that runs the file itself. */
 function makeUpPlays({ project, keep }: Interpreter, span: Span, path: string): readonly Play[] {
-  const role = /^(.*)[/\\](?:tasks|handlers|meta)[/\\]/.exec(path)?.[1];
+  const role = liesIn(project, path, 'tasks', 'handlers', 'meta')
+    ? classifyPath(project, path).home
+    : undefined;
   const map = (key: string, value: Node): MapNode => mapAt(span, [[key, value]]);
   const toPlay = (action: string, args: Readonly<Record<string, string>>): Play =>
     keep(project, JSON.stringify(args), () => {

@@ -8,15 +8,14 @@ import type { Files } from '../../../ansible/files/files.js';
 import { readCollectionName } from '../../../ansible/playbooks/collections.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
-import { looksLikeRole } from '../../../ansible/playbooks/role-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import type { System } from '../../../base/platform/system.js';
 import { displayName } from '../../../base/source/display-name.js';
-import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { mapBoth, type Both } from '../both.js';
 import { actionOf, type UncomparedFile } from '../model.js';
 import { differs, type ChangedFile } from '../plays/changed-files.js';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 
 export interface UnfoundSearch {
   readonly files: Both<Files>;
@@ -34,11 +33,11 @@ export function listUnfoundFiles(
   { files, listProjects, hosts, claimed }: UnfoundSearch,
 ): readonly UncomparedFile[] {
   const { system } = files.new;
-  const byRole = groupedBy(changed, (file) => findRoleFolder(system, file.new));
+  const byRole = groupedBy(changed, (file) => classifyPath({ files: { system } }, file.new).role);
   return [...byRole]
     .flatMap(([role, ofRole]) => {
       const edited = ofRole.filter((file) => differs(files, file));
-      if (edited.length === 0) return [];
+      if (edited.length === 0 || system.kindOf(role) === undefined) return [];
       const missing = listProjects()
         .flatMap(listMissing)
         .filter(({ kind }) => kind === 'missing-role');
@@ -62,17 +61,6 @@ export function listUnfoundFiles(
       });
     })
     .sort((left, right) => byCodePoint(left.file, right.file));
-}
-
-const roleParts =
-  /^(?:tasks|handlers|defaults|vars|meta|templates|files|library|module_utils|\w+_plugins)$/;
-
-/** The role that has the file in one of Ansible's folders. Its README and its tests are in none. */
-function findRoleFolder(system: System, path: string): string | undefined {
-  const part = pathAndParents(dirname(path)).find(
-    (folder) => roleParts.test(basename(folder)) && looksLikeRole(system, dirname(folder)),
-  );
-  return part && dirname(part);
 }
 
 function explainUnfound(system: System, role: string, missing: readonly Gap[]): string | undefined {

@@ -28,7 +28,7 @@ import {
   type Matching,
   type PlacedUnit,
 } from './find-edits.js';
-import { findRole, judgeContent, judgeUnreached } from './judge-file.js';
+import { judgeContent, judgeUnreached } from './judge-file.js';
 import { judgeLeaf, type Change } from './judge-leaf.js';
 import { judgeVariable } from './judge-variable.js';
 import { shown, unexplained, type Fate, type Leaf } from './model.js';
@@ -39,6 +39,7 @@ import {
   noChangeWithGitVariables,
   withoutHosts,
 } from './without-hosts.js';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 
 export interface LedgerRequest {
   readonly files: Both<Files>;
@@ -275,7 +276,7 @@ function listEdits(
   return [...byKey.values()]
     .flatMap((same) => {
       const ofSide = same.filter(({ span }) => span.source === same[0].span.source);
-      const role = findRole(files, same[0].span.source.path);
+      const role = classifyPath({ files }, same[0].span.source.path).role;
       return [...new Map(ofSide.map((edit) => [edit.span.start, edit])).values()].map((edit) => ({
         ...edit,
         role: role && displayName(files.system, role),

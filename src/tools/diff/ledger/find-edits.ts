@@ -10,6 +10,7 @@ import type { SideKey } from '../model.js';
 import type { Unit } from './model.js';
 import { readUnits } from './read-units.js';
 import { keyOfUnit } from './spelling.js';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 
 /** A unit, with where it stands. */
 export interface PlacedUnit extends Unit {
@@ -31,7 +32,11 @@ export function listUnits(
   const root = source.ok && !isVaultText(source.value.text) ? files.parse(source.value) : undefined;
   const real = files.system.realPath(path);
   return root?.ok === true
-    ? readUnits(path, root.value)?.map((unit) => ({ ...unit, side, path: real }))
+    ? readUnits(classifyPath({ files }, path), root.value)?.map((unit) => ({
+        ...unit,
+        side,
+        path: real,
+      }))
     : undefined;
 }
 

@@ -1,12 +1,9 @@
 /** The fate of a changed file that is not cut into units: one that nothing reaches, or one that counts by its bytes. */
-import { dirname } from 'node:path';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import type { Files } from '../../../ansible/files/files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { maxLength } from '../../../ansible/playbooks/project-files.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import { pathAndParents } from '../../../base/source/path-and-parents.js';
-import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { mapBoth, type Both } from '../both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { judgeTemplate, judgeWithoutHosts } from './judge-template.js';
@@ -23,21 +20,7 @@ import {
   type Fate,
 } from './model.js';
 import type { JoinedEvidence } from './open-evidence.js';
-
-const ansibleFolders = ['tasks', 'handlers', 'defaults', 'vars', 'meta', 'templates', 'files'];
-
-/** The folder of the role that has this file in one of Ansible's folders, such as `roles/app` for `roles/app/files/a`. */
-export function findRole({ system }: Files, path: string): string | undefined {
-  return pathAndParents(dirname(path))
-    .filter((folder) => ansibleFolders.some((name) => isWithin(`${folder}/${name}`, path)))
-    .findLast(
-      (folder) =>
-        folder.includes('/roles/') &&
-        ['tasks', 'meta', 'defaults'].some(
-          (name) => system.kindOf(`${folder}/${name}`) === 'folder',
-        ),
-    );
-}
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 
 /** For a file that neither a play nor the inventory is known to use. `listProjects` may have to read the playbooks. */
 export function judgeUnreached(
@@ -48,24 +31,20 @@ export function judgeUnreached(
   const outside = path.endsWith('.j2') ? strayTemplate : unreached(outsideFolders);
   if (files.system.kindOf(path) === undefined)
     return unreached('it is removed, and no play used it');
-  if (/\/(?:group|host)_vars\//.test(path)) return idle('no host of the inventory gets it');
-  const mayBeOfAnsible = ansibleFolders.some((name) => path.includes(`/${name}/`));
+  const { kind, home, role, isTest } = classifyPath({ files }, path);
+  if (kind === 'group_vars' || kind === 'host_vars')
+    return idle('no host of the inventory gets it');
+  const mayBeOfAnsible = kind !== 'other' && kind !== 'plugins';
   if (!mayBeOfAnsible || /(?:\.md|\/\.gitkeep|\/\.gitignore)$/.test(path)) return outside;
   const projects = listProjects();
-  const role = findRole(files, path);
-  if (role !== undefined) {
-    const isOfTests = /\/(?:molecule|tests?)\//.test(
-      `/${relativePath(projects[0]?.root ?? '/', role)}/`,
-    );
-    return isOfTests || !projects.some(hasOpenRoles)
+  const isBesidePlaybook = projects.some(({ plays }) =>
+    plays.some(({ folder }) => folder.path === home),
+  );
+  if (role !== undefined && !isBesidePlaybook) {
+    return isTest || !projects.some(hasOpenRoles)
       ? unreached('no play uses it')
       : unexplained('no play is known to use it, but a role is missing or has a computed name');
   }
-  const isBesidePlaybook = projects.some(({ plays }) =>
-    plays.some(({ folder }) =>
-      ansibleFolders.some((name) => isWithin(`${folder.path}/${name}`, path)),
-    ),
-  );
   if (!isBesidePlaybook) return outside;
   return projects.every(({ isNamed }) => isNamed)
     ? unreached('the named playbooks do not use it')

@@ -15,22 +15,21 @@ import {
 } from './leaves.js';
 import type { Leaf, Unit } from './model.js';
 import { readTasks } from './read-tasks.js';
+import { type PathKind } from '../../../ansible/files/path-kind.js';
 
 const sections = new Set(['pre_tasks', 'tasks', 'post_tasks', 'handlers']);
 
 /** The units in the order of the file. Undefined if it has none of Ansible's shapes, and so counts by its bytes. */
-export function readUnits(path: string, root: Node): readonly Unit[] | undefined {
+export function readUnits({ kind, inner }: PathKind, root: Node): readonly Unit[] | undefined {
   if (root.kind === 'null') return [];
   if (root.kind === 'map')
-    return /\/meta\/(?:main|argument_specs)\.\w+$/.test(path)
+    return kind === 'meta' && /^(?:main|argument_specs)\.\w+$/.test(inner)
       ? root.entries.flatMap(readMetadata)
       : readVariables(root.entries);
   if (root.kind !== 'list') return undefined;
   const maps = root.items.filter((item) => item.kind === 'map');
   if (maps.length < root.items.length) return undefined;
-  return maps.flatMap((map) =>
-    isPlay(map) ? readPlay(map) : readTasks(map, path.includes('/handlers/')),
-  );
+  return maps.flatMap((map) => (isPlay(map) ? readPlay(map) : readTasks(map, kind === 'handlers')));
 }
 
 function isPlay({ entries }: MapNode): boolean {

@@ -3,7 +3,7 @@
  * host, a group or host that a task creates, `localhost`, or a play that loads the file by its name.
  */
 import { hasWrongShape } from '../../../ansible/playbooks/project-files.js';
-import { sep, join, dirname, resolve } from 'node:path';
+import { join, dirname, resolve } from 'node:path';
 import type { Files } from '../../../ansible/files/files.js';
 import { isTemplated, replaceTemplates } from '../../../ansible/playbooks/name-pattern.js';
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
@@ -16,13 +16,13 @@ import type { Cause } from '../model.js';
 import { haveSameText, type OwnerFiles } from './changed-folders.js';
 import { mapBoth, type Both } from '../both.js';
 import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
-import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import { appliesTo } from '../../../ansible/analysis/plays/open-plays.js';
 import { listAround, listSources, type Sources } from '../../../ansible/analysis/plays/sources.js';
 import type { ReachedFiles } from './compare-files.js';
+import { findVarsParent } from '../../../ansible/files/path-kind.js';
 
 /** Undefined if the layers of the hosts on both sides show all that the files can do. */
 export function findReach(
@@ -184,8 +184,8 @@ function isDecidedByExtraVars(files: Files, name: string): boolean {
 }
 
 export function listInVarsFolders(side: PlaySide): readonly Loaded[] {
-  return listNamedFiles(side).filter(({ path }) =>
-    varsKinds.some((kind) => path.includes(sep + kind + sep)),
+  return listNamedFiles(side).filter(
+    ({ path }) => findVarsParent(side.inventory, path) !== undefined,
   );
 }
 

@@ -43,17 +43,26 @@ export function traceBack({ target, source }: Flow, { keys, label }: SecretPath)
   return overlap(target, keys) ? { keys: [...source, ...keys.slice(target.length)], label } : [];
 }
 
-const templateFile = /\.j2$|[/\\]templates[/\\]/;
+/** A file with `{{ … }}`. */
+export interface TemplatedFile extends Source {
+  /** Set for a file in `templates/`, which is text even if it is named like YAML. */
+  readonly isInTemplates?: boolean;
+}
+
+function isTemplate({ path, isInTemplates }: TemplatedFile): boolean {
+  return isInTemplates === true || path.endsWith('.j2');
+}
 
 /** Splits a YAML file into its variables, tasks or plays, so that only those with a name need to be read. */
-export function splitFile(source: Source): readonly Source[] {
+export function splitFile(source: TemplatedFile): readonly TemplatedFile[] {
   const { path, text } = source;
-  if (templateFile.test(path) || !/\.ya?ml$/.test(path) || /: \*\w/.test(text)) return [source];
+  if (isTemplate(source) || !/\.ya?ml$/.test(path) || /: \*\w/.test(text)) return [source];
   const parts = text.split(/^\w+:/m.test(text) ? /\n(?=\w+:\s)/ : /\n(?=- )/);
   return parts.flatMap((part) => (part.includes('{{') ? { ...source, text: part } : []));
 }
 
-export const readFlows = /* @__PURE__ */ oncePerObject(({ path, text }: Source): FileFlows => {
+export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): FileFlows => {
+  const { path, text } = file;
   const outputs = readOutputs(text);
   const { filled, listWritten } = outputs;
   // A string in double quotes may hold a whole file, and a secret ends with its line there too.
@@ -61,7 +70,7 @@ export const readFlows = /* @__PURE__ */ oncePerObject(({ path, text }: Source):
   const whole = { key: secretFileLabel, start: 0, end: lines.length };
   const written = [
     ...findWrittenSecrets(lines),
-    ...(templateFile.test(path) && isSecretFile(path) ? [whole] : []),
+    ...(isTemplate(file) && isSecretFile(path) ? [whole] : []),
   ]
     .flatMap((secret) => (secret.key === secretFileLabel ? listLastOutputs(lines, secret) : secret))
     .sort((left, right) => left.start - right.start);
@@ -88,7 +97,7 @@ export const readFlows = /* @__PURE__ */ oncePerObject(({ path, text }: Source):
       visit(part, above === undefined || isTaskOrPlay ? undefined : [...above, part.key ?? null]);
     }
   };
-  if (!templateFile.test(path)) visit(outlineTokens(filled, scanTokens(filled)), []);
+  if (!isTemplate(file)) visit(outlineTokens(filled, scanTokens(filled)), []);
   // The variable `api_token: "ci-{{ region }}"` is a secret, but that does not make `region` one.
   const isComposed = (secret: OffsetRange): boolean =>
     overlappingRanges(definitions, secret).some(({ start }) => start >= secret.start - 1) &&

@@ -6,14 +6,16 @@ import { maxEntries, maxLength } from '../../../ansible/playbooks/project-files.
 import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 import type { Source } from '../../../base/source/source.js';
 import type { ChangedFile } from '../plays/changed-files.js';
+import type { TemplatedFile } from './file-flows.js';
 import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { liesIn, type ProjectPlace } from '../../../ansible/files/path-kind.js';
 
 /** Those of the new side, and the old versions of the changed ones. */
 export function listTemplates(
   sides: Both<PlaySide>,
   changed: readonly ChangedFile[],
-): readonly Source[] {
+): readonly TemplatedFile[] {
   const {
     inventory: { files },
     root,
@@ -23,10 +25,10 @@ export function listTemplates(
     ...[...side.documents, ...(side.templates?.values() ?? [])].map(({ source }) => source),
   ]);
   const sources = new Set([
-    ...ofInventories,
-    ...files.keep(listPaths, root, () => readAll(files, listPaths(files, root))),
+    ...ofInventories.map((source) => markTemplate({ files, root }, source)),
+    ...files.keep(listPaths, root, () => readAll({ files, root }, listPaths(files, root))),
     ...readAll(
-      sides.old.inventory.files,
+      { files: sides.old.inventory.files, root: sides.old.root },
       changed.map(({ old }) => old),
     ),
   ]);
@@ -37,11 +39,18 @@ export function listTemplates(
 const neverRendered =
   /\.(?:md|rst|adoc|png|jpe?g|gif|ico|svg|pdf|t?gz|xz|bz2|zip|tar|rpm|deb|jar|pub|asc)$/i;
 
-function readAll(files: Files, paths: readonly string[]): readonly Source[] {
+function readAll(
+  place: { files: Files; root: string },
+  paths: readonly string[],
+): readonly TemplatedFile[] {
   return paths.flatMap((path) => {
-    const source = neverRendered.test(path) ? undefined : files.read(path, maxLength);
-    return source?.ok === true ? source.value : [];
+    const source = neverRendered.test(path) ? undefined : place.files.read(path, maxLength);
+    return source?.ok === true ? markTemplate(place, source.value) : [];
   });
+}
+
+function markTemplate(place: ProjectPlace, source: Source): TemplatedFile {
+  return liesIn(place, source.path, 'templates') ? { ...source, isInTemplates: true } : source;
 }
 
 /** A walk passes over folders of variables and hidden templates, such as `.env.j2`, so these are added. */
@@ -58,7 +67,7 @@ function listPaths(files: Files, root: string): readonly string[] {
     (system.listFolder(folder) ?? [])
       .filter((name) =>
         name.startsWith('.')
-          ? name.endsWith('.j2') || /[/\\]templates\b/.test(folder)
+          ? name.endsWith('.j2') || liesIn({ files, root }, join(folder, name), 'templates')
           : varsKinds.some((kind) => kind === name),
       )
       .map((name) => join(folder, name)),

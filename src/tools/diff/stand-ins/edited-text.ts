@@ -6,11 +6,11 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { codeRanges } from '../../../inventory/expr/scan-jinja.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { listUnits, matchUnits, type PlacedUnit } from '../ledger/find-edits.js';
-import { findRole } from '../ledger/judge-file.js';
 import { spell, textOf } from '../ledger/spelling.js';
 import { differs, listChanged, listReachable, type ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { Owner } from './owners.js';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 
 export interface EditedText {
   /** The changed files outside `group_vars` and `host_vars` that a play may reach. */
@@ -63,7 +63,7 @@ export function readEditedText(
         pushAll(code, role === 'condition' ? [textOf(value)] : listCode(textOf(value)));
     }
   }
-  const roles = files.flatMap((file) => findRole(all.new, file.new) ?? []);
+  const roles = files.flatMap((file) => classifyPath({ files: all.new }, file.new).role ?? []);
   return {
     files,
     roles: new Set(roles.map((path) => basename(path))),

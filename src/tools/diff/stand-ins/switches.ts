@@ -17,6 +17,7 @@ import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
 import type { Owner } from './owners.js';
+import { liesIn } from '../../../ansible/files/path-kind.js';
 
 /**
  * Returns the names of the switches, whose values then count as unknown. A variable whose value changes is never a
@@ -80,12 +81,12 @@ function listGuardsAround(
 
 /** The conditions and loops in a file of tasks or a template. `isWanted` is asked about the text of each task. */
 function listGuards(
-  { files }: Project,
+  { files, root: top }: Project,
   path: string,
   isWanted: (text: string) => boolean = () => true,
 ): readonly string[] {
   if (files.system.kindOf(path) !== 'file') return [];
-  if (!/\.ya?ml$/.test(path) || path.includes('/templates/'))
+  if (!/\.ya?ml$/.test(path) || liesIn({ files, root: top }, path, 'templates'))
     return listCode(files.readIf(path, () => true)?.text ?? '', /^(?:if|elif|for)$/);
   const { root } = files.parseIf(path);
   return collectFromNodes(root ? [root] : [], (node) => {

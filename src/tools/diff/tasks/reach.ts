@@ -30,6 +30,7 @@ import { isReadByAnsible } from '../../../ansible/analysis/catalog/ansible-varia
 import { basename } from 'node:path';
 import { patternOf } from '../../../ansible/playbooks/model.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import { liesIn } from '../../../ansible/files/path-kind.js';
 
 export interface Reach {
   readonly byRow: readonly Causes[];
@@ -126,7 +127,9 @@ function compareRow(
     edits.files.some(
       (file) =>
         isRead(file.paths.new) ||
-        (kind === 'role' && file.role === use?.role.path && /[/\\]meta[/\\]/.test(file.paths.new)),
+        (kind === 'role' &&
+          file.role === use?.role.path &&
+          liesIn(sides.new.inventory, file.paths.new, 'meta')),
     )
   );
 }

@@ -29,6 +29,11 @@ import {
 } from './possible-types.js';
 import { weighValues } from './weigh-values.js';
 import type { Conditions } from './written-conditions.js';
+import {
+  classifyPath,
+  findVarsParent,
+  type ProjectPlace,
+} from '../../../ansible/files/path-kind.js';
 
 type LookUp = Context['lookUp'];
 
@@ -79,7 +84,7 @@ export function openVariableTypes(
             ++reads > maxReads
               ? unknown
               : keys.reduce(lookInto, ofDefinition(name, definition, inner));
-          return weighValues(choose(definitions, conditions, name), read, () =>
+          return weighValues(choose(use.project, definitions, conditions, name), read, () =>
             listCandidates(
               use.project,
               plays(),
@@ -137,14 +142,17 @@ function alike(items: readonly Possible[]): readonly Possible[] {
 
 /** Splits the definitions into those that reach the task, and those that the nearest one replaces. */
 function choose(
+  project: ProjectPlace,
   definitions: readonly Definition[],
   { keyword, value: { source }, owners }: Conditions,
   name: string,
 ): readonly [nearest: readonly Definition[], others: readonly Definition[]] {
-  const own = placeOf(source);
-  const isSetByRole = definitions.some(({ span }) => placeOf(span.source).role === own.role);
+  const own = placeOf(project, source);
+  const isSetByRole = definitions.some(
+    ({ span }) => placeOf(project, span.source).role === own.role,
+  );
   const relevant = definitions.filter(({ kind, span }) => {
-    const { role = own.role, isTest } = placeOf(span.source);
+    const { role = own.role, isTest } = placeOf(project, span.source);
     const isNear = own.role === undefined || !isSetByRole || role === own.role;
     return (own.isTest || !isTest) && (isNear || kind === 'set_fact' || /^role_[pe]/.test(kind));
   });
@@ -167,10 +175,13 @@ function choose(
   return [relevant.filter(reaches), []];
 }
 
-const placeOf = oncePerObject(({ path, name }: Source) => ({
-  role: /^(.*)[/\\](?:tasks|handlers|defaults|vars|meta)[/\\]/.exec(path)?.[1],
-  isTest: /(?:^|[/\\])(?:molecule|tests)[/\\]/.test(name),
-}));
+function placeOf(
+  project: ProjectPlace,
+  { path }: Source,
+): { role: string | undefined; isTest: boolean } {
+  const { home, isTest } = classifyPath(project, path);
+  return { role: findVarsParent(project, path) === undefined ? home : undefined, isTest };
+}
 
 function ofDefinition(name: string, definition: Definition, lookUp: LookUp): readonly Possible[] {
   const { kind, value, span } = definition;

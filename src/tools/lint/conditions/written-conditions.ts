@@ -1,5 +1,5 @@
 /** The conditions in all playbooks and roles of a project, whether or not a play reaches them. */
-import { relative } from 'node:path';
+import { basename } from 'node:path';
 import { listProjectFiles } from '../../../ansible/playbooks/all-files.js';
 import { itemsOf, mapsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
@@ -10,6 +10,7 @@ import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { Source } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
+import { classifyPath, liesIn } from '../../../ansible/files/path-kind.js';
 
 /** The conditions of one keyword. Ansible stops at the first that is false. */
 export interface Conditions {
@@ -23,26 +24,23 @@ const keywords = ['when', 'changed_when', 'failed_when', 'until'];
 
 /** The files that may have plays, tasks or the dependencies of a role. */
 export const listTaskSources = oncePerObject((project: Project): readonly Source[] => {
-  const { files, root } = project;
+  const { files } = project;
   const paths = listProjectFiles(project).filter(
-    (path) => /\.ya?ml$/.test(path) && !isData(relative(root, path)),
+    (path) => /\.ya?ml$/.test(path) && !liesIn(project, path, 'files', 'templates'),
   );
   return [...new Set(paths.map((path) => files.system.realPath(path)))].flatMap(
-    (path) => files.readIf(path, (text) => startsWithItem(text) || isOfRole(path)) ?? [],
+    (path) => files.readIf(path, (text) => startsWithItem(text) || isOfRole(project, path)) ?? [],
   );
 });
 
-function isOfRole(path: string): boolean {
-  return /[/\\](?:(?:tasks|handlers)[/\\][^/\\]+|meta[/\\]main\.\w+)$/.test(path);
+function isOfRole(project: Project, path: string): boolean {
+  const { kind, inner } = classifyPath(project, path);
+  if (kind === 'meta') return /^main\.\w+$/.test(inner);
+  return (kind === 'tasks' || kind === 'handlers') && inner === basename(path);
 }
 
 function startsWithItem(text: string): boolean {
   return ['-', '['].includes(/^[ \t]*(?!---|[#%\s])(.)/m.exec(text)?.[1] ?? '');
-}
-
-/** A role may be called `files`, and `tasks` may have such a folder. */
-function isData(path: string): boolean {
-  return /(?:^|(?<!roles|tasks)[/\\])(?:files|templates)[/\\]/.test(path);
 }
 
 export const listConditions = oncePerObject((project: Project): readonly Conditions[] =>
@@ -63,7 +61,7 @@ export function parseTaskSources(project: Project, test: TextTest): readonly Nod
     const { root } = project.files.parseIf(source.path, test);
     if (root === undefined) return [];
     const isCode =
-      /(?:^|[/\\])(?:tasks|handlers|meta)[/\\]/.test(relative(project.root, source.path)) ||
+      liesIn(project, source.path, 'tasks', 'handlers', 'meta') ||
       looksLikeTasks(root) ||
       included().has(source.path);
     return isCode ? root : [];
@@ -84,7 +82,7 @@ function looksLikeTasks(root: Node): boolean {
 /** The files of tasks that cannot be read. */
 export function listUnreadTasks(project: Project): readonly Gap[] {
   return listTaskSources(project).flatMap(
-    ({ path }) => (isOfRole(path) ? project.files.parseIf(path).gap : undefined) ?? [],
+    ({ path }) => (isOfRole(project, path) ? project.files.parseIf(path).gap : undefined) ?? [],
   );
 }
 

@@ -1,5 +1,5 @@
 /** Whether a file that a play names is missing. One that does not exist here may exist when the play runs. */
-import { basename, dirname, join, normalize, relative, resolve } from 'node:path';
+import { basename, dirname, join, normalize, resolve } from 'node:path';
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { listProjectFiles, listRoles } from '../../../ansible/playbooks/all-files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
@@ -13,6 +13,7 @@ import { isWithin } from '../../../base/source/relative-path.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { isIgnoredByGit } from './ignore-files.js';
 import { isThirdParty } from './third-party.js';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 
 export interface NamedFile {
   readonly name: string;
@@ -28,11 +29,13 @@ const endings = ['', '.sample', '.example', '.dist'];
 
 /** The role or folder of the file that has the name comes first. */
 export function listCandidates(
+  project: Project,
   { name, subfolder, span }: NamedFile,
   others: readonly string[] = [],
 ): readonly string[] {
   const folder = dirname(span.source.path);
-  const home = /^(.*)[/\\](?:tasks|handlers)(?:[/\\]|$)/.exec(folder)?.[1] ?? folder;
+  const { kind, home: above = folder } = classifyPath(project, span.source.path);
+  const home = kind === 'tasks' || kind === 'handlers' ? above : folder;
   return [home, folder, ...others].flatMap((base) => [
     resolve(base, subfolder, name),
     resolve(base, name),
@@ -44,12 +47,13 @@ export function isMissing(use: FileUse, named: NamedFile): boolean {
   const [{ project }, { name, owner }] = [use, named];
   const { source, start, end } = owner;
   const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
-  if (/^$|^[/~]|[$*]|\{[{%#]/.test(name) || listCandidates(named).some(exists)) return false;
-  const isTest = /(?:^|[/\\])(?:tests?|molecule)[/\\]/.test(relative(project.root, source.path));
+  if (/^$|^[/~]|[$*]|\{[{%#]/.test(name) || listCandidates(project, named).some(exists))
+    return false;
+  const { isTest } = classifyPath(project, source.path);
   const tail = `/${normalize(name).replaceAll(/^(?:\.\.\/)+|\/$/g, '')}`;
   const isOfOtherTask = (line: Span): boolean =>
     line.source.path !== source.path || line.end < start || line.start > end;
-  const candidates = listCandidates(named, listFolders(project));
+  const candidates = listCandidates(project, named, listFolders(project));
   return !(
     isTest ||
     isThirdParty(project, source.path) ||

@@ -66,12 +66,13 @@ const neighbours = oncePerObject(
   (_files: Project['files']) => new Map<string, readonly string[]>(),
 );
 
-function report({ files }: Project, named: NamedFile): Foldable {
+function report(project: Project, named: NamedFile): Foldable {
+  const { files } = project;
   const { name, subfolder, span } = named;
   const start = span.start + textAt(span).indexOf(name);
   const place =
     start < span.start ? span : { source: span.source, start, end: start + name.length };
-  const folder = dirname(listCandidates(named)[0] ?? '');
+  const folder = dirname(listCandidates(project, named)[0] ?? '');
   const beside = memo(neighbours(files), `${folder}\n${dirname(name)}`, () =>
     files.listNames(folder).map((own) => join(dirname(name), own)),
   );

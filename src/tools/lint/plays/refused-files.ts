@@ -1,5 +1,5 @@
 /** Finds what makes Ansible refuse a playbook, a file of tasks or the metadata of a role, whether or not a play reaches it. */
-import { dirname, join, relative } from 'node:path';
+import { dirname, join } from 'node:path';
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { checkFile } from '../../../ansible/playbooks/refusals/check-file.js';
@@ -26,6 +26,7 @@ import { parseTaskSources } from '../conditions/written-conditions.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { isThirdParty } from './third-party.js';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 
 export function findRefusedFiles(
   { use: { project } }: LintedFiles,
@@ -76,8 +77,9 @@ function createFormFinder(project: Project): (root: Node) => Form | undefined {
   );
   return (root) => {
     const { path } = root.source;
-    const name = relative(project.root, path).replaceAll('\\', '/');
-    if (/(?:^|\/)meta\/main\.ya?ml$/.test(name))
+    const { kind, inner } = classifyPath(project, path);
+    const isMain = /^main\.ya?ml$/.test(inner);
+    if (kind === 'meta' && isMain)
       return system.kindOf(join(dirname(path), '..', 'tasks')) ? 'metadata' : undefined;
     const isPlaybook = mapsOf(root).some(
       (item) =>
@@ -85,11 +87,8 @@ function createFormFinder(project: Project): (root: Node) => Form | undefined {
         item.entries.some(({ key }) => key.endsWith('import_playbook')),
     );
     if (isPlaybook) return 'playbook';
-    if (/(?:^|\/)tasks\/main\.ya?ml$/.test(name)) return 'tasks';
-    if (/(?:^|\/)handlers\/main\.ya?ml$/.test(name)) return 'handlers';
-    return /(?:^|\/)(?:tasks|handlers)\//.test(name) || included().has(path)
-      ? 'tasks or handlers'
-      : undefined;
+    if (kind === 'tasks' || kind === 'handlers') return isMain ? kind : 'tasks or handlers';
+    return included().has(path) ? 'tasks or handlers' : undefined;
   };
 }
 

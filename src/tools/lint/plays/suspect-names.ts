@@ -14,6 +14,7 @@ import { listConditions } from '../conditions/written-conditions.js';
 import type { LintedFiles } from '../inputs.js';
 import { isGiven } from '../templates/undefined-variables.js';
 import { listWrittenTasks } from './written-tasks.js';
+import { findVarsParent } from '../../../ansible/files/path-kind.js';
 
 export interface Suspect {
   readonly name: string;
@@ -75,7 +76,9 @@ function readTexts({ files }: Project, paths: readonly string[]): readonly strin
 
 /** All keys, whether or not they are variables, and all results. */
 function listSetNames(project: Project, inventories: readonly string[]): ReadonlySet<string> {
-  const paths = indexNames(project).paths.filter((path) => /\.ya?ml$|_vars[/\\]/.test(path));
+  const paths = indexNames(project).paths.filter(
+    (path) => /\.ya?ml$/.test(path) || findVarsParent(project, path) !== undefined,
+  );
   const names = new Set<string>();
   for (const text of [...inventories, ...readTexts(project, paths)])
     for (const key of text.match(/\b\w+\b(?=:\s|=(?!=))/g) ?? []) names.add(key);

@@ -1,13 +1,15 @@
 /** Tells the files of installed roles and collections from the project's own. */
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import type { Project } from '../../../ansible/playbooks/model.js';
+import { isWithin } from '../../../base/source/relative-path.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 
 /** `ansible-galaxy` marks the roles that it installs. */
 export function isThirdParty({ root, files }: Project, path: string): boolean {
-  const inProject = relative(root, path);
   return (
-    (files.isInstalled(path) && /^\.\.|ansible_collections/.test(inProject)) ||
+    (files.isInstalled(path) &&
+      (!isWithin(root, path) || classifyPath({ root, files }, path).isInCollections)) ||
     pathAndParents(path).some(
       (folder) =>
         folder.length > root.length &&

@@ -17,6 +17,7 @@ import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
+import { findVarsParent } from '../../../ansible/files/path-kind.js';
 
 export interface LintedFile extends ScannedFile {
   /** An inventory in one of two formats, a variables file, or a file with plays or tasks. */
@@ -60,7 +61,7 @@ export function scanTaskFiles(project: Project): readonly LintedFile[] {
   const { below, above } = listPossibleVars(project);
   const ofVars = [...below, ...above]
     .map(({ vars }) => vars.source)
-    .filter(({ path }) => !/[/\\](?:group|host)_vars[/\\]/.test(path));
+    .filter(({ path }) => findVarsParent(project, path) === undefined);
   const byPath = groupedBy([...listTaskSources(project), ...ofVars], ({ path }) =>
     project.files.system.realPath(path),
   );
