@@ -23,6 +23,7 @@ const newChecks: readonly Code[] = [
   'lint/overwritten-result',
   'lint/missing-file',
   'lint/refused-file',
+  'lint/unloaded-vars',
   'lint/misspelled-key',
   'lint/read-without-host',
   'lint/unlisted-host',
@@ -62,6 +63,11 @@ const sshRole = {
 };
 
 const moved: readonly Row[] = [
+  [
+    'lint/broken-playbook',
+    'lint/not-checked',
+    { ...web, 'site.yml': '#!\n- hosts: web\n  tasks: [\n' },
+  ],
   [
     'lint/duplicate-host',
     'import/unused-value',

@@ -110,7 +110,7 @@ function findOwner(
     (inventoryFolders.some((folder) => files.system.realPath(folder) === parent) ||
       plays.some(({ folder }) => folder.path === parent));
   return isRead
-    ? { kind: kind as VarsKind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') }
+    ? { kind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') }
     : undefined;
 }
 

@@ -6,6 +6,7 @@ import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { passwordHelp } from '../vars-files/read-vars-file.js';
+import { inAbsentSubmodules } from './absent-submodules.js';
 import { lineOf } from './model.js';
 import { distinctGaps, type Gap } from './project-files.js';
 
@@ -30,7 +31,12 @@ export function describeGaps(
   gaps: Iterable<Gap>,
   maxNames = 10,
 ): readonly { kind: Gap['kind']; text: string }[] {
-  return [...groupedBy(distinctGaps(gaps), ({ kind }) => kind)].flatMap(([kind, similar]) => {
+  const alike = groupedBy(
+    distinctGaps(gaps),
+    ({ kind, submodule }) => `${kind} ${submodule === undefined}`,
+  );
+  return [...alike.values()].flatMap((similar) => {
+    const [{ kind, submodule }] = similar;
     if (similar.length <= maxSeparateLines)
       return similar.map(({ message, span }) => ({
         kind,
@@ -38,7 +44,14 @@ export function describeGaps(
       }));
     const names = similar.slice(0, maxNames).map(({ name }) => `\`${name}\``);
     const rest = similar.length > maxNames ? ` and ${similar.length - maxNames} more` : '';
-    return { kind, text: `${similar.length} ${plurals[kind]}: ${names.join(', ')}${rest}` };
+    const list = `${names.join(', ')}${rest}`;
+    return {
+      kind,
+      text:
+        submodule === undefined
+          ? `${similar.length} ${plurals[kind]}: ${list}`
+          : `${list} ${inAbsentSubmodules}`,
+    };
   });
 }
 

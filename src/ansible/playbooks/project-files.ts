@@ -39,6 +39,8 @@ export interface Gap {
   readonly message: string;
   /** True if `name` is that of a role. */
   readonly isRole?: boolean;
+  /** The submodule that lacks it because it is not checked out. */
+  readonly submodule?: string;
 }
 
 /** Whether the file is valid YAML that Ansible refuses, such as a play without `hosts`. Nothing of it runs, so it reads nothing. */
@@ -92,6 +94,7 @@ export interface ProjectFiles {
   /** Records a gap. Equal calls return the same object. */
   note(kind: Gap['kind'], name: string, span: Span, message: string): Gap;
   noteRole: ProjectFiles['note'];
+  keepGap(gap: Gap): Gap;
   /** The gaps that were met so far. */
   gaps(): readonly Gap[];
   /** Decrypts the files that `parseIf` has met so far. True if that opened any. */
@@ -170,7 +173,9 @@ export function openProjectFiles(
   };
 }
 
-function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'noteRole' | 'gaps'> {
+function gapKeeper(
+  gaps: Map<string, Gap>,
+): Pick<ProjectFiles, 'note' | 'noteRole' | 'keepGap' | 'gaps'> {
   const keep = (gap: Gap): Gap =>
     memo(gaps, keyOf(gap.kind, gap.name, gap.span.source.path, gap.span.start), () =>
       withShortName(gap),
@@ -178,6 +183,7 @@ function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'noteRol
   return {
     note: (kind, name, span, message) => keep({ kind, name, span, message }),
     noteRole: (kind, name, span, message) => keep({ kind, name, span, message, isRole: true }),
+    keepGap: keep,
     gaps: () => distinctGaps(gaps.values()),
   };
 }

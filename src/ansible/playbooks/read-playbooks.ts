@@ -6,6 +6,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { notePlaybookInSubmodule } from './absent-submodules.js';
 import { findCollectionAround, findCollectionPlaybook } from './collections.js';
 import { mapsOf, textOf } from './fields.js';
 import { resolveOnLoading } from './loading-names.js';
@@ -178,9 +179,10 @@ export function locatePlaybook(
     files.note(kind, written, target, `the playbook \`${written}\` ${reason}`);
   };
   if (isTemplated(name)) note('templated', 'has a name that only a run decides');
-  else if (path === undefined)
-    note('missing-playbook', /\.ya?ml$/.test(name) ? 'does not exist' : 'is not installed');
-  else if (!files.admits(path)) note('outside', 'is outside the project');
+  else if (path === undefined) {
+    if (!notePlaybookInSubmodule(files, folder, { name: written, span: target, path: plain }))
+      note('missing-playbook', /\.ya?ml$/.test(name) ? 'does not exist' : 'is not installed');
+  } else if (!files.admits(path)) note('outside', 'is outside the project');
   else return path;
   return undefined;
 }

@@ -8,6 +8,7 @@ import { basename, dirname, extname, join, sep } from 'node:path';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { noteRoleInSubmodule } from './absent-submodules.js';
 import { findRole, type RoleSearch } from './locations.js';
 import type { Role, RoleUse } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
@@ -110,7 +111,11 @@ function locateRole(
     files.noteRole(kind, written, node, `the role \`${written}\` ${reason}`);
   if (isTemplated(name)) return note('templated', 'has a name that only a run decides');
   const role = name === '' ? undefined : findRole(files, name, search);
-  if (role === undefined) return note('missing-role', 'is not installed');
+  if (role === undefined)
+    return (
+      noteRoleInSubmodule(files, search.folder, { name: written, span: node }) ??
+      note('missing-role', 'is not installed')
+    );
   return files.admits(role.path) ? role : note('outside', 'is outside the project');
 }
 

@@ -278,6 +278,8 @@ export const codes = {
   'lint/overwritten-result': warning,
   'lint/missing-file': warning,
   'lint/refused-file': warning,
+  'lint/broken-playbook': warning,
+  'lint/unloaded-vars': warning,
   'lint/misspelled-key': warning,
   'lint/read-without-host': warning,
   'lint/unlisted-host': warning,

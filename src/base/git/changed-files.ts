@@ -2,13 +2,15 @@
 import { join, resolve } from 'node:path';
 import { fail, ok, type Result } from '../data/result.js';
 import type { System } from '../platform/system.js';
+import { relativePath } from '../source/relative-path.js';
 import { findRepository, openRepository, type GitFailure, type Repository } from './repository.js';
 import { runGit, runGitNow } from './run-git.js';
 
 /**
  * Returns the absolute paths of files that were added, changed or removed between two commit IDs.
  * Without `to`, compares with the working tree, including files that `git add` would add. A renamed
- * file is listed under both names. If a submodule's commit changed, its folder is listed.
+ * file is listed under both names. The changed files of a submodule are listed too, or else its folder, if
+ * the checkout lacks one of the two commits.
  */
 export async function changedFiles(
   system: System,
@@ -30,7 +32,7 @@ export async function changedFiles(
         ]);
   if (names === undefined)
     return fail({ problem: `git cannot list the changed files in \`${repository.root}\`` });
-  const paths = names.map((name) => join(repository.root, name));
+  const paths = await enterSubmodules(system, repository, names, { from, to });
   if (to !== undefined) return ok(paths);
   const untracked = await namesFrom(repository, [
     'ls-files',
@@ -38,11 +40,7 @@ export async function changedFiles(
     '--others',
     '--exclude-standard',
   ]);
-  return ok([
-    ...paths,
-    ...(untracked ?? []).map((name) => resolve(repository.root, name)),
-    ...(await changedInSubmodules(system, repository)),
-  ]);
+  return ok([...paths, ...(untracked ?? []).map((name) => resolve(repository.root, name))]);
 }
 
 /** Lists the files that were removed from the working directory's repository since its last commit. */
@@ -158,17 +156,48 @@ export async function listSubmodules(
   return submodules;
 }
 
-/** Uncommitted changes in the submodules. */
-async function changedInSubmodules(
+/** Returns the absolute paths, with the changed files of each submodule in place of its folder. */
+async function enterSubmodules(
   system: System,
   repository: Repository,
+  names: readonly string[],
+  { from, to }: { readonly from: string; readonly to: string | undefined },
 ): Promise<readonly string[]> {
-  const changes: (readonly string[])[] = [];
+  const paths = new Set(names.map((name) => join(repository.root, name)));
   for (const submodule of await listSubmodules(system, repository)) {
-    const paths = await changedFiles(system, submodule, 'HEAD');
-    changes.push(paths.ok ? paths.value : [submodule.root]);
+    const hasMoved = paths.has(submodule.root);
+    if (!hasMoved && to !== undefined) continue;
+    const findCommit = (commit: string): Promise<string> =>
+      findRecorded(repository, commit, submodule);
+    const old = hasMoved ? await findCommit(from) : 'HEAD';
+    const inner = await changedFiles(system, submodule, old, to && (await findCommit(to)));
+    paths.delete(submodule.root);
+    for (const path of inner.ok ? inner.value : [submodule.root]) paths.add(path);
   }
-  return changes.flat();
+  return [...paths];
+}
+
+/** The commit of a submodule that `commit` records, or the empty tree if it has no submodule there. */
+async function findRecorded(
+  repository: Repository,
+  commit: string,
+  submodule: Repository,
+): Promise<string> {
+  const name = relativePath(repository.root, submodule.root);
+  const [entry = ''] =
+    (await namesFrom(repository, [
+      '--literal-pathspecs',
+      'ls-tree',
+      '-z',
+      '--full-tree',
+      commit,
+      '--',
+      name,
+    ])) ?? [];
+  const id = /^160000 commit (\w+)/.exec(entry)?.[1];
+  if (id !== undefined) return id;
+  const empty = await submodule.run(['hash-object', '-t', 'tree', '--stdin'], { input: '' });
+  return empty.ok ? empty.value.stdout.trim() : '';
 }
 
 /** The output of a command with `-z`; undefined if it fails. */

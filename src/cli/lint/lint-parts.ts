@@ -43,7 +43,11 @@ export function reportOnParts(
   const roles = [...new Set(parts.flatMap((part) => part.roles))];
   const broken = parts.flatMap((part) => findSyntaxErrors(files, part));
   const inParts = distinct(
-    [...broken, ...all, ...lintLoneRoles(files, roles, settings)].filter(isShown),
+    [
+      ...broken,
+      ...all.filter(({ code }) => code !== 'lint/broken-playbook'),
+      ...lintLoneRoles(files, roles, settings),
+    ].filter(isShown),
   );
   const shown = applyStrict(inParts, settings.strict);
   // These have kept the rules from seeing everything.
@@ -65,7 +69,7 @@ export function reportOnParts(
   };
 }
 
-/** In a whole project, a file that cannot be parsed is only a hint. A file that the user has named must not pass. */
+/** In a whole project, a file that cannot be parsed is no error. A file that the user has named must not pass. */
 function findSyntaxErrors(
   files: Files,
   { path, isPlaybook, roles }: ProjectPart,

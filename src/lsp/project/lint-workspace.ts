@@ -78,7 +78,8 @@ export async function lintWorkspace({
 
 /** In playbooks and roles, these are left to the server that knows Ansible's modules. */
 function isSyntaxError(files: Files, { code, span: { source } }: Diagnostic): boolean {
-  const file = code === 'lint/not-checked' ? files.read(source.path) : undefined;
+  const isUnread = code === 'lint/not-checked' || code === 'lint/broken-playbook';
+  const file = isUnread ? files.read(source.path) : undefined;
   return (
     file?.ok === true &&
     /\.ya?ml$/.test(source.path) &&

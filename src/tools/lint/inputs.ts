@@ -23,6 +23,8 @@ export interface LintedFiles {
   /** Covers all playbooks, so that nothing is called unused because another was named. */
   readonly use: FileUse;
   readonly folders: readonly VarsFolder[];
+  /** The value of `--playbook-dir`. */
+  readonly playbookDir?: string | undefined;
   /** The texts of the inventory, also of the sources that were not run. They may name variables. */
   readonly sources: readonly Source[];
   readonly scanned: readonly LintedFile[];

@@ -10,10 +10,12 @@ import { readVarsFile } from '../../ansible/vars-files/read-vars-file.js';
 import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { ProjectInputs } from './inputs.js';
 import { openPlayViews } from './play-views.js';
+import { listAcceptingFiles } from './plays/unloaded-vars.js';
 import { collectOverrides } from './precedence/overrides.js';
 import { isOwnLayer, rankTypedLayers } from './precedence/typed-layers.js';
 import { describeUnread, listSourceTexts } from './unread-sources.js';
@@ -53,9 +55,16 @@ export function openInputs(
     files: {
       use,
       folders,
+      playbookDir,
       sources: listSourceTexts(inventory),
       scanned: [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)],
-      scanTasks: () => scanTaskFiles(use.project),
+      scanTasks: () =>
+        scanTaskFiles(
+          use.project,
+          listAcceptingFiles(use.project).filter(
+            ({ path }) => !folders.some((folder) => isWithin(folder.path, path)),
+          ),
+        ),
       listLayers: () => [...layers, ...others()],
       listUnread: () => [
         ...ownViews

@@ -32,6 +32,7 @@ import { findOverwrittenResults } from './plays/overwritten-results.js';
 import { findPatternRanges } from './plays/pattern-ranges.js';
 import { findRefusedFiles } from './plays/refused-files.js';
 import { findUnlistedHosts } from './plays/unlisted-hosts.js';
+import { findUnloadedVars } from './plays/unloaded-vars.js';
 import { findUnmatchedNames } from './plays/unmatched-names.js';
 import { findUnreadPlayFiles } from './plays/unread-parts.js';
 import { findUnreadVariables } from './plays/unread-variables.js';
@@ -99,6 +100,7 @@ export const lintRules: readonly LintRule[] = [
   ].map((find) => rule(['typed'], find)),
   rule(['typed', 'files'], findNotExecutable),
   rule(['files', 'hosts'], findUnmatchedNames),
+  rule(['files', 'hosts'], findUnloadedVars),
   rule(['files', 'hosts'], findIgnoredPorts),
   rule(['files'], findMisplacedPriorities),
   rule(['files', 'hosts'], findOutrankedPriorities),

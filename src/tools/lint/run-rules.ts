@@ -98,6 +98,7 @@ const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/misdirected-task',
   'lint/disabled-host',
   'lint/range-in-pattern',
+  'lint/unloaded-vars',
 ];
 
 const needingFiles: readonly (Code | undefined)[] = [
@@ -109,6 +110,7 @@ const needingFiles: readonly (Code | undefined)[] = [
   'lint/misspelled-key',
   'lint/broken-jinja',
   'lint/refused-file',
+  'lint/broken-playbook',
   'lint/literal-jinja',
   'lint/not-executable',
   'lint/replaced-by-ansible',

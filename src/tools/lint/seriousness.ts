@@ -35,7 +35,9 @@ const severities: readonly Severity[] = ['error', 'warning', 'hint'];
 const seriousCodes: readonly Code[] = [
   'import/skipped-part',
   'import/skipped-file',
+  'lint/broken-playbook',
   'lint/refused-file',
+  'lint/unloaded-vars',
   'lint/impossible-name',
   'lint/host-in-vars',
   'lint/ignored-port',

@@ -57,7 +57,8 @@ function summarize({ host, plays, gaps }: TaskList, { isVerbose }: Layout): stri
   const [fails = 0, runs = 0, may = 0, skipped = 0] = ranking.map(
     (status) => statuses.filter((one) => one === status).length,
   );
-  const roles = gaps.filter(({ kind }) => kind === 'missing-role').length;
+  const missing = gaps.filter(({ kind }) => kind === 'missing-role');
+  const roles = missing.filter(({ submodule }) => submodule === undefined).length;
   const ifAny = (count: number, one: string, many = one): readonly string[] =>
     count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
   const hint = isVerbose ? '' : ' (-v says why)';
@@ -70,7 +71,8 @@ function summarize({ host, plays, gaps }: TaskList, { isVerbose }: Layout): stri
   return [
     `${host}: ${counts.join(', ')}`,
     ...ifAny(roles, 'role is not installed', 'roles are not installed'),
-    ...ifAny(gaps.length - roles, 'part could not be read', 'parts could not be read'),
+    ...ifAny(missing.length - roles, 'role is not checked out', 'roles are not checked out'),
+    ...ifAny(gaps.length - missing.length, 'part could not be read', 'parts could not be read'),
   ].join('; ');
 }
 

@@ -860,6 +860,34 @@ lint/unlisted-host:
       vars: {region: eu1}
       hosts: [{name: web1}]
 
+lint/broken-playbook:
+  cause: >-
+    A playbook of the project is not valid YAML, or is not UTF-8 text. Ansible cannot run it, and `lint` cannot check its plays.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: hello
+  fix: >-
+    Correct the syntax. If you pass the playbook to `lint`, it shows the place of the error.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: hello}
+
+lint/unloaded-vars:
+  cause: >-
+    `group_vars` or `host_vars` lies in the top folder of the project, while the inventory and all plays are in other folders.
+    Ansible loads these folders only beside the inventory and beside the file that has the play, so no play gets these values. A
+    playbook in the top folder that only imports others does not change that.
+  situation: >-
+    A project has `group_vars/web.yml`, `inventory/hosts.ini` and `playbooks/site.yml`.
+  fix: >-
+    Move the folder beside the inventory, or beside the playbooks.
+
 lint/refused-file:
   cause: >-
     Ansible refuses to load a playbook, a file of tasks or the metadata of a role. A keyword is misspelled, stands in the wrong

@@ -213,7 +213,8 @@ function comparePair(
       lines: [],
       reason: describeSuspects(calls.new, suspects),
       mayRead: suspects,
-      isMissingRole: calls.new.gap?.kind === 'missing-role',
+      isMissingRole:
+        calls.new.gap?.kind === 'missing-role' && calls.new.gap.submodule === undefined,
     };
   if (comparer.isSame(calls))
     return { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };

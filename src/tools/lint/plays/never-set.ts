@@ -4,7 +4,7 @@
  * A name that anything else mentions, or that is tested with `is defined`, is meant.
  * It is a hint if a missing role may register the result, or if the similar name is more than one edit away.
  */
-import { basename, sep } from 'node:path';
+import { basename } from 'node:path';
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 import { isPassed, listMentions } from '../../../ansible/analysis/mentions.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
@@ -21,6 +21,7 @@ import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { listSuspects, type Suspect } from './suspect-names.js';
 import { isThirdParty } from './third-party.js';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 
 const keys = String.raw`^(?:\.\w+|\[[^\]]*\])*[\s)]*`;
 const isGuard = new RegExp(
@@ -44,7 +45,7 @@ function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldab
   if (defaults > 0 && defaults < reads.length) return undefined;
   const listSet = (own: string): readonly Definition[] =>
     findDefinitions(project, own, files.sources).definitions.filter((definition) =>
-      isResult ? definition.kind === 'register' : isNear(definition, reads, files.sources),
+      isResult ? definition.kind === 'register' : isNear(project, definition, reads, files.sources),
     );
   // `email_aliases: "{{ mail_aliases }}"` passes on a value that comes from elsewhere.
   const passesOn = ({ span }: Definition): boolean => hasWord(textAt(span), name);
@@ -73,14 +74,17 @@ function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldab
 
 /** The names of other roles and inventories are similar by chance. */
 function isNear(
+  project: Project,
   { kind, owner, span }: Definition,
   reads: readonly Span[],
   inventory: readonly Source[],
 ): boolean {
   if (kind === 'inventory') return inventory.some(({ path }) => path === span.source.path);
   if (kind !== 'role_defaults' && kind !== 'role_vars') return kind !== 'file';
-  const folder = `${sep}${basename(owner ?? '')}${sep}`;
-  return reads.some(({ source }) => source.path.includes(folder));
+  return reads.some(({ source }) => {
+    const { role } = classifyPath(project, source.path);
+    return role !== undefined && basename(role) === basename(owner ?? '');
+  });
 }
 
 /** Undefined if the name is set, or if it is mentioned in any other way than by reads and a misplaced `register`. */

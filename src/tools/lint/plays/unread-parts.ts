@@ -1,13 +1,17 @@
-/** Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of cause. */
+/** Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of cause. A playbook that cannot be parsed gets a warning. */
+import { inAbsentSubmodules } from '../../../ansible/playbooks/absent-submodules.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { distinctGaps, type Gap } from '../../../ansible/playbooks/project-files.js';
+import { distinctGaps, maxLength, type Gap } from '../../../ansible/playbooks/project-files.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { someNames } from '../../../base/text/some-names.js';
 import { listUnreadTasks } from '../conditions/written-conditions.js';
 import type { LintedFiles } from '../inputs.js';
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
+import { isThirdParty } from './third-party.js';
 
 const reportedGaps: Readonly<
   Partial<Record<Gap['kind'], readonly [plural: string, help: string]>>
@@ -22,16 +26,47 @@ const reportedGaps: Readonly<
 };
 
 export function findUnreadPlayFiles({ use }: LintedFiles): readonly Foldable[] {
-  return listGaps(use.project).flatMap(({ kind, name, span, message }) => {
-    const [plural, help] = reportedGaps[kind] ?? [];
+  return listGaps(use.project).flatMap((gap) => {
+    const { kind, name, span, message, submodule } = gap;
+    if (isBrokenPlaybook(use.project, gap)) return { diagnostic: reportBrokenPlaybook(gap) };
+    // The message on a submodule has the command in it.
+    const [plural, help] =
+      submodule === undefined ? (reportedGaps[kind] ?? []) : [inAbsentSubmodules];
     // This program's own roles read no variable that users name.
     if (plural === undefined || name.startsWith('inventory_script.core.')) return [];
     const describe = (names: readonly string[]): string => `${someNames(names)} ${plural}`;
     return {
       diagnostic: diagnostic('lint/not-checked', span, message, { help }),
-      fold: { key: kind, name, describe, isBrief: true },
+      fold: { key: plural, name, describe, isBrief: true },
     };
   });
+}
+
+/** The gaps of the project itself are those of its playbooks. One that cannot be opened may be any other file. */
+function isBrokenPlaybook(project: Project, { kind, span }: Gap): boolean {
+  const { files, gaps } = project;
+  const { path } = span.source;
+  if (kind !== 'invalid' || !listGapPaths(gaps).has(path) || isThirdParty(project, path))
+    return false;
+  const read = files.all.read(path, maxLength);
+  return read.ok ? files.parseIf(path).root === undefined : read.error.failure === 'not-text';
+}
+
+const listGapPaths = oncePerObject(
+  (gaps: readonly Gap[]) =>
+    new Set(gaps.flatMap(({ kind, span }) => (kind === 'invalid' ? span.source.path : []))),
+);
+
+function reportBrokenPlaybook({ span, message }: Gap): Diagnostic {
+  const finding = diagnostic(
+    'lint/broken-playbook',
+    span,
+    `the playbook ${message}, so Ansible cannot run it`,
+    {
+      help: 'pass the file to `lint` to see the error',
+    },
+  );
+  return formerlyAs(finding, [{ code: 'lint/not-checked', span }]);
 }
 
 function listGaps(project: Project): readonly Gap[] {

@@ -56,13 +56,16 @@ export function scanVarsFiles(
   });
 }
 
-/** Playbooks, files of tasks, and the variables files of plays and roles, for their ignore comments. */
-export function scanTaskFiles(project: Project): readonly LintedFile[] {
+/** Playbooks, files of tasks, the variables files of plays and roles, and `others`, for their ignore comments. */
+export function scanTaskFiles(
+  project: Project,
+  others: readonly Source[] = [],
+): readonly LintedFile[] {
   const { below, above } = listPossibleVars(project);
   const ofVars = [...below, ...above]
     .map(({ vars }) => vars.source)
     .filter(({ path }) => findVarsParent(project, path) === undefined);
-  const byPath = groupedBy([...listTaskSources(project), ...ofVars], ({ path }) =>
+  const byPath = groupedBy([...listTaskSources(project), ...ofVars, ...others], ({ path }) =>
     project.files.system.realPath(path),
   );
   return [...byPath.values()].flatMap(

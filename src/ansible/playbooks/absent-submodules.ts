@@ -1,0 +1,70 @@
+/** Finds the Git submodule that is not checked out, and so explains why a role or playbook is missing. */
+import { join, resolve, sep } from 'node:path';
+import { displayName } from '../../base/source/display-name.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Span } from '../../base/source/source.js';
+import { listRoleFolders } from './locations.js';
+import type { PlaybookFolder } from './model.js';
+import type { Gap, ProjectFiles } from './project-files.js';
+
+const advice = 'run `git submodule update --init`';
+
+/** Follows the names of several roles or playbooks. */
+export const inAbsentSubmodules = `need submodules that are not checked out (${advice})`;
+
+/** The gap for a role that was not found, if Ansible would look for it in such a submodule. */
+export function noteRoleInSubmodule(
+  files: ProjectFiles,
+  folder: PlaybookFolder,
+  { name, span }: { readonly name: string; readonly span: Span },
+): Gap | undefined {
+  const absent = listAbsentSubmodules(files, folder.path);
+  if (absent.length === 0) return undefined;
+  const { system } = files;
+  const places = [...listRoleFolders(system, folder), folder.path].map((parent) =>
+    system.realPath(resolve(parent, name)),
+  );
+  const collection = /^(\w+)\.(\w+)\./.exec(name)?.slice(1) ?? [];
+  const ending = sep + join('ansible_collections', ...collection);
+  const exact = absent.find((path) => places.includes(path) || path.endsWith(ending));
+  // A submodule with many roles need not have this one.
+  const path = exact ?? absent.find((parent) => places.some((place) => isWithin(parent, place)));
+  if (path === undefined) return undefined;
+  const submodule = displayName(system, path);
+  const message = `the role \`${name}\` ${exact ? 'is' : 'may be'} ${describePlace(submodule)}`;
+  return files.keepGap({ kind: 'missing-role', name, span, message, isRole: true, submodule });
+}
+
+/** The gap for an imported playbook that does not exist, if its `path` leads into such a submodule. */
+export function notePlaybookInSubmodule(
+  files: ProjectFiles,
+  folder: PlaybookFolder,
+  { name, span, path }: { readonly name: string; readonly span: Span; readonly path: string },
+): Gap | undefined {
+  const parent = listAbsentSubmodules(files, folder.path).find((absent) => isWithin(absent, path));
+  if (parent === undefined) return undefined;
+  const submodule = displayName(files.system, parent);
+  const message = `the playbook \`${name}\` is ${describePlace(submodule)}`;
+  return files.keepGap({ kind: 'missing-playbook', name, span, message, submodule });
+}
+
+function describePlace(submodule: string): string {
+  return `in the submodule \`${submodule}\`, which is not checked out (${advice})`;
+}
+
+/** Git leaves an empty folder for each. The disk decides, because a revision is read from the checkout. */
+function listAbsentSubmodules(files: ProjectFiles, folder: string): readonly string[] {
+  const { all } = files;
+  const listOf = (home: string): readonly string[] => {
+    const text = files.readIf(join(home, '.gitmodules'), () => true)?.text ?? '';
+    return Array.from(text.matchAll(/^[ \t]*path[ \t]*=(.*)/gm), ([, path = '']) =>
+      resolve(home, path.trim().replaceAll('"', '')),
+    ).filter((path) => isWithin(home, path) && all.machine.listFolder(path)?.length === 0);
+  };
+  return all.keep(listAbsentSubmodules, folder, () =>
+    pathAndParents(folder).flatMap((home) => all.keep(checkoutKey, home, () => listOf(home))),
+  );
+}
+
+const checkoutKey = {};
