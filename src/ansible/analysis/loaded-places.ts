@@ -109,9 +109,7 @@ function findOwner(
     (basename(path) === entry || variablesName.test(basename(path))) &&
     (inventoryFolders.some((folder) => files.system.realPath(folder) === parent) ||
       plays.some(({ folder }) => folder.path === parent));
-  return isRead
-    ? { kind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') }
-    : undefined;
+  return isRead ? { kind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') } : undefined;
 }
 
 const pluginFolder = /^(?:library|module_utils|plugins|\w+_plugins)$/;

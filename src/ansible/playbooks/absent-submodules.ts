@@ -11,7 +11,7 @@ import type { Gap, ProjectFiles } from './project-files.js';
 const advice = 'run `git submodule update --init`';
 
 /** Follows the names of several roles or playbooks. */
-export const inAbsentSubmodules = `need submodules that are not checked out (${advice})`;
+export const inAbsentSubmodules = `are missing, and Ansible looks for them in submodules that are not checked out (${advice})`;
 
 /** The gap for a role that was not found, if Ansible would look for it in such a submodule. */
 export function noteRoleInSubmodule(

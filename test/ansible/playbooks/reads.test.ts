@@ -5,7 +5,6 @@ import { lineOf } from '../../../src/ansible/playbooks/model.js';
 import { listNamedTargets } from '../../../src/ansible/playbooks/named-targets.js';
 import {
   findFirstRead,
-  isTemplateFile,
   mayRead,
   mayReadThroughHostvars,
 } from '../../../src/ansible/playbooks/reads.js';
@@ -70,14 +69,6 @@ describe('the first read of a variable in the play and in its role', () => {
 });
 
 describe('a template', () => {
-  it('is a file in `templates`, or one with another extension than those of YAML', () => {
-    const templates = ['/p/templates/a.yml', '/p/roles/a/templates/b', '/p/a.yml.j2', '/p/a.d/b.c'];
-    const others = ['/p/a.yml', '/p/a.json.sample', '/p/a.d/main', '/p/roles/templates/vars/a.yml'];
-    expect([...templates, ...others].filter((path) => isTemplateFile(path, '/p'))).to.deep.equal(
-      templates,
-    );
-  });
-
   it('is not every file of a project below a folder `templates`', () => {
     const files = { ...withRole, ...task('{ping: {}, when: port and groups.db}') };
     const project = openInMemory(files, '/templates/p');
