@@ -175,15 +175,16 @@ const rolesByPath = oncePerObject(
 /** The innermost role around a file, and its folder that has the file. A role need not be in use. */
 function findRolePart(project: Project, path: string): readonly [string, string] | undefined {
   const { system } = project.files;
+  const { role, isInRoles } = classifyPath(project, path);
   for (let part = dirname(path); part !== dirname(part); part = dirname(part)) {
     if (part === project.root) break;
     const home = dirname(part);
     const name = rolesByPath(project).get(home) ?? rolesByPath(project).get(system.realPath(home));
     if (name !== undefined) return [name, basename(part)];
+    if (home === role && (isInRoles || !project.plays.some((play) => play.folder.path === role)))
+      return [basename(role), basename(part)];
   }
-  const { role, kind } = classifyPath(project, path);
-  const hasPlays = project.plays.some((play) => play.folder.path === role);
-  return role === undefined || hasPlays ? undefined : [basename(role), kind];
+  return undefined;
 }
 
 /** The real paths of the files of `vars_files` and `include_vars`, and the names that lead to none. */

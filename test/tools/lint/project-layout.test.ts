@@ -86,6 +86,18 @@ describe('`group_vars` in the top folder', () => {
   });
 });
 
+describe('an unused role in a subfolder of `roles`', () => {
+  it('has defaults like any other', async () => {
+    const system = systemWith({
+      'inventory.yaml': hosts,
+      'site.yml': play(),
+      'roles/linux/proxy/defaults/main.yml': 'port: 80\n',
+    });
+    const { stdout } = await runCommandLine(system, ['explain', '--all', 'port']);
+    expect(stdout).to.include('default of role proxy');
+  });
+});
+
 describe('a playbook that cannot be parsed', () => {
   const broken = '- hosts: all\n  tasks: [\n';
 

@@ -71,9 +71,26 @@ export function scanTaskFiles(
   return [...byPath.values()].flatMap(
     ([source]) =>
       (source.text.includes('inventory-script:')
-        ? scanFile(source, 'tasks')
+        ? (scanFile(source, 'tasks') ?? withCommentLines(source))
         : withoutItems(source, 'tasks')) ?? [],
   );
+}
+
+/** In a file that cannot be parsed, only the comments that have a line of their own are certain. */
+function withCommentLines(source: Source): LintedFile {
+  const comments = Array.from(
+    source.text.matchAll(/^( *)(#.*)/gm),
+    ({ 1: indent = '', 2: text = '', index }) => ({
+      text,
+      offset: index + indent.length,
+      column: indent.length,
+      gap: undefined,
+      hasBlankAbove: false,
+    }),
+  );
+  // Other codes cannot be reported in such a file, so their comments would count as unused.
+  const accepting = comments.filter(({ text }) => /broken-playbook|not-checked/.test(text));
+  return { ...withoutItems(source, 'tasks'), comments: accepting };
 }
 
 function withoutItems(source: Source, content: LintedFile['content']): LintedFile {
