@@ -66,7 +66,7 @@ export function isTemplateFile(place: ProjectPlace, path: string): boolean {
 /** What makes a folder a role wherever it lies. A folder of playbooks may have `tasks/` too, but no `main.yml` in it. */
 export function hasMainFiles(system: System, folder: string): boolean {
   return ['tasks', 'defaults', 'meta'].some((part) =>
-    system.listFolder(join(folder, part))?.some((name) => /^main\b/.test(name)),
+    system.listFolder(join(folder, part))?.some((name) => /^main(?:\.ya?ml|\.json)?$/.test(name)),
   );
 }
 

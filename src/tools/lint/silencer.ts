@@ -52,9 +52,12 @@ export function createSilencer(
     for (const path of pathAndParents(realPath(ignored.source)))
       memo(named, `${findCode(ignored.name) ?? ''} ${path}`, () => []).push(ignored);
   const used = new Set<Span>(typed.used);
-  const isSilencedWhole = ({ code, span, severity }: Diagnostic): boolean => {
+  const isSilencedWhole = ({ code, span, severity, formerly = [] }: Diagnostic): boolean => {
     if (span.end > 0 || isNowhere(span) || severity === 'error') return false;
-    const matches = named.get(`${code} ${realPath(span.source)}`) ?? [];
+    const inSameFile = formerly.filter(({ path }) => path === span.source.path);
+    const matches = [{ code }, ...inSameFile].flatMap(
+      (each) => named.get(`${each.code} ${realPath(span.source)}`) ?? [],
+    );
     for (const match of matches) used.add(match);
     return matches.length > 0;
   };
