@@ -1,4 +1,7 @@
-/** The names of the folders above a project change no answer. `ALL_TRANSCRIPTS=1` replays more than the sample. */
+/**
+ * The names of the folders above a project change no answer. `ALL_TRANSCRIPTS=1` replays more than the sample. Four of those
+ * then differ because they depend on the absolute path itself: in a digest, the width of a column, or a `roles_path`.
+ */
 import { readdirSync } from 'node:fs';
 import { fixtureFolder } from './support/golden.js';
 import { describeTranscriptsBelow, withoutHosts } from './support/transcripts.js';

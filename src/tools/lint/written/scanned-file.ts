@@ -68,11 +68,10 @@ export function scanTaskFiles(
   const byPath = groupedBy([...listTaskSources(project), ...ofVars, ...others], ({ path }) =>
     project.files.system.realPath(path),
   );
-  return [...byPath.values()].flatMap(
-    ([source]) =>
-      (source.text.includes('inventory-script:')
-        ? (scanFile(source, 'tasks') ?? withCommentLines(source))
-        : withoutItems(source, 'tasks')) ?? [],
+  return [...byPath.values()].map(([source]) =>
+    source.text.includes('inventory-script:')
+      ? (scanFile(source, 'tasks') ?? withCommentLines(source))
+      : withoutItems(source, 'tasks'),
   );
 }
 
