@@ -15,6 +15,7 @@ import { walkProject } from '../playbooks/project-walk.js';
 import { listRequirements } from '../playbooks/requirements.js';
 import { listNamesakes } from '../playbooks/tracked-roles.js';
 import { contentsOf, linksOf } from '../playbooks/scopes.js';
+import { classifyPath } from '../files/path-kind.js';
 
 /** A play, the hosts that have the variables of a group or host, or all hosts. */
 export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string } | 'all';
@@ -100,19 +101,17 @@ function isUnreadPlaybook({ gaps, files }: Project, path: string): boolean {
 }
 
 function findOwner(
-  { plays, inventoryFolders, files }: Project,
+  { plays, inventoryFolders, files, root }: Project,
   path: string,
 ): FileUser | undefined {
-  const [, parent = '', kind, entry = ''] =
-    /^(.*)[/\\](group_vars|host_vars)[/\\]([^/\\]+)/.exec(path) ?? [];
+  const { kind, home: parent = '', inner } = classifyPath({ files, root }, path);
+  const [entry = ''] = inner.split(/[/\\]/);
   const isRead =
-    kind !== undefined &&
+    (kind === 'group_vars' || kind === 'host_vars') &&
     (basename(path) === entry || variablesName.test(basename(path))) &&
     (inventoryFolders.some((folder) => files.system.realPath(folder) === parent) ||
       plays.some(({ folder }) => folder.path === parent));
-  return isRead
-    ? { kind: kind as VarsKind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') }
-    : undefined;
+  return isRead ? { kind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') } : undefined;
 }
 
 const pluginFolder = /^(?:library|module_utils|plugins|\w+_plugins)$/;

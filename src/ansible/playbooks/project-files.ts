@@ -17,6 +17,7 @@ import type { Result } from '../../base/data/result.js';
 import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files, NotRead } from '../files/files.js';
 import { isVisible } from '../files/hidden-entries.js';
+import { classifyPath } from '../files/path-kind.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {
@@ -38,6 +39,8 @@ export interface Gap {
   readonly message: string;
   /** True if `name` is that of a role. */
   readonly isRole?: boolean;
+  /** The submodule that lacks it because it is not checked out. */
+  readonly submodule?: string;
 }
 
 /** Whether the file is valid YAML that Ansible refuses, such as a play without `hosts`. Nothing of it runs, so it reads nothing. */
@@ -98,6 +101,7 @@ export interface ProjectFiles {
   /** Records a gap. Equal calls return the same object. */
   note(kind: Gap['kind'], name: string, span: Span, message: string): Gap;
   noteRole: ProjectFiles['note'];
+  keepGap(gap: Gap): Gap;
   /** The gaps that were met so far. */
   gaps(): readonly Gap[];
   /** Decrypts the files that `parseIf` has met so far. True if that opened any. */
@@ -176,7 +180,9 @@ export function openProjectFiles(
   };
 }
 
-function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'noteRole' | 'gaps'> {
+function gapKeeper(
+  gaps: Map<string, Gap>,
+): Pick<ProjectFiles, 'note' | 'noteRole' | 'keepGap' | 'gaps'> {
   const keep = (gap: Gap): Gap =>
     memo(gaps, keyOf(gap.kind, gap.name, gap.span.source.path, gap.span.start), () =>
       withShortName(gap),
@@ -184,6 +190,7 @@ function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'noteRol
   return {
     note: (kind, name, span, message) => keep({ kind, name, span, message }),
     noteRole: (kind, name, span, message) => keep({ kind, name, span, message, isRole: true }),
+    keepGap: keep,
     gaps: () => distinctGaps(gaps.values()),
   };
 }
@@ -230,7 +237,8 @@ function openPlaces(
   return {
     isOwn,
     admits: (path) => isOwn(path) || isInInstalled(system.realPath(path)),
-    isInstalled: (path) => !isOwn(path) || path.includes(`${sep}ansible_collections${sep}`),
+    isInstalled: (path) =>
+      !isOwn(path) || classifyPath({ files: { system }, root: roots[0] }, path).isInCollections,
   };
 }
 

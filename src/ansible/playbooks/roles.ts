@@ -8,6 +8,7 @@ import { basename, dirname, extname, join, sep } from 'node:path';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { noteRoleInSubmodule } from './absent-submodules.js';
 import { findRole, type RoleSearch } from './locations.js';
 import type { Role, RoleUse } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
@@ -112,8 +113,12 @@ function locateRole(
   const note = (kind: Gap['kind'], reason: string): Gap =>
     files.noteRole(kind, written, node, `the role \`${written}\` ${reason}`);
   if (isTemplated(name)) return note('templated', 'has a name that only a run decides');
-  const role =
-    name === '' ? undefined : (findRole(files, name, search) ?? guessRole(files, name, search));
+  const onPath = name === '' ? undefined : findRole(files, name, search);
+  const absent = onPath
+    ? undefined
+    : noteRoleInSubmodule(files, search.folder, { name: written, span: node });
+  if (absent !== undefined) return absent;
+  const role = name === '' ? undefined : (onPath ?? guessRole(files, name, search));
   if (role === undefined) return note('missing-role', 'is not installed');
   return files.admits(role.path) ? role : note('outside', 'is outside the project');
 }

@@ -4,7 +4,6 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { once } from '../../base/data/memo.js';
-import { notify } from '../../base/platform/notices.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { expandPath } from './expand-path.js';
 import { parseConfig, type ParsedConfig } from './parse-config.js';

@@ -22,6 +22,7 @@ import {
   type OpenEnvironment,
 } from './open-environment.js';
 import type { Snapshot } from './workspace.js';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
 
 export interface ProjectFinding extends Diagnostic {
   /** What `lint --fix` would do. */
@@ -77,11 +78,12 @@ export async function lintWorkspace({
 
 /** In playbooks and roles, these are left to the server that knows Ansible's modules. */
 function isSyntaxError(files: Files, { code, span: { source } }: Diagnostic): boolean {
-  const file = code === 'lint/not-checked' ? files.read(source.path) : undefined;
+  const isUnread = code === 'lint/not-checked' || code === 'lint/broken-playbook';
+  const file = isUnread ? files.read(source.path) : undefined;
   return (
     file?.ok === true &&
     /\.ya?ml$/.test(source.path) &&
-    !/(?:group|host)_vars[/\\]/.test(source.path) &&
+    findVarsParent({ files }, source.path) === undefined &&
     !files.parse(file.value).ok
   );
 }

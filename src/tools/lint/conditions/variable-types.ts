@@ -30,6 +30,11 @@ import {
 import { isOfPlays, runsWithTester } from './reaching-definitions.js';
 import { weighValues, type Reach } from './weigh-values.js';
 import type { Conditions } from './written-conditions.js';
+import {
+  classifyPath,
+  findVarsParent,
+  type ProjectPlace,
+} from '../../../ansible/files/path-kind.js';
 
 type LookUp = Context['lookUp'];
 
@@ -67,7 +72,7 @@ export function openVariableTypes(
       listCandidates(use.project, plays(), conditions.owners.at(-1) ?? conditions.value, name),
     runsWith: (definition) => runsWith(definition, conditions.value.source),
     needsRun: (definition) =>
-      isDirect && isOfPlays(definition) && !isAtHand(definition, conditions),
+      isDirect && isOfPlays(definition) && !isAtHand(use.project, definition, conditions),
   });
   return (conditions) => {
     const byPath = new Map<string, readonly Possible[]>();
@@ -91,7 +96,7 @@ export function openVariableTypes(
           // A value in `hostvars`, or one that another value needs, may have been set for another host or task.
           const isDirect = depth === 0 && path[0] === name;
           return weighValues(
-            choose(definitions, conditions, name),
+            choose(use.project, definitions, conditions, name),
             read,
             findReach(conditions, name, isDirect),
           );
@@ -145,16 +150,19 @@ function alike(items: readonly Possible[]): readonly Possible[] {
 
 /** Splits the definitions into those that reach the task, and those that the nearest one replaces. */
 function choose(
+  project: ProjectPlace,
   definitions: readonly Definition[],
   conditions: Conditions,
   name: string,
 ): readonly [nearest: readonly Definition[], others: readonly Definition[]] {
   const { owners } = conditions;
   const { source } = conditions.value;
-  const own = placeOf(source);
-  const isSetByRole = definitions.some(({ span }) => placeOf(span.source).role === own.role);
+  const own = placeOf(project, source);
+  const isSetByRole = definitions.some(
+    ({ span }) => placeOf(project, span.source).role === own.role,
+  );
   const relevant = definitions.filter(({ kind, span }) => {
-    const { role = own.role, isTest } = placeOf(span.source);
+    const { role = own.role, isTest } = placeOf(project, span.source);
     const isNear = own.role === undefined || !isSetByRole || role === own.role;
     return (own.isTest || !isTest) && (isNear || kind === 'set_fact' || /^role_[pe]/.test(kind));
   });
@@ -185,10 +193,10 @@ function isSetEarlier({ kind, span }: Definition, { keyword, value, owners }: Co
 }
 
 /** Whether the text alone shows that a task gets a value: an earlier task, its own `vars` or its own role sets it. */
-function isAtHand(definition: Definition, conditions: Conditions): boolean {
+function isAtHand(project: ProjectPlace, definition: Definition, conditions: Conditions): boolean {
   const { name, kind, span, value } = definition;
   if (kind === 'role_defaults' || kind === 'role_vars')
-    return placeOf(span.source).role === placeOf(conditions.value.source).role;
+    return placeOf(project, span.source).role === placeOf(project, conditions.value.source).role;
   return (
     isSetEarlier(definition, conditions) ||
     (value !== undefined &&
@@ -196,10 +204,13 @@ function isAtHand(definition: Definition, conditions: Conditions): boolean {
   );
 }
 
-const placeOf = oncePerObject(({ path, name }: Source) => ({
-  role: /^(.*)[/\\](?:tasks|handlers|defaults|vars|meta)[/\\]/.exec(path)?.[1],
-  isTest: /(?:^|[/\\])(?:molecule|tests)[/\\]/.test(name),
-}));
+function placeOf(
+  project: ProjectPlace,
+  { path }: Source,
+): { role: string | undefined; isTest: boolean } {
+  const { home, isTest } = classifyPath(project, path);
+  return { role: findVarsParent(project, path) === undefined ? home : undefined, isTest };
+}
 
 function ofDefinition(name: string, definition: Definition, lookUp: LookUp): readonly Possible[] {
   const { kind, value, span } = definition;

@@ -17,6 +17,7 @@ import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
+import { findVarsParent } from '../../../ansible/files/path-kind.js';
 
 export interface LintedFile extends ScannedFile {
   /** An inventory in one of two formats, a variables file, or a file with plays or tasks. */
@@ -55,21 +56,40 @@ export function scanVarsFiles(
   });
 }
 
-/** Playbooks, files of tasks, and the variables files of plays and roles, for their ignore comments. */
-export function scanTaskFiles(project: Project): readonly LintedFile[] {
+/** Playbooks, files of tasks, the variables files of plays and roles, and `others`, for their ignore comments. */
+export function scanTaskFiles(
+  project: Project,
+  others: readonly Source[] = [],
+): readonly LintedFile[] {
   const { below, above } = listPossibleVars(project);
   const ofVars = [...below, ...above]
     .map(({ vars }) => vars.source)
-    .filter(({ path }) => !/[/\\](?:group|host)_vars[/\\]/.test(path));
-  const byPath = groupedBy([...listTaskSources(project), ...ofVars], ({ path }) =>
+    .filter(({ path }) => findVarsParent(project, path) === undefined);
+  const byPath = groupedBy([...listTaskSources(project), ...ofVars, ...others], ({ path }) =>
     project.files.system.realPath(path),
   );
-  return [...byPath.values()].flatMap(
-    ([source]) =>
-      (source.text.includes('inventory-script:')
-        ? scanFile(source, 'tasks')
-        : withoutItems(source, 'tasks')) ?? [],
+  return [...byPath.values()].map(([source]) =>
+    source.text.includes('inventory-script:')
+      ? (scanFile(source, 'tasks') ?? withCommentLines(source))
+      : withoutItems(source, 'tasks'),
   );
+}
+
+/** In a file that cannot be parsed, only the comments that have a line of their own are certain. */
+function withCommentLines(source: Source): LintedFile {
+  const comments = Array.from(
+    source.text.matchAll(/^( *)(#.*)/gm),
+    ({ 1: indent = '', 2: text = '', index }) => ({
+      text,
+      offset: index + indent.length,
+      column: indent.length,
+      gap: undefined,
+      hasBlankAbove: false,
+    }),
+  );
+  // Other codes cannot be reported in such a file, so their comments would count as unused.
+  const accepting = comments.filter(({ text }) => /broken-playbook|not-checked/.test(text));
+  return { ...withoutItems(source, 'tasks'), comments: accepting };
 }
 
 function withoutItems(source: Source, content: LintedFile['content']): LintedFile {
