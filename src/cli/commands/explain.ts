@@ -77,11 +77,7 @@ export const explainCommand = defineCommand({
   prose: { keeps: /^\S+ = ".*\\n/ },
   async run(given, options) {
     const context = {
-      ...(await detectForHost(
-        given,
-        options,
-        options.all || options.HOST?.includes('/') ? undefined : options.HOST,
-      )),
+      ...(await detectForHost(given, options, findHost(options))),
       acceptsGaps: true,
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
@@ -146,4 +142,15 @@ function isAboutCode(system: System, word: string): boolean {
     Object.hasOwn(codes, word) ||
     (looksLikeCode(word) && system.kindOf(resolve(system.cwd, word)) === undefined)
   );
+}
+
+/** The first operand, unless it is plainly a variable or a code. */
+function findHost({
+  HOST,
+  all,
+}: {
+  readonly HOST: string | undefined;
+  readonly all: boolean;
+}): string | undefined {
+  return all || HOST?.includes('/') ? undefined : HOST;
 }

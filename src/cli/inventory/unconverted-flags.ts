@@ -15,7 +15,7 @@ import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { playFlags, readPlayFlags } from './play-flags.js';
 import { useMeant } from './use-environment.js';
-import { findProject } from '../../ansible/environments/find-project.js';
+import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 
 export const unconvertedFlags = {
   ...playFlags,
@@ -55,8 +55,7 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   const request = { ...context, hasPassword: vault.length > 0 || options['run-sources'] };
   const located = options.recursive === true ? undefined : findEnvironment(recording, request);
   const isOpen = located?.ok === false && located.error.cause === 'nothing-named';
-  const project =
-    isOpen && options.searches && !options['run-sources'] ? findProject(system) : undefined;
+  const project = isOpen ? searchProject(system, options) : undefined;
   const guessed = project && useMeant(context, project);
   if (guessed !== undefined) return detectUnconverted(guessed, { ...options, searches: false });
   const environment = located?.ok === true ? located.value : undefined;
@@ -87,6 +86,11 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
     project,
     system: overlay(system, { readFile }),
   };
+}
+
+/** `--run-sources` is meant for the sources that the user knows of, so a search must not add any. */
+function searchProject(system: System, options: UnconvertedFlagValues): FoundProject | undefined {
+  return options.searches && !options['run-sources'] ? findProject(system) : undefined;
 }
 
 /** Reads the values of `-i` as one environment. Undefined unless exactly one of them is a typed inventory. */
