@@ -30,6 +30,11 @@ const two = {
   'inventories/staging/hosts': '[web]\nweb2 port=2\nboth\n',
 };
 const withCloud = { ...two, 'inventories/cloud/aws_ec2.yml': plugin };
+const besideTyped = {
+  ...naming('inventory.yaml,aws_ec2.yml'),
+  'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: web1}]\n',
+  'aws_ec2.yml': plugin,
+};
 const broken = { 'site.yml': play('{{ a( }}') };
 
 type Row = readonly [
@@ -59,6 +64,9 @@ const rows: readonly Row[] = [
   ['only a plugin', { ...naming('aws_ec2.yml'), 'aws_ec2.yml': plugin }, '', 1, 'import/needs-running', true],
   ['only a plugin', { ...naming('aws_ec2.yml'), 'aws_ec2.yml': plugin }, '--without-hosts', 0, 'hint'],
   ['a wrong -i', site, '--without-hosts -i gone', 1, '`gone` does not exist'],
+  ['an -i without an inventory', site, '--without-hosts -i .', 1, 'load/not-found'],
+  ['a plugin beside a typed inventory', besideTyped, '--strict', 1, 'import/needs-running'],
+  ['a plugin beside a typed inventory', besideTyped, '--strict --without-hosts', 0, 'hint'],
   ['a wrong second -i', two, '--without-hosts -i inventories/prod/hosts -i gone', 1, '`gone`'],
   ['nothing to check', { 'README.md': '' }, '--without-hosts', 1, 'load/not-found'],
 ];

@@ -83,6 +83,7 @@ export const lintCommand = defineCommand({
       dryRun: options['dry-run'],
       consumers: options.consumers.map((argument) => folderAt(context.system, argument)),
       strict: options.strict,
+      hasInventoryFlag: given.files.length > options.FILE.length,
       acceptsNoHosts: options['without-hosts'],
       format: options.format,
     };

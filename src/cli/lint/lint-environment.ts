@@ -36,7 +36,7 @@ export function lintEnvironment(member: Member, opened: Opened, settings: Settin
       member,
       opened,
       settings.acceptsNoHosts
-        ? acceptUnreadSources(inventory, member.environment, findings)
+        ? acceptUnreadSources(inventory.files.system, member.environment, findings)
         : findings,
       settings.strict,
     ),

@@ -28,12 +28,15 @@ import {
   openProjectsOf,
   type PlaybookChoice,
 } from '../../tools/lint/plays/open-project.js';
+import { acceptUnreadSources } from './lint-without-hosts.js';
 import { mergeOtherSources } from '../../tools/lint/other-sources.js';
 import { readConfiguredLevels } from '../../tools/lint/settings.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { applyStrict, summarize, type LintReport } from './lint-report.js';
 
 export interface TypedSettings extends PlaybookChoice {
+  /** True for `--without-hosts`. */
+  readonly acceptsNoHosts: boolean;
   readonly strict: boolean;
   readonly fix: boolean;
   readonly dryRun: boolean;
@@ -165,7 +168,7 @@ function peersOf(store: FileStore, paths: readonly string[]): RelatedInventories
 async function check(
   { system, peers }: Version,
   path: string,
-  { consumers, strict, dryRun, project, files, environment, reading }: TypedOptions,
+  { consumers, strict, dryRun, project, files, environment, reading, acceptsNoHosts }: TypedOptions,
   removed: Fixed['done'] | undefined,
 ): Promise<LintReport> {
   const resolution = peers?.resolve(path) ?? validatePath(system, path);
@@ -187,9 +190,10 @@ async function check(
     ...(others?.merged?.merged?.sourceFiles ?? []).map((source) => source.name),
   ].join(', ');
   const validated = withFileWarnings(system, resolution, reading.playbookDir);
+  const gaps = others?.gaps ?? [];
   const diagnostics = [
     ...withAllWarnings(findings, validated, project.levels),
-    ...(others?.gaps ?? []),
+    ...(environment && acceptsNoHosts ? acceptUnreadSources(system, environment, gaps) : gaps),
   ];
   const verb = dryRun ? 'would remove' : 'removed';
   const head = removed?.length ? `${verb} ${removed.length}; remaining: ` : 'nothing to remove; ';

@@ -8,7 +8,6 @@ import { describeSource, type Environment } from '../../ansible/environments/env
 import { exists, findProject } from '../../ansible/environments/find-project.js';
 import { listUnusualInventories } from '../../ansible/environments/find-environments.js';
 import type { Files } from '../../ansible/files/files.js';
-import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -102,7 +101,7 @@ function withHelp(error: Diagnostic, more: string): Diagnostic {
 
 /** Makes hints of the sources that would have to run, and of those that the settings name and that are missing. */
 export function acceptUnreadSources(
-  { files: { system } }: OpenInventory,
+  system: System,
   { origin, sources }: Environment,
   findings: readonly Diagnostic[],
 ): readonly Diagnostic[] {

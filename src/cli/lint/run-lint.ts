@@ -45,8 +45,8 @@ import { listNamed } from '../../ansible/environments/find-environment.js';
 
 export interface LintRequest extends CommandRequest, TypedSettings, Omit<Linted, 'context'> {
   readonly format: 'text' | 'json' | 'sarif' | 'github';
-  /** True for `--without-hosts`. */
-  readonly acceptsNoHosts: boolean;
+  /** True if the command line has `-i`. */
+  readonly hasInventoryFlag: boolean;
 }
 
 /** The maximum number of findings printed in one run. */
@@ -155,7 +155,8 @@ function lintWithoutInventory(
     return reportOnParts(system, parts, undefined, request);
   // What `-i` names must exist, and a folder without playbooks is probably the wrong one.
   const [folder] = folders;
-  const isPlain = !isNamed && !request.fix && failure.diagnostics.length === 1;
+  const isPlain =
+    !isNamed && !request.hasInventoryFlag && !request.fix && failure.diagnostics.length === 1;
   return isPlain && folder === runFolder(system) && hasPlaybooks(files, system.realPath(folder))
     ? lintOnlyPlaybooks(files, folder, failure, request)
     : addFindingsWithoutHosts(files, folders, failure, request);
