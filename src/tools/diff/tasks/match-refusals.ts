@@ -11,6 +11,9 @@ export interface Located {
 
 const maxContext = 200;
 
+/** A module is the same with or without it. */
+const ownCollection = /\bansible\.(?:builtin|legacy)\./g;
+
 function restOfLine({ source, start }: Span): string {
   return source.text.slice(start, start + maxContext).split('\n', 1)[0] ?? '';
 }
@@ -42,7 +45,7 @@ export function listUnmatched(
   let free = others;
   for (const markOf of marks) {
     const keyOf = ({ file, refusal }: Located): string =>
-      [file, refusal.message, markOf(refusal.span)].join('\n');
+      [file, refusal.message, markOf(refusal.span)].join('\n').replaceAll(ownCollection, '');
     const byKey = new Map(Array.from(groupedBy(free, keyOf), ([key, same]) => [key, [...same]]));
     unmatched = unmatched.filter((located) => byKey.get(keyOf(located))?.pop() === undefined);
     free = [...byKey.values()].flat();
