@@ -35,8 +35,12 @@ const plays = new Map<string, readonly [string, string]>([
   ...companyPlays(),
 ]);
 
-/** The messages of `show` for inventories whose upstreams are not applied; the others have none. */
+/** The messages of `show` for inventories with disabled hosts, or whose upstreams are not applied; the others have none. */
 const warnings = new Map([
+  [
+    'fleet/inventory.yaml',
+    'inventory-script: host `web03` is disabled: new disk, ticket 412\ninventory-script: 1 disabled host is left out; add --include-disabled to show it\n',
+  ],
   [
     'upstream/web/inventory.yaml',
     `upstream/web/inventory.yaml:10:3: warning: the upstream \`network\` has not been applied yet: \`${examples}/upstream/network/.inventory.state.json\` does not exist (run \`inventory-script -i upstream/network/inventory.yaml apply\`; until then, its values are unknown) [upstream/no-state]\n`,

@@ -39,11 +39,20 @@ export function createOwnerTest(
       user !== undefined &&
       !ownFolders.some((own) => isWithin(folder, own)) &&
       hasOwnInventory(all, folder) &&
+      (user === home || !isTypedOnly(all, folder)) &&
       !refersTo(all, user, folder)
     );
   };
   return (playbook) =>
     pathAndParents(dirname(playbook)).some((folder) => memo(verdicts, folder, isOther));
+}
+
+/** Released programs run the playbooks of such a folder with the typed inventories beside it. */
+function isTypedOnly({ system }: Files, folder: string): boolean {
+  return (
+    findFormat(system, [folder]) === 'typed' &&
+    system.kindOf(join(folder, 'group_vars')) === undefined
+  );
 }
 
 /** `roles` and `playbooks` are shared, whatever they hold. */

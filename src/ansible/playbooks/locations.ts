@@ -13,6 +13,7 @@ import type { Span } from '../../base/source/source.js';
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import {
   readAnsibleConfig,
+  skipsConfigIn,
   startWithConfig,
   type AnsibleConfig,
 } from '../../formats/ansible-config/read-config.js';
@@ -48,7 +49,10 @@ export function openPlaybookFolder(
   const nearest = (hasOwn ? [] : pathAndParents(path))
     .filter((folder) => isWithin(project.root, folder))
     .map((folder) => join(folder, 'ansible.cfg'))
-    .find((candidate) => system.kindOf(candidate) === 'file');
+    .find(
+      (candidate) =>
+        system.kindOf(candidate) === 'file' && !skipsConfigIn(system, dirname(candidate)),
+    );
   const config =
     nearest === undefined ? all.config() : readAnsibleConfig(startWithConfig(system, nearest));
   // A revision does not have a virtual environment that lies in the project.

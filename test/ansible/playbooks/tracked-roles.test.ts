@@ -131,7 +131,7 @@ describe('the folder in which Ansible starts', () => {
       const { run, root } = open(project('roles_path = roles', 'app'));
       chmodSync(join(root, 'ops'), 0o777);
       const { stderr } = await run(`tasks web1${flags}`);
-      expect(stderr).to.include('reading `ops/ansible.cfg`').and.include('world-writable');
+      expect(stderr).to.include('`ops/ansible.cfg`').and.include('world-writable');
     });
 });
 

@@ -49,7 +49,7 @@ const values: readonly LintRow[] = [
   [
     'an inventory line that plays in another folder see',
     { 'inventory/hosts': inline, 'group_vars/web.yml': value, 'plays/site.yml': play('tasks: []') },
-    [],
+    ['group_vars/web.yml:1 warning lint/unloaded-vars: no play loads'],
     'inventory/hosts',
   ],
   [

@@ -932,10 +932,9 @@ lint/lost-keyword:
 
 lint/disabled-host:
   cause: >-
-    A task is delegated to a disabled host, or a template names it in `hostvars`. Ansible does not know that host. It still runs
-    the task on a machine of that name, but without the address, user and jump host from the inventory. A variable that holds the
-    name is followed, but a loop is not. It is also reported if another source in `ansible.cfg` lists a disabled host, because
-    Ansible then gets it from there.
+    A task is delegated to a disabled host, or a template names it in `hostvars`. Ansible does not know that host, and still runs
+    the task on a machine of that name, but without the address, user and jump host from the inventory. It is also reported if
+    another source in `ansible.cfg` lists the host, because Ansible then gets it from there.
   example:
     inventory.yaml: |
       hosts: [{name: web1}, {name: db1, disabled: new disk}, {name: db2}]

@@ -315,8 +315,9 @@ resolve/transport-wins:
 
 resolve/transport-replaced:
   cause: >-
-    A transport of another kind replaces a lower one whole, and so drops something that decides which machine is reached: the
-    `proxy_jump` of a tag, or the address of an amended host. Or the `type` of a host replaces that of its tag.
+    A transport of another kind replaces a lower one whole, and drops something that matters. That is the `proxy_jump` of a tag,
+    the address of an amended host, or the options of a plugin whose name is spelled differently. Or the `type` of a host replaces
+    that of its tag.
   example: |
     tags:
       eu: {order: 10, transport: {type: ssh, proxy_jump: gate.example.org}}
