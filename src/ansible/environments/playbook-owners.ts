@@ -37,7 +37,7 @@ export function createOwnerTest(
     const user = findUser(folder);
     return (
       user !== undefined &&
-      !ownFolders.some((own) => isWithin(folder, own)) &&
+      !ownFolders.some((inUse) => isWithin(folder, inUse)) &&
       hasOwnInventory(all, folder) &&
       (user === home || !isTypedOnly(all, folder)) &&
       !refersTo(all, user, folder)

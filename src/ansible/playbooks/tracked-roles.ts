@@ -149,8 +149,7 @@ function isForeign({ all, system }: ProjectFiles, path: string, folder: Playbook
   const isOther = (parent: string): boolean =>
     system.kindOf(join(parent, 'ansible.cfg')) === 'file' ||
     (!folder.inventoryFolders.some((inUse) => isWithin(parent, system.realPath(inUse))) &&
-      (hasName(parent, /^test$/) ||
-        (!/^(?:roles|playbooks)$/.test(basename(parent)) && hasOwnInventory(all, parent))));
+      (hasName(parent, /^test$/) || hasOwnInventory(all, parent)));
   return pathAndParents(dirname(path))
     .filter((parent) => !ownFolders.some((inUse) => isWithin(parent, inUse)))
     .some((parent) => all.keep(folder, parent, () => isOther(parent)));

@@ -9,6 +9,7 @@ import {
 } from '../../ansible/environments/configured-sources.js';
 import { isMixed, type Environment } from '../../ansible/environments/environment.js';
 import type { FoundProject } from '../../ansible/environments/find-project.js';
+import { withDisabled } from '../../inventory/model/disabled-hosts.js';
 import { validatePath } from '../../pipeline.js';
 
 /** Empty if any environment cannot be read whole, or if the default one is missing, since that may have the host too. */
@@ -29,9 +30,7 @@ export async function listInventoriesWith(
     // This way reads no state.
     if (typed !== undefined && other === undefined && !isMixed(environment)) {
       const { valid, loaded } = validatePath(system, typed);
-      return valid
-        ? (loaded.inventory.allHosts ?? loaded.inventory.hosts).map(({ name }) => name)
-        : undefined;
+      return valid ? withDisabled(loaded.inventory).hosts.map(({ name }) => name) : undefined;
     }
     const playbookDir = options.playbookDir ?? findPlaybookFolder(analysis.files, environment);
     const { value } = await analysis.open(environment, {

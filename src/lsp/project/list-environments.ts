@@ -57,7 +57,8 @@ export async function searchEnvironments(
   const ignoredBy = new Map<string, readonly Environment[]>();
   const findIgnored = (files: Files, path: string): readonly Environment[] => {
     const root = roots.find((folder) => isWithin(folder, path));
-    if (root === undefined || searched.some((own) => hasFile(files, own, path))) return [];
+    if (root === undefined || searched.some((environment) => hasFile(files, environment, path)))
+      return [];
     const beside = searchBeside(files, root, path, searched).filter(
       (other) =>
         mayUse(files, other, path) && other.sources.some((source) => !unignored.has(source)),

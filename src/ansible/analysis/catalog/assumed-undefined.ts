@@ -35,9 +35,9 @@ export function findGate(catalog: Catalog, step: Step, host: string): TaskStep |
 /** The unset names that a skipped task reads in its conditions or its loop, if values for them could make it run. */
 export function listUnsetNames(catalog: Catalog, step: TaskStep, host: string): readonly string[] {
   const { keep, sharing } = step.run.interpreter;
-  return keep(step, listUnsetNames, () => sharing.share((one) => tryAnyValues(catalog, step, one)))(
-    host,
-  );
+  return keep(step, listUnsetNames, () =>
+    sharing.share((triedHost) => tryAnyValues(catalog, step, triedHost)),
+  )(host);
 }
 
 function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): readonly string[] {
