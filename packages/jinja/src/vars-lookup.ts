@@ -1,4 +1,4 @@
-/** The lookup `vars`, which reads variables by their names. It is the only lookup that needs nothing but variables. */
+/** The lookups that need nothing but variables: `vars`, which reads them by their names, and `varnames` for a whole name. */
 import { getAttribute } from './access.js';
 import type { BoundArguments } from './bind.js';
 import { truthy } from './compare.js';
@@ -14,10 +14,21 @@ import { isUndefined, list, undefinedValue, type Raw, type Value } from './value
 export function lookUpVars(run: Run, args: BoundArguments, wantsList: boolean): Value | undefined {
   const { readVariable } = run;
   const [plugin, ...terms] = args.rest;
-  if (readVariable === undefined || typeof plugin !== 'string' || shortName(plugin) !== 'vars')
-    return undefined;
+  if (readVariable === undefined || typeof plugin !== 'string') return undefined;
   const isList = wantsList || truthy(args.named.get('wantlist') ?? false);
   const names = terms.filter((term) => typeof term === 'string');
+  if (searchesWholeNames(plugin, terms)) {
+    const found = names
+      .map((term) => term.slice(1, -1))
+      .filter((name) => {
+        const value = readVariable(name, true);
+        // A value that only a run decides may also be missing, and stops the evaluation here.
+        if (value !== undefined) force(run, value);
+        return value !== undefined;
+      });
+    return isList ? list(found) : unwrap(found);
+  }
+  if (shortName(plugin) !== 'vars') return undefined;
   // Whether a name is evaluated again depends on where its text comes from, and `omit` on the version.
   if (names.some((name) => holdsTemplate(name) || name === 'omit')) return undefined;
   if (names.length < terms.length) {
@@ -32,6 +43,17 @@ export function lookUpVars(run: Run, args: BoundArguments, wantsList: boolean): 
     return fallback ?? undefinedValue(`'${name}' is undefined`, { name, subject: name });
   });
   return isList ? list(values) : unwrap(values.map((value) => force(run, value)));
+}
+
+/** Whether a lookup is like `lookup('varnames', '^port$')`. Any other pattern may also fit facts, which only a run lists. */
+export function searchesWholeNames(
+  plugin: string,
+  terms: readonly unknown[],
+): boolean {
+  return (
+    shortName(plugin) === 'varnames' &&
+    terms.every((term) => typeof term === 'string' && /^\^(?!omit\$)\w+\$$/.test(term))
+  );
 }
 
 /** What a term can read. The names that the template around it sets are not among them. */

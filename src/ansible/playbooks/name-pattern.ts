@@ -1,4 +1,5 @@
 /** What the fixed text of a templated name says about its result, without evaluating it. */
+import { posix } from 'node:path';
 import { codeRanges } from '../../inventory/expr/scan-jinja.js';
 
 /** The fixed parts of a name. Any text may stand between two parts, so a plain name has one. */
@@ -50,4 +51,22 @@ export function fitsPattern(pattern: NamePattern, name: string): boolean {
     offset = index + part.length;
   }
   return name.length - last.length >= offset && name.endsWith(last);
+}
+
+/**
+ * Whether the name of a file, in which each template stands for any text, may lead to a real path. A relative
+ * name may start in any folder. `realPath` resolves the links in the folders that an absolute name starts with.
+ */
+export function mayNamePath(
+  name: string,
+  path: string,
+  realPath: (folder: string) => string,
+): boolean {
+  const text = posix.normalize(replaceTemplates(name, () => wildcard)).replace(/\/$/, '');
+  if (!text.startsWith('/')) {
+    const end = text.replace(/^(?:(?:~[^/]*|\.\.?)(?:\/|$))+/, '');
+    return end === '' || fitsPattern(`${wildcard}/${end}`.split(wildcard), path);
+  }
+  const folder = text.slice(0, (text.split(wildcard)[0] ?? '').lastIndexOf('/') + 1);
+  return fitsPattern(posix.join(realPath(folder), text.slice(folder.length)).split(wildcard), path);
 }

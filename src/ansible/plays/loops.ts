@@ -141,6 +141,8 @@ export interface Iteration extends Pick<Pass<Node>, 'index' | 'gap' | 'limit'> {
   readonly isShuffled?: boolean;
 }
 
+export const maxIterations = 500;
+
 const withoutLoop: readonly Iteration[] = [{ index: 0, isGuess: false }];
 
 export function listIterations(step: TaskStep, ofTask: Variables): readonly Iteration[] {
@@ -167,7 +169,7 @@ export function listIterations(step: TaskStep, ofTask: Variables): readonly Iter
         list !== undefined && originOfResult(list)?.notes.includes(setOrderNote) === true;
       return list && itemsOf(list).map((item) => ({ item }));
     },
-    maxItems: 500,
+    maxItems: maxIterations,
     anyItem: () => undecidedAt(written),
     scalar: (value) => nodeOfResult(value, written) ?? undecidedAt(written),
     list: (items) => ({ ...spanOf(written), kind: 'list', items }),

@@ -26,9 +26,12 @@ import { keyOfNames, setsAny, type Names, type PlayLayer, type Stack } from './w
 
 export interface Question extends Viewpoint {
   readonly names: Names;
-  /** `value`: only what decides it. `layers`: also the values that it replaces. `certain`: it may leave
-   * out what only may apply. `written`: nothing that a task writes. */
-  readonly wants: 'value' | 'layers' | 'certain' | 'written';
+  /**
+   * - `value`: only what decides it. `options`: all that may win, even below a value that is not known.
+   * - `layers`: also the values that it replaces.
+   * - `certain`: it may leave out what only may apply. `written`: nothing that a task writes.
+   */
+  readonly wants: 'value' | 'options' | 'layers' | 'certain' | 'written';
 }
 
 /** `include_vars`, and above it `set_fact` and `register`. */
@@ -194,7 +197,7 @@ export function findExposures(run: PlayRun, names: Names): readonly Write<Exposu
   return list.writes;
 }
 
-function isWinner({ condition, hidesLower, combines }: PlayLayer): boolean {
+export function isWinner({ condition, hidesLower, combines }: PlayLayer): boolean {
   return combines === 'replace' && (condition === undefined || hidesLower === true);
 }
 
@@ -226,13 +229,14 @@ function listLoaded(writes: readonly Write<Stack>[], question: Question): readon
   const isUnread = writes === step.run.state.unread;
   const layers = new Set<PlayLayer>();
   const seen = new Set<Stack>();
+  const endsAtWinner = wants === 'value' || wants === 'options';
   visitChanges(writes, question, (stack, isCertain) => {
     if (!isCertain && seen.size === seen.add(stack).size) return false;
-    const unknown = wants === 'value' ? stack.giveUp?.(names?.[0] ?? '') : undefined;
+    const unknown = endsAtWinner ? stack.giveUp?.(names?.[0] ?? '') : undefined;
     if (unknown !== undefined) return layers.add(unknown).size > 0;
     const own = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));
     for (const layer of own.toReversed()) layers.add(layer);
-    if (wants === 'value')
+    if (endsAtWinner)
       return isUnread || own.some((layer) => isWinner(layer) && !layer.isUnread);
     return names?.length === 1 && !isUnread && layers.size >= maxWrites;
   });
@@ -256,7 +260,7 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
       return false;
     }
     if (wants === 'value') return isWinner(seen) || seen.result?.kind === 'unknown';
-    return layers.size >= maxWrites;
+    return wants === 'options' ? isWinner(seen) : layers.size >= maxWrites;
   };
   // An answer about many variables does without the values that they replace.
   const isSettled = (write: Write<PlayLayer>): boolean => {

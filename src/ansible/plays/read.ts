@@ -18,6 +18,7 @@ import {
   aboveInventory,
   askInventory,
   belowInventory,
+  isWinner,
   listUnread,
   readMagic,
   readRanks,
@@ -36,6 +37,15 @@ export function read(viewpoint: Viewpoint, name: string): Value {
   return value === notSet && mayBeComputed(viewpoint.step, name)
     ? unknownValue('input', viewpoint.step.node)
     : value;
+}
+
+/** The layers that may give a variable its value, lowest first. Files that were not read are left out. */
+export function listPossibleLayers({ step, host }: Viewpoint, name: string): readonly PlayLayer[] {
+  step.run.namesRead.add(name);
+  const layers = allRanks
+    .flatMap((rank) => rank({ step, host, names: [name], wants: 'options' }))
+    .filter(({ isUnread }) => isUnread !== true);
+  return layers.slice(Math.max(layers.findLastIndex(isWinner), 0));
 }
 
 /** What Ansible gives a name that nothing sets. Undefined if that is not known, as for the address of a delegated task. */

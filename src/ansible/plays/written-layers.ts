@@ -23,6 +23,8 @@ export interface PlayLayer extends Layer, Pick<VarsSource, 'condition' | 'gap' |
   readonly written?: MapNode;
   /** The files that its one variable may hold, for `include_vars` with a `name`. */
   readonly holds?: readonly string[];
+  /** True if the variable holds exactly one of these files, and only a run knows which. */
+  readonly holdsOneFile?: boolean;
 }
 
 /** The variables that a question is about; undefined for all. */

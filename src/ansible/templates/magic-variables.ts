@@ -22,9 +22,16 @@ export interface Situation<Names> {
   /** Takes the place of the folders of these files. */
   readonly inventoryFolders?: readonly string[] | undefined;
   readonly playbookDir: string | undefined;
-  readonly role?: { readonly path: string; readonly name: string | undefined } | undefined;
+  readonly role?: RoleSituation | undefined;
   readonly play?: PlaySituation<Names> | undefined;
   readonly flags?: CommandLine | undefined;
+}
+
+interface RoleSituation {
+  readonly path: string;
+  /** Without its collection. */
+  readonly name: string;
+  readonly collection: string | undefined;
 }
 
 /** The names of roles include their collections. */
@@ -32,7 +39,7 @@ export interface PlaySituation<Names> {
   readonly name: () => string | undefined;
   readonly hosts: () => Names | undefined;
   readonly role: () => string | undefined;
-  readonly parentRoles: () => readonly string[] | undefined;
+  readonly parentRoles: () => readonly Pick<RoleSituation, 'name' | 'path'>[] | undefined;
 }
 
 interface CommandLine {
@@ -75,8 +82,10 @@ const readPlayHosts: MagicVariable = ({ play }) => play?.hosts();
 const ofTask: Readonly<Record<string, MagicVariable>> = {
   role_path: ({ role }) => role?.path,
   role_name: ({ role }) => role?.name,
+  ansible_collection_name: ({ role }) => role?.collection,
   ansible_role_name: ({ play }) => play?.role(),
-  ansible_parent_role_names: ({ play }) => play?.parentRoles(),
+  ansible_parent_role_names: ({ play }) => play?.parentRoles()?.map(({ name }) => name),
+  ansible_parent_role_paths: ({ play }) => play?.parentRoles()?.map(({ path }) => path),
   ansible_play_name: ({ play }) => play?.name(),
   ...Object.fromEntries(playHosts.map((name) => [name, readPlayHosts])),
 };

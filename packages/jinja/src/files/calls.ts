@@ -6,7 +6,7 @@ import { shortName } from '../registry.js';
 import { force, requireDefined, type Arguments } from '../run.js';
 import { holdsTemplate } from '../template-markers.js';
 import { dictOf, isDict, list, type Callable, type Raw, type Value } from '../values.js';
-import { unwrap } from '../vars-lookup.js';
+import { searchesWholeNames, unwrap } from '../vars-lookup.js';
 import { noteValue } from './capture.js';
 import { joinSegments, type Frame } from './frame.js';
 import { listItems } from './list-items.js';
@@ -37,7 +37,7 @@ export function callInFile(frame: Frame, callee: Callable, args: Arguments): Val
 function lookUp(frame: Frame, callee: Callable, args: Arguments): Value | undefined {
   const [given, ...written] = args.positional;
   const plugin = typeof given === 'string' ? shortName(given) : 'vars';
-  if (plugin === 'vars') return undefined;
+  if (plugin === 'vars' || searchesWholeNames(plugin, written)) return undefined;
   const terms = written.map((term) => fillTerm(frame, requireDefined(term)));
   const wantsList = callee.name !== 'lookup' || truthy(args.named.get('wantlist') ?? false);
   const isText = plugin === 'file' || plugin === 'template';

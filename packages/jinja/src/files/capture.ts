@@ -9,6 +9,7 @@ import { truthy } from '../compare.js';
 import { spend } from '../limits.js';
 import type { Node } from '../nodes.js';
 import { partsOf } from '../parts.js';
+import { shortName } from '../registry.js';
 import { deeper, repr } from '../repr.js';
 import { force, requireDefined } from '../run.js';
 import {
@@ -21,6 +22,7 @@ import {
   type Unknown,
   type Value,
 } from '../values.js';
+import { searchesWholeNames } from '../vars-lookup.js';
 import { isMutation, type Mutations } from './mutations.js';
 import { isName, mayReadMore, operationOf, readSelection, withShortName } from './operations.js';
 import {
@@ -166,9 +168,23 @@ function reduce(context: Context, node: Node): Input {
   const { callee } = node;
   if (isMutation(callee))
     context.mutations.giveUp(attempt(context, () => evaluateNode(context, callee.object)));
-  if (mayReadMore(node, read)) context.host.inputs().push(anything);
+  if (mayReadMore(node, read) && !readsOneVariable(context, node)) context.host.inputs().push(anything);
   // A macro or a lookup reads more than its arguments.
   return formula(operationOf(node), [...parts, read]);
+}
+
+/** Whether a lookup names the one variable that it reads, as `lookup('vars', 'port')` does. */
+function readsOneVariable(context: Context, { args }: Extract<Node, { type: 'call' }>): boolean {
+  const [plugin, term, other] = args.positional;
+  if (plugin?.type !== 'constant' || term === undefined || other || args.star) return false;
+  const kind = shortName(String(plugin.value));
+  if (kind !== 'vars' && kind !== 'varnames') return false;
+  // An option that is not known stops the call before it has read the variable.
+  if (args.starStar || !args.named.every(({ value }) => tryValue(context, value))) return false;
+  const name = tryValue(context, term)?.value;
+  return kind === 'vars'
+    ? typeof name === 'string' && /^\w+$/.test(name)
+    : searchesWholeNames(kind, [name]);
 }
 
 function readsAnything(context: Context, node: Node): Input {

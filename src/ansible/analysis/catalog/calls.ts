@@ -307,6 +307,7 @@ function makeCall(
         ...renderer,
         ...pass,
         step,
+        host: job.host,
         args,
         target,
         notifies,

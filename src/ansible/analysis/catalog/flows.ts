@@ -10,10 +10,12 @@ import type { TextTest } from '../../playbooks/project-files.js';
 import { listAssigned, listRegistered, isOptional, type Task } from '../../playbooks/tasks.js';
 import { takesCommand } from '../../playbooks/written-call.js';
 import { noHost } from '../../plays/hosts.js';
+import { findMapLoop, readMapLoop } from '../../plays/map-loops.js';
+import { listPossibleSources } from '../../plays/possible-sources.js';
 import { listVarsFiles, listPlayVars } from '../../plays/play-vars.js';
 import { hasFlag } from '../../plays/conditions.js';
 import { countWrites } from '../../plays/state.js';
-import type { Step } from '../../plays/trace.js';
+import type { Step, TaskStep } from '../../plays/trace.js';
 import { listArriving } from '../../plays/writes.js';
 import type { PlayLayer, Stack } from '../../plays/written-layers.js';
 import { containsTemplate } from '../../templates/convert-value.js';
@@ -183,17 +185,29 @@ function listSourceWords(step: Step, task: Task): Words {
 
 /** The templates that a computed `src` names on any host. Undefined if it may name others. */
 function resolveSources(step: Step): readonly string[] | undefined {
-  const { share, classify } = step.run.interpreter.sharing;
-  const results = [
-    ...classify(
-      share((host) => listNamedFiles(step, host)),
-      () => listArriving(step),
-    ).keys(),
-  ];
-  return results.some(({ isOpen }) => isOpen)
-    ? undefined
-    : [...new Set(results.flatMap(({ paths }) => paths))];
+  return joinForHosts(step, (host) => {
+    const possible = listPossibleSources(step as TaskStep, host);
+    if (possible?.length) return possible;
+    const { paths, isOpen } = listNamedFiles(step, host);
+    return isOpen ? undefined : paths;
+  });
 }
+
+/** All names that a list has for any host that gets to a step. Undefined if it is undefined for one. */
+function joinForHosts(step: Step, list: (host: string) => Words | undefined): Words | undefined {
+  const { share, classify } = step.run.interpreter.sharing;
+  const lists = [...classify(share(list), () => listArriving(step)).keys()];
+  return lists.every((names) => names !== undefined) ? [...new Set(lists.flat())] : undefined;
+}
+
+/** The variables that a loop over a map may set. Undefined for any other task. */
+const listLoopFacts = oncePerObject((step: Step): Words | undefined => {
+  if (step.task === undefined || readMapLoop(step.task) === undefined) return undefined;
+  return joinForHosts(step, (host) => {
+    const loop = findMapLoop(step, host);
+    return loop && [...loop.keys.keys()];
+  });
+});
 
 export interface Writes {
   /** The variables that later steps see differently if this one differs. */
@@ -207,10 +221,11 @@ export interface Writes {
 export const listWrites = oncePerObject((step: Step): Writes => {
   const { task, use, kind, node } = step;
   const action = task?.action ?? '';
-  const facts = task && action === 'set_fact' ? listAssigned(task).map(({ key }) => key) : [];
+  const assigned = task && action === 'set_fact' ? listAssigned(task) : [];
+  const facts = listLoopFacts(step) ?? assigned.map(({ key }) => key);
   const isOpen =
     facts.some(isTemplated) ||
-    (action === 'set_fact' && facts.length === 0) ||
+    (action === 'set_fact' && assigned.length === 0) ||
     listStacks(step).some(({ paths }) => paths);
   const steersRun =
     isOpen ||

@@ -6,9 +6,10 @@ import type { Raw } from '../../../inventory/expr/expressions.js';
 import { inputsOf, isTemplateOption } from '../../../inventory/expr/template-files.js';
 import { textOf } from '../../playbooks/fields.js';
 import { locate } from '../../playbooks/locate-files.js';
-import { hasFixedText, toPattern } from '../../playbooks/name-pattern.js';
+import { hasFixedText, mayNamePath, toPattern } from '../../playbooks/name-pattern.js';
 import { readsOnlyFacts } from '../../playbooks/resolve-name.js';
 import { placeOf } from '../../plays/find-files.js';
+import { listPossibleSources } from '../../plays/possible-sources.js';
 import type { Step, TaskStep } from '../../plays/trace.js';
 import { unknownFor } from '../../templates/convert-value.js';
 import type { TemplateScope } from '../../templates/scopes.js';
@@ -43,6 +44,7 @@ export function writesFiles(step: Step): step is TaskStep {
 export interface WriteJob
   extends Renderer, Pick<FileWrite, 'conditions' | 'notifies' | 'isPrivate' | 'isUnlogged'> {
   readonly step: TaskStep;
+  readonly host: string;
   readonly scope: TemplateScope;
   /** The variables that beat all others in `scope`. */
   readonly locals: Map<string, Raw>;
@@ -167,10 +169,7 @@ function listOrigins(
   const isKnown = name === knownText(src);
   const inFolder = (source: string): string =>
     usualFolder.test(path) ? posix.join(path, basename(source)) : path;
-  const located =
-    isKnown || isWorthSearching(src, name)
-      ? locate(placeOf(step), isTemplate ? 'templates' : 'files', name).paths
-      : [];
+  const located = locateSource(job, src, name);
   const paths = located.filter(sources.mayRead);
   if (paths.length === 0) {
     const isMissing =
@@ -202,6 +201,21 @@ function listOrigins(
       read: () => copyFile(job, file),
     }));
   });
+}
+
+/** The file that `src` names, or its candidates. `name` is its text, with a template for each hole. */
+function locateSource(
+  { step, host }: WriteJob,
+  src: readonly Segment[],
+  name: string,
+): readonly string[] {
+  const isKnown = name === knownText(src);
+  const possible = isKnown ? undefined : listPossibleSources(step, host);
+  if (possible !== undefined)
+    return possible.filter((path) => mayNamePath(name, path, (folder) => folder));
+  return isKnown || isWorthSearching(src, name)
+    ? locate(placeOf(step), step.task.action === 'template' ? 'templates' : 'files', name).paths
+    : [];
 }
 
 /** The files that fit a name are its candidates only if it has fixed text, or if a fact is all that it lacks. */

@@ -19,7 +19,7 @@ import { isInclude, findLoop } from '../../playbooks/tasks.js';
 import { optionsOf, type Value } from '../../playbooks/value.js';
 import { hasFlag } from '../../plays/conditions.js';
 import { recipeOf, type Recipe } from '../../plays/recipes.js';
-import type { Step, Viewpoint } from '../../plays/trace.js';
+import type { Step } from '../../plays/trace.js';
 import {
   deferred,
   unknownFor,
@@ -33,7 +33,7 @@ import type { TemplateScope } from '../../templates/scopes.js';
 import type { Engine } from './engine.js';
 import { knownText, type Inputs } from './model.js';
 import { readItems, type LoopReader } from './read-items.js';
-import { traceTask, traceVariable, type Tracer } from './trace-writers.js';
+import { traceTask, traceVariable, type Tools, type Tracer } from './trace-writers.js';
 
 /** Each task behind a value takes two levels. Deeper ones may read anything. */
 const maxDepth = 12;
@@ -88,7 +88,7 @@ function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () =>
 
 export function createTracer(
   engine: Engine,
-  open: (viewpoint: Viewpoint) => TemplateScope,
+  open: Tools['open'],
 ): Tracer {
   const traced = new Map<Step, Map<string, Inputs>>();
 

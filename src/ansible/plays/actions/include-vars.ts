@@ -97,9 +97,12 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
   if (holder.reach !== 'known')
     return { iteration, isKnown, unread: toUnread(noteOpenName(step, name)) };
   const isFound = isKnown && paths.length > 0 && gap === undefined;
-  const loaded = keep(node, [kind, holder.text, isFound, ...paths].join('\n'), (): Stack => {
+  const holdsOneFile =
+    !isFound && gap === undefined && !nodeAt(args, 'dir') && !nodeAt(args, 'hash_behaviour');
+  const key = [kind, holder.text, isFound, holdsOneFile, ...paths].join('\n');
+  const loaded = keep(node, key, (): Stack => {
     const list = once(() => [
-      { ...toHolder(step, holder.text, isFound ? files(undefined) : undefined), holds: paths },
+      { ...toHolder(step, holder.text, isFound ? files(undefined) : undefined), holds: paths, holdsOneFile },
     ]);
     return (names) => (names?.includes(holder.text) === false ? [] : list());
   });

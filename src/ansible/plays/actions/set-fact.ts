@@ -24,6 +24,7 @@ import { setOrderNote } from '../../templates/set-order.js';
 import { noteComputedArguments } from '../computed-names.js';
 import { findEntryDoubts, ownDoubt, withDoubt, hasFlag } from '../conditions.js';
 import { findDoubtsIn, listIterations, overlayOf, type Iteration } from '../loops.js';
+import { listPossibleIterations } from '../map-loops.js';
 import { variablesAt } from '../read.js';
 import { withRecipe } from '../recipes.js';
 import type { Condition, Effect, TaskStep } from '../trace.js';
@@ -88,7 +89,9 @@ function assignAll(
     if (fact?.doubts.includes(ownDoubt) !== true) return fact?.value;
     return oneOf([fact.value, outer.read(name)], fact.entry);
   };
-  for (const iteration of listIterations(step, outer)) {
+  const iterations = listIterations(step, outer);
+  const possible = iterations[0]?.anyItem && listPossibleIterations(step, host);
+  for (const iteration of possible ?? iterations) {
     const readItem = overlayOf(iteration);
     const overlay = (name: string): Value | undefined => {
       const mayBeSet = (key: string): boolean => mayBe(key, name);

@@ -1,6 +1,7 @@
 /** Why a call that looks the same on both sides may differ: a part of it was not read, and a change can reach that. */
 import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { mayReadFile } from '../../../ansible/analysis/catalog/open-sources.js';
 import { listUnrendered } from '../../../ansible/analysis/catalog/unknown.js';
 import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
 import { mapBoth, type Both } from '../both.js';
@@ -49,6 +50,10 @@ export function listSuspects(
     return values.old !== values.new;
   };
   const names = findDiffering(edited, () => [...spread.variables].filter(isReached), differs);
+  const mayRead = (name: string): boolean => {
+    const paths = around.files.find((file) => [file.name, `./${file.name}`].includes(name))?.paths;
+    return !paths || mayReadFile(calls.new, paths.new) || mayReadFile(calls.old, paths.old);
+  };
   const files = all.filter(({ kind, role, name }) =>
     calls.new.gap
       ? kind === 'file' &&
@@ -57,7 +62,7 @@ export function listSuspects(
           (file) =>
             file.name === name && file.kind !== 'playbook' && file.listHosts().includes(host),
         )
-      : kind === 'file' || (kind === 'near file' && isCodeUnread),
+      : (kind === 'file' || (kind === 'near file' && isCodeUnread)) && mayRead(name),
   );
   const ofOthers = calls.new.gap
     ? []

@@ -1,0 +1,41 @@
+/** Which files a `template` or `copy` may read, if its source was not found. */
+import { dirname } from 'node:path';
+import { mayNamePath } from '../../playbooks/name-pattern.js';
+import { walkProject } from '../../playbooks/project-walk.js';
+import { classifyPath } from '../../files/path-kind.js';
+import { segmentsOf } from '../host-files/arguments.js';
+import { nameOf } from '../host-files/contents.js';
+import { isOpaque } from './compared-calls.js';
+import type { Call } from './model.js';
+import { nearFile, wordOfPath, wordsIn } from './words.js';
+
+/**
+ * Whether the unknown parts of a call may read the file at a real path. The answer is no only if the source is
+ * all that is unknown, and its known part rules the file out: `{{ build.path }}/app.tar` is never `motd.j2`.
+ */
+export function mayReadFile(call: Call, path: string): boolean {
+  const { step, args, files } = call;
+  const src = segmentsOf(args.get('src'));
+  const lacksSource = files.length > 0 && files.every(({ source }) => source === undefined);
+  if (src === undefined || !lacksSource || isOpaque({ ...call, files: [] })) return true;
+  const { project, keep } = step.run.interpreter;
+  const name = nameOf(src, () => '{{ x }}');
+  const fits = (other: string): boolean =>
+    mayNamePath(name, other, (folder) => project.files.system.realPath(folder));
+  // `copy` also takes a folder.
+  if (step.task?.action === 'copy') return listWithFolders(path).some(fits);
+  if (fits(path)) return true;
+  // A template that fits may include the file.
+  const words = keep(step, `words of ${name}`, () => {
+    const roles = [undefined, ...[step.use, ...step.parents].map((use) => use?.role.path)];
+    const templates = walkProject(project.files.all, project.root).files.filter(
+      (other) => fits(other) && roles.includes(classifyPath(project, other).role),
+    );
+    return new Set(templates.flatMap((template) => wordsIn(project).ofTemplate(template)));
+  });
+  return words.has(wordOfPath(path)) || words.has(nearFile);
+}
+
+function listWithFolders(path: string): readonly string[] {
+  return dirname(path) === path ? [] : [path, ...listWithFolders(dirname(path))];
+}

@@ -1,0 +1,106 @@
+/**
+ * A `set_fact` that turns the keys of a map into variables, as roles do with the file of an operating system:
+ *
+ *     - include_vars: {file: "{{ ansible_os_family }}.yml", name: os_vars}
+ *     - set_fact: {"{{ item.key }}": "{{ item.value }}"}
+ *       with_dict: "{{ os_vars }}"
+ *
+ * Only a run knows which map it gets, but the task can set no name that none of them has.
+ */
+import { oncePerObject } from '../../base/data/memo.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { stringsIn, textOf } from '../playbooks/fields.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
+import { keyOfValue, mapAt, textAt, undecidedAt } from '../playbooks/nodes.js';
+import { resolveOne } from '../playbooks/resolve-name.js';
+import { findLoop, listAssigned, type Task } from '../playbooks/tasks.js';
+import { nodeOf } from '../playbooks/value.js';
+import { listLoopNames, maxIterations, withItem, type Iteration } from './loops.js';
+import { listPossibleValues } from './possible-values.js';
+import { variablesAt } from './read.js';
+import type { Step } from './trace.js';
+
+interface WrittenLoop {
+  /** The variable that holds the map. */
+  readonly holder: string;
+  readonly itemName: string;
+  /** The one argument of the task. */
+  readonly assignment: Entry;
+}
+
+export interface MapLoop extends WrittenLoop {
+  /** The maps that the loop may get. */
+  readonly maps: readonly MapNode[];
+  /** For each variable that the task may set, the key that it comes from. */
+  readonly keys: ReadonlyMap<string, string>;
+}
+
+/** Undefined for any other task, and if the maps or the names cannot be listed. */
+export function findMapLoop(step: Step, host: string): MapLoop | undefined {
+  const written = step.task && readMapLoop(step.task);
+  if (written === undefined) return undefined;
+  const { keep, sharing } = step.run.interpreter;
+  return keep(step, findMapLoop, () => sharing.share((asked) => listKeys(step, asked, written)))(
+    host,
+  );
+}
+
+/** Without white space: `{{os_vars}}`, `{{os_vars|default({})}}` or `{{os_vars|dict2items}}`. */
+const loopOverMap =
+  /^\{\{(\w+)(?:\|(?:d|default)\(\{\}\))?(\|(?:ansible\.builtin\.)?dict2items(?:\|list)?)?\}\}$/;
+
+export const readMapLoop = oncePerObject((task: Task): WrittenLoop | undefined => {
+  const loop = task.action === 'set_fact' ? findLoop(task) : undefined;
+  if (loop === undefined) return undefined;
+  const [, holder, toItems] = loopOverMap.exec(textOf(loop.value)?.replaceAll(/\s/g, '') ?? '') ?? [];
+  const keywords = toItems ? ['loop', 'with_items'] : ['with_dict', 'with_ansible.builtin.dict'];
+  if (holder === undefined || !keywords.includes(loop.key)) return undefined;
+  const [itemName, indexName] = listLoopNames(task);
+  const [assignment, other] = listAssigned(task);
+  if (itemName === undefined || indexName !== undefined || other !== undefined) return undefined;
+  return assignment && isTemplated(assignment.key) ? { holder, itemName, assignment } : undefined;
+});
+
+function listKeys(step: Step, host: string, loop: WrittenLoop): MapLoop | undefined {
+  const possible = listPossibleValues({ step, host }, loop.holder);
+  if (possible?.every((value) => value.step === step) !== true) return undefined;
+  const values = possible.map(({ node }) => node);
+  const isPlainMap = (node: Node): node is MapNode => node.kind === 'map' && !isSensitive(node);
+  if (!values.every(isPlainMap)) return undefined;
+  const allKeys = new Set(values.flatMap(({ entries }) => entries.map(({ key }) => key)));
+  if (allKeys.size > maxIterations) return undefined;
+  const variables = variablesAt({ step, host });
+  const words = new Set(stringsIn([step.node]).join().match(/(?<![\w.])\w+/g));
+  const keys = new Map<string, string>();
+  for (const key of allKeys) {
+    const withKey = withItem(variables, toIteration(loop, key, undecidedAt(step.node)));
+    const { text: name, reach } = resolveOne(withKey, loop.assignment.key, loop.assignment);
+    // If one item may read or replace what another sets, the order of each map would count.
+    if (reach !== 'known' || words.has(name) || keys.has(name)) return undefined;
+    keys.set(name, key);
+  }
+  return { ...loop, maps: values, keys };
+}
+
+/** One iteration for each value that a key may have. Any of them may be missing in a run. */
+export function listPossibleIterations(step: Step, host: string): readonly Iteration[] | undefined {
+  const loop = findMapLoop(step, host);
+  if (loop === undefined) return undefined;
+  const variables = variablesAt({ step, host });
+  const entries = loop.maps.flatMap((map) => map.entries);
+  const distinct = new Map(entries.map((entry) => [entry.key + keyOfValue(entry.value), entry]));
+  const mergesMaps = step.run.interpreter.layers.combines === 'merge';
+  return Array.from(distinct.values(), ({ key, value }) => {
+    const result = mergesMaps && value.kind === 'map' ? undefined : nodeOf(variables.compute(value));
+    return toIteration(loop, key, result ?? undecidedAt(value));
+  });
+}
+
+function toIteration({ itemName }: WrittenLoop, key: string, value: Node): Iteration {
+  const item = mapAt(value, [
+    ['key', textAt(value, key)],
+    ['value', value],
+  ]);
+  return { index: 0, isGuess: true, vars: mapAt(value, [[itemName, item]]) };
+}

@@ -1,0 +1,46 @@
+/**
+ * Lists the values that a variable may have, as they are written. It goes further than `read`, which gives up
+ * if there are many, or if one of them is not known.
+ */
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { mapAt } from '../playbooks/nodes.js';
+import { knownValue, optionsOf } from '../playbooks/value.js';
+import { listPossibleLayers } from './read.js';
+import { recipeOf } from './recipes.js';
+import type { Step, Viewpoint } from './trace.js';
+import type { PlayLayer } from './written-layers.js';
+
+export interface PossibleValue {
+  readonly node: Node;
+  /** The step whose variables its templates read. */
+  readonly step: Step;
+}
+
+/** The variable may also be undefined. The result is undefined if it may have another value, or if nothing sets it. */
+export function listPossibleValues(
+  viewpoint: Viewpoint,
+  name: string,
+): readonly PossibleValue[] | undefined {
+  const lists = listPossibleLayers(viewpoint, name).map((layer) =>
+    listValuesOf(layer, name, viewpoint.step),
+  );
+  return lists.length > 0 && lists.every((list) => list !== undefined) ? lists.flat() : undefined;
+}
+
+function listValuesOf(
+  { vars, result, holds = [], holdsOneFile }: PlayLayer,
+  name: string,
+  step: Step,
+): readonly PossibleValue[] | undefined {
+  if (holdsOneFile === true) {
+    const roots = holds.map((path) => step.run.interpreter.project.files.parseIf(path).root);
+    return roots.every((root) => root !== undefined)
+      ? roots.map((root) => ({ node: root.kind === 'null' ? mapAt(root, []) : root, step }))
+      : undefined;
+  }
+  const value = result ?? knownValue(findEntry(vars, name)?.value);
+  if (value.kind !== 'unknown')
+    return optionsOf(value).flatMap((node) => (node ? { node, step } : []));
+  const recipe = recipeOf(value);
+  return recipe?.kind === 'fact' ? [recipe] : undefined;
+}
