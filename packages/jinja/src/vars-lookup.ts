@@ -46,10 +46,7 @@ export function lookUpVars(run: Run, args: BoundArguments, wantsList: boolean): 
 }
 
 /** Whether a lookup is like `lookup('varnames', '^port$')`. Any other pattern may also fit facts, which only a run lists. */
-export function searchesWholeNames(
-  plugin: string,
-  terms: readonly unknown[],
-): boolean {
+export function searchesWholeNames(plugin: string, terms: readonly unknown[]): boolean {
   return (
     shortName(plugin) === 'varnames' &&
     terms.every((term) => typeof term === 'string' && /^\^(?!omit\$)\w+\$$/.test(term))

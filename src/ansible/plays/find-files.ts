@@ -63,6 +63,18 @@ export function findNamed(step: Step, variables: Variables, written: string): Fo
   );
 }
 
+/** The terms and the files of a text that is one call of `first_found`. Undefined if it is not, or may find others. */
+export function findSearch(
+  step: Step,
+  variables: Variables,
+  written: string,
+): { readonly terms: readonly Node[]; readonly paths: readonly string[] } | undefined {
+  const terms = readLookup(step, variables, written);
+  if (terms === undefined) return undefined;
+  const { paths, gap } = searchAsLookup(step, variables, terms);
+  return gap ? undefined : { terms, paths };
+}
+
 /** The files of a loop over `first_found`; undefined for any other loop. */
 export function findFirst(step: Step, variables: Variables, loop: Entry): Found | undefined {
   if (/^with_(?:ansible\.builtin\.)?first_found$/.test(loop.key)) {

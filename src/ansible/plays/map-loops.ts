@@ -53,7 +53,8 @@ const loopOverMap =
 export const readMapLoop = oncePerObject((task: Task): WrittenLoop | undefined => {
   const loop = task.action === 'set_fact' ? findLoop(task) : undefined;
   if (loop === undefined) return undefined;
-  const [, holder, toItems] = loopOverMap.exec(textOf(loop.value)?.replaceAll(/\s/g, '') ?? '') ?? [];
+  const [, holder, toItems] =
+    loopOverMap.exec(textOf(loop.value)?.replaceAll(/\s/g, '') ?? '') ?? [];
   const keywords = toItems ? ['loop', 'with_items'] : ['with_dict', 'with_ansible.builtin.dict'];
   if (holder === undefined || !keywords.includes(loop.key)) return undefined;
   const [itemName, indexName] = listLoopNames(task);
@@ -71,7 +72,11 @@ function listKeys(step: Step, host: string, loop: WrittenLoop): MapLoop | undefi
   const allKeys = new Set(values.flatMap(({ entries }) => entries.map(({ key }) => key)));
   if (allKeys.size > maxIterations) return undefined;
   const variables = variablesAt({ step, host });
-  const words = new Set(stringsIn([step.node]).join().match(/(?<![\w.])\w+/g));
+  const words = new Set(
+    stringsIn([step.node])
+      .join()
+      .match(/(?<![\w.])\w+/g),
+  );
   const keys = new Map<string, string>();
   for (const key of allKeys) {
     const withKey = withItem(variables, toIteration(loop, key, undecidedAt(step.node)));
@@ -92,7 +97,8 @@ export function listPossibleIterations(step: Step, host: string): readonly Itera
   const distinct = new Map(entries.map((entry) => [entry.key + keyOfValue(entry.value), entry]));
   const mergesMaps = step.run.interpreter.layers.combines === 'merge';
   return Array.from(distinct.values(), ({ key, value }) => {
-    const result = mergesMaps && value.kind === 'map' ? undefined : nodeOf(variables.compute(value));
+    const result =
+      mergesMaps && value.kind === 'map' ? undefined : nodeOf(variables.compute(value));
     return toIteration(loop, key, result ?? undecidedAt(value));
   });
 }

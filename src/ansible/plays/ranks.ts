@@ -236,8 +236,7 @@ function listLoaded(writes: readonly Write<Stack>[], question: Question): readon
     if (unknown !== undefined) return layers.add(unknown).size > 0;
     const own = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));
     for (const layer of own.toReversed()) layers.add(layer);
-    if (endsAtWinner)
-      return isUnread || own.some((layer) => isWinner(layer) && !layer.isUnread);
+    if (endsAtWinner) return isUnread || own.some((layer) => isWinner(layer) && !layer.isUnread);
     return names?.length === 1 && !isUnread && layers.size >= maxWrites;
   });
   return [...layers].reverse();

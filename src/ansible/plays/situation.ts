@@ -45,7 +45,11 @@ function situationAt(viewpoint: Viewpoint): Situation<Value> {
     inventoryFiles: hosts.files,
     inventoryFolders: hosts.files.length === 0 ? project.inventoryFolders : undefined,
     playbookDir: step.play.folder.path,
-    role: role && { path: role.path, name: role.collection === undefined ? role.name : basename(role.path), collection: role.collection },
+    role: role && {
+      path: role.path,
+      name: role.collection === undefined ? role.name : basename(role.path),
+      collection: role.collection,
+    },
     play: step.isLoading || step.play.service ? undefined : describePlay(step),
     flags,
   };
@@ -61,7 +65,9 @@ function describePlay(step: Step): PlaySituation<Value> {
       if (use === undefined || parents.length === 0) return undefined;
       // Ansible lists the roles that include or import, and leaves out those that only depend.
       const areCalls = [...parents.slice(1), use].every(({ how }) => how.endsWith('_role'));
-      return areCalls ? parents.map(({ role }) => ({ name: qualifyName(role), path: role.path })).reverse() : undefined;
+      return areCalls
+        ? parents.map(({ role }) => ({ name: qualifyName(role), path: role.path })).reverse()
+        : undefined;
     },
     hosts: () =>
       step.hasEnded === undefined

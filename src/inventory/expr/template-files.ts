@@ -1,5 +1,6 @@
 /** The part of the Jinja engine that renders template files with holes. Only modules that load late import it. */
 export {
+  anyPlainFile,
   anything,
   decisive,
   formula,

@@ -1,6 +1,6 @@
 /**
  * `diff --tasks`, with real plays as the judge, on random projects before and after one edit. Each is also reviewed without its hosts.
- * `DIFF_PROJECTS` sets their number, and `SEED` the seed of the first. A project that fails is written to `build/failures/review-law/VERSION/SEED/`.
+ * `DIFF_PROJECTS` sets their number, `SYSTEM_PROJECTS` that of the ones in `system-role.ts`, and `SEED` the seed of the first. A project that fails is written to `build/failures/review-law/FAMILY/VERSION/SEED/`.
  */
 import { join } from 'node:path';
 import { expect } from 'chai';
@@ -9,17 +9,39 @@ import { startAnsible, type AnsibleServer } from '../ansible-server.js';
 import { runCommandLine, type CommandOutput } from '../command-line.js';
 import { callEdits, veil } from './call-edits.js';
 import { buildProjectWithCalls } from './calls.js';
-import { editProject } from './edits.js';
+import { editProject, type Edit } from './edits.js';
 import { hideHosts } from './hide-hosts.js';
 import { describeMachine } from './machine.js';
-import { hostNames, renderProject } from './project.js';
+import { hostNames, renderProject, type Project } from './project.js';
 import { jobOf, recordCalls, type RealCalls } from './real-calls.js';
+import { buildSystemRole, systemEdits } from './system-role.js';
 import { secretPattern } from './templates.js';
 import { show, startVerdicts, type Verdict } from '../law/verdict.js';
 import { testRepository } from '../repository.js';
 
-const editCount = Number(process.env.DIFF_PROJECTS ?? 3);
 const firstSeed = Number(process.env.SEED ?? 1);
+
+interface Family {
+  readonly name: string;
+  readonly count: number;
+  readonly build: (seed: number) => Project;
+  readonly edits: Readonly<Record<string, Edit>>;
+}
+
+const families: readonly Family[] = [
+  {
+    name: 'projects',
+    count: Number(process.env.DIFF_PROJECTS ?? 3),
+    build: buildProjectWithCalls,
+    edits: callEdits,
+  },
+  {
+    name: 'system-roles',
+    count: Number(process.env.SYSTEM_PROJECTS ?? 3),
+    build: buildSystemRole,
+    edits: systemEdits,
+  },
+];
 
 type Sides = readonly Record<string, string>[];
 type Diff = (flags: readonly string[], env?: object) => Promise<CommandOutput>;
@@ -194,17 +216,17 @@ function listChanged([before, after]: readonly RealCalls[]): readonly string[] {
 }
 
 async function judgeBatch(
-  seeds: readonly number[],
+  { build, edits, seeds }: Family & { seeds: readonly number[] },
   ansible: Ansible,
   server: AnsibleServer,
   verdicts: ReturnType<typeof startVerdicts>,
 ): Promise<void> {
   const cases = seeds.map((seed) => {
-    const edited = buildProjectWithCalls(seed);
+    const edited = build(seed);
     return {
       seed,
-      edit: editProject(edited, callEdits),
-      projects: [buildProjectWithCalls(seed), edited],
+      edit: editProject(edited, edits),
+      projects: [build(seed), edited],
     };
   });
   const all = await recordCalls(
@@ -236,13 +258,21 @@ async function judgeBatch(
 }
 
 export function testReviewLaw(ansible: Ansible): void {
-  it(`diff --tasks names each host whose real calls differ, in ${editCount} edits from SEED=${firstSeed} on ansible-core ${ansible.version}`, async function () {
+  for (const family of families) testFamily(ansible, family);
+}
+
+function testFamily(ansible: Ansible, family: Family): void {
+  const { name, count: editCount } = family;
+  it(`diff --tasks names each host whose real calls differ, in ${editCount} edits of ${name} from SEED=${firstSeed} on ansible-core ${ansible.version}`, async function () {
     this.timeout(120_000 + editCount * 60_000);
-    const verdicts = startVerdicts(join(projectRoot, 'build/failures/review-law', ansible.version));
+    const verdicts = startVerdicts(
+      join(projectRoot, 'build/failures/review-law', name, ansible.version),
+    );
     const seeds = Array.from({ length: editCount }, (_, index) => firstSeed + index);
     const server = await startAnsible(ansible);
     try {
-      while (seeds.length > 0) await judgeBatch(seeds.splice(0, 10), ansible, server, verdicts);
+      while (seeds.length > 0)
+        await judgeBatch({ ...family, seeds: seeds.splice(0, 10) }, ansible, server, verdicts);
     } finally {
       server.stop();
     }

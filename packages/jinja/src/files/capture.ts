@@ -24,8 +24,16 @@ import {
 } from '../values.js';
 import { searchesWholeNames } from '../vars-lookup.js';
 import { isMutation, type Mutations } from './mutations.js';
-import { isName, mayReadMore, operationOf, readSelection, withShortName } from './operations.js';
 import {
+  isName,
+  mayReadMore,
+  operationOf,
+  readSelection,
+  readsOnlyFiles,
+  withShortName,
+} from './operations.js';
+import {
+  anyPlainFile,
   anything,
   decisive,
   formula,
@@ -168,7 +176,10 @@ function reduce(context: Context, node: Node): Input {
   const { callee } = node;
   if (isMutation(callee))
     context.mutations.giveUp(attempt(context, () => evaluateNode(context, callee.object)));
-  if (mayReadMore(node, read) && !readsOneVariable(context, node)) context.host.inputs().push(anything);
+  if (mayReadMore(node, read) && !readsOneVariable(context, node))
+    context.host
+      .inputs()
+      .push(readsOnlyFiles(node, codeOf(context, node)) ? anyPlainFile : anything);
   // A macro or a lookup reads more than its arguments.
   return formula(operationOf(node), [...parts, read]);
 }

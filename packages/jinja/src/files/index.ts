@@ -32,6 +32,7 @@ import {
 import { yamlFilters } from './to-yaml.js';
 
 export {
+  anyPlainFile,
   anything,
   decisive,
   formula,

@@ -34,6 +34,7 @@ export function listItems(
     case 'items':
       return flatten(tools, terms, false);
     case 'flattened':
+    case 'community.general.flattened':
       return flatten(tools, terms, true);
     case 'indexed_items':
       return flatten(tools, terms, false).map((item, index) => list([BigInt(index), item]));

@@ -1,5 +1,7 @@
 /** What a node does with its parts, without the spelling. */
 import type { Node } from '../nodes.js';
+import { shortName } from '../registry.js';
+import { holdsTemplate } from '../template-markers.js';
 import type { Inputs } from './segments.js';
 
 export function isName(node: Node, name: string): boolean {
@@ -38,6 +40,13 @@ export function mayReadMore(
     (one) => !('kind' in one) && one.some((part) => 'kind' in part && part.kind === 'file'),
   );
   return !hasReadFile && (plugin?.type !== 'constant' || !closedLookup.test(String(plugin.value)));
+}
+
+/** Whether a lookup finds or reads files without rendering them. A template in its `code` may read more. */
+export function readsOnlyFiles({ args }: Extract<Node, { type: 'call' }>, code: string): boolean {
+  const [plugin] = args.positional;
+  const name = plugin?.type === 'constant' ? shortName(String(plugin.value)) : '';
+  return ['file', 'fileglob', 'first_found'].includes(name) && !holdsTemplate(code);
 }
 
 export interface Selection {

@@ -51,6 +51,9 @@ export function decisive(name: string, text: string): Input {
 /** The input of code that may read more than its other inputs. */
 export const anything: Input = { kind: 'anything', name: '', text: '' };
 
+/** Like `anything`, for a part that may read any file, but no variable beside its other inputs. */
+export const anyPlainFile: Input = { kind: 'anything', name: '', text: 'a file' };
+
 /** Lists are shared, not copied, and may contain each other. */
 export type Inputs = readonly (Input | Inputs)[];
 

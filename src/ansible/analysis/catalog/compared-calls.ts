@@ -163,7 +163,13 @@ export function missesFact(call: Call): boolean {
 
 const inputsOfHole = oncePerObject((segment: Segment) => inputsOf([segment]));
 
-const readsAnything = createInputTest('anything');
+const readsAnything = createInputTest(({ kind }) => kind === 'anything');
+const readsAnyVariable = createInputTest((input) => input === anything);
 
 /** Whether a call may depend on more than we have evaluated. Two such calls may differ although they look the same. */
 export const isOpaque = oncePerObject((call: Call): boolean => readsAnything(listOpenInputs(call)));
+
+/** Whether what we have not evaluated may read variables, and not only files. */
+export function mayReadAnyVariable(call: Call): boolean {
+  return readsAnyVariable(listOpenInputs(call));
+}

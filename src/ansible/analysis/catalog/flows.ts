@@ -1,8 +1,8 @@
 /** What each stop of a run may read and write, as words. A change flows along these, and reaches nothing else. */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt, entriesOf } from '../../../formats/yaml/look-up.js';
-import type { MapNode, Node } from '../../../formats/yaml/node.js';
-import { stringsIn, mapsOf } from '../../playbooks/fields.js';
+import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
+import { stringsIn, mapsOf, textOf } from '../../playbooks/fields.js';
 import type { Project } from '../../playbooks/model.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
 import { templateAt } from '../../playbooks/nodes.js';
@@ -96,7 +96,7 @@ export const listReads = oncePerObject((step: Step): readonly Words[] => {
   const { kind, scope, use, task, run } = step;
   const isRepeated = use && scope.conditions.some(({ reason }) => reason === 'repeated role');
   return [
-    ...listWritten(step).map(keywordReader(run.interpreter.project)),
+    ...listWrittenWords(step),
     ...(isRepeated ? [[`role ${use.role.name}`]] : []),
     ...(kind === 'play'
       ? [
@@ -200,14 +200,32 @@ function joinForHosts(step: Step, list: (host: string) => Words | undefined): Wo
   return lists.every((names) => names !== undefined) ? [...new Set(lists.flat())] : undefined;
 }
 
-/** The variables that a loop over a map may set. Undefined for any other task. */
-const listLoopFacts = oncePerObject((step: Step): Words | undefined => {
+/** For a `set_fact` that loops over a map: the keys that this may have, and the variables that are made from them. */
+const listLoopWords = oncePerObject((step: Step): Words | undefined => {
   if (step.task === undefined || readMapLoop(step.task) === undefined) return undefined;
   return joinForHosts(step, (host) => {
     const loop = findMapLoop(step, host);
-    return loop && [...loop.keys.keys()];
+    return loop && [...loop.keys].flat();
   });
 });
+
+/** `not lookup('varnames', '^' + item.key + '$')`, without white space. It reads only the variable that a key names. */
+const guardOfKey =
+  /^notlookup\(["'](?:ansible\.builtin\.)?varnames["'],["']\^["'][+~]item\.key[+~]["']\$["']\)$/;
+
+/** What the text of a step and of the keywords around it reads. */
+function listWrittenWords(step: Step): readonly Words[] {
+  const read = keywordReader(step.run.interpreter.project);
+  const ofLoop = listLoopWords(step);
+  if (ofLoop === undefined) return listWritten(step).map(read);
+  const isGuard = ({ key, value }: Entry): boolean =>
+    key === 'when' && guardOfKey.test(textOf(value)?.replaceAll(/\s/g, '') ?? '');
+  const withoutGuard = (node: Node): Node =>
+    node.kind === 'map'
+      ? { ...node, entries: node.entries.filter((entry) => !isGuard(entry)) }
+      : node;
+  return [ofLoop, ...listWritten(step).map(withoutGuard).map(read)];
+}
 
 export interface Writes {
   /** The variables that later steps see differently if this one differs. */
@@ -222,7 +240,7 @@ export const listWrites = oncePerObject((step: Step): Writes => {
   const { task, use, kind, node } = step;
   const action = task?.action ?? '';
   const assigned = task && action === 'set_fact' ? listAssigned(task) : [];
-  const facts = listLoopFacts(step) ?? assigned.map(({ key }) => key);
+  const facts = listLoopWords(step) ?? assigned.map(({ key }) => key);
   const isOpen =
     facts.some(isTemplated) ||
     (action === 'set_fact' && assigned.length === 0) ||

@@ -1,10 +1,14 @@
 /** Which files a `template` or `copy` may read, if its source was not found. */
-import { dirname } from 'node:path';
+import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { mayNamePath } from '../../playbooks/name-pattern.js';
 import { walkProject } from '../../playbooks/project-walk.js';
+import { listRegistered } from '../../playbooks/tasks.js';
 import { classifyPath } from '../../files/path-kind.js';
 import { segmentsOf } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
+import type { Segment } from '../host-files/model.js';
+import { listProducers } from '../host-files/trace-writers.js';
+import { callOf } from './keywords.js';
 import { isOpaque } from './compared-calls.js';
 import type { Call } from './model.js';
 import { nearFile, wordOfPath, wordsIn } from './words.js';
@@ -18,12 +22,13 @@ export function mayReadFile(call: Call, path: string): boolean {
   const src = segmentsOf(args.get('src'));
   const lacksSource = files.length > 0 && files.every(({ source }) => source === undefined);
   if (src === undefined || !lacksSource || isOpaque({ ...call, files: [] })) return true;
+  if (src[0] && isMadeByRun(src[0])) return false;
   const { project, keep } = step.run.interpreter;
   const name = nameOf(src, () => '{{ x }}');
   const fits = (other: string): boolean =>
     mayNamePath(name, other, (folder) => project.files.system.realPath(folder));
   // `copy` also takes a folder.
-  if (step.task?.action === 'copy') return listWithFolders(path).some(fits);
+  if (step.task?.action === 'copy') return pathAndParents(path).some(fits);
   if (fits(path)) return true;
   // A template that fits may include the file.
   const words = keep(step, `words of ${name}`, () => {
@@ -36,6 +41,15 @@ export function mayReadFile(call: Call, path: string): boolean {
   return words.has(wordOfPath(path)) || words.has(nearFile);
 }
 
-function listWithFolders(path: string): readonly string[] {
-  return dirname(path) === path ? [] : [path, ...listWithFolders(dirname(path))];
+/** Whether a part is the path of what a task has downloaded or created, such as `{{ fetched.dest }}`. */
+function isMadeByRun(part: Segment): boolean {
+  if (part.kind !== 'hole') return false;
+  return listProducers(part.inputs).some(
+    ({ task, node }) =>
+      task !== undefined &&
+      ['fetch', 'get_url', 'tempfile'].includes(callOf(task).module) &&
+      listRegistered(node).some(({ name }) =>
+        [`${name}.dest`, `${name}.path`].includes(part.written),
+      ),
+  );
 }

@@ -111,7 +111,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
         ? [nearFile]
         : []),
       ...wordsOfFolders(text),
-      ...(leavesRole.test(text) ? [anyFile] : []),
+      ...(leavesRole.test(text) && !endsWithTemplate.test(text) ? [anyFile] : []),
     ];
   };
   const reader = (isCode: boolean): ((node: Node) => Words) =>
@@ -157,6 +157,9 @@ function codeIn(text: string): string {
 }
 
 const leavesRole = /\.\.\/(?!templates\b|files\b)|\broles\//;
+
+/** One path, such as `../roles/{{ name }}/templates/site.j2`. It can only mean the files of that name. */
+const endsWithTemplate = /^(?:[^\s{]|\{\{[^{}]*\}\})*\/[\w.-]+\.j2$/;
 
 const readsFiles = /\b(?:lookup|query|q|include|import|from|extends)\b/;
 

@@ -86,10 +86,11 @@ export function toHole(written: string, unknown: Unknown, inputs: Inputs): Segme
   return { kind: 'hole', written, unknown, inputs };
 }
 
-export function notRendered(reason: string, inputs: Inputs): Content {
+/** `unread` says what it may read beside its inputs. */
+export function notRendered(reason: string, inputs: Inputs, unread = anything): Content {
   return {
     kind: 'not rendered',
-    segments: [toHole(reason, unknownFor('unsupported', reason), [inputs, anything])],
+    segments: [toHole(reason, unknownFor('unsupported', reason), [inputs, unread])],
   };
 }
 
@@ -109,16 +110,16 @@ export type Argument =
   | { readonly kind: 'list'; readonly items: readonly Argument[] }
   | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, Argument> };
 
-export const holdsSecret = /* @__PURE__ */ createInputTest('secret');
+export const holdsSecret = /* @__PURE__ */ createInputTest(({ kind }) => kind === 'secret');
 
-/** Returns a function that says whether complete inputs have one of a kind. All items of a loop share long lists, which are searched once. */
-export function createInputTest(kind: Input['kind']): (inputs: Inputs) => boolean {
+/** Returns a function that says whether complete inputs have one that passes the test. All items of a loop share long lists, which are searched once. */
+export function createInputTest(test: (input: Input) => boolean): (inputs: Inputs) => boolean {
   const answers = new WeakMap<Inputs, boolean>();
   return (inputs) => {
     /** Each list that is reached, with the one that has it. */
     const parents = new Map<Inputs, Inputs | undefined>([[inputs, undefined]]);
     const isWanted = (part: Inputs[number]): boolean =>
-      'kind' in part ? part.kind === kind : answers.get(part) === true;
+      'kind' in part ? test(part) : answers.get(part) === true;
     for (const list of parents.keys())
       for (const part of answers.get(list) === false ? [] : list) {
         if (isWanted(part)) {

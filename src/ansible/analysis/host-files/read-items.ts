@@ -4,6 +4,7 @@ import type { Node } from '../../../formats/yaml/node.js';
 import { dictOf, list, type Raw, type Value } from '../../../inventory/expr/expressions.js';
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import {
+  anyPlainFile,
   anything,
   decisive,
   type FileFailure,
@@ -65,11 +66,7 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
         unknown = result.unknown;
         trace = () => [
           result.inputs,
-          /^(?:items|list|dict|nested|subelements|flattened|together|sequence|indexed_items)$/.test(
-            plugin ?? 'list',
-          )
-            ? []
-            : anything,
+          listHiddenInputs(plugin?.replace('community.general.', '') ?? 'list'),
           decisive('', plugin?.replace('items', 'list') ?? 'list'),
         ];
       }
@@ -83,4 +80,15 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
   });
   const failingCode = failure && !isRedacted(loop.value) ? textOf(loop.value) : undefined;
   return { passes, failure, failingCode, inputs: passes.some(({ doubt }) => doubt) ? trace() : [] };
+}
+
+/** What the lookup behind `with_PLUGIN` may read beside its terms. */
+function listHiddenInputs(plugin: string): Inputs {
+  if (
+    /^(?:items|list|dict|nested|subelements|flattened|together|sequence|indexed_items)$/.test(
+      plugin,
+    )
+  )
+    return [];
+  return [plugin === 'file' || plugin === 'fileglob' ? anyPlainFile : anything];
 }

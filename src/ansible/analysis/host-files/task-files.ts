@@ -3,7 +3,12 @@ import { basename, isAbsolute, posix, relative } from 'node:path';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
-import { inputsOf, isTemplateOption } from '../../../inventory/expr/template-files.js';
+import {
+  anyPlainFile,
+  anything,
+  inputsOf,
+  isTemplateOption,
+} from '../../../inventory/expr/template-files.js';
 import { textOf } from '../../playbooks/fields.js';
 import { locate } from '../../playbooks/locate-files.js';
 import { hasFixedText, mayNamePath, toPattern } from '../../playbooks/name-pattern.js';
@@ -178,7 +183,7 @@ function listOrigins(
     const read = (): Content =>
       isMissing
         ? { kind: 'missing', message: `\`${name}\` does not exist`, inputs: [] }
-        : notRendered(reason, inputsOf(src));
+        : notRendered(reason, inputsOf(src), isTemplate ? anything : anyPlainFile);
     return [{ path: inFolder(nameOf(src)), read }];
   }
   return paths.flatMap((source): readonly Origin[] => {

@@ -86,10 +86,7 @@ function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () =>
   }
 }
 
-export function createTracer(
-  engine: Engine,
-  open: Tools['open'],
-): Tracer {
+export function createTracer(engine: Engine, open: Tools['open']): Tracer {
   const traced = new Map<Step, Map<string, Inputs>>();
 
   const { atDepth, descend, isTooDeep } = createDepth();

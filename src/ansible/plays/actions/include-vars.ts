@@ -102,7 +102,11 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
   const key = [kind, holder.text, isFound, holdsOneFile, ...paths].join('\n');
   const loaded = keep(node, key, (): Stack => {
     const list = once(() => [
-      { ...toHolder(step, holder.text, isFound ? files(undefined) : undefined), holds: paths, holdsOneFile },
+      {
+        ...toHolder(step, holder.text, isFound ? files(undefined) : undefined),
+        holds: paths,
+        holdsOneFile,
+      },
     ]);
     return (names) => (names?.includes(holder.text) === false ? [] : list());
   });

@@ -30,7 +30,7 @@ const lookup =
 
 const maxCode = 400;
 
-const holdsRendering = createInputTest('rendered');
+const holdsRendering = createInputTest(({ kind }) => kind === 'rendered');
 
 export function openTemplates(contents: Contents, publicity: Publicity): OpenedTemplates {
   const opened = mapBoth(contents, (segments) =>

@@ -1,11 +1,13 @@
 /** Why a call that looks the same on both sides may differ: a part of it was not read, and a change can reach that. */
 import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
+import { mayReadAnyVariable } from '../../../ansible/analysis/catalog/compared-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { mayReadFile } from '../../../ansible/analysis/catalog/open-sources.js';
 import { listUnrendered } from '../../../ansible/analysis/catalog/unknown.js';
 import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../both.js';
-import type { Causes, Origins, Spread } from './causes.js';
+import type { Causes, Origin, Origins, Spread } from './causes.js';
 import { findChangedNames } from '../plays/changed-names.js';
 import { listLayersAt, traceName } from '../../../ansible/analysis/catalog/stops.js';
 import type { EditedFile } from './edits.js';
@@ -30,11 +32,58 @@ export function listSuspects(
   host: string,
   causes: Causes,
 ): readonly string[] {
-  const { catalogs, origins, spread, digests } = around;
-  const isCodeUnread = calls.new.gap !== undefined || listUnrendered(calls.new).length > 0;
+  const { origins } = around;
+  const files = origins
+    .list(causes)
+    .filter((origin) => isSuspectFile(around, calls, host, origin))
+    .map(({ name }) => name.replace(/^\.\//, ''));
+  if (!mayReadAnyVariable(calls.new)) return [...new Set(files)];
+  const ofOthers = origins
+    .list(calls.new.gap ? 0n : causes & origins.fromOthers())
+    .filter(({ kind }) => kind === 'variable' || kind === 'group')
+    .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
+  return [
+    ...new Set([...listSuspectVariables(around, calls, host, causes), ...files, ...ofOthers]),
+  ];
+}
+
+function isCodeUnread(call: Call): boolean {
+  return call.gap !== undefined || listUnrendered(call).length > 0;
+}
+
+const indexFiles = oncePerObject(
+  (files: readonly EditedFile[]) => new Map(files.map((file) => [file.name, file])),
+);
+
+function isSuspectFile(
+  { files }: Surroundings,
+  calls: Both<Call>,
+  host: string,
+  { kind, role, name }: Origin,
+): boolean {
+  if (kind !== 'file' && kind !== 'near file') return false;
+  const file = indexFiles(files).get(name.replace(/^\.\//, ''));
+  if (file === undefined) return false;
+  if (calls.new.gap)
+    return (
+      kind === 'file' &&
+      role === undefined &&
+      file.kind !== 'playbook' &&
+      file.listHosts().includes(host)
+    );
+  if (kind === 'near file' && !isCodeUnread(calls.new)) return false;
+  return mayReadFile(calls.new, file.paths.new) || mayReadFile(calls.old, file.paths.old);
+}
+
+function listSuspectVariables(
+  { catalogs, origins, spread, digests }: Surroundings,
+  calls: Both<Call>,
+  host: string,
+  causes: Causes,
+): readonly string[] {
   const all = origins.list(causes);
   const layers =
-    isCodeUnread && all.some(({ kind }) => kind === 'task')
+    isCodeUnread(calls.new) && all.some(({ kind }) => kind === 'task')
       ? mapBoth(calls, ({ step }) => listLayersAt(step, host))
       : undefined;
   const named = causes & ~origins.select(({ kind }) => kind === 'near file');
@@ -49,33 +98,7 @@ export function listSuspects(
     );
     return values.old !== values.new;
   };
-  const names = findDiffering(edited, () => [...spread.variables].filter(isReached), differs);
-  const mayRead = (name: string): boolean => {
-    const paths = around.files.find((file) => [file.name, `./${file.name}`].includes(name))?.paths;
-    return !paths || mayReadFile(calls.new, paths.new) || mayReadFile(calls.old, paths.old);
-  };
-  const files = all.filter(({ kind, role, name }) =>
-    calls.new.gap
-      ? kind === 'file' &&
-        role === undefined &&
-        around.files.some(
-          (file) =>
-            file.name === name && file.kind !== 'playbook' && file.listHosts().includes(host),
-        )
-      : (kind === 'file' || (kind === 'near file' && isCodeUnread)) && mayRead(name),
-  );
-  const ofOthers = calls.new.gap
-    ? []
-    : origins
-        .list(causes & origins.fromOthers())
-        .filter(({ kind }) => kind === 'variable' || kind === 'group');
-  return [
-    ...new Set([
-      ...names,
-      ...files.map(({ name }) => name.replace(/^\.\//, '')),
-      ...ofOthers.map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name)),
-    ]),
-  ];
+  return findDiffering(edited, () => [...spread.variables].filter(isReached), differs);
 }
 
 /** Evaluating a variable is slow. The edited ones come first, and those that read them only if none of these differs. */
