@@ -1,6 +1,7 @@
 /** What a change does to the files on hosts. All text in it may be published. */
 import type { Span } from '../../base/source/source.js';
 import type { ChangeLine } from './change-line.js';
+import type { MissingName } from './task-changes.js';
 
 /** One destination that changes alike on some hosts. */
 export interface FileChange {
@@ -14,6 +15,10 @@ export interface FileChange {
   readonly isCopy: boolean;
   /** What only a run decides about whether it is written. */
   readonly conditions: readonly string[];
+  /** Of these, the ones that the project has written as `when`. */
+  readonly guards: readonly string[];
+  /** Set if it fails because a name is not defined. */
+  readonly missingName?: MissingName | undefined;
   readonly notifies: readonly string[];
   /** Such as "mode 0644 → 0600". */
   readonly remarks: readonly string[];

@@ -28,6 +28,17 @@ export interface CallChange {
   readonly lines: readonly ChangeLine[];
   /** What only a run decides about whether it happens. */
   readonly conditions: readonly string[];
+  /** Of these, the ones that the project has written as `when`. The others are in our words. */
+  readonly guards?: readonly string[] | undefined;
+  /** The `when`s that the change gives a task which starts to run, also those that are known to hold. */
+  readonly newGuards?: readonly string[] | undefined;
+  readonly isHandler?: boolean | undefined;
+  /** True if the change edits, adds or removes the text of the task. */
+  readonly isEdited?: boolean | undefined;
+  /** For a task of a role that starts to run: the settings that the change gives this role. */
+  readonly settings?: readonly ChangeLine[] | undefined;
+  /** Set if it fails because a name is not defined. */
+  readonly missingName?: MissingName | undefined;
   /** Set if it has the tag `never`. */
   readonly onlyWith?: readonly string[] | undefined;
   readonly notifies: readonly string[];
@@ -47,6 +58,17 @@ export interface CallChange {
   readonly inheritedCondition?: string | undefined;
 }
 
+/** A variable that a task or template needs, and that nothing defines for it. */
+export interface MissingName {
+  readonly name: string;
+  /** Where the old side defined it, such as `group_vars/all.yml:1`. */
+  readonly wasAt?: string | undefined;
+  /** Why that definition no longer counts, if it still exists, such as "the playbook has moved away from group_vars/". */
+  readonly loss?: string | undefined;
+  /** True if neither side defines it and the play asks for it, so that it is no failure. */
+  readonly isExpected: boolean;
+}
+
 /** The part of an entry that says what happens to the task. */
 export type Finding = Pick<
   CallChange,
@@ -56,6 +78,8 @@ export type Finding = Pick<
 
 /** An edit that changes no call. */
 export interface TaskNotice {
+  /** Set for an edited task that every host skips: its edit. */
+  readonly edit?: readonly ChangeLine[] | undefined;
   readonly name: string;
   readonly span: Span;
   readonly reason: string;

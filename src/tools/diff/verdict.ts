@@ -18,6 +18,8 @@ export interface Verdict {
   readonly outcome: 'different' | 'noteworthy' | 'equal';
   /** It is 2 if the hosts are not known, and the user has not accepted that. */
   readonly exitCode: 0 | 1 | 2;
+  /** Set with `--fail-on failure`: whether something newly and certainly fails. It then decides between 0 and 1. */
+  readonly gate?: 'passes' | 'fails' | undefined;
   readonly areHostsKnown: boolean;
   /** True if the lack of differences would hold only for what could be read. */
   readonly restsOnAssumption: boolean;

@@ -6,6 +6,7 @@ import { mapBoth, otherOf, type Both } from '../both.js';
 import { contrast, line, type ChangeLine } from '../change-line.js';
 import type { SideKey } from '../model.js';
 import type { Publicity } from './publish-lines.js';
+import type { OpenCondition } from '../../../ansible/analysis/host-files/model.js';
 
 const maxLength = 160;
 
@@ -94,4 +95,9 @@ function listEdits(
 
 function cut(code: string, counterpart = ''): string {
   return code.length <= maxLength ? code : contrast(code, counterpart)[0];
+}
+
+/** The conditions that the project has written as `when`. */
+export function listGuards(conditions: readonly OpenCondition[]): readonly string[] {
+  return conditions.flatMap(({ when, written }) => (when ? showCondition(written) : []));
 }

@@ -32,6 +32,7 @@ import { shareContents } from '../files/shared-contents.js';
 import { describeSuspects } from './describe-calls.js';
 import { type CatalogDiff, listWrites, type Difference } from './differences.js';
 import { describeRenamedSource } from './renamed-sources.js';
+import { listGuards } from '../publish/publish-conditions.js';
 
 export function pairChangedWrites(
   sides: Both<PlaySide>,
@@ -195,6 +196,7 @@ export function describeWrites(
       path: tools.showPath(write),
       notifies,
       conditions: write.conditions.map(({ written }) => showCondition(written)),
+      guards: listGuards(write.conditions),
       isCopy: write.content.kind === 'copy',
     };
     memo(changes, JSON.stringify(change), () => ({

@@ -28,7 +28,7 @@ import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files
 import { compareContents, describeReason, type Description } from '../files/describe-change.js';
 import type { CallChange, Finding } from '../task-changes.js';
 import { publishCall, publishPart } from '../publish/publish-arguments.js';
-import { publishWhen } from '../publish/publish-conditions.js';
+import { listGuards, publishWhen } from '../publish/publish-conditions.js';
 import { findLoop } from '../../../ansible/playbooks/tasks.js';
 import { publishParameters } from '../publish/publish-role-inputs.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
@@ -98,6 +98,9 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
         ? []
         : showCondition(written),
     ),
+    guards: listGuards(conditions),
+    isHandler: step.isHandler,
+    isEdited: step.task && difference.comparer.isEdited(step, difference.calls.new ? 'new' : 'old'),
     onlyWith: hasNeverTag(call)
       ? tags.filter((tag) => tag !== 'never' || tags.length === 1)
       : undefined,

@@ -105,6 +105,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
     ...items[0].description,
     lines: [...new Map(lines.map((line) => [line.sign + line.text, line])).values()],
     conditions: joinConditions(all.map(({ conditions }) => conditions)),
+    guards: joinConditions(all.map(({ guards = [] }) => guards)),
     notifies: [...new Set(all.flatMap(({ notifies }) => notifies))],
   };
 }
