@@ -18,7 +18,7 @@ export function lookUpVars(run: Run, args: BoundArguments, wantsList: boolean): 
   const isList = wantsList || truthy(args.named.get('wantlist') ?? false);
   const names = terms.filter((term) => typeof term === 'string');
   if (searchesWholeNames(plugin, terms)) {
-    const found = names
+    const existing = names
       .map((term) => term.slice(1, -1))
       .filter((name) => {
         const value = readVariable(name, true);
@@ -26,7 +26,7 @@ export function lookUpVars(run: Run, args: BoundArguments, wantsList: boolean): 
         if (value !== undefined) force(run, value);
         return value !== undefined;
       });
-    return isList ? list(found) : unwrap(found);
+    return isList ? list(existing) : unwrap(existing);
   }
   if (shortName(plugin) !== 'vars') return undefined;
   // Whether a name is evaluated again depends on where its text comes from, and `omit` on the version.

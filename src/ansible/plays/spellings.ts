@@ -61,8 +61,8 @@ function spellText(template: Template): Spellings {
 
 function spell(template: Template, node: ExpressionNode): Spellings {
   if (template.work.left-- <= 0) return undefined;
-  const known = textOf(evaluate(template, node));
-  if (known !== undefined) return [known];
+  const result = textOf(evaluate(template, node));
+  if (result !== undefined) return [result];
   const spellAll = (parts: readonly ExpressionNode[]): readonly Spellings[] =>
     parts.map((part) => spell(template, part));
   if (node.type === 'conditional')
@@ -122,8 +122,10 @@ function listValues(
       : listPossibleValues(template, node.name);
   if (node.type !== 'attribute' && node.type !== 'item') return undefined;
   const key = node.type === 'attribute' ? node.name : textOf(evaluate(template, node.key));
-  const known = evaluate(template, node.object);
-  const owners = known ? [{ node: known, step: template.step }] : listValues(template, node.object);
+  const result = evaluate(template, node.object);
+  const owners = result
+    ? [{ node: result, step: template.step }]
+    : listValues(template, node.object);
   const values: PossibleValue[] = [];
   for (const { node: owner, step } of owners ?? []) {
     if (owner.kind !== 'map') return undefined;

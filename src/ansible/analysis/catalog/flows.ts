@@ -236,15 +236,18 @@ export interface Writes {
   readonly isShared: boolean;
 }
 
+/** The names that `set_fact` sets. A step `isOpen` if it may set variables whose names are not listed anywhere. */
+function listFacts(step: Step): { readonly facts: Words; readonly isOpen: boolean } {
+  if (step.task?.action !== 'set_fact')
+    return { facts: [], isOpen: listStacks(step).some(({ paths }) => paths) };
+  const facts = listLoopWords(step) ?? listAssigned(step.task).map(({ key }) => key);
+  return { facts, isOpen: facts.length === 0 || facts.some(isTemplated) };
+}
+
 export const listWrites = oncePerObject((step: Step): Writes => {
   const { task, use, kind, node } = step;
   const action = task?.action ?? '';
-  const assigned = task && action === 'set_fact' ? listAssigned(task) : [];
-  const facts = listLoopWords(step) ?? assigned.map(({ key }) => key);
-  const isOpen =
-    facts.some(isTemplated) ||
-    (action === 'set_fact' && assigned.length === 0) ||
-    listStacks(step).some(({ paths }) => paths);
+  const { facts, isOpen } = listFacts(step);
   const steersRun =
     isOpen ||
     /^(?:group_by|add_host)$/.test(action) ||
