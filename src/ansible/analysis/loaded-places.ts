@@ -49,7 +49,7 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
   if (owner !== undefined) return { users: [owner, ...users], kind: 'variables', role: undefined };
   const [first] = all;
   if (first === undefined) return isUnreadPlaybook(project, path) ? unreadPlaybook : undefined;
-  // A name such as `{{ os }}.yml` fits the requirements beside a playbook, but does not mean them.
+  // A name such as `{{ os }}-{{ release }}.yml` fits `galaxy-requirements.yml`, but does not mean it.
   if (around.some(({ kind }) => kind === 'settings') && readRequired(files, path).size > 0)
     return { users, kind: 'settings', role: undefined };
   const isContent = inside.length > 0 || all.some(({ kind }) => kind === 'content');
