@@ -1,8 +1,8 @@
 /** Word wrapping for terminal output. It measures text as a terminal shows it, so colours take no room. */
 import { textWidth } from './columns.js';
 
-/** Text that stays on one line if it fits on one. Each part starts with the spaces that precede it. */
-export type Phrase = string | readonly Phrase[];
+/** Text that stays on one line if it fits on one. A `whole` always does. Each part starts with the spaces that precede it. */
+export type Phrase = string | { readonly whole: string } | readonly Phrase[];
 
 /**
  * Wraps text at spaces to `width` columns. The first line starts with `lead`, and the others with `indent`.
@@ -20,8 +20,8 @@ export function wrap(text: Phrase, width: number, indent = '', lead = indent): s
     if (bare === '') return;
     const length = visibleWidth(bare);
     const end = used + whole.length - bare.length + length;
-    const parts = typeof phrase === 'string' ? wordsOf(phrase) : phrase;
-    const isWord = typeof phrase === 'string' && parts.length === 1;
+    const parts = partsOf(phrase);
+    const isWord = !Array.isArray(phrase) && parts.length === 1;
     // The first word leaves a short lead, such as a sign, only to fit on the next line.
     const isFirst = lines.length === 0 && line === lead && used <= width - room;
     if (end <= width || (isFirst && isWord && (lead.trim() === '' || length > width))) {
@@ -35,7 +35,7 @@ export function wrap(text: Phrase, width: number, indent = '', lead = indent): s
       used = visibleWidth(start) + length;
     } else for (const part of parts) place(part);
   };
-  for (const part of typeof text === 'string' ? wordsOf(text) : text) place(part);
+  for (const part of partsOf(text)) place(part);
   return carryColours([...lines, line])
     .map((coloured, index) => `${indents[index] ?? ''}${coloured}`)
     .join('\n');
@@ -64,12 +64,14 @@ export function phrasesOf(line: string): readonly Phrase[] {
   return cells.length === 1 ? cells.flat() : cells;
 }
 
-function wordsOf(text: string): readonly string[] {
-  return text.split(/(?<=[^ ])(?= )/);
+function partsOf(phrase: Phrase): readonly Phrase[] {
+  if (typeof phrase === 'string') return phrase.split(/(?<=[^ ])(?= )/);
+  return 'whole' in phrase ? [phrase] : phrase;
 }
 
 function joinPhrase(phrase: Phrase): string {
-  return typeof phrase === 'string' ? phrase : phrase.map(joinPhrase).join('');
+  if (typeof phrase === 'string') return phrase;
+  return 'whole' in phrase ? phrase.whole : phrase.map(joinPhrase).join('');
 }
 
 const escape = '\u001b';

@@ -1,10 +1,10 @@
 /** Prints what `apply` changed in each inventory, or would change, for people and for programs. */
 import type { Applied, ApplyResult } from '../../tools/apply/applied.js';
 import { publishChanges } from '../../tools/diff/publish/publish.js';
-import { listChangeSections } from '../../tools/diff/output/lines.js';
+import { describeChange } from '../../tools/diff/output/inventory-sections.js';
 import type { Change } from '../../tools/diff/model.js';
 import { changeJson } from '../../tools/diff/output/change-json.js';
-import { lineText, type DiffPaint } from '../../tools/diff/output/render-text.js';
+import { renderRow, type DiffPaint } from '../../tools/diff/output/render-text.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';
@@ -47,9 +47,8 @@ export function appliedText(
 
 /** The changes as `diff` prints them, indented. */
 function changeLines(changes: readonly Change[], paint: DiffPaint): readonly string[] {
-  return listChangeSections(publishChanges(changes, 'people'), 0, 'tags').flatMap(({ blocks }) =>
-    blocks.flat().map(({ sign, text }) => `  ${paint(sign, lineText(sign, text))}`),
-  );
+  const rows = publishChanges(changes, 'people').others.flatMap(describeChange);
+  return rows.map((row) => `  ${renderRow(row, { paint })}`);
 }
 
 function headText(

@@ -12,9 +12,6 @@ import { openPasswords } from '../inventory/passwords.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
 
-/** The two lines that name the sides, and the lines of a file, which stand four columns behind their sign. */
-const verbatimLine = /^(?:--- |\+{3} |[-+~ ] {5})/;
-
 export const diffCommand = defineCommand({
   name: 'diff',
   summary:
@@ -73,7 +70,7 @@ export const diffCommand = defineCommand({
     verbose: {
       ...commonFlags.verbose,
       description:
-        'with --tasks, list each task in place of one line for a role or a cause, and the edits that reach no host',
+        'unfold the review: each task and condition, the assumptions, and the edits that reach no host',
     },
     ...disabledFlag,
     ...unconvertedFlags,
@@ -92,7 +89,7 @@ export const diffCommand = defineCommand({
     'inventory-script diff --recursive main...HEAD --tasks --markdown',
   ],
   prints: printsByJson,
-  prose: { keeps: verbatimLine, shortensInstalled: true },
+  prose: { shortensInstalled: true },
   isAboutInventory: false,
   run(context, options) {
     const { OLD, NEW, PATH, git, recursive, consumers, format } = options;

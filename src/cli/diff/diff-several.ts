@@ -35,7 +35,7 @@ import {
   takePrivateSources,
   withMissingSources,
 } from './complete-pair.js';
-import { noteIgnoredPassword, sideMessages } from './side-messages.js';
+import { explainIgnoredPassword, sideMessages } from './side-messages.js';
 
 export interface SeveralSettings
   extends DiffOptions, Pick<SeveralInventories, 'mainSources' | 'isImplied'> {
@@ -47,6 +47,7 @@ export interface SeveralDiffs {
   /** The changed files that none of them is known to use. */
   readonly rest: Remainder;
   readonly stderr: string;
+  readonly ignoredPassword: string | undefined;
 }
 
 const untouched = { compared: undefined, sides: [] };
@@ -80,12 +81,13 @@ export async function diffSeveral(
   }
   const comparisons = claimants.flatMap(({ comparison }) => comparison ?? []);
   const messages = [sides.counted, sides.advisory].map((outcomes) =>
-    sideMessages(system, outcomes, settings.colour),
+    sideMessages(system, outcomes, settings),
   );
   return ok({
     inventories,
     rest: accountForChange(system, claimants, settings.play.depth, []),
-    stderr: messages.join('') + noteIgnoredPassword(system, comparisons, settings),
+    stderr: messages.join(''),
+ ignoredPassword: explainIgnoredPassword(system, comparisons, settings),
   });
 }
 

@@ -6,27 +6,37 @@ import { someNames } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { affectedEnvironments } from '../../tools/discover/affected-environments.js';
+import type { PageOptions } from '../../tools/diff/output/compose-page.js';
 
-/** Returns a line for standard error, or nothing. `changed` has absolute paths. */
-export async function noteOtherEnvironments(
+type Others = NonNullable<PageOptions['otherInventories']>;
+
+/** `changed` has absolute paths. */
+export async function listOtherEnvironments(
   { system, analysis }: Machine,
   compared: Environment,
   changed: readonly string[],
-): Promise<string> {
-  if (changed.length === 0) return '';
+): Promise<Others> {
+  if (changed.length === 0) return [];
   const isCompared = (source: string): boolean =>
     compared.sources.some((own) => isWithin(system.realPath(own), system.realPath(source)));
   const others = (await analysis.listEnvironments(runFolder(system))).filter(
     ({ sources }) => !sources.every(isCompared),
   );
-  if (others.length === 0) return '';
+  if (others.length === 0) return [];
   const affected = affectedEnvironments(analysis.files, [compared, ...others], changed, {
     readsPlays: true,
   });
-  const names = others
-    .filter((other) => affected.has(other))
-    .map((other) => describeEnvironment(system, other));
-  if (names.length === 0) return '';
-  const list = escapeControls(someNames(names));
+  // A shared role affects all environments, and edits none of them.
+  const shared = new Set(affected.get(compared)?.map(({ file }) => file));
+  return others.flatMap((other) => {
+    const isEdited = affected.get(other)?.some(({ file }) => !shared.has(file));
+    return isEdited === undefined ? [] : { name: describeEnvironment(system, other), isEdited };
+  });
+}
+
+/** A line for standard error beside JSON, or nothing. */
+export function noteOtherEnvironments(others: Others): string {
+  if (others.length === 0) return '';
+  const list = escapeControls(someNames(others.map(({ name }) => name)));
   return `inventory-script: the change can also affect ${list}; add --recursive to compare all environments\n`;
 }

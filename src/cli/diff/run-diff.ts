@@ -11,19 +11,20 @@ import { commandFor } from '../../base/text/own-command.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { renderDiffJson } from '../../tools/diff/output/render-json.js';
-import { renderDiffMarkdown } from '../../tools/diff/output/render-markdown.js';
-import {
-  renderSeveralJson,
-  renderSeveralMarkdown,
-  renderSeveralText,
-} from '../../tools/diff/output/render-several.js';
-import { renderDiffText } from '../../tools/diff/output/render-text.js';
+import { composePage, composeSeveral } from '../../tools/diff/output/compose-page.js';
+import { listMarkers } from '../../tools/diff/output/inventories.js';
+import type { Page } from '../../tools/diff/output/page.js';
+import { renderMarkdown } from '../../tools/diff/output/render-markdown.js';
+import { renderText } from '../../tools/diff/output/render-text.js';
+import { renderSeveralJson } from '../../tools/diff/output/several-json.js';
 import { askGitForChanges } from '../../tools/diff/plays/changed-files.js';
 import { publishSeveral } from '../../tools/diff/publish/publish.js';
-import { compare, review, type ComparedSides } from '../../tools/diff/review-change.js';
+import { compare, review } from '../../tools/diff/review-change.js';
 import { failureText } from '../../tools/diff/sides/revision-range.js';
 import type { Origins } from '../../tools/diff/sides/side-environments.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
+import type { Verdict } from '../../tools/diff/verdict.js';
+import { screenWidth } from '../terminal/screen.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
@@ -36,8 +37,8 @@ import type {
 } from './choice.js';
 import { chooseSides } from './choose-sides.js';
 import { diffSeveral } from './diff-several.js';
-import { noteOtherEnvironments } from './note-other-environments.js';
-import { noteIgnoredPassword, sideMessages } from './side-messages.js';
+import { listOtherEnvironments, noteOtherEnvironments } from './note-other-environments.js';
+import { explainIgnoredPassword, sideMessages } from './side-messages.js';
 
 export async function runDiff(system: System, request: DiffRequest): Promise<CommandResult> {
   const machine = { system, analysis: openAnalysis(system) };
@@ -68,38 +69,32 @@ async function runSingle(
   ]);
   if (compared === undefined) throw new Error('neither side has the chosen inventory');
   if (!compared.ok) return refuse(system, request, compared.error);
-  const stderr = sideMessages(system, compared.value.sides, command.colour);
-  if (compared.value.compared === undefined) return { exitCode: 2, stdout: '', stderr };
-  const printed = printReview(system, compared.value.compared, options, command.colour);
-  const ofPassword = noteIgnoredPassword(system, [compared.value.compared.comparison], options);
-  const ofOthers =
-    onDisk && inGit.ok ? await noteOtherEnvironments(machine, onDisk, inGit.value) : '';
-  return {
-    ...printed,
-    exitCodeOnWriteError: 2,
-    stderr: stderr + ofPassword + noteMissing(system, origins) + ofOthers,
-  };
+  const { sides, compared: result } = compared.value;
+  const stderr = sideMessages(system, sides, { ...options, colour: command.colour });
+  if (result === undefined) return { exitCode: 2, stdout: '', stderr };
+  const others = onDisk && inGit.ok ? await listOtherEnvironments(machine, onDisk, inGit.value) : [];
+  if (options.format === 'json') {
+    const data = review(system, result, options.play, 'programs');
+    const notes = noteMissing(system, origins) + noteOtherEnvironments(others);
+    return toResult(data.verdict, renderDiffJson(data), stderr + notes);
+  }
+  const shown = review(system, result, options.play, 'people');
+  const page = composePage(shown, {
+    isUnfolded: options.isUnfolded,
+    otherInventories: others,
+    ignoredPassword: explainIgnoredPassword(system, [result.comparison], options),
+  });
+  return toResult(shown.verdict, printPage(system, request, page), stderr);
 }
 
-type Printed = Pick<CommandResult, 'exitCode' | 'stdout'>;
+function toResult(verdict: Pick<Verdict, 'exitCode' | 'gate'>, stdout: string, stderr: string): CommandResult {
+  return { exitCode: verdict.exitCode, exitCodeOnWriteError: 2, stdout, stderr, isLaidOut: true };
+}
 
-function printReview(
-  system: System,
-  compared: NonNullable<ComparedSides['compared']>,
-  options: DiffOptions,
-  colour: boolean | undefined,
-): Printed {
-  const { format, isUnfolded, play } = options;
-  if (format === 'json') {
-    const data = review(system, compared, play, 'programs');
-    return { exitCode: data.verdict.exitCode, stdout: renderDiffJson(data) };
-  }
-  const shown = review(system, compared, play, 'people');
-  const stdout =
-    format === 'text'
-      ? renderDiffText(shown, painter(system, colour), isUnfolded)
-      : renderDiffMarkdown(shown, { command: textCommandLine(options), isUnfolded });
-  return { exitCode: shown.verdict.exitCode, stdout };
+function printPage(system: System, { options, command }: DiffRequest, page: Page, markers: readonly string[] = []): string {
+  return options.format === 'text'
+    ? renderText(page, { paint: painter(system, command.colour), width: screenWidth(system, 'stdout') })
+    : renderMarkdown(page, { command: textCommandLine(options), markers });
 }
 
 function noteMissing(system: System, { missing }: Origins): string {
@@ -120,24 +115,14 @@ async function runSeveral(
   const settings = { ...options, colour, mainSources, isImplied };
   const compared = await diffSeveral(machine, pairs, settings);
   if (!compared.ok) return refuse(system, request, compared.error);
-  const { inventories, rest, stderr } = compared.value;
-  const { format, isUnfolded } = options;
-  if (format === 'json') {
+  const { inventories, rest, stderr, ignoredPassword } = compared.value;
+  if (options.format === 'json') {
     const data = publishSeveral(inventories, rest, 'programs');
-    return {
-      exitCode: data.exitCode,
-      exitCodeOnWriteError: 2,
-      stdout: renderSeveralJson(data),
-      stderr,
-    };
+    return toResult(data, renderSeveralJson(data), stderr);
   }
   const shown = publishSeveral(inventories, rest, 'people');
-  const layout = { isUnfolded, sharesEntries: isImplied };
-  const stdout =
-    format === 'text'
-      ? renderSeveralText(shown, painter(system, colour), layout)
-      : renderSeveralMarkdown(shown, textCommandLine(options), layout);
-  return { exitCode: shown.exitCode, exitCodeOnWriteError: 2, stdout, stderr };
+  const page = composeSeveral(shown, { isUnfolded: options.isUnfolded, ignoredPassword });
+  return toResult(shown, printPage(system, request, page, listMarkers(shown)), stderr);
 }
 
 /** Builds the command line that prints the same comparison in text format. */

@@ -1,26 +1,27 @@
 /** The errors and warnings of the sides, for standard error. */
 import type { System } from '../../base/platform/system.js';
-import { isVerbose } from '../../base/platform/verbosity.js';
 import { formatLocation } from '../../base/source/position.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Comparison } from '../../tools/diff/comparison.js';
 import type { CompareSettings } from '../../tools/diff/review-change.js';
 import { distinctWarnings, type SideOutcome } from '../../tools/diff/sides/load-sides.js';
-import { noteIgnoredSetting } from '../inventory/passwords.js';
+import { describeIgnoredSetting } from '../inventory/passwords.js';
 import { notAppliedText } from '../terminal/beside-values.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
+import type { DiffOptions } from './choice.js';
+import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
 
 /**
- * Formats the errors of all sides, without duplicates. If there are none, warns about unapplied
- * upstreams and unread files.
+ * Formats the errors of all sides, without duplicates. If there are none, JSON gets the warnings about unapplied
+ * upstreams and unread files. A review for people has these under "Not known".
  */
 export function sideMessages(
   system: System,
   sides: readonly SideOutcome[],
-  colour: boolean | undefined,
+  { colour, format }: Pick<DiffOptions, 'format'> & { readonly colour: boolean | undefined },
 ): string {
   const invalid = sides.filter(({ valid }) => !valid);
-  if (invalid.length === 0) return notAppliedText(system, distinctWarnings(sides), colour);
+  if (invalid.length === 0) return format === 'json' ? notAppliedText(system, distinctWarnings(sides), colour) : '';
   const printed = new Set<string>();
   const texts = invalid.map(({ name, diagnostics }) => {
     const errors = diagnostics.filter(({ severity, span, message }) => {
@@ -36,16 +37,15 @@ export function sideMessages(
   return texts.join('');
 }
 
-/** Says why the password in Ansible's settings has not served, if a closing note replaces the warnings that would. */
-export function noteIgnoredPassword(
+/** Says why the password in Ansible's settings has not served, if an encrypted file was not read. */
+export function explainIgnoredPassword(
   system: System,
   comparisons: readonly Comparison[],
   { play, openOrdinaryKeyring }: CompareSettings,
-): string {
+): string | undefined {
   const locked = comparisons.find(({ doubts }) =>
-    doubts.some((doubt) => doubt.kind === 'unread-vault' && !doubt.isGitCrypt),
+    doubts.some((doubt) => doubt.kind === 'unread-vault' ? !doubt.isGitCrypt : doubt.kind === 'unread-values' && doubt.help === passwordHelp),
   );
   const openKeyring = locked?.isUnconverted ? openOrdinaryKeyring : play.openKeyring;
-  const hasNote = locked !== undefined && play.audience === 'people' && !isVerbose(system);
-  return noteIgnoredSetting(system, openKeyring, hasNote);
+  return locked && !openKeyring().isConfigured ? describeIgnoredSetting(system, 'allowed') : undefined;
 }

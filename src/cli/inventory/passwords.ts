@@ -67,7 +67,7 @@ export function noteIgnoredSetting(
 }
 
 /** Undefined if the settings name no password, or only files that do not exist. */
-function describeIgnoredSetting(system: System, use: SettingsUse): string | undefined {
+export function describeIgnoredSetting(system: System, use: SettingsUse): string | undefined {
   const identity = findIdentities(system, { vaultIds: [], passwordFiles: [] }).candidates.find(
     ({ path }) => path === undefined || system.kindOf(path) !== undefined,
   );

@@ -5,7 +5,8 @@
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
 import { renderDiffJson } from '../../tools/diff/output/render-json.js';
-import { renderDiffText } from '../../tools/diff/output/render-text.js';
+import { composePage } from '../../tools/diff/output/compose-page.js';
+import { renderText } from '../../tools/diff/output/render-text.js';
 import { toComparison } from '../../tools/diff/comparison.js';
 import { publish } from '../../tools/diff/publish/publish.js';
 import { resolvePath } from '../../pipeline.js';
@@ -107,7 +108,7 @@ function print(
     new: { ...side, path: `${inventory} (sources)` },
   };
   const changes = diff?.changes.length
-    ? `${renderDiffText(publish(toComparison(diff, names), 'people'), painter(system, colour))}\n`
+    ? `${renderText(composePage(publish(toComparison(diff, names), 'people')), { paint: painter(system, colour) })}\n`
     : '';
   const lines = sources.map(
     (source) => `${source.hostSource.name}: ${describeSource(source, isWritten, system.cwd)}\n`,

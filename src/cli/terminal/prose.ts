@@ -26,8 +26,8 @@ export function withShortNames(system: System): System {
 /** The start of a remark on standard error. Diagnostics are laid out where they are formatted. */
 const remark = /^(?:inventory-script|note|error): /;
 
-/** What a line continues below: a word such as `note:`, the mark of hosts in a diff, or the label of a row of `explain`. */
-const label = /^(?:(?:note|error): |@@ | {2,}[a-z][a-z ]{8} {2}(?=\S))/;
+/** What a line continues below: a word such as `note:`, or the label of a row of `explain`. */
+const label = /^(?:(?:note|error): | {2,}[a-z][a-z ]{8} {2}(?=\S))/;
 
 /** Any other line continues two columns further in. The sign of a diff alone is no indentation. */
 const signAndIndentation = /^(?:[-+~?x](?= ))? */;

@@ -5,17 +5,14 @@ import { escapeControls } from '../../base/text/terminal.js';
 export interface ChangeLine {
   readonly sign: '+' | '-' | '~' | '?' | 'x' | '@' | ' ';
   readonly text: string;
+  /** The argument or keyword of a task that it is about. */
+  readonly key?: string | undefined;
+  /** True if it is in our words, and so may be wrapped. */
+  readonly isRemark?: boolean | undefined;
 }
 
-/** Lines that belong together. */
-export type Block = readonly ChangeLine[];
-
-export interface DiffSection {
-  readonly title: string;
-  /** The number of differences. A section without any has a `label` in their place. */
-  readonly count: number;
-  readonly label?: string;
-  readonly blocks: readonly Block[];
+export function remarkLine(text: string): ChangeLine {
+  return { ...line(' ', [text]), isRemark: true };
 }
 
 export function line(sign: ChangeLine['sign'], parts: readonly string[]): ChangeLine {

@@ -37,7 +37,7 @@ export interface Comparison extends Diff, Remainder {
   readonly secrets: readonly SecretPath[] | undefined;
 }
 
-/** A reason why the differences may not be all. `verdict.ts` weighs each kind, and `output/doubt-lines.ts` words it. */
+/** A reason why the differences may not be all. `verdict.ts` weighs each kind, and `output/unknowns.ts` gives it a place. */
 export type Doubt =
   /** A changed file that a play or the inventory may reach, and whose effect is not known. */
   | { readonly kind: 'uncompared-file'; readonly uncompared: UncomparedFile }
@@ -58,7 +58,7 @@ export type Doubt =
   /** A role that was guessed before the change, and that Ansible finds now. */
   | ({ readonly kind: 'regained-role' } & RoleOffPath)
   /** A source of the inventory without which the sides were compared. */
-  | { readonly kind: 'left-out-source'; readonly file: string; readonly reason: string }
+  | { readonly kind: 'left-out-source'; readonly file: string; readonly reason: string; readonly help?: string | undefined }
   /** The hosts are not known, so stand-ins were compared. `isAccepted` is true for `--without-hosts`. */
   | {
       readonly kind: 'unknown-hosts';
@@ -71,7 +71,7 @@ export type Doubt =
   /** A group or host whose variables the change may concern, and that got no stand-in because there are too many. */
   | { readonly kind: 'left-out-guest'; readonly name: string }
   /** A warning that values are missing, as for a file that cannot be decrypted. */
-  | { readonly kind: 'unread-values'; readonly warning: string }
+  | { readonly kind: 'unread-values'; readonly warning: string; readonly help: string | undefined }
   /** A lookup plugin of the project, which may read what changed. */
   | { readonly kind: 'own-lookup'; readonly name: string }
   /** A role or file of tasks that is missing. It is taken to read no file that nothing names. `requirements` would install it. */
@@ -106,6 +106,8 @@ export interface Edit {
   /** The variable, keyword or argument. Empty for a whole file. */
   readonly key: string;
   readonly reason: string;
+  /** True if the reason only says that no effect was found. */
+  readonly isBare?: boolean | undefined;
   /** The display name of the folder of its role. */
   readonly role: string | undefined;
 }

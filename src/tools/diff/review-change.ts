@@ -8,7 +8,6 @@ import { ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
-import { isVerbose } from '../../base/platform/verbosity.js';
 import { isNowhere } from '../../base/source/source.js';
 import { anyHost } from '../../base/text/stand-in-names.js';
 import { accountForChange, type Claimant } from './account-for-change.js';
@@ -122,12 +121,12 @@ export async function compare(
     ...diagnostics,
     ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
   ];
-  const all = [
+  const sides = [
     outcomeOf(loaded.old),
     outcomeOf(loaded.new),
     { name: loaded.new.name, valid: true, diagnostics: warnings, unreadSources: [] },
   ];
-  const { sides, unread } = listUnread(system, { origins, projects }, all, settings.play);
+  const unread = listUnread(system, { origins, projects }, sides, settings.play);
   const doubts = [...value.comparison.doubts, ...unread, ...(withStandIns?.doubts ?? [])];
   const { comparison, hosts } = listHosts({ ...value.comparison, doubts }, loaded.new.inventory);
   return ok({ compared: { ...value, comparison, origins, hosts }, sides });
@@ -153,7 +152,7 @@ function listHosts(
     : { comparison: foldStandIns(comparison, inventory.unknownHosts, hosts), hosts: [anyHost] };
 }
 
-/** With `--tasks`, the closing note on encrypted files replaces their warnings. JSON and `--verbose` keep both. */
+/** The warnings of the sides as doubts. With `--tasks`, an encrypted file is an assumption. */
 function listUnread(
   system: System,
   {
@@ -161,23 +160,18 @@ function listUnread(
     projects,
   }: { readonly origins: Origins; readonly projects: Both<PlaySide> | undefined },
   all: readonly SideOutcome[],
-  { depth, audience }: DiffPlayOptions,
-): { readonly sides: readonly SideOutcome[]; readonly unread: readonly Doubt[] } {
+  { depth }: DiffPlayOptions,
+): readonly Doubt[] {
   const listLocked = (warning: Diagnostic): readonly Doubt[] =>
     depth === 'tasks' ? listLockedFiles(origins.new.analysis.files.system, warning, projects) : [];
-  const others = all.map((side) => ({
-    ...side,
-    diagnostics: side.diagnostics.filter((warning) => listLocked(warning).length === 0),
-  }));
-  return {
-    sides: audience === 'programs' || isVerbose(system) ? all : others,
-    unread: [
+  const ofSources = new Set(all.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)));
+  const others = distinctWarnings(all).filter((warning) => listLocked(warning).length === 0 && !ofSources.has(warning.message));
+  return [
       ...listLeftOut(system, origins, all),
       ...listPrivate(system, origins.new),
       ...distinctWarnings(all).flatMap(listLocked),
-      ...listMissingValues(distinctWarnings(others)).map(doubtValues),
-    ],
-  };
+      ...listMissingValues(others).map(doubtValues),
+    ];
 }
 
 /** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
@@ -274,9 +268,10 @@ function outcomeOf({ name, valid, diagnostics, unreadSources }: SideOutcome): Si
   return { name, valid, diagnostics, unreadSources };
 }
 
-function doubtValues({ span, message }: Diagnostic): Doubt {
+function doubtValues({ span, message, help }: Diagnostic): Doubt {
   return {
     kind: 'unread-values',
     warning: isNowhere(span) ? message : `${span.source.name}: ${message}`,
+    help,
   };
 }

@@ -104,3 +104,8 @@ export function toUnreadChange(
     isOfRole: false,
   };
 }
+
+/** Whether the hosts of a task or file get its change in any run without flags. */
+export function isCertain({ status, conditions, onlyWith }: Pick<CallChange, 'conditions' | 'onlyWith'> & { readonly status: string }): boolean {
+  return status !== 'may change' && conditions.length === 0 && onlyWith === undefined;
+}

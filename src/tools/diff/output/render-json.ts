@@ -7,6 +7,7 @@ import {
 } from '../../../base/text/stand-in-names.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../../inventory/model/json.js';
 import { hostSets } from '../host-sets.js';
+import { isCertain } from '../task-changes.js';
 import type {
   ChangesForPrograms,
   NamedTask,
@@ -29,8 +30,8 @@ import {
   type Pairs,
   type SetNumbers,
 } from './change-json.js';
-import { listLeftOut, listSentences, selectDoubts } from './doubt-lines.js';
-import { isCertain } from './task-sections.js';
+import { wordAssumptions } from './assumptions.js';
+import { selectDoubts } from './pool.js';
 
 export type JsonReview = Review<ChangesForPrograms>;
 
@@ -130,11 +131,7 @@ export function listField(key: string, items: readonly string[]): Pairs[number] 
 }
 
 export function assumptionsField(reviews: readonly ShownRemainder[]): Pairs[number] {
-  const sentences = new Set(
-    reviews.flatMap((review) =>
-      (['opening', 'assumption'] as const).flatMap((form) => listSentences(review, form, String)),
-    ),
-  );
+  const sentences = new Set(reviews.flatMap(wordAssumptions));
   return listField('assumptions', [...sentences].map(string));
 }
 
@@ -253,4 +250,8 @@ function sideJson({ kind, name, commit, path, exists }: SideName): string {
     ['path', string(path)],
     ['exists', String(exists)],
   ]);
+}
+
+export function listLeftOut(review: ShownRemainder): readonly { readonly file: string; readonly reason: string }[] {
+  return selectDoubts(review, 'left-out-source').map(({ file, reason }) => ({ file, reason }));
 }

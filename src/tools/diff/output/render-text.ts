@@ -1,58 +1,51 @@
-/**
- * Formats a diff for a terminal: what is compared, a summary, and the sections. Control characters in the user's text
- * are escaped.
- */
+/** Lays out the page of a review for a terminal or a pipe. Control characters in the user's text are escaped. */
 import { escapeControls } from '../../../base/text/terminal.js';
-import type { Review, SideName } from '../review.js';
-import { listClosingLines, listSentences } from './doubt-lines.js';
-import { sectionsOf, type ChangeLine, type DiffSection } from './lines.js';
-import { summaryOf } from './summary.js';
+import { phrasesOf, wrap, type Phrase } from '../../../base/text/wrap.js';
+import type { Cell, Page, Row, Sign } from './page.js';
 
-/** Colors a line by its sign, or a heading. */
-export type DiffPaint = (style: ChangeLine['sign'] | 'title', text: string) => string;
+/** Colours a text as a line with that sign, or makes it bright as a `title`. A space makes it dim. */
+export type DiffPaint = (style: Sign | 'title', text: string) => string;
 
-/** The head is about `review`, and the rest about `body`, which may lack the entries that are printed elsewhere. */
-export function renderDiffText(
-  review: Review,
-  paint: DiffPaint,
-  isUnfolded = false,
-  body = review,
-): string {
-  const { old, new: current } = review.names;
-  const sections = sectionsOf(body, isUnfolded);
-  const head = [
-    paint('-', `--- ${sideText(old)}`),
-    paint('+', `+++ ${sideText(current)}`),
-    summaryOf(review, body === review ? sections : sectionsOf(review)),
-    ...listSentences(review, 'opening', escapeControls),
+export interface Screen {
+  readonly paint: DiffPaint;
+  /** Undefined in a pipe, where each row is one line. */
+  readonly width?: number | undefined;
+}
+
+export function renderText({ verdict, sections, closing }: Page, screen: Screen): string {
+  const { paint, width } = screen;
+  const fit = (text: string): string => (width === undefined ? text : wrap(text, width));
+  const paragraphs = [
+    [fit(paint('title', verdict(escapeControls)))],
+    ...sections.map(({ title, entries }) => [
+      fit(paint('@', title(escapeControls))),
+      ...entries.flat().map((row) => renderRow(row, screen)),
+    ]),
+    closing.map((line) => fit(paint(' ', line(escapeControls)))),
   ];
-  const closing = listClosingLines(body);
-  if (sections.length === 0) return [...head, ...closing, ''].join('\n');
-  const texts = sections.map((section) => sectionText(section, paint));
-  const text = [...texts, ...(closing.length === 0 ? [] : [closing.join('\n')])].join('\n\n');
-  return `${[...head, '', text].join('\n')}\n`;
+  const texts = paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'));
+  return `${texts.join(sections.length === 0 ? '\n' : '\n\n')}\n`;
 }
 
-export function sectionText({ title, blocks }: DiffSection, paint: DiffPaint): string {
-  const lines = blocks.flat().map(({ sign, text }) => paint(sign, lineText(sign, text)));
-  return [paint('title', title), ...lines].join('\n');
+export function renderRow(row: Row, screen: Screen): string {
+  const { sign, isDetail } = row;
+  const mark = sign === ' ' ? '' : `${screen.paint(sign, sign === '@' ? '@@' : sign)} `;
+  return layOutCells(isDetail ? `    ${mark}` : mark || '  ', row, screen);
 }
 
-/** The line with its sign. */
-export function lineText(sign: ChangeLine['sign'], text: string): string {
-  return sign === '@' ? `@@ ${text}` : `${sign} ${text}`;
-}
-
-/** "HEAD~1 (3f2a9c1)  fleet/inventory.yaml". */
-export function sideText(side: SideName): string {
-  const { kind, name, commit, otherSources = 0, exists } = side;
-  const others = otherSources > 0 ? `, merged with ${otherSources} more` : '';
-  const path = side.path === '' ? 'no inventory' : side.path + others;
-  const labels = {
-    revision: `${name} (${commit?.slice(0, 10) ?? ''})  ${path}`,
-    'working tree': `working tree  ${path}`,
-    path,
+/** `lead` has the sign and the indentation. A row continues further in than its details start. */
+export function layOutCells(lead: string, { sign, cells }: Row, { paint, width }: Screen): string {
+  const show = ({ kind, text }: Cell): string => {
+    const safe = escapeControls(text);
+    if (kind === 'aside') return paint(' ', safe);
+    if (kind === 'words') return sign === 'x' ? paint(sign, safe) : safe;
+    return paint('title', sign === '+' || sign === '-' ? paint(sign, safe) : safe);
   };
-  const label = labels[kind];
-  return escapeControls(exists || side.path === '' ? label : `${label} (does not exist)`);
+  if (cells.length === 0) return lead.trimEnd();
+  if (width === undefined || cells.every(({ kind }) => kind === 'value')) return lead + cells.map(show).join('  ');
+  const phrases = cells.map((cell, index): Phrase => {
+    const gap = index === 0 ? '' : '  ';
+    return cell.kind === 'value' ? { whole: gap + show(cell) } : phrasesOf(gap + show(cell));
+  });
+  return wrap(phrases, width, '      ', lead);
 }

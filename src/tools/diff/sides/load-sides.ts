@@ -55,15 +55,14 @@ export function listLeftOut(
   { missing }: Pick<Origins, 'missing'>,
   sides: readonly SideOutcome[],
 ): readonly Doubt[] {
-  const reasons = new Map([
-    ...missing.map((path) => [path, 'it exists on neither side'] as const),
-    ...sides
-      .flatMap(({ unreadSources }) => unreadSources)
-      .map(({ span, message }) => [span.source.path, message] as const),
+  const reasons = new Map<string, Pick<Diagnostic, 'message' | 'help'>>([
+    ...missing.map((path) => [path, { message: 'it exists on neither side' }] as const),
+    ...sides.flatMap(({ unreadSources }) => unreadSources).map((warning) => [warning.span.source.path, warning] as const),
   ]);
-  return [...reasons].map(([path, reason]) => ({
+  return [...reasons].map(([path, { message, help }]) => ({
     kind: 'left-out-source',
     file: displayName(system, path),
-    reason,
+    reason: message,
+    help,
   }));
 }

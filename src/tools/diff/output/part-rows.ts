@@ -1,42 +1,43 @@
 /** Formats the change of a long list or text as the items, keys or lines that differ. */
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
-import { contrast, line, maxShortChange, maxValueLength, type Block } from '../change-line.js';
+import { contrast, maxShortChange, maxValueLength } from '../change-line.js';
 import type { ItemChange, ItemChanges, PartDifference } from '../review.js';
+import { aside, detail, remark, value, type Cells, type Entry } from './page.js';
 
 /** The maximum number of items or lines shown for one change. */
 const maxParts = 20;
 
-export function partLines(parts: ItemChanges | PartDifference): Block {
-  if (parts.unit !== 'keys') return wholePartLines(parts);
+export function partRows(parts: ItemChanges | PartDifference): Entry {
+  if (parts.unit !== 'keys') return wholePartRows(parts);
   const shown = parts.changes.slice(0, 2 * maxParts);
   const summary = describeRest(parts.changes.length - shown.length, parts.counts, 'items');
   const order = parts.isReordered ? ', in a different order' : '';
-  return [...shown.flatMap(itemLines), line(' ', [`  ${summary}${order}`])];
+  return [...shown.flatMap(itemRows), detail(' ', [aside(summary + order)])];
 }
 
-function itemLines({ path, old, new: current }: ItemChange): Block {
-  const title = `  ${path}`;
+function itemRows({ path, old, new: current }: ItemChange): Entry {
   if (old === undefined || current === undefined)
-    return [
-      line(old === undefined ? '+' : '-', [title, shorten(old ?? current ?? '', maxValueLength)]),
-    ];
-  if (old === current) return [line('~', [title, 'different value (not shown)'])];
-  const [before, after] = contrast(old, current);
-  return before.length + after.length <= maxShortChange
-    ? [line('~', [title, `${before} → ${after}`])]
-    : [line('~', [title]), line('-', [`    ${before}`]), line('+', [`    ${after}`])];
+    return [detail(old === undefined ? '+' : '-', [path, value(shorten(old ?? current ?? '', maxValueLength))])];
+  if (old === current) return [detail('~', [path, 'different value (not shown)'])];
+  return pairDetails(path, contrast(old, current), []);
 }
 
-function wholePartLines({ unit, counts, removed, added }: PartDifference): Block {
-  if (removed.length + added.length === 0)
-    return [line(' ', [`  same ${counts[0]} ${unit} in a different order`])];
+/** A changed value below the first row of an entry. */
+export function pairDetails(title: string, [before, after]: readonly [string, string], cells: Cells): Entry {
+  return before.length + after.length <= maxShortChange
+    ? [detail('~', [title, value(`${before} → ${after}`), ...cells])]
+    : [detail('~', [title, ...cells]), detail('-', [value(`  ${before}`)]), detail('+', [value(`  ${after}`)])];
+}
+
+function wholePartRows({ unit, counts, removed, added }: PartDifference): Entry {
+  if (removed.length + added.length === 0) return [remark(`same ${counts[0]} ${unit} in a different order`)];
   const rest = Math.max(0, removed.length - maxParts) + Math.max(0, added.length - maxParts);
   const [before, after] = [removed.slice(0, maxParts), added.slice(0, maxParts)];
   return [
-    ...before.map((text) => line('-', [`  ${cutAgainst(text, after)}`])),
-    ...after.map((text) => line('+', [`  ${cutAgainst(text, before)}`])),
-    line(' ', [`  ${describeRest(rest, counts, unit)}`]),
+    ...before.map((text) => detail('-', [value(cutAgainst(text, after))])),
+    ...after.map((text) => detail('+', [value(cutAgainst(text, before))])),
+    detail(' ', [aside(describeRest(rest, counts, unit))]),
   ];
 }
 

@@ -1,0 +1,154 @@
+/**
+ * Makes the page of a review, for one inventory or for several. After the verdict come the failures, the inventory's own
+ * changes, the changes for each set of hosts, and what is not known.
+ */
+import { counted, plural } from '../../../base/text/counted.js';
+import type { ChangeHead, Review, SeveralReviews, ShownTask, Verdict } from '../review.js';
+import { wordAssumption } from './assumptions.js';
+import { listIdleEdits } from './edit-entries.js';
+import { listHostSections } from './effects.js';
+import { isFailing, listFailing, listFailures } from './failures.js';
+import { listFileEffects } from './file-entries.js';
+import { describeVerdict } from './first-line.js';
+import { describeInventories, joinVerdicts, listUncomparedInventories, reviewOf } from './inventories.js';
+import { listInventorySections } from './inventory-sections.js';
+import { listLastLines } from './last-lines.js';
+import { listTaskNotices } from './notice-entries.js';
+import { keepFirst, nameSome, row, section, toFindOut, type Entry, type Page, type Prose, type Section } from './page.js';
+import { gather, openPool, type Pool } from './pool.js';
+import { listSettingEffects, listTaskEffects } from './task-entries.js';
+import { isUnknown, listAssumptions, listUnknowns, nameTasks } from './unknowns.js';
+import { createConnectionTest, createDefaultTest, listVariables, toVariableEffect } from './variable-entries.js';
+import { listVersionEffects } from './version-entries.js';
+
+export interface PageOptions {
+  /** True with `-v`. */
+  readonly isUnfolded?: boolean;
+  /** The inventories that the change can affect too, and that were not asked for. */
+  readonly otherInventories?: readonly { readonly name: string; readonly isEdited: boolean }[];
+  /** Why the vault password that Ansible's settings name was not used. */
+  readonly ignoredPassword?: string | undefined;
+}
+
+export function composePage(review: Review, options: PageOptions = {}): Page {
+  const { isUnfolded = false, otherInventories: others = [] } = options;
+  const pool = openPool([{ ...review, inventories: [] }], undefined, isUnfolded);
+  const ofOthers = [
+    row('?', [`the change can also affect ${nameSome(others.map(({ name }) => name))}`]),
+    ...toFindOut('add --recursive to compare all environments'),
+  ];
+  const page = compose(pool, review.verdict, { ...options, unknowns: others.length > 0 ? [ofOthers] : [], overview: [] });
+  // An all-clear must not seem to speak for any of them.
+  const named = others.filter(({ isEdited }) => isEdited || review.verdict.exitCode === 0).map(({ name }) => name);
+  const verb = others.some(({ isEdited }) => isEdited) ? 'also edits' : 'can also affect';
+  const warning: Prose = (quote) => `The change ${verb} ${nameSome(named.map(quote))}, which ${plural(named.length, 'was', 'were')} not compared.`;
+  return named.length === 0 ? page : withWarning(page, warning);
+}
+
+export function composeSeveral(several: SeveralReviews, options: PageOptions = {}): Page {
+  const { inventories, rest } = several;
+  const reviews = inventories.flatMap((inventory) => {
+    const review = reviewOf(inventory);
+    return review ? { ...review, inventories: inventories.length > 1 ? [inventory.file] : [] } : [];
+  });
+  const pool = openPool(reviews, rest, options.isUnfolded === true);
+  const { entries: unknowns, names } = listUncomparedInventories(several);
+  const overview = inventories.length === 1 && reviews.length === 1 ? [] : describeInventories(several);
+  const page = compose(pool, joinVerdicts(several), { ...options, unknowns, overview });
+  const warning: Prose = (quote) => `${nameSome(names.map(quote))} ${plural(names.length, 'was', 'were')} not compared.`;
+  return names.length === 0 ? page : withWarning(page, warning);
+}
+
+function withWarning(page: Page, warning: Prose): Page {
+  return { ...page, verdict: (quote) => `${page.verdict(quote).replace(/\.?$/, '.')} ${warning(quote)}` };
+}
+
+interface Additions extends PageOptions {
+  readonly unknowns: readonly Entry[];
+  /** The list of several inventories. */
+  readonly overview: readonly Section[];
+}
+
+/** Without `-v`, "Not known" has at most this many entries. */
+const maxUnknowns = 40;
+
+function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
+  const { isUnfolded } = whole;
+  const pool = isUnfolded ? whole : withoutEchoes(whole);
+  const { sections: onHosts, foldedDefaults } = describeHosts(pool);
+  const unknowns = [...additions.unknowns, ...listUnknowns(pool)];
+  const { ignoredPassword } = additions;
+  const assumptions = [...listAssumptions(pool), ...(ignoredPassword ? [[row('?', [ignoredPassword])]] : [])];
+  const statesAssumptions = isUnfolded || verdict.outcome !== 'different';
+  const idleEdits = listIdleEdits(pool);
+  const folded = [
+    foldedDefaults > 0 && counted(foldedDefaults, 'new default of a role', 'new defaults of roles'),
+    !isUnfolded && idleEdits.length > 0 && counted(idleEdits.length, 'edit that reaches no host', 'edits that reach no host'),
+    !statesAssumptions && assumptions.length > 0 && counted(assumptions.length, 'assumption'),
+  ];
+  const regained = wordAssumption(pool, 'regained-role');
+  const firstLine = describeVerdict(pool, verdict, unknowns.length);
+  return {
+    verdict: () => firstLine,
+    sections: [
+      ...section('Fails', listFailures(pool)),
+      ...additions.overview,
+      ...listInventorySections(pool),
+      ...section('Roles', regained ? [[row('+', [regained])]] : []),
+      ...onHosts,
+      ...section('Edits that change no task', listTaskNotices(pool)),
+      ...section('Edits that reach no host', isUnfolded ? idleEdits : []),
+      ...section('Not known', [
+        ...keepFirst(unknowns, isUnfolded ? Infinity : maxUnknowns),
+        ...(statesAssumptions ? assumptions : []),
+      ]),
+    ],
+    closing: listLastLines(pool, folded.filter((count) => count !== false)),
+  };
+}
+
+/** Leaves out what only repeats another entry: the removal of a name under "Fails", and the plays that get a new address. */
+function withoutEchoes(pool: Pool): Pool {
+  const missing = new Set(listFailing(pool).map(({ missingName }) => missingName?.name));
+  const isNews = ({ action, name, subject, keys }: ChangeHead): boolean =>
+    action !== 'removed' || !missing.has(subject === 'variable' ? (keys[0] ?? name) : name);
+  const reviews = pool.reviews.map((review) => {
+    const { variables, notices } = review.changes;
+    const groups = variables.map((group) => ({ ...group, changes: group.changes.filter(isNews) }));
+    const changes = { ...review.changes, variables: groups.filter((group) => group.changes.length > 0), notices: notices.filter(isNews) };
+    return { ...review, changes };
+  });
+  const isOfConnection = createConnectionTest(listVariables(pool));
+  return { ...pool, reviews, tasks: pool.tasks.filter((task) => !isOfConnection(task)) };
+}
+
+function describeHosts(pool: Pool): { readonly sections: readonly Section[]; readonly foldedDefaults: number } {
+  const isUnderPlays = createPlayTest(pool);
+  const tasks = pool.tasks.filter((task) => !isFailing(task) && !isUnknown(task) && !isUnderPlays(task));
+  const results = [
+    ...listVersionEffects(pool),
+    ...listSettingEffects(pool),
+    ...listTaskEffects(pool, tasks),
+    ...listFileEffects(pool, pool.files.filter((file) => !isFailing(file))),
+  ];
+  const variables = pool.depth === 'tasks' ? listVariables(pool) : [];
+  const isShownDefault = createDefaultTest(results);
+  const shown = variables.filter((variable) => pool.isUnfolded || !isShownDefault(variable));
+  const readers = gather(pool.reviews, (review) => review.readers);
+  const ofReaders = [...nameTasks(pool, readers), ...toFindOut('add --files or --tasks')];
+  return {
+    sections: [
+      ...listHostSections(pool, [...results, ...shown.map((variable) => toVariableEffect(pool, variable))]),
+      ...section('Hosts that read a changed host or group', readers.length > 0 ? [ofReaders] : []),
+    ],
+    foldedDefaults: variables.length - shown.length,
+  };
+}
+
+/** Returns a test for the plays that start or stop, and of which the section "Plays" says so. */
+function createPlayTest({ reviews }: Pool): (task: ShownTask) => boolean {
+  const plays = reviews.flatMap(({ changes }) => [...changes.others, ...changes.notices]).filter(({ subject }) => subject === 'play');
+  const places = new Set(plays.flatMap((play) => [play.old?.place?.text, play.new?.place?.text]));
+  return ({ module, status, lines, place }) =>
+    module === 'play' && (status === 'added' || status === 'no longer run') && lines.length === 0 && places.has(place.text);
+}

@@ -1,0 +1,55 @@
+/** Says when a task runs or a file is written, and what it then notifies. */
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { describeConditions, joinConditions } from '../../render/describe-conditions.js';
+import { nameHosts } from '../host-words.js';
+import type { ShownTask } from '../review.js';
+import { nameSome } from './page.js';
+import { unite, type Group } from './pool.js';
+
+type Guarded = Pick<ShownTask, 'hosts' | 'conditions' | 'guards' | 'newGuards' | 'isHandler'>;
+
+/** An unchanged condition is printed up to this length. */
+const maxLength = 80;
+
+/**
+ * `ways` are the entries of one task, which hosts and playbooks may reach under different conditions. Only the
+ * project's own conditions are printed, and `-v` adds those in our words.
+ */
+export function describeWays(ways: Group<Guarded>, isUnfolded: boolean): readonly string[] {
+  const byHost = groupedBy(
+    ways.flatMap((way) => way.hosts.map((host) => ({ host, way }))),
+    ({ host }) => host,
+  );
+  const ofHosts = Array.from(ways.length > 1 ? byHost : [], ([host, pairs]) => ({
+    host,
+    words: describeAny(pairs.map(({ way }) => way), isUnfolded),
+  }));
+  const byWords = groupedBy(ofHosts, ({ words }) => words);
+  const handler = ways[0].isHandler ? '(handler)' : '';
+  if (byWords.size < 2) return [handler, ofHosts[0]?.words ?? describeAny(ways, isUnfolded)];
+  const limits = [...byWords]
+    .filter(([words]) => words !== '')
+    .map(([words, alike]) => `on ${nameHosts(alike.map(({ host }) => host))} only ${words}`);
+  return [handler, limits.length > 3 && !isUnfolded ? 'under conditions that -v lists' : limits.join('; ')];
+}
+
+/** One of the ways is enough. Empty if it runs in any case. */
+function describeAny(ways: readonly Guarded[], isUnfolded: boolean): string {
+  const added = unite(ways, ({ newGuards = [] }) => newGuards);
+  const all = joinConditions(ways.map(({ conditions }) => conditions));
+  const guards = joinConditions(ways.map((way) => way.guards ?? []));
+  // A handler always has the condition that it is notified.
+  const hasOurs = all.length > guards.length + Number(ways[0]?.isHandler === true);
+  const older = (isUnfolded && hasOurs ? all : guards).filter((text) => !added.includes(text));
+  let room = isUnfolded ? Infinity : maxLength;
+  const short = older.filter(({ length }) => (room -= length) >= 0);
+  const [words] = describeConditions([...short, ...added], Infinity);
+  const isCut = short.length < older.length;
+  if (words === undefined) return isCut || hasOurs ? 'under a condition' : '';
+  return isCut ? `${words} and …` : words;
+}
+
+export function describeNotified(items: readonly Pick<ShownTask, 'notifies'>[]): string {
+  const names = unite(items, ({ notifies }) => notifies).map((name) => `"${name}"`);
+  return names.length === 0 ? '' : `notifies ${nameSome(names)}`;
+}

@@ -1,0 +1,189 @@
+/** The verdict in words. It says what fails, what changes and how much is not known, and agrees with the exit code. */
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { counted, plural } from '../../../base/text/counted.js';
+import { joinWithAnd } from '../../../base/text/some-names.js';
+import type { ChangeHead, Review, ShownFile, ShownTask, Verdict } from '../review.js';
+import { isCertain } from '../task-changes.js';
+import { isFailing, listFailing } from './failures.js';
+import { selectDoubts, unite, type Pool } from './pool.js';
+import { countPlaces, nounOf } from './task-entries.js';
+import { isUnknown } from './unknowns.js';
+import { listVariables } from './variable-entries.js';
+
+type OnHosts = ShownTask | ShownFile;
+
+/** `unknowns` is the number of entries under "Not known". */
+export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number): string {
+  const lacksHosts = selectDoubts(pool, 'unknown-hosts').some(({ isAccepted }) => !isAccepted);
+  const same = verdict.restsOnAssumption ? 'no differences in what could be read' : 'no differences';
+  const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
+  if (verdict.outcome === 'equal' && !passes) return lacksHosts ? `The hosts are not known; ${same}.` : same;
+  const failures = describeFailures(pool, verdict);
+  const changes = [...describeHostMoves(pool), ...describeChanges(pool, verdict, failures.length === 0), ...describeSideEffects(pool)];
+  const others = unknowns - Number(lacksHosts);
+  const sentences = [
+    ...(passes ? ['The gate passes: no new failure was found'] : []),
+    ...failures,
+    ...(failures.length + changes.length === 0 ? [describeCalm(pool, verdict)] : changes),
+    ...describeNotices(pool),
+    ...(lacksHosts ? [`The hosts${others > 0 ? ` and ${counted(others, 'other thing')}` : ''} are not known`] : []),
+    ...(!lacksHosts && others > 0 ? [`${counted(others, 'thing is', 'things are')} not known`] : []),
+  ];
+  return sentences.map((sentence) => `${sentence}.`).join(' ');
+}
+
+function describeFailures(pool: Pool, { gate }: Verdict): readonly string[] {
+  const failing = listFailing(pool);
+  const isSure = gate === undefined ? failing.some(isCertain) : gate === 'fails';
+  const lost = unite(selectDoubts(pool, 'lost-role'), ({ name }) => [name]).length;
+  return [
+    ...(lost > 0 ? [`${counted(lost, 'role fails', 'roles fail')} to load`] : []),
+    ...(failing.length > 0 ? [`${isSure ? 'Fails' : 'May fail'}${onHosts(pool, isFailing, isSure)}`] : []),
+  ];
+}
+
+/** What can be said if the review has found no change. */
+function describeCalm({ depth }: Pool, { outcome, isExhaustive, exitCode }: Verdict): string {
+  if (outcome === 'different' || exitCode === 2) return 'Cannot tell what changes';
+  if (depth !== 'tasks') return 'The compared values are the same';
+  return isExhaustive ? 'No task or file changes' : 'No task is known to change';
+}
+
+function describeHostMoves({ reviews }: Pool): readonly string[] {
+  const changes = reviews.flatMap((review) => review.changes.hosts.flatMap((group) => group.changes));
+  const byWord = groupedBy(changes, ({ action, switched }) => switched?.to ?? action);
+  const counts = (['added', 'enabled', 'removed', 'disabled', 'renamed'] as const)
+    .filter((word) => byWord.has(word))
+    .map((word, index) => {
+      const count = byWord.get(word)?.length ?? 0;
+      return `${index === 0 ? counted(count, 'host is', 'hosts are') : count} ${word}`;
+    });
+  return [...(counts.length > 0 ? [joinWithAnd(counts)] : []), ...(byWord.has('moved') ? ['The order of hosts changes'] : [])];
+}
+
+/** Something that changes. Those with the same noun and key count once. */
+interface Countable {
+  readonly noun: string;
+  readonly key: string;
+  readonly course: 'added' | 'removed' | 'other';
+}
+
+function countOnHosts(entry: OnHosts): Countable {
+  const isGone = entry.status === 'no longer run' || entry.status === 'no longer written';
+  const ofOld = isGone ? 'removed' : 'other';
+  const course = entry.status === 'added' ? 'added' : ofOld;
+  return 'path' in entry ? { noun: 'file', key: entry.path, course } : { noun: nounOf(entry), key: entry.place.text + (entry.name ?? ''), course };
+}
+
+function countInInventory({ subject, name, action, keys }: ChangeHead): Countable {
+  const isWhole = subject === 'variable' || keys.length === 0;
+  const course = isWhole && (action === 'added' || action === 'removed') ? action : 'other';
+  return { noun: subject === 'file' ? 'unreadable file' : subject.replace('_', ' '), key: name, course };
+}
+
+/** Such as "2 tasks and 1 file change". */
+function countWithVerb(items: readonly Countable[], verb?: string): string {
+  const counts = Array.from(groupedBy(items, ({ noun }) => noun), ([noun, alike]) => ({ noun, count: new Set(alike.map(({ key }) => key)).size }));
+  const total = counts.reduce((sum, { count }) => sum + count, 0);
+  const [course = 'other', otherCourse] = new Set(items.map((item) => item.course));
+  const ofCourse = course === 'other' || otherCourse ? plural(total, 'changes', 'change') : `${plural(total, 'is', 'are')} ${course}`;
+  return `${joinWithAnd(counts.map(({ noun, count }) => counted(count, noun)))} ${verb ?? ofCourse}`;
+}
+
+const isPossible = (entry: OnHosts): boolean =>
+  entry.status === 'may change' ? 'path' in entry || !isUnknown(entry) : entry.status === 'fails' && !isFailing(entry);
+const isChanged = ({ status }: OnHosts): boolean => status !== 'may change' && status !== 'fails';
+
+function describeChanges(pool: Pool, verdict: Verdict, namesHosts: boolean): readonly string[] {
+  const entries = [...pool.tasks, ...pool.files];
+  const changed = entries.filter(isChanged).map(countOnHosts);
+  const possible = entries.filter(isPossible).map(countOnHosts);
+  const others = pool.reviews.flatMap(({ changes }) => changes.others);
+  const inInventory = [
+    ...others.filter(({ subject }) => subject !== 'play' || !changed.some(({ noun }) => noun === 'play')),
+    ...listVariables(pool).map(({ change }) => change),
+  ].map(countInInventory);
+  const ofInventory = (namesHosts ? onTouchedHosts(pool) : '') + (entries.length === 0 ? describeSpared(pool, verdict) : '');
+  const ofEntries = namesHosts ? onHosts(pool, isChanged, true) : '';
+  const all = [...changed, ...inInventory];
+  return [
+    ...(all.length > 0 ? [countWithVerb(all) + (changed.length > 0 ? ofEntries : ofInventory)] : []),
+    ...(possible.length > 0 ? [countWithVerb(possible, 'may change') + (all.length > 0 ? '' : onHosts(pool, isPossible, false))] : []),
+  ];
+}
+
+/** Continues a sentence about changes of the inventory that change no task or file. */
+function describeSpared({ depth }: Pool, { sparesFiles, isExhaustive }: Verdict): string {
+  if (sparesFiles) return ', but no file on a host changes';
+  if (depth !== 'tasks') return '';
+  return isExhaustive ? ', but no task or file changes' : ', and no task is known to change';
+}
+
+function describeSideEffects(pool: Pool): readonly string[] {
+  const { reviews, depth, areHostsKnown } = pool;
+  const versions = selectDoubts(pool, 'version-change').map(({ type, name }): Countable => ({ noun: type, key: name, course: 'other' }));
+  const regained = unite(selectDoubts(pool, 'regained-role'), ({ name }) => [name]).length;
+  const derived = depth === 'tasks' ? 0 : Math.max(0, ...reviews.map(({ changes }) => changes.derived.count));
+  const connections = unite(reviews, ({ changes }) => changes.derived.connections);
+  const among = connections.length === 0 ? '' : `, including ${joinWithAnd(connections)}`;
+  const readers = sumOver(pool, (review) => unite(review.readers, ({ hosts }) => hosts).length);
+  return [
+    versions.length > 0 && `${countWithVerb(versions)} version`,
+    regained > 0 && `${counted(regained, 'role is', 'roles are')} now found`,
+    derived > 0 && `Templates pass it on to ${counted(derived, 'value')}${among}`,
+    readers > 0 && `It reaches ${areHostsKnown ? counted(readers, 'more host') : 'more hosts'}`,
+  ].filter((sentence) => sentence !== false);
+}
+
+/** What does not count as a difference. Beside a difference, only the skipped edits are worth the room. */
+function describeNotices({ reviews, taskNotices, tasks, files }: Pool): readonly string[] {
+  const skipped = countPlaces(taskNotices.filter(({ edit }) => edit));
+  const where = reviews.length > 1 ? 'some inventories' : 'this inventory';
+  const ofSkipped = skipped > 0 ? [`${counted(skipped, 'edited task is', 'edited tasks are')} skipped in ${where}`] : [];
+  if (tasks.length + files.length > 0) return ofSkipped;
+  const relabelled = countPlaces(taskNotices.filter(({ edit }) => !edit));
+  const count = (subject: ChangeHead['subject']): number =>
+    unite(reviews, ({ changes }) => changes.notices.flatMap((notice) => (notice.subject === subject ? notice.name : []))).length;
+  return [
+    ...ofSkipped,
+    relabelled > 0 && `${counted(relabelled, 'task gets', 'tasks get')} another name or other tags`,
+    count('play') > 0 && `${counted(count('play'), 'play gets', 'plays get')} other hosts`,
+    count('definition') > 0 && `${counted(count('definition'), 'variable is', 'variables are')} no longer set or read`,
+  ].filter((sentence) => sentence !== false);
+}
+
+function sumOver({ reviews }: Pool, count: (review: Review) => number): number {
+  return reviews.reduce((sum, review) => sum + count(review), 0);
+}
+
+/** Such as "3 of 48 hosts". Of several inventories, not all are read, so there is no total. */
+function ofTotal({ reviews: [review] }: Pool, count: number): string {
+  if (review === undefined || review.inventories.length > 0) return counted(count, 'host');
+  return `${count} of ${counted(Math.max(review.hosts.old, review.hosts.new, count), 'host')}`;
+}
+
+/** If hosts come or go, they are among the touched ones, whose number then says nothing about the other changes. */
+function onTouchedHosts(pool: Pool): string {
+  if (!pool.areHostsKnown || pool.reviews.some(({ changes }) => changes.hosts.length > 0)) return '';
+  const count = sumOver(pool, ({ hosts }) => hosts.touched);
+  return count === 0 ? ', on no host' : ` on ${ofTotal(pool, count)}`;
+}
+
+/** Such as " on up to 3 of 48 hosts", for the entries that pass the test. Hosts that the inventory lacks are counted apart. */
+function onHosts(pool: Pool, test: (entry: OnHosts) => boolean, marksDoubt: boolean): string {
+  if (!pool.areHostsKnown) return '';
+  const listHosts = (review: Review, isWanted: typeof test, isOutside: boolean): readonly string[] => {
+    const outside = new Set(review.outsideHosts);
+    const entries = [...review.tasks, ...review.files].filter(isWanted);
+    return unite(entries, ({ hosts }) => hosts).filter((host) => outside.has(host) === isOutside);
+  };
+  const count = sumOver(pool, (review) => listHosts(review, test, false).length);
+  const certain = sumOver(pool, (review) => listHosts(review, (entry) => test(entry) && isCertain(entry), false).length);
+  const outside = unite(pool.reviews, (review) => listHosts(review, test, true));
+  const ofOutside = outside.join() === 'localhost' ? 'localhost' : `${counted(outside.length, 'host')} outside the inventory`;
+  const parts = [
+    ...(count > 0 ? [(marksDoubt && certain < count ? 'up to ' : '') + ofTotal(pool, count)] : []),
+    ...(outside.length > 0 ? [ofOutside] : []),
+  ];
+  return parts.length === 0 ? ', on no host of this inventory' : ` on ${parts.join(' and ')}`;
+}

@@ -1,0 +1,69 @@
+/** The two lines that close a review: what was compared, and what is left out. */
+import { joinWithAnd } from '../../../base/text/some-names.js';
+import type { Review, SideName } from '../review.js';
+import { describeUnreadSources } from './assumptions.js';
+import { nameSome, type Prose, type Quote } from './page.js';
+import { selectDoubts, unite, type Pool } from './pool.js';
+
+/** `folded` counts what only `-v` shows, such as "2 assumptions". */
+export function listLastLines(pool: Pool, folded: readonly string[]): readonly Prose[] {
+  const lines: readonly ((quote: Quote) => readonly string[])[] = [
+    (quote) => [describeSides(pool, quote), describeStandIns(pool, quote), describeOtherFiles(pool, quote)],
+    (quote) => [
+      explainTemplates(pool, quote),
+      ...unite(pool.reviews, (review) => [explainHidden(review)]),
+      ...unite(pool.reviews, ({ changes: { derived } }) => (derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [])),
+      folded.length === 0 ? '' : `${quote('-v')} adds ${joinWithAnd(folded)}`,
+    ],
+  ];
+  return lines
+    .map((list): Prose => (quote) => list(quote).flatMap((sentence) => (sentence ? `${sentence}.` : [])).join(' '))
+    .filter((line) => line(String) !== '');
+}
+
+function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): string {
+  if (review === undefined) return '';
+  const { old, new: current } = review.names;
+  const nameVersion = ({ kind, name, commit = '' }: SideName): string => {
+    if (kind === 'working tree') return 'the working tree';
+    // A job in CI names revisions by their whole hashes.
+    if (name === commit) return quote(commit.slice(0, 10));
+    return quote(name) + (isUnfolded && commit ? ` (${commit.slice(0, 10)})` : '');
+  };
+  const nameInventory = ({ path, exists, otherSources = 0 }: SideName): string => {
+    if (path === '') return 'no inventory';
+    const others = otherSources > 0 ? ` (merged with ${otherSources} more)` : '';
+    return quote(path) + others + (exists ? '' : ' (does not exist)');
+  };
+  const nameSide = (side: SideName): string => nameInventory(side) + (side.kind === 'path' ? '' : ` in ${nameVersion(side)}`);
+  const versions = `Compared ${nameVersion(old)} with ${nameVersion(current)}`;
+  const isSame = nameInventory(old) === nameInventory(current);
+  if (review.inventories.length > 0 || (isSame && (old.path === '' || !old.exists))) return versions;
+  return isSame ? `${versions} in ${nameInventory(current)}` : `Compared ${nameSide(old)} with ${nameSide(current)}`;
+}
+
+function describeStandIns(pool: Pool, quote: Quote): string {
+  const accepted = selectDoubts(pool, 'unknown-hosts').filter(({ isAccepted }) => isAccepted);
+  const sources = accepted.flatMap((doubt) => doubt.sources);
+  return accepted.length === 0 ? '' : `${describeUnreadSources(sources, quote)}, so the hosts are not known`;
+}
+
+function describeOtherFiles(pool: Pool, quote: Quote): string {
+  const files = selectDoubts(pool, 'other-file').map(({ file }) => quote(file));
+  return files.length === 0 ? '' : `Also changed: ${nameSome(files, pool.isUnfolded ? 100 : 3)}`;
+}
+
+function explainTemplates({ tasks, files }: Pool, quote: Quote): string {
+  const hasTemplates = [...tasks, ...files].some(({ lines }) => lines.some(({ text }) => text.includes('{{')));
+  return hasTemplates ? `${quote('{{ … }}')} hides unchanged text, which may be a secret` : '';
+}
+
+const secretChanges = { old: 'a secret was added', new: 'a secret was removed' };
+
+function explainHidden({ changes, hiddenSides }: Review): string {
+  if (hiddenSides.length === 0) return '';
+  // Such an edit may have added or removed a secret.
+  const hasUnreadEdit = changes.others.some(({ subject, action }) => subject === 'file' && action === 'changed');
+  const reason = hasUnreadEdit ? 'a file that cannot be read has changed' : hiddenSides.map((side) => secretChanges[side]).join(' and ');
+  return `Some ${hiddenSides.join(' and ')} values are hidden because ${reason}`;
+}

@@ -1,0 +1,225 @@
+/** The entries of the tasks that change. One cause is one entry, such as a role that a play gains or a keyword that its tasks inherit. */
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { counted } from '../../../base/text/counted.js';
+import { shorten } from '../../../base/text/shorten.js';
+import type { ShownTask } from '../review.js';
+import { describeNotified, describeWays } from './conditions.js';
+import { keyOfScope, maxLoneRows, type Effect } from './effects.js';
+import { aside, at, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
+import { describeScope, joinScopes, unite, type Group, type Pool, type Pooled } from './pool.js';
+
+type Task = Pooled<ShownTask>;
+
+/** A task with one result, and all the ways on which hosts and playbooks get to it. */
+interface Joined extends Task {
+  readonly ways: Group<Task>;
+  /** Set if it starts to run here, and stops there. */
+  readonly movedFrom?: Joined | undefined;
+}
+
+const signs: Readonly<Record<ShownTask['status'], Sign>> = {
+  changed: '~',
+  moved: '~',
+  'may change': '?',
+  added: '+',
+  'no longer run': '-',
+  fails: '?',
+  'works again': '+',
+};
+
+/** A task that is not edited shows this many changed values, such as the items of its loop. */
+const maxLines = 20;
+
+export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Effect[] {
+  const joined = pairMoves(joinWays(tasks));
+  const byCause = groupedBy(joined, (task) => (pool.isUnfolded ? task : keyOfCause(task)));
+  let room = maxLoneRows;
+  const groups = [...byCause.values()].flatMap((group): readonly Group<Joined>[] => {
+    // The tasks of a newly written role are news, as long as there is room for them.
+    const size = group.reduce((sum, { lines }) => sum + 1 + lines.length, 0);
+    if (size > room || !group.some(isNewlyWritten)) return [group];
+    room -= size;
+    return group.map((task) => [task]);
+  });
+  return groups.map((group) => toEffect(pool, group));
+}
+
+function isNewlyWritten({ status, isEdited, movedFrom }: Joined): boolean {
+  return status === 'added' && isEdited === true && movedFrom === undefined;
+}
+
+function joinWays(tasks: readonly Task[]): readonly Joined[] {
+  const byResult = groupedBy(tasks, ({ place, status, module, name, lines, reason, standIn, onlyWith }) =>
+    JSON.stringify([place.text, status, module, name, lines, reason, standIn, onlyWith]),
+  );
+  return Array.from(byResult.values(), (ways) => ({
+    ...ways[0],
+    ...joinScopes(ways),
+    ways,
+    playbooks: unite(ways, ({ playbooks }) => playbooks),
+    isOfRole: ways.every(({ isOfRole }) => isOfRole),
+  }));
+}
+
+/** A task that stops on some hosts or in some playbook, and starts alike elsewhere, has moved. */
+function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
+  const identify = ({ name, module, lines, place, isEdited }: Joined): string =>
+    JSON.stringify([name, module, lines, isEdited && lines.length > 0 ? '' : place.file]);
+  const sources = new Map<Joined, Joined>();
+  for (const alike of groupedBy(tasks.filter(startsOrStops), identify).values()) {
+    const stopping = alike.filter(({ status }) => status === 'no longer run');
+    const starting = alike.filter(({ status }) => status === 'added');
+    for (const [index, task] of starting.length === stopping.length ? starting.entries() : []) {
+      const source = stopping[index];
+      if (source && keyOfRun(source) !== keyOfRun(task)) sources.set(task, source);
+    }
+  }
+  const gone = new Set(sources.values());
+  return tasks.filter((task) => !gone.has(task)).map((task) => ({ ...task, movedFrom: sources.get(task) }));
+}
+
+function keyOfRun(task: Joined): string {
+  return keyOfScope(task) + task.playbooks.join();
+}
+
+function startsOrStops({ status }: ShownTask): boolean {
+  return status === 'added' || status === 'no longer run';
+}
+
+/** Equal for the tasks that share an entry. */
+function keyOfCause(task: Joined): unknown {
+  const { status, role, lines, module, inheritedCondition, movedFrom } = task;
+  const key = (...parts: readonly unknown[]): string => JSON.stringify([status, keyOfScope(task), parts]);
+  if (movedFrom) return key(role, keyOfRun(movedFrom), task.playbooks);
+  if (status === 'may change' && lines.length === 0 && !task.isEdited && !task.edit) return key(explain(task));
+  if (module === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
+  if (inheritedCondition !== undefined) return key(role, inheritedCondition);
+  if (task.isOfRole && module !== 'play') return key(role, startsOrStops(task) ? [] : lines, task.playbooks);
+  return task;
+}
+
+function toEffect(pool: Pool, group: Group<Joined>): Effect {
+  const [first] = group;
+  const playbooks = unite(group, (task) => task.playbooks);
+  const isSameRun = first.movedFrom && keyOfScope(first.movedFrom) === keyOfScope(first);
+  const sign = isSameRun ? '~' : signs[first.status];
+  const isSingle = group.length === 1;
+  return {
+    ...joinScopes(group),
+    rows: isSingle ? describeTask(pool, sign, first) : describeGroup(pool, sign, group),
+    sign,
+    noun: 'task',
+    names: group.map(titleOf),
+    playbooks,
+    liesInPlaybook: isSingle && playbooks.every((playbook) => playbook === first.place.file),
+    isEdited: first.isEdited === true && !first.isOfRole,
+    ...(isSingle && { origin: first.status + first.place.text }),
+  };
+}
+
+/** As Ansible prints it, such as `nginx : Install`. */
+export function titleOf({ role, name, module }: ShownTask): string {
+  if (module === 'play' || module === 'playbook' || module === 'role')
+    return name === undefined ? module : `${module} ${module === 'play' ? `"${shorten(name, 80)}"` : name}`;
+  return (role === undefined ? '' : `${role} : `) + shorten(name ?? module, 80);
+}
+
+/** What an entry counts as. A `play` stands for the keywords and the connection of a play. */
+export function nounOf({ module }: ShownTask): 'task' | 'play' | 'playbook' | 'role' {
+  return module === 'play' || module === 'playbook' || module === 'role' ? module : 'task';
+}
+
+function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
+  const { status, name, module, onlyWith, ways } = task;
+  const lines = [...task.lines, ...(task.edit ?? [])];
+  const shown = pool.isUnfolded || task.isEdited ? lines : lines.slice(0, maxLines);
+  const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
+  const namesModule = name !== undefined && nounOf(task) === 'task' && (startsOrStops(task) || pool.isUnfolded);
+  const remarks = [
+    shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
+    explain(task),
+    readers.length === 0 ? '' : `its result is read by ${nameSome(readers, pool.isUnfolded ? Infinity : 3)}`,
+  ];
+  return [
+    row(sign, [
+      titleOf(task),
+      namesModule ? module : '',
+      describeCourse(pool, [task]),
+      ...(status === 'no longer run' && !pool.isUnfolded ? [] : describeWays(ways, pool.isUnfolded)),
+      onlyWith && `only with --tags ${onlyWith.join(',')}`,
+      status === 'no longer run' ? '' : describeNotified(ways),
+      at(task.place),
+    ]),
+    ...shown.map(showLine),
+    ...remarks.filter(Boolean).map(remark),
+  ];
+}
+
+function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
+  const [first] = group;
+  const role = group.every((task) => task.role === first.role) ? first.role : undefined;
+  const count = counted(countPlaces(group), first.module === 'play' ? 'play' : 'task');
+  const names = group.map((task) => shorten(role === undefined && task.role ? titleOf(task) : (task.name ?? task.module), 50));
+  const shared = startsOrStops(first) ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1) : first.lines;
+  const isShared = (guard: string): boolean =>
+    group.every(({ guards = [], newGuards = [] }) => [...guards, ...newGuards].includes(guard));
+  const guards = (first.guards ?? []).filter(isShared);
+  const newGuards = first.newGuards?.filter(isShared);
+  return [
+    row(sign, [
+      role === undefined ? count : `${role} : ${count}`,
+      describeCourse(pool, group),
+      ...(first.status === 'added' && shared.length === 0 ? describeWays([{ hosts: [], conditions: guards, guards, newGuards }], false) : []),
+      aside(nameSome(names)),
+    ]),
+    ...shared.map(showLine),
+    ...[explain(first)].filter(Boolean).map(remark),
+  ];
+}
+
+export function countPlaces(tasks: readonly Pick<ShownTask, 'place'>[]): number {
+  return new Set(tasks.map(({ place }) => place.text)).size;
+}
+
+/** What happens to the tasks, if their sign does not say it. */
+function describeCourse(pool: Pool, group: Group<Joined>): string {
+  const [task] = group;
+  const { status, movedFrom } = task;
+  const runs = countPlaces(group) === 1 ? 'runs' : 'run';
+  if (movedFrom !== undefined) {
+    const hosts = keyOfScope(movedFrom) === keyOfScope(task) ? [] : [describeScope(pool, movedFrom)];
+    const playbooks = movedFrom.playbooks.join() === task.playbooks.join() ? [] : [nameSome(movedFrom.playbooks)];
+    return `moved here from ${[...hosts, ...playbooks].join(' in ')}`;
+  }
+  if (status === 'no longer run') return `no longer ${runs}`;
+  if (status === 'moved') return `${runs} in another order`;
+  return status === 'works again' ? status : '';
+}
+
+function explain({ status, reason, changedNames = [], missingName }: ShownTask): string {
+  if (missingName?.isExpected) return describeExpected(missingName.name);
+  if (status !== 'may change' || reason === undefined) return reason ?? '';
+  return `may change, because ${changedNames.length > 0 ? `${nameSome(changedNames)} changed` : reason}`;
+}
+
+export function describeExpected(name: string): string {
+  return `needs ${name}, which the play expects from the run, as with -e ${name}=VALUE`;
+}
+
+/** One entry for each added role that the change gives settings. */
+export function listSettingEffects({ tasks, files }: Pool): readonly Effect[] {
+  const given = [...tasks, ...files].filter(({ settings = [] }) => settings.length > 0);
+  const bySettings = groupedBy(given, ({ role, settings }) => JSON.stringify([role, settings]));
+  return Array.from(bySettings.values(), (group) => {
+    const [{ role = '', settings = [] }] = group;
+    return {
+      ...joinScopes(group),
+      rows: [row('+', [`role ${role}`, 'with these settings']), ...settings.map(showLine)],
+      sign: '+',
+      noun: 'variable',
+      names: [role],
+      playbooks: unite(group, (entry) => ('playbooks' in entry ? entry.playbooks : [])),
+      isEdited: true,
+    };
+  });
+}

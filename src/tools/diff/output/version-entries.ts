@@ -1,0 +1,55 @@
+/** The entries of the roles and collections whose required version changes. */
+import type { VersionChange } from '../review.js';
+import type { Effect } from './effects.js';
+import { aside, remark, row, value, type Entry, type Row, type Sign } from './page.js';
+import { describeScope, selectDoubts, type Pool } from './pool.js';
+
+/** Those of which each side has its own copy, so that the review shows what they change. */
+export function listVersionEffects(pool: Pool): readonly Effect[] {
+  return selectDoubts(pool, 'version-change')
+    .filter(({ isCompared }) => isCompared)
+    .map((change) => ({
+      hosts: change.hosts,
+      inventories: change.inventories,
+      rows: [describeStep('~', change), remark(describeCopy(change))],
+      sign: '~',
+      noun: 'version',
+      names: [change.name],
+      isEdited: true,
+    }));
+}
+
+export function listUnreadVersions(pool: Pool): readonly Entry[] {
+  return selectDoubts(pool, 'version-change')
+    .filter(({ isCompared }) => !isCompared)
+    .map((change) => {
+      const others = change.mayHaveMoreHosts ? ', and possibly on others' : '';
+      const users = change.hosts.length === 0 ? 'no host is known to use it' : `used on ${describeScope(pool, change)}${others}`;
+      return [describeStep('?', change), remark(users), remark(describeCopy(change))];
+    });
+}
+
+function describeStep(sign: Sign, { type, name, file, versions, hasOtherSource }: VersionChange): Row {
+  const { old = 'any version', new: current = 'any version' } = versions;
+  const step = old === current ? old : `${old} → ${current}`;
+  return row(sign, [`${type} ${name}`, value(step), hasOtherSource ? 'from another source' : '', aside(file)]);
+}
+
+function describeCopy({ copy, isCompared }: VersionChange): string {
+  const consequence = 'so the versions are not compared';
+  switch (copy.kind) {
+    case 'installed': {
+      const version = copy.version === undefined ? '' : ` ${copy.version}`;
+      const misfit = copy.fits === 'neither' ? ', which is neither of the two' : '';
+      return `both sides read the installed version${version}${misfit}, ${consequence}`;
+    }
+    case 'tracked':
+      return isCompared
+        ? 'it is part of the project, so each side reads its own copy'
+        : `its copy in the project has not changed, ${consequence}`;
+    case 'missing':
+      return `it is not installed, ${consequence}`;
+    case 'unknown':
+      return `it is not known which installed collection comes from this repository, ${consequence}`;
+  }
+}
