@@ -52,7 +52,7 @@ export function listAssumptions(
 /** The roles and the encrypted code that may read a changed value or group from any host. */
 function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): readonly string[] {
   const hasHiddenValues = files.some(({ hidden, users }) => hidden && !users.every(isPlay));
-  if (hosts.size === 0 && !spread.byWord.has(anyGroup) && !hasHiddenValues) return [];
+  if (hosts.size === 0 && !spread.words.has(anyGroup) && !hasHiddenValues) return [];
   const { project } = side.plays();
   const unread = listFilesOfPlays(project).filter((path) => isUnreadCode(project, path));
   return [

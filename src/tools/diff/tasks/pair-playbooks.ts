@@ -167,7 +167,7 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
   const isFromOthers = (words: Words): boolean =>
     (spread.causesOf(words) & origins.fromOthers()) !== 0n;
   const names = [...spread.variables].filter((name) => isFromOthers([name]));
-  const movesHosts = extent !== 'readers' && spread.byWord.has(playHosts);
+  const movesHosts = extent !== 'readers' && spread.words.has(playHosts);
   const readsOthers = createTextTest(
     project,
     (text) =>
@@ -176,8 +176,7 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
         ...(text.includes('inventory_hostnames') ? [anyGroup] : []),
       ]) || names.some((name) => hasWord(text, name)),
   );
-  const hasOthers =
-    changedVariables.length > 0 || names.length > 0 || spread.byWord.has('hostvars');
+  const hasOthers = changedVariables.length > 0 || names.length > 0 || spread.words.has('hostvars');
   const mayJoin = (play: Play): boolean =>
     extent !== 'readers' && changedVariables.length > 0 && listCreated(project, [play]).length > 0;
   return (planned) => {

@@ -172,7 +172,7 @@ function createCauseFinder(
   };
   const ofWordsAt = (step: Step, words: Words): Causes =>
     words
-      .filter((word) => spread.byWord.has(word))
+      .filter((word) => spread.words.has(word))
       .reduce((sum, word) => {
         const registering = spread.variables.has(word) ? undefined : findRegistering(step, word);
         return sum | (registering ? ofStep(registering) : spread.causesOf([word]));
