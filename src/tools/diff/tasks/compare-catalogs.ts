@@ -38,6 +38,7 @@ import { openLoneCalls } from './lone-calls.js';
 import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
 import { withoutIdleRefusals } from './refusals.js';
 import { pairSwitchedCalls } from './switched-calls.js';
+import { countSegments, createWorkCounter, type WorkCounter } from './work-limit.js';
 
 interface Job extends PlaybookPair, Reach {
   readonly edits: Edits;
@@ -47,14 +48,8 @@ interface Job extends PlaybookPair, Reach {
   readonly comparer: CallComparer;
   readonly skips: boolean;
   readonly displaced: OrderRequest['displaced'][number][];
-  readonly spend: (call: Call) => unknown;
+  readonly work: WorkCounter;
 }
-
-/**
- * The number of evaluated calls after which the remaining hosts are left out. A hundred segments of a written file
- * count as one more call.
- */
-const maxWork = 200_000;
 
 /** With `skips`, the rows that no cause reaches are not evaluated. Without it, all are, which gives the same result. */
 export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: boolean): CatalogDiff {
@@ -77,8 +72,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     playbooks: [],
     leftOut: new Map(),
   };
-  let work = 0;
-  const spend = oncePerObject((call: Call) => (work += 1 + sizeOf(call) / 100));
+  const work = createWorkCounter();
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
     const alignment = align(pair.stops);
     const { rows } = alignment;
@@ -89,7 +83,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
       result,
       rows,
       skips,
-      spend,
+      work,
       displaced: [],
       findEditedCondition:
         edits.extent === 'tasks' ? createConditionFinder(rows, catalogs) : () => undefined,
@@ -105,9 +99,11 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     const start = result.differences.length;
     for (const host of pair.hosts) {
       const own = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
-      if (own.length > 0 && work > maxWork)
-        result.leftOut.set(host, itemAt([...pair.stops.new, ...pair.stops.old], 0).step);
-      else if (own.length > 0) pushAll(result.differences, compare(host, own));
+      if (own.length === 0) continue;
+      const { step } = pair.stops.new[0] ?? itemAt(pair.stops.old, 0);
+      const limit = work.findExceeded(step, host);
+      if (limit === undefined) pushAll(result.differences, compare(host, own));
+      else memo(result.leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
     }
     const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
     if (edits.extent === 'tasks')
@@ -127,13 +123,6 @@ function noteTouched({ rows, byRow, edits, result }: Job): void {
       result.causes.set(step, causes | (result.causes.get(step) ?? 0n));
     }
   }
-}
-
-function sizeOf({ files }: Call): number {
-  return files.reduce(
-    (sum, { content }) => sum + ('segments' in content ? content.segments.length : 0),
-    0,
-  );
 }
 
 function causesAt(
@@ -163,7 +152,7 @@ function openReaderSearch(
       if (differences.length === 1)
         pushAll(
           earlier,
-          differences.filter(({ calls }) => calls.new && sizeOf(calls.new) > 200),
+          differences.filter(({ calls }) => calls.new && countSegments(calls.new) > 200),
         );
       return differences;
     });
@@ -172,7 +161,7 @@ function openReaderSearch(
 function listCallsInRow(job: Job, row: number, host: string): Both<readonly Call[]> {
   return mapBoth(itemAt(job.rows, row), (stop, key) => {
     const calls = stop ? listCallsAt(job.catalogs[key], stop, host) : [];
-    calls.forEach(job.spend);
+    for (const call of calls) job.work.count(call, host);
     if (stop && stop.kind !== 'gap' && causesAt(job, row, host) !== 0n)
       memo(job.result.reached[key], stop.step, () => new Map()).set(
         host,

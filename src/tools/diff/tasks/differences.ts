@@ -11,6 +11,7 @@ import type { Both } from '../both.js';
 import type { Causes } from './causes.js';
 import type { CallComparer } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import type { WorkLimit } from './work-limit.js';
 
 /** Two calls of a host that differ or may differ, or one without a counterpart. */
 export interface Difference {
@@ -74,13 +75,16 @@ export interface CatalogDiff {
   readonly idleHandlers: Map<Step, Set<string>>;
   readonly playbooks: PlaybookPair[];
   readonly isEdited: CallComparer['isEdited'];
-  /** The hosts that were left out when the work reached its limit, each with a step of their playbook. */
-  readonly leftOut: Map<string, Step>;
+  /** For each limit that the work has exceeded: the hosts that were left out, and a step of the first such playbook. */
+  readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
 }
 
-/** Why hosts were left out of the comparison. */
-export const limitReason =
-  'the change reaches too many tasks to compare; --playbook compares fewer';
+/** Why hosts were left out of the comparison, and what the user can do about it. */
+export const limitReasons: Readonly<Record<WorkLimit, string>> = {
+  calls: 'the change reaches too many tasks to compare; --playbook compares fewer',
+  guests:
+    'too many groups and hosts may be in too many plays to compare; give the real hosts with -i or --run-sources, or split the change',
+};
 
 export function listWrites({ calls }: Difference): readonly FileWrite[] {
   return [...(calls.new?.files ?? []), ...(calls.old?.files ?? [])];

@@ -7,7 +7,7 @@ import type { TaskChange } from '../file-changes.js';
 import type { ShowPath } from '../publish/rendered-secrets.js';
 import { type PlaySide, readInventory, inHostOrder } from '../plays/play-side.js';
 import { nameOfCall } from './describe-calls.js';
-import { type Difference, listWrites, type CatalogDiff, limitReason } from './differences.js';
+import { type Difference, listWrites, type CatalogDiff, limitReasons } from './differences.js';
 
 /**
  * Lists the tasks that change on a host because it reads another host that has changed. Tasks that only print or check
@@ -37,14 +37,19 @@ export function listOtherTasks(
   return listBriefly(sides, others, showPath);
 }
 
-/** One entry for the hosts that were not compared, so that a short list does not pass for a whole one. */
+/** One entry for the hosts that each limit has left out, so that a short list does not pass for a whole one. */
 export function listLeftOut(
   sides: Both<PlaySide>,
   { leftOut }: CatalogDiff,
 ): readonly TaskChange[] {
-  const [step] = leftOut.values();
-  const hosts = [...leftOut.keys()].filter((host) => host !== otherHost);
-  return step ? [{ name: limitReason, span: step.node, hosts: inHostOrder(sides.new, hosts) }] : [];
+  return Array.from(leftOut, ([limit, { step, hosts }]) => ({
+    name: limitReasons[limit],
+    span: step.node,
+    hosts: inHostOrder(
+      sides.new,
+      [...hosts].filter((host) => host !== otherHost),
+    ),
+  }));
 }
 
 function isOnBoth(sides: Both<PlaySide>, { host }: Difference): boolean {

@@ -33,7 +33,7 @@ import { patternOf } from '../../../ansible/playbooks/model.js';
 import { createTextTest } from './pair-playbooks.js';
 import { describePlayVariables, type PlayVariables } from './play-variables.js';
 import { resolve } from 'node:path';
-import { type Difference, type CatalogDiff, limitReason } from './differences.js';
+import { type Difference, type CatalogDiff, limitReasons } from './differences.js';
 
 export interface Presentation {
   readonly publicity: Publicity;
@@ -197,7 +197,7 @@ function foldReaders(all: readonly Described[]): {
 
 const producersOf = oncePerObject((call: Call) => listProducers(listOpenInputs(call)));
 
-/** One entry for each changed file of variables that cannot be read, for each such playbook, and for the limit on the work. */
+/** One entry for each changed file of variables that cannot be read, for each such playbook, and for each limit on the work. */
 export function listUnreadChanges(
   sides: Both<PlaySide>,
   edits: Edits,
@@ -239,12 +239,10 @@ export function listUnreadChanges(
     .map(({ gap }) =>
       toChange(gap.span, gap.name, `${gap.message}, and may read what changed`, hosts),
     );
-  const [step] = leftOut.values();
-  return [
-    ...ofFiles,
-    ...ofPlaybooks,
-    ...(step ? [toChange(step.node, undefined, limitReason, [...leftOut.keys()])] : []),
-  ];
+  const ofLimits = Array.from(leftOut, ([limit, omitted]) =>
+    toChange(omitted.step.node, undefined, limitReasons[limit], [...omitted.hosts]),
+  );
+  return [...ofFiles, ...ofPlaybooks, ...ofLimits];
 }
 
 /** The hosts of the plays that read a variable of another host, and not just its facts. */
