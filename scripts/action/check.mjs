@@ -78,7 +78,9 @@ function run(args, output) {
 
 function runProgram(args, output) {
   return spawnSync(process.execPath, [program, ...args], {
-    stdio: ['ignore', output, output],
+    // Progress goes straight to the log, and stays out of the messages that are collected.
+    stdio: ['ignore', output, output, 2],
+    env: { ...env, INVENTORY_SCRIPT_PROGRESS_FD: '3' },
     encoding: 'utf8',
     maxBuffer: Infinity,
   });

@@ -50,7 +50,9 @@ export async function runWithProgress(
   // The progress line would overwrite Ansible's password prompt.
   if (ordered.some((word) => /^--ask-vault-pass$|^-J$|(?:^|[@=])prompt$/.test(word)))
     return await runProgram(system, args, scriptPath);
-  return await withProgress(system, (watched) => runProgram(watched, args, scriptPath));
+  return await withProgress(system, (watched) => runProgram(watched, args, scriptPath), {
+    logsProgress: command?.logsProgress === true,
+  });
 }
 
 /**

@@ -3,7 +3,7 @@
 interface Variable {
   readonly name: string;
   readonly description: string;
-  /** True if only tests set it. The reference describes it, but the help does not. */
+  /** True if only tests or our CI jobs set it. The reference describes it, but the help does not. */
   readonly isInternal?: true;
 }
 
@@ -33,6 +33,11 @@ export const environment: readonly Variable[] = [
   {
     name: 'INVENTORY_SCRIPT_DEBUG',
     description: '1: print the whole message of an internal error, which may contain secrets',
+  },
+  {
+    name: 'INVENTORY_SCRIPT_PROGRESS_FD',
+    description: 'the file descriptor for the progress of diff without a terminal; defaults to 2',
+    isInternal: true,
   },
   { name: 'NO_COLOR', description: 'if not empty, messages are not coloured' },
   {

@@ -17,6 +17,7 @@ const verbatimLine = /^(?:--- |\+{3} |[-+~ ] {5})/;
 
 export const diffCommand = defineCommand({
   name: 'diff',
+  logsProgress: true,
   summary:
     'show what changes for Ansible between two inventories or Git revisions; exits with 1 if they differ',
   operands: {

@@ -1,8 +1,7 @@
 /**
- * Shows the elapsed time and the number of files read during a long run. The line appears after two
- * seconds if standard error is a terminal, and is erased before anything else is printed. The main
- * thread works synchronously, so a worker thread draws the line. The two communicate through shared
- * memory.
+ * Shows the elapsed time and the number of files read during a long run. If standard error is a terminal, the line
+ * appears after two seconds, and is erased before anything else is printed. A log gets a new line every half minute.
+ * The main thread works synchronously, so a worker thread draws the line. The two communicate through shared memory.
  */
 import type { Machine } from '../../base/platform/machine.js';
 import { overlay, type System } from '../../base/platform/system.js';
@@ -14,37 +13,56 @@ const filesRead = 1;
 const painted = 2;
 const cleared = 3;
 
+/** When the line is written, in milliseconds, and the text around it. */
+interface Style {
+  readonly delay: number;
+  readonly interval: number;
+  /** Erases the line before. */
+  readonly erase: string;
+  readonly end: string;
+}
+
+const onTerminal: Style = { delay: 2000, interval: 200, erase: '\r\x1b[K', end: '' };
+const inLog: Style = { delay: 30_000, interval: 30_000, erase: '', end: '\n' };
+
 /**
  * The worker's source code. It waits for the work to finish, shows progress if that takes long, and
  * clears it at the end.
  */
 const painter = `
 const { writeSync } = require('node:fs');
-const cells = new Int32Array(require('node:worker_threads').workerData);
+const { cells, style, descriptor } = require('node:worker_threads').workerData;
 const start = Date.now();
-const write = (text) => { try { writeSync(2, '\\r\\x1b[K' + text); } catch {} };
+const write = (text) => { try { writeSync(descriptor, style.erase + text); } catch {} };
 let shows = false;
-while (Atomics.wait(cells, ${done}, 0, shows ? 200 : 2000) === 'timed-out') {
+while (Atomics.wait(cells, ${done}, 0, shows ? style.interval : style.delay) === 'timed-out') {
   Atomics.store(cells, ${painted}, 1);
   if (Atomics.load(cells, ${done}) !== 0) break;
   shows = true;
   const files = Atomics.load(cells, ${filesRead});
-  write('inventory-script: running for ' + Math.round((Date.now() - start) / 1000) + ' s, ' + files + (files === 1 ? ' file' : ' files') + ' read');
+  write('inventory-script: running for ' + Math.round((Date.now() - start) / 1000) + ' s, ' + files + (files === 1 ? ' file' : ' files') + ' read' + style.end);
 }
 if (shows) write('');
 Atomics.store(cells, ${cleared}, 1);
 Atomics.notify(cells, ${cleared});
 `;
 
-/** Runs the work with a `system` that counts the files it reads. */
+/** Runs the work with a `system` that counts the files it reads. Without a terminal, only `logsProgress` shows anything. */
 export async function withProgress<T>(
   system: System,
   work: (system: System) => T | Promise<T>,
+  { logsProgress = false }: { readonly logsProgress?: boolean } = {},
 ): Promise<T> {
-  if (!isTerminal('stderr') || system.env.TERM === 'dumb') return await work(system);
+  const canErase = isTerminal('stderr') && system.env.TERM !== 'dumb';
+  if (!canErase && !logsProgress) return await work(system);
   const cells = new Int32Array(new SharedArrayBuffer(16));
+  const workerData = canErase
+    ? { cells, style: onTerminal, descriptor: 2 }
+    : { cells, style: inLog, descriptor: Number(system.env.INVENTORY_SCRIPT_PROGRESS_FD) || 2 };
   const { Worker } = process.getBuiltinModule('node:worker_threads');
-  const worker = new Worker(painter, { eval: true, workerData: cells.buffer });
+  // By default, a worker reserves so much address space that the process can abort under `ulimit -v`.
+  const resourceLimits = { codeRangeSizeMb: 4 };
+  const worker = new Worker(painter, { eval: true, workerData, resourceLimits });
   worker.on('error', () => undefined).unref();
   try {
     return await work(observedSystem(system, cells));
@@ -68,6 +86,7 @@ function observedSystem(system: System, cells: Int32Array): System {
     // Drawing the progress line would erase a prompt, including that of a password script.
     machine() {
       const machine = system.machine();
+      if (!isTerminal('stderr')) return machine;
       const secrets: Machine['secrets'] = {
         ...machine.secrets,
         prompt(question) {
