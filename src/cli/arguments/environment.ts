@@ -40,6 +40,11 @@ export const environment: readonly Variable[] = [
     name: 'INVENTORY_SCRIPT_DEBUG',
     description: '1: print the whole message of an internal error, which may contain secrets',
   },
+  {
+    name: 'INVENTORY_SCRIPT_PROGRESS_FD',
+    description: 'the file descriptor for the progress of diff without a terminal; defaults to 2',
+    isInternal: true,
+  },
   { name: 'NO_COLOR', description: 'if not empty, messages are not coloured' },
   {
     name: 'FORCE_COLOR',
