@@ -16,6 +16,8 @@ import { classifyPath, liesIn } from '../../files/path-kind.js';
 export type Words = readonly string[];
 
 export const anyVariable = '*';
+/** Any variable too, but read by a lookup that we never evaluate. */
+export const anyByLookup = 'lookup *';
 export const anyGroup = 'group *';
 /** The hosts of the play, or the first of them. */
 export const playHosts = 'play hosts';
@@ -227,5 +229,7 @@ export function wordsOfLookup(plugin: string, isFixed: boolean): Words {
   if (name === 'vars' || name === 'varnames') return [anyVariable];
   if (/^(?:file\w*|first_found|ini|csvfile|unvault|pipe|lines)$/.test(name))
     return isFixed ? [] : [nearFile];
-  return ofNothing.test(name) ? [] : unreadCode;
+  // A computed name may be that of a lookup which we evaluate.
+  if (name === '') return unreadCode;
+  return ofNothing.test(name) ? [] : [anyByLookup, nearFile];
 }

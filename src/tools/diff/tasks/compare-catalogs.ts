@@ -6,9 +6,10 @@ import { isOpaque } from '../../../ansible/analysis/catalog/compared-calls.js';
 import { createDigests } from '../../../ansible/analysis/host-files/digests.js';
 import { itemAt, pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { oncePerObject, memo } from '../../../base/data/memo.js';
+import { once, oncePerObject, memo } from '../../../base/data/memo.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listSwitchesOfHandler } from '../../../ansible/analysis/catalog/switched-off.js';
+import { anyByLookup } from '../../../ansible/analysis/catalog/words.js';
 import { getsTo, isGuest } from '../../../ansible/analysis/plays/steps.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
@@ -35,6 +36,7 @@ import type { CatalogDiff, Difference } from './differences.js';
 import { createConditionFinder, type ConditionFinder } from './edited-conditions.js';
 import { createEditTest } from './edited-tasks.js';
 import { openLoneCalls } from './lone-calls.js';
+import { withoutLookupRows } from './lookup-rows.js';
 import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
 import { withoutIdleRefusals } from './refusals.js';
 import { pairSwitchedCalls } from './switched-calls.js';
@@ -48,6 +50,7 @@ interface Job extends PlaybookPair, Reach {
   readonly comparer: CallComparer;
   readonly skips: boolean;
   readonly displaced: OrderRequest['displaced'][number][];
+  readonly reachWithoutLookups: () => Reach;
   readonly work: WorkCounter;
 }
 
@@ -71,6 +74,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     idleHandlers: new Map(),
     playbooks: [],
     leftOut: new Map(),
+    lookupReaders: new Map(),
   };
   const work = createWorkCounter();
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
@@ -78,7 +82,10 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     const { rows } = alignment;
     const job: Job = {
       ...pair,
-      ...findReach(sides, edits, pair, rows),
+      ...findReach(sides, edits, pair, { rows }),
+      reachWithoutLookups: once(() =>
+        findReach(sides, edits, pair, { rows, ignoredWord: anyByLookup }),
+      ),
       edits,
       result,
       rows,
@@ -89,27 +96,46 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
         edits.extent === 'tasks' ? createConditionFinder(rows, catalogs) : () => undefined,
       comparer: createComparer(digests, alignment, isEdited, edits.extent === 'tasks'),
     };
-    const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== 0n);
-    const compare =
-      edits.extent === 'readers' && skips
-        ? openReaderSearch(job)
-        : (host: string, own: readonly number[]) => compareHost(job, host, own);
     result.playbooks.push(pair);
-    noteTouched(job);
-    const start = result.differences.length;
-    for (const host of pair.hosts) {
-      const own = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
-      if (own.length === 0) continue;
-      const { step } = pair.stops.new[0] ?? itemAt(pair.stops.old, 0);
-      const limit = work.findExceeded(step, host);
-      if (limit === undefined) pushAll(result.differences, compare(host, own));
-      else memo(result.leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
-    }
-    const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
-    if (edits.extent === 'tasks')
-      pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
+    comparePlaybook(job);
   }
   return result;
+}
+
+function comparePlaybook(job: Job): void {
+  const { rows, skips, edits, result, work } = job;
+  const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== 0n);
+  const compare =
+    edits.extent === 'readers' && skips
+      ? openReaderSearch(job)
+      : (host: string, own: readonly number[]) =>
+          compareHost(job, host, chooseRows(job, host, own));
+  noteTouched(job);
+  const start = result.differences.length;
+  for (const host of job.hosts) {
+    const own = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
+    if (own.length === 0) continue;
+    const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);
+    const limit = work.findExceeded(step, host);
+    if (limit === undefined) pushAll(result.differences, compare(host, own));
+    else memo(result.leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
+  }
+  const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
+  if (edits.extent === 'tasks') pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
+}
+
+/** The rows to evaluate, of those that the causes of a host reach. */
+function chooseRows(job: Job, host: string, rows: readonly number[]): readonly number[] {
+  const { edits, result, stops } = job;
+  if (!job.skips || edits.extent !== 'tasks') return rows;
+  const chosen = withoutLookupRows(rows, {
+    causesAt: (row) => causesAt(job, row, host),
+    isOnlyThroughLookup: (row) =>
+      (itemAt(job.reachWithoutLookups().byRow, row) & edits.origins.ofHost(host)) === 0n,
+    compare: (row) => compareHost(job, host, [row]),
+  });
+  if (chosen.length < rows.length) result.lookupReaders.set(host, itemAt(stops.new, 0).step);
+  return chosen;
 }
 
 function noteTouched({ rows, byRow, edits, result }: Job): void {

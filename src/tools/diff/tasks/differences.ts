@@ -77,6 +77,8 @@ export interface CatalogDiff {
   readonly isEdited: CallComparer['isEdited'];
   /** For each limit that the work has exceeded: the hosts that were left out, and a step of the first such playbook. */
   readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
+  /** The hosts with tasks that were not evaluated, because only a lookup reaches them. Each has a step of its playbook. */
+  readonly lookupReaders: Map<string, Step>;
 }
 
 /** Why hosts were left out of the comparison, and what the user can do about it. */

@@ -197,11 +197,14 @@ function foldReaders(all: readonly Described[]): {
 
 const producersOf = oncePerObject((call: Call) => listProducers(listOpenInputs(call)));
 
+const lookupReason =
+  'more tasks depend on a lookup that only Ansible can run, and that may read what changed';
+
 /** One entry for each changed file of variables that cannot be read, for each such playbook, and for each limit on the work. */
 export function listUnreadChanges(
   sides: Both<PlaySide>,
   edits: Edits,
-  { differences, leftOut, catalogs }: CatalogDiff,
+  { differences, leftOut, lookupReaders, catalogs }: CatalogDiff,
 ): readonly CallChange[] {
   const toChange = (
     span: Span,
@@ -242,7 +245,11 @@ export function listUnreadChanges(
   const ofLimits = Array.from(leftOut, ([limit, omitted]) =>
     toChange(omitted.step.node, undefined, limitReasons[limit], [...omitted.hosts]),
   );
-  return [...ofFiles, ...ofPlaybooks, ...ofLimits];
+  const [step] = lookupReaders.values();
+  const ofLookups = step
+    ? [toChange(step.node, undefined, lookupReason, [...lookupReaders.keys()])]
+    : [];
+  return [...ofFiles, ...ofPlaybooks, ...ofLimits, ...ofLookups];
 }
 
 /** The hosts of the plays that read a variable of another host, and not just its facts. */

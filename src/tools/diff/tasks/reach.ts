@@ -41,11 +41,12 @@ const readersOf = oncePerObject((project: Project) =>
   oncePerObject((map: MapNode) => indexReaders(project, map.entries)),
 );
 
+/** No cause spreads through `ignoredWord`. */
 export function findReach(
   sides: Both<PlaySide>,
   edits: Edits,
   pair: PlaybookPair,
-  rows: readonly Row[],
+  { rows, ignoredWord }: { readonly rows: readonly Row[]; readonly ignoredWord?: string },
 ): Reach {
   const { origins } = edits;
   const stops = [...pair.stops.old, ...pair.stops.new];
@@ -56,7 +57,7 @@ export function findReach(
         : listDefinitions(step).map(readersOf(step.run.interpreter.project)),
     ),
   );
-  const spread = createSpread(origins, [...edits.readers, ...readers], edits.spread);
+  const spread = createSpread(origins, [...edits.readers, ...readers], edits.spread, ignoredWord);
   const isEdited = rows.map(
     (row) => edits.extent !== 'readers' && compareRow(sides, edits, spread, row),
   );
