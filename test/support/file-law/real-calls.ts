@@ -57,7 +57,11 @@ export async function recordCalls(
       ]),
     );
     writeFiles(cache, {
-      [name]: JSON.stringify({ calls, error: findError(outputs[index] ?? '') }),
+      // The items of `with_fileglob` have the folder of their project, which differs between two sides.
+      [name]: JSON.stringify({ calls, error: findError(outputs[index] ?? '') }).replaceAll(
+        join(root, name),
+        '.',
+      ),
     });
   }
   const results = named.flatMap(([name]) => readLines(join(cache, name)) as RealCalls[]);

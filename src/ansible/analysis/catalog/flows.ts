@@ -5,7 +5,7 @@ import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
 import { stringsIn, mapsOf, textOf } from '../../playbooks/fields.js';
 import type { Project } from '../../playbooks/model.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
-import { templateAt } from '../../playbooks/nodes.js';
+import { mapAt, templateAt } from '../../playbooks/nodes.js';
 import type { TextTest } from '../../playbooks/project-files.js';
 import { listAssigned, listRegistered, isOptional, type Task } from '../../playbooks/tasks.js';
 import { takesCommand } from '../../playbooks/written-call.js';
@@ -280,7 +280,14 @@ export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] =>
   const parse = (path: string, test?: TextTest): readonly MapNode[] =>
     mapsOf(files.parseIf(path, test).root);
   const toMaps = (layers: readonly PlayLayer[]): readonly MapNode[] =>
-    layers.flatMap(({ vars, holds = [] }) => [vars, ...holds.flatMap((path) => parse(path))]);
+    layers.flatMap(({ vars, holds = [], result }) => {
+      const held = holds.flatMap((path) => parse(path));
+      // If only a run chooses the file, the variable that holds it reads what any of them reads.
+      const holders = result
+        ? held.map((map) => mapAt(vars, [[vars.entries[0]?.key ?? '', map]]))
+        : [];
+      return [vars, ...held, ...holders];
+    });
   if (kind === 'role')
     return toMaps([...scope.role().defaults(undefined), ...scope.role().vars(undefined)]);
   // Of very many candidates, only those with templates are worth parsing.
