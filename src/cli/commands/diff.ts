@@ -14,6 +14,7 @@ import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flag
 
 export const diffCommand = defineCommand({
   name: 'diff',
+  logsProgress: true,
   summary:
     'show what changes for Ansible between two inventories or Git revisions; exits with 1 if they differ',
   operands: {

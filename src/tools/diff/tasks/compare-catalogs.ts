@@ -6,9 +6,10 @@ import { isOpaque } from '../../../ansible/analysis/catalog/compared-calls.js';
 import { createDigests } from '../../../ansible/analysis/host-files/digests.js';
 import { itemAt, pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { oncePerObject, memo } from '../../../base/data/memo.js';
+import { once, oncePerObject, memo } from '../../../base/data/memo.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listSwitchesOfHandler } from '../../../ansible/analysis/catalog/switched-off.js';
+import { anyByLookup } from '../../../ansible/analysis/catalog/words.js';
 import { getsTo, isGuest } from '../../../ansible/analysis/plays/steps.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
@@ -35,9 +36,11 @@ import type { CatalogDiff, Difference } from './differences.js';
 import { createConditionFinder, type ConditionFinder } from './edited-conditions.js';
 import { createEditTest } from './edited-tasks.js';
 import { openLoneCalls } from './lone-calls.js';
+import { withoutLookupRows } from './lookup-rows.js';
 import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
 import { withoutIdleRefusals } from './refusals.js';
 import { pairSwitchedCalls } from './switched-calls.js';
+import { countSegments, createWorkCounter, type WorkCounter } from './work-limit.js';
 
 interface Job extends PlaybookPair, Reach {
   readonly edits: Edits;
@@ -47,14 +50,9 @@ interface Job extends PlaybookPair, Reach {
   readonly comparer: CallComparer;
   readonly skips: boolean;
   readonly displaced: OrderRequest['displaced'][number][];
-  readonly spend: (call: Call) => unknown;
+  readonly reachWithoutLookups: () => Reach;
+  readonly work: WorkCounter;
 }
-
-/**
- * The number of evaluated calls after which the remaining hosts are left out. A hundred segments of a written file
- * count as one more call.
- */
-const maxWork = 200_000;
 
 /** With `skips`, the rows that no cause reaches are not evaluated. Without it, all are, which gives the same result. */
 export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: boolean): CatalogDiff {
@@ -76,44 +74,68 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     idleHandlers: new Map(),
     playbooks: [],
     leftOut: new Map(),
+    lookupReaders: new Map(),
   };
-  let work = 0;
-  const spend = oncePerObject((call: Call) => (work += 1 + sizeOf(call) / 100));
+  const work = createWorkCounter();
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
     const alignment = align(pair.stops);
     const { rows } = alignment;
     const job: Job = {
       ...pair,
-      ...findReach(sides, edits, pair, rows),
+      ...findReach(sides, edits, pair, { rows }),
+      reachWithoutLookups: once(() =>
+        findReach(sides, edits, pair, { rows, ignoredWord: anyByLookup }),
+      ),
       edits,
       result,
       rows,
       skips,
-      spend,
+      work,
       displaced: [],
       findEditedCondition:
         edits.extent === 'tasks' ? createConditionFinder(rows, catalogs) : () => undefined,
       comparer: createComparer(digests, alignment, isEdited, edits.extent === 'tasks'),
     };
-    const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== 0n);
-    const compare =
-      edits.extent === 'readers' && skips
-        ? openReaderSearch(job)
-        : (host: string, own: readonly number[]) => compareHost(job, host, own);
     result.playbooks.push(pair);
-    noteTouched(job);
-    const start = result.differences.length;
-    for (const host of pair.hosts) {
-      const own = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
-      if (own.length > 0 && work > maxWork)
-        result.leftOut.set(host, itemAt([...pair.stops.new, ...pair.stops.old], 0).step);
-      else if (own.length > 0) pushAll(result.differences, compare(host, own));
-    }
-    const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
-    if (edits.extent === 'tasks')
-      pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
+    comparePlaybook(job);
   }
   return result;
+}
+
+function comparePlaybook(job: Job): void {
+  const { rows, skips, edits, result, work } = job;
+  const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== 0n);
+  const compare =
+    edits.extent === 'readers' && skips
+      ? openReaderSearch(job)
+      : (host: string, own: readonly number[]) =>
+          compareHost(job, host, chooseRows(job, host, own));
+  noteTouched(job);
+  const start = result.differences.length;
+  for (const host of job.hosts) {
+    const own = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
+    if (own.length === 0) continue;
+    const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);
+    const limit = work.findExceeded(step, host);
+    if (limit === undefined) pushAll(result.differences, compare(host, own));
+    else memo(result.leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
+  }
+  const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
+  if (edits.extent === 'tasks') pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
+}
+
+/** The rows to evaluate, of those that the causes of a host reach. */
+function chooseRows(job: Job, host: string, rows: readonly number[]): readonly number[] {
+  const { edits, result, stops } = job;
+  if (!job.skips || edits.extent !== 'tasks') return rows;
+  const chosen = withoutLookupRows(rows, {
+    causesAt: (row) => causesAt(job, row, host),
+    isOnlyThroughLookup: (row) =>
+      (itemAt(job.reachWithoutLookups().byRow, row) & edits.origins.ofHost(host)) === 0n,
+    compare: (row) => compareHost(job, host, [row]),
+  });
+  if (chosen.length < rows.length) result.lookupReaders.set(host, itemAt(stops.new, 0).step);
+  return chosen;
 }
 
 function noteTouched({ rows, byRow, edits, result }: Job): void {
@@ -127,13 +149,6 @@ function noteTouched({ rows, byRow, edits, result }: Job): void {
       result.causes.set(step, causes | (result.causes.get(step) ?? 0n));
     }
   }
-}
-
-function sizeOf({ files }: Call): number {
-  return files.reduce(
-    (sum, { content }) => sum + ('segments' in content ? content.segments.length : 0),
-    0,
-  );
 }
 
 function causesAt(
@@ -163,7 +178,7 @@ function openReaderSearch(
       if (differences.length === 1)
         pushAll(
           earlier,
-          differences.filter(({ calls }) => calls.new && sizeOf(calls.new) > 200),
+          differences.filter(({ calls }) => calls.new && countSegments(calls.new) > 200),
         );
       return differences;
     });
@@ -172,7 +187,7 @@ function openReaderSearch(
 function listCallsInRow(job: Job, row: number, host: string): Both<readonly Call[]> {
   return mapBoth(itemAt(job.rows, row), (stop, key) => {
     const calls = stop ? listCallsAt(job.catalogs[key], stop, host) : [];
-    calls.forEach(job.spend);
+    for (const call of calls) job.work.count(call, host);
     if (stop && stop.kind !== 'gap' && causesAt(job, row, host) !== 0n)
       memo(job.result.reached[key], stop.step, () => new Map()).set(
         host,

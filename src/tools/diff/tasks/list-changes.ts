@@ -33,7 +33,7 @@ import { patternOf } from '../../../ansible/playbooks/model.js';
 import { createTextTest } from './pair-playbooks.js';
 import { describePlayVariables, type PlayVariables } from './play-variables.js';
 import { resolve } from 'node:path';
-import { type Difference, type CatalogDiff, limitReason } from './differences.js';
+import { type Difference, type CatalogDiff, limitReasons } from './differences.js';
 
 export interface Presentation {
   readonly publicity: Publicity;
@@ -198,11 +198,14 @@ function foldReaders(all: readonly Described[]): {
 
 const producersOf = oncePerObject((call: Call) => listProducers(listOpenInputs(call)));
 
-/** One entry for each changed file of variables that cannot be read, for each such playbook, and for the limit on the work. */
+const lookupReason =
+  'more tasks depend on a lookup that only Ansible can run, and that may read what changed';
+
+/** One entry for each changed file of variables that cannot be read, for each such playbook, and for each limit on the work. */
 export function listUnreadChanges(
   sides: Both<PlaySide>,
   edits: Edits,
-  { differences, leftOut, catalogs }: CatalogDiff,
+  { differences, leftOut, lookupReaders, catalogs }: CatalogDiff,
 ): readonly CallChange[] {
   const toChange = (
     span: Span,
@@ -240,12 +243,14 @@ export function listUnreadChanges(
     .map(({ gap }) =>
       toChange(gap.span, gap.name, `${gap.message}, and may read what changed`, hosts),
     );
-  const [step] = leftOut.values();
-  return [
-    ...ofFiles,
-    ...ofPlaybooks,
-    ...(step ? [toChange(step.node, undefined, limitReason, [...leftOut.keys()])] : []),
-  ];
+  const ofLimits = Array.from(leftOut, ([limit, omitted]) =>
+    toChange(omitted.step.node, undefined, limitReasons[limit], [...omitted.hosts]),
+  );
+  const [step] = lookupReaders.values();
+  const ofLookups = step
+    ? [toChange(step.node, undefined, lookupReason, [...lookupReaders.keys()])]
+    : [];
+  return [...ofFiles, ...ofPlaybooks, ...ofLimits, ...ofLookups];
 }
 
 /** The hosts of the plays that read a variable of another host, and not just its facts. */
