@@ -29,6 +29,7 @@ import {
 } from './tasks/changed-writes.js';
 import { compareCatalogs } from './tasks/compare-catalogs.js';
 import { inputsOfArguments } from './tasks/describe-calls.js';
+import { describeRenames } from './tasks/describe-renames.js';
 import { listWrites, type CatalogDiff } from './tasks/differences.js';
 import { findEdits, type EditRequest, type Edits } from './tasks/edits.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
@@ -129,6 +130,7 @@ function findFilesAndTasks(
   const ofCalls = { publicity, isInFiles, playVariables };
   const tasks = [
     refused?.changes ?? [],
+    hasTasks ? describeRenames(sides) : [],
     hasTasks ? listCallChanges(sides, compared, ofCalls) : [],
     skipped?.changes ?? [],
     hasTasks ? listUnreadChanges(sides, edits, compared) : [],

@@ -40,6 +40,8 @@ export interface Evidence {
   readonly loaded: ReadonlySet<string>;
   /** The files whose variables become the keys of another one, as with `name` in `include_vars`. */
   readonly nested: ReadonlySet<string>;
+  /** The old and the new path of each renamed playbook. */
+  readonly renamed: readonly Both<string>[];
   /** The files of tasks that a playbook runs only on this side. */
   readonly gained: Both<ReadonlySet<string>>;
   /** The tasks, blocks, role entries and plays of the changed files, by `keyOfPlace`. */

@@ -34,7 +34,8 @@ import {
 } from './comparison.js';
 import { findUses } from './inventory/consumers.js';
 import type { Diff, SideName } from './model.js';
-import { openLoadedSides, type PlaySide } from './plays/play-side.js';
+import { openLoadedSides } from './plays/open-sides.js';
+import type { PlaySide } from './plays/play-side.js';
 import { publish, type ChangesFor } from './publish/publish.js';
 import type { Review } from './review.js';
 import { findLabelledVariables } from './secrets/find-labelled.js';
@@ -100,7 +101,10 @@ export async function compare(
   if (!inGit.ok) return inGit;
   const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
-  const projects = openLoadedSides(system, loaded, origins, settings.play.playbooks);
+  const projects = openLoadedSides(system, loaded, origins, {
+    ...settings.play,
+    inGit: inGit.value,
+  });
   const { value, diagnostics } = projects
     ? await compareProjects(
         system,

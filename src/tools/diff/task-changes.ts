@@ -12,7 +12,7 @@ export interface CallChange {
     | 'moved'
     | 'fails'
     | 'works again';
-  /** `play` for the keywords of a play, `playbook` for one that Ansible refuses, `role` for a role that is missing, and `unknown` for anything else that was not read. */
+  /** `play` for the keywords of a play, `playbook` for one that is renamed or that Ansible refuses, `role` for a role that is missing, and `unknown` for anything else that was not read. */
   readonly module: string;
   /** As it is written. */
   readonly name: string | undefined;

@@ -236,11 +236,6 @@ const refactorings: Record<string, Row> = {
     '',
     play('roles: [app, absent]'),
   ],
-  'a renamed playbook': [
-    '- command: a',
-    '',
-    { '«a→b».yml': '- {hosts: all, tasks: [command: b]}' },
-  ],
 };
 
 async function compare([tasks, defaults = '', others]: Row): Promise<{

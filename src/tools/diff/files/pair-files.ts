@@ -47,7 +47,7 @@ export function pairFiles(
   return [...new Set([...byPlace.new.keys(), ...byPlace.old.keys()])].flatMap((place) => {
     const own = mapBoth(byPlace, (all): readonly HostFile[] => all.get(place) ?? []);
     return pairBy(own, [({ playbook }, key) => identify[key](playbook)]).flatMap((pair) => {
-      // A playbook that is new, gone or renamed is compared with any other that writes the file.
+      // A playbook that is new or gone is compared with any other that writes the file.
       const findCounterpart = (key: 'old' | 'new', other: 'old' | 'new'): HostFile | undefined =>
         pair[key] ??
         (playbooks[key].has(identify[other](pair[other]?.playbook ?? ''))

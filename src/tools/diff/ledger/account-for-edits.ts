@@ -18,7 +18,7 @@ import { startOf, type Span } from '../../../base/source/source.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { Edit } from '../comparison.js';
 import type { Evidence } from '../evidence.js';
-import { differs, type ChangedFile } from '../plays/changed-files.js';
+import { differs, joinRenamed, type ChangedFile } from '../plays/changed-files.js';
 import { openCounterparts } from './counterparts.js';
 import {
   findReordered,
@@ -75,7 +75,8 @@ export function accountForEdits(request: LedgerRequest): Ledger {
   const judged: Judged[] = [];
   const inUnits = new Map<ChangedFile, Matching>();
   const byBytes: ChangedFile[] = [];
-  const changed = request.changed.filter((file) => differs(files, file));
+  const renames = request.evidence.flatMap(({ renamed }) => renamed);
+  const changed = joinRenamed(request.changed, renames).filter((file) => differs(files, file));
   for (const file of changed) {
     const paths = [files.new.system.realPath(file.new), files.old.system.realPath(file.old)];
     const isListed = [file.new, file.old].some((path) =>

@@ -48,6 +48,16 @@ export function onBothSides(path: string): ChangedFile {
   return { old: path, new: path };
 }
 
+/** Replaces the removed and the added file of each rename with one file that has both paths. */
+export function joinRenamed(
+  files: readonly ChangedFile[],
+  renamed: readonly ChangedFile[],
+): readonly ChangedFile[] {
+  const byOld = new Map(renamed.map((file) => [file.old, file]));
+  const byNew = new Map(renamed.map((file) => [file.new, file]));
+  return [...new Set(files.map((file) => byOld.get(file.old) ?? byNew.get(file.new) ?? file))];
+}
+
 export function listCandidates(
   sides: Both<PlaySide>,
   owners: readonly OwnerFiles[],

@@ -14,12 +14,10 @@ import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import type { RevisionTree } from '../../../base/git/revision-tree.js';
 import type { System } from '../../../base/platform/system.js';
-import { runFolder } from '../../../base/source/display-name.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { Side, SideKey } from '../model.js';
-import type { LoadedSide, SideOrigin } from '../sides/side.js';
 
 export interface OpenSide {
   readonly side: Side;
@@ -41,8 +39,10 @@ export interface PlaySide extends OpenSide {
   readonly allPlays: () => Plays;
   /** Whether the `group_vars` and `host_vars` in a folder are compared for all who read them. */
   readonly isCompared: (folder: string) => boolean;
-  /** The same for a file and its counterpart on the other side. */
+  /** The same for a file and its counterpart on the other side. A renamed playbook has its new name. */
   readonly identify: (path: string) => string;
+  /** The old and the new path of each playbook that the change renames or moves. Both sides have the same list. */
+  readonly renamedPlaybooks: readonly Both<string>[];
 }
 
 /** `system` is this machine. */
@@ -50,6 +50,7 @@ export function openPlaySides(
   system: System,
   sides: Both<OpenSide>,
   playbooks: readonly string[],
+  renamedPlaybooks: readonly Both<string>[] = [],
 ): Both<PlaySide> {
   const roots = findRoots(system, sides);
   const named = playbooks
@@ -59,11 +60,16 @@ export function openPlaySides(
     const { inventory, side } = open;
     const root = roots[key];
     const otherRoot = roots[otherOf(key)];
-    const own = named.map((path) =>
+    const toThisRoot = (path: string): string =>
       !isWithin(root, path) && isWithin(otherRoot, path)
         ? join(root, relativePath(otherRoot, path))
-        : path,
+        : path;
+    const renames = new Map(
+      renamedPlaybooks.flatMap((paths) =>
+        [paths.old, paths.new].map((path) => [toThisRoot(path), paths] as const),
+      ),
     );
+    const own = named.map(toThisRoot).map((path) => renames.get(path)?.[key] ?? path);
     const folders = inventory
       .readSettings(undefined)
       .inventoryFolders.map((folder) => inventory.files.system.realPath(folder));
@@ -73,7 +79,9 @@ export function openPlaySides(
           isWithin(join(folder, 'group_vars'), path) || isWithin(join(folder, 'host_vars'), path),
       );
       if (index >= 0) return `${index}:${relativePath(folders[index] ?? '', path)}`;
-      return isWithin(root, path) ? relativePath(root, path) : path;
+      const renamed = renames.get(path);
+      const latest = renamed ? toThisRoot(renamed.new) : path;
+      return isWithin(root, latest) ? relativePath(root, latest) : latest;
     };
     const opener = (paths: readonly string[]): (() => Plays) =>
       once(() =>
@@ -91,6 +99,7 @@ export function openPlaySides(
       allPlays: own.length === 0 ? plays : opener([]),
       isCompared,
       identify,
+      renamedPlaybooks,
     };
   });
 }
@@ -142,25 +151,4 @@ export function inHostOrder(side: PlaySide, hosts: readonly string[]): readonly 
   return [...new Set(hosts)].sort(
     (a, b) => (ranks.get(a) ?? ranks.size) - (ranks.get(b) ?? ranks.size),
   );
-}
-
-/** Undefined if a side lacks the inventory. */
-export function openLoadedSides(
-  system: System,
-  loaded: Both<LoadedSide>,
-  origins: Both<SideOrigin>,
-  playbooks: readonly string[],
-): Both<PlaySide> | undefined {
-  const { old, new: current } = mapBoth(loaded, (side, key) => openSide(side, origins[key]));
-  return old && current && openPlaySides(system, { old, new: current }, playbooks);
-}
-
-function openSide(
-  { side, inventory, unreadSources: unread, replacedFiles = [] }: LoadedSide,
-  { tree, isInstalled, repository, privateSources, analysis }: SideOrigin,
-): OpenSide | undefined {
-  const unreadSources = [...unread.map(({ span }) => span.source.path), ...replacedFiles];
-  const isOutside = privateSources && repository && !isWithin(repository.root, side.folder);
-  const home = isOutside === true ? runFolder(analysis.files.system) : undefined;
-  return inventory && { side, inventory, tree, isInstalled, unreadSources, home };
 }

@@ -7,7 +7,13 @@ import { codeRanges } from '../../../inventory/expr/scan-jinja.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { listUnits, matchUnits, type PlacedUnit } from '../ledger/find-edits.js';
 import { spell, textOf } from '../ledger/spelling.js';
-import { differs, listChanged, listReachable, type ChangedFile } from '../plays/changed-files.js';
+import {
+  differs,
+  joinRenamed,
+  listChanged,
+  listReachable,
+  type ChangedFile,
+} from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { Owner } from './owners.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
@@ -44,7 +50,7 @@ export function readEditedText(
   const variables = { old: new Set<string>(), new: new Set<string>() };
   const code: string[] = [];
   const conditions: string[] = [];
-  for (const file of files) {
+  for (const file of joinRenamed(files, sides.new.renamedPlaybooks)) {
     const { old, new: current } = mapBoth(file, (path, key) =>
       /\.ya?ml$/.test(path) ? listUnits(all[key], key, path) : undefined,
     );

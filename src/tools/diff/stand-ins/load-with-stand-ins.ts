@@ -13,7 +13,7 @@ import { displayName } from '../../../base/source/display-name.js';
 import { mapBoth, type Both } from '../both.js';
 import type { Doubt } from '../comparison.js';
 import type { SideName } from '../model.js';
-import { openLoadedSides } from '../plays/play-side.js';
+import { openLoadedSides } from '../plays/open-sides.js';
 import { loadSides } from '../sides/load-sides.js';
 import type { LoadedSide, LoadOptions, SideOrigin } from '../sides/side.js';
 import { planStandIns } from './plan-stand-ins.js';
@@ -64,11 +64,11 @@ export async function loadWithStandIns(
   const load = (hosts: UnknownHosts): Promise<Both<LoadedSide>> =>
     loadSides(system, present, withHosts(settings, replaceable, hosts));
   const bare = await load({ standIns: [], switches: [] });
-  const sides = openLoadedSides(system, bare, present, settings.play.playbooks);
-  if (sides === undefined || !bare.old.valid || !bare.new.valid)
-    return { loaded: bare, doubts: [] };
   const listed = await changed;
   const inGit = listed.ok ? listed.value : [];
+  const sides = openLoadedSides(system, bare, present, { ...settings.play, inGit });
+  if (sides === undefined || !bare.old.valid || !bare.new.valid)
+    return { loaded: bare, doubts: [] };
   const { leftOut, editsPlayVariables, ...hosts } = planStandIns(sides, inGit);
   const paths = replaceable.sources.map(({ path }) => path);
   const replacedFiles = [...paths, ...listNamedBySources(origins, paths, inGit)];

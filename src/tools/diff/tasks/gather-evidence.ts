@@ -84,6 +84,7 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     nested: new Set(
       (['old', 'new'] as const).flatMap((key) => listNested(sides[key], traced[key])),
     ),
+    renamed: sides.new.renamedPlaybooks,
     gained: findGained(sides, compared),
     steps,
     lone: mapBoth(realPaths, (realPath, key) => findLone(compared, key, realPath)),
