@@ -182,6 +182,12 @@ describe('in the sources,', () => {
     );
   });
 
+  it('the room of diff that hides secrets imports nothing from those that compare files and tasks', () => {
+    const targets = listTargets('tools/diff/publish/');
+    expect(targets).to.include('tools/diff/review.js');
+    expect(targets.filter((to) => /^tools\/diff\/(?:files|tasks)\//.test(to))).to.deep.equal([]);
+  });
+
   it('the ledger of diff shares no reading of tasks with the comparison', () => {
     const allowed =
       /^(?:base|formats|ansible\/files)\/|^ansible\/(?:playbooks\/(?:model|nodes|project-files|scopes)|analysis\/(?:project-gaps|uses))\.js$|^tools\/diff\/(?:both|comparison|evidence|model|switches|plays\/changed-files)\.js$|^tools\/render\/show-content\.js$/;

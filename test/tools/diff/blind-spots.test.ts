@@ -23,7 +23,7 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
   'a keyword': {
     patches: [
       [
-        'tasks/call-parts.ts',
+        'call-parts.ts',
         'return !/^(?:notify|listen|collections)$/',
         "if (key === 'environment') return false;",
       ],
@@ -33,18 +33,14 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
   },
   'an argument': {
     patches: [
-      [
-        'tasks/call-parts.ts',
-        'const segments = segmentsOf(value);',
-        "if (key === 'shell') continue;",
-      ],
+      ['call-parts.ts', 'const segments = segmentsOf(value);', "if (key === 'shell') continue;"],
     ],
     files: { 'roles/app/tasks/main.yml': '- user: {name: app, shell: /bin/«false→bash»}' },
     line: /roles\/app\/tasks\/main\.yml:1 +shell +its value changes, but no call does/,
   },
   'the type of a variable': {
     patches: [
-      ['tasks/call-parts.ts', "const value = only?.kind === 'value'", "return 'text';"],
+      ['call-parts.ts', "const value = only?.kind === 'value'", "return 'text';"],
       ['plays/changed-names.ts', 'const [left = [], right = []]', 'return false;'],
     ],
     files: {

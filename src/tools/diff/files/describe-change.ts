@@ -22,7 +22,7 @@ import { listInputs } from '../../../inventory/expr/template-files.js';
 import { describeConditions } from '../../render/describe-conditions.js';
 import { showCode, showCondition } from '../../render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
-import { splitLines } from './file-lines.js';
+import { splitLines } from '../file-lines.js';
 import type { FileChange } from '../file-changes.js';
 import { openTemplates } from '../publish/looked-up-templates.js';
 import { publishName } from '../publish/rendered-secrets.js';

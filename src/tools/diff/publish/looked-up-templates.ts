@@ -12,7 +12,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
 import { mapBoth, type Both } from '../both.js';
-import { splitLines } from '../files/file-lines.js';
+import { splitLines } from '../file-lines.js';
 import type { Publicity } from './publish-lines.js';
 
 type Contents = Both<readonly Segment[]>;

@@ -16,7 +16,7 @@ import { mapBoth, type Both } from '../both.js';
 import { contrast, listSome, line, maxValueLength, type ChangeLine } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
 import { publishLines, type Publicity } from './publish-lines.js';
-import { splitLines } from '../files/file-lines.js';
+import { splitLines } from '../file-lines.js';
 import { actionOf, type SideKey } from '../model.js';
 import { listChain } from '../../../ansible/analysis/plays/steps.js';
 import { openTemplates } from './looked-up-templates.js';
@@ -28,7 +28,7 @@ import {
   listSecretsOfSecretFile,
 } from './rendered-secrets.js';
 import type { SecretPath } from '../secret-paths.js';
-import { partsOfCall, typeOfLeaf, type PartChange } from '../tasks/call-parts.js';
+import { partsOfCall, typeOfLeaf, type PartChange } from '../call-parts.js';
 
 /** The leaves that are secrets because of their keys. */
 const secretsOf = oncePerObject(

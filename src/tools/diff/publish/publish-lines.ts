@@ -21,7 +21,7 @@ import {
   type ChangedLine,
   type FileLine,
   type Piece,
-} from '../files/file-lines.js';
+} from '../file-lines.js';
 import { createBranchFinder } from './find-branch.js';
 import { isCutFrom, losesNoSecret, splitWords, type Successor } from './lost-words.js';
 

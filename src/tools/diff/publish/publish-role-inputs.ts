@@ -5,7 +5,7 @@ import type { Argument } from '../../../ansible/analysis/host-files/model.js';
 import { mapBoth, type Both } from '../both.js';
 import { line, type ChangeLine } from '../change-line.js';
 import type { SideKey } from '../model.js';
-import type { PartChange } from '../tasks/call-parts.js';
+import type { PartChange } from '../call-parts.js';
 import { publishPart } from './publish-arguments.js';
 import type { Publicity } from './publish-lines.js';
 

@@ -11,7 +11,7 @@ import { lineOf } from '../../../ansible/playbooks/model.js';
 import type { Path } from '../../../ansible/templates/convert-value.js';
 import { endsWithSecret } from '../../../base/secrecy/secret-files.js';
 import { unquoted } from '../../../base/yaml-tokens/scalars.js';
-import { splitLines } from '../files/file-lines.js';
+import { splitLines } from '../file-lines.js';
 import { unnamedLabel, type SecretPath, type SecretTest } from '../secret-paths.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 

@@ -19,7 +19,7 @@ import {
   hasNeverTag,
   withEditedAssertion,
   type PartChange,
-} from './call-parts.js';
+} from '../call-parts.js';
 import { line, listSome } from '../change-line.js';
 import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';

@@ -5,7 +5,7 @@ import { once } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, otherOf } from '../both.js';
 import type { SideKey } from '../model.js';
-import { hasNeverTag } from './call-parts.js';
+import { hasNeverTag } from '../call-parts.js';
 import type { Difference } from './differences.js';
 import type { CallPair } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';

@@ -7,7 +7,7 @@ import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
 import { mapBoth, type Both } from '../both.js';
 import { listSome } from '../change-line.js';
-import { hasNeverTag, haveSameModule, partsOfCall } from './call-parts.js';
+import { hasNeverTag, haveSameModule, partsOfCall } from '../call-parts.js';
 import type { Difference } from './differences.js';
 
 export function listOtherChanges(

@@ -21,7 +21,7 @@ import {
   haveSameModule,
   listChangedParts,
   outlineAssertion,
-} from './call-parts.js';
+} from '../call-parts.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
 import { describeRenamedSource } from './renamed-sources.js';
 import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';

@@ -17,7 +17,7 @@ import { findChangedInMaps } from '../plays/changed-names.js';
 import { pairBy } from '../plays/pair-plays.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { publishPlayVariables } from '../publish/publish-role-inputs.js';
-import { listChangedParts } from './call-parts.js';
+import { listChangedParts } from '../call-parts.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import type { Edits } from './edits.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';

@@ -9,7 +9,7 @@ import { publishCondition } from '../publish/publish-conditions.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import type { Finding } from '../task-changes.js';
 import type { Difference } from './differences.js';
-import { areRefusedAlike } from './call-parts.js';
+import { areRefusedAlike } from '../call-parts.js';
 import type { CallPair, PlacedCall } from './pair-calls.js';
 
 /**

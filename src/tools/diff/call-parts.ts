@@ -2,19 +2,19 @@
  * Decides which arguments and keywords of a call are compared, and finds the values in which two calls differ. The name
  * of a task, its place and the spelling of its values are ignored.
  */
-import { gathersOnlyIfAsked } from '../../../ansible/analysis/catalog/implicit-calls.js';
-import type { Call } from '../../../ansible/analysis/catalog/model.js';
-import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
-import type { Argument } from '../../../ansible/analysis/host-files/model.js';
-import { asMode } from '../../../ansible/analysis/host-files/task-files.js';
-import { spellingOf } from '../../../ansible/analysis/host-files/trace-writers.js';
-import { takesCommand, findModule } from '../../../ansible/playbooks/written-call.js';
-import { oncePerObject } from '../../../base/data/memo.js';
-import type { Segment } from '../../../inventory/expr/template-files.js';
-import { segmentsOf, isOn, textArgument } from '../../../ansible/analysis/host-files/arguments.js';
-import { mapBoth, type Both } from '../both.js';
-import { pairBy } from '../plays/pair-plays.js';
-import { isSwitchKeyword, isSwitchOption } from '../switches.js';
+import { gathersOnlyIfAsked } from '../../ansible/analysis/catalog/implicit-calls.js';
+import type { Call } from '../../ansible/analysis/catalog/model.js';
+import type { Digests } from '../../ansible/analysis/host-files/digests.js';
+import type { Argument } from '../../ansible/analysis/host-files/model.js';
+import { asMode } from '../../ansible/analysis/host-files/task-files.js';
+import { spellingOf } from '../../ansible/analysis/host-files/trace-writers.js';
+import { takesCommand, findModule } from '../../ansible/playbooks/written-call.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Segment } from '../../inventory/expr/template-files.js';
+import { segmentsOf, isOn, textArgument } from '../../ansible/analysis/host-files/arguments.js';
+import { mapBoth, type Both } from './both.js';
+import { pairBy } from './plays/pair-plays.js';
+import { isSwitchKeyword, isSwitchOption } from './switches.js';
 
 /** The arguments and the keywords, each in one spelling. */
 export const partsOfCall = oncePerObject(

@@ -1,9 +1,9 @@
 /** Splits the content of a file into lines, and finds those that differ between two. The work is linear. */
-import { inBrackets, type Segment } from '../../../ansible/analysis/host-files/model.js';
-import type { SecretRange } from '../../../base/secrecy/redact-text.js';
-import { createSecretFinder, cutRanges } from '../../render/show-content.js';
-import type { SideKey } from '../model.js';
-import { oncePerObject } from '../../../base/data/memo.js';
+import { inBrackets, type Segment } from '../../ansible/analysis/host-files/model.js';
+import type { SecretRange } from '../../base/secrecy/redact-text.js';
+import { createSecretFinder, cutRanges } from '../render/show-content.js';
+import type { SideKey } from './model.js';
+import { oncePerObject } from '../../base/data/memo.js';
 
 /** The part of a segment that lies on one line, or the marker of a hole or a block. */
 export interface Piece {
