@@ -87,7 +87,7 @@ export async function diffSeveral(
     inventories,
     rest: accountForChange(system, claimants, settings.play.depth, []),
     stderr: messages.join(''),
- ignoredPassword: explainIgnoredPassword(system, comparisons, settings),
+    ignoredPassword: explainIgnoredPassword(system, comparisons, settings),
   });
 }
 

@@ -72,7 +72,8 @@ async function runSingle(
   const { sides, compared: result } = compared.value;
   const stderr = sideMessages(system, sides, { ...options, colour: command.colour });
   if (result === undefined) return { exitCode: 2, stdout: '', stderr };
-  const others = onDisk && inGit.ok ? await listOtherEnvironments(machine, onDisk, inGit.value) : [];
+  const others =
+    onDisk && inGit.ok ? await listOtherEnvironments(machine, onDisk, inGit.value) : [];
   if (options.format === 'json') {
     const data = review(system, result, options.play, 'programs');
     const notes = noteMissing(system, origins) + noteOtherEnvironments(others);
@@ -87,13 +88,25 @@ async function runSingle(
   return toResult(shown.verdict, printPage(system, request, page), stderr);
 }
 
-function toResult(verdict: Pick<Verdict, 'exitCode' | 'gate'>, stdout: string, stderr: string): CommandResult {
+function toResult(
+  verdict: Pick<Verdict, 'exitCode' | 'gate'>,
+  stdout: string,
+  stderr: string,
+): CommandResult {
   return { exitCode: verdict.exitCode, exitCodeOnWriteError: 2, stdout, stderr, isLaidOut: true };
 }
 
-function printPage(system: System, { options, command }: DiffRequest, page: Page, markers: readonly string[] = []): string {
+function printPage(
+  system: System,
+  { options, command }: DiffRequest,
+  page: Page,
+  markers: readonly string[] = [],
+): string {
   return options.format === 'text'
-    ? renderText(page, { paint: painter(system, command.colour), width: screenWidth(system, 'stdout') })
+    ? renderText(page, {
+        paint: painter(system, command.colour),
+        width: screenWidth(system, 'stdout'),
+      })
     : renderMarkdown(page, { command: textCommandLine(options), markers });
 }
 

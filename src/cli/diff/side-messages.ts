@@ -21,7 +21,8 @@ export function sideMessages(
   { colour, format }: Pick<DiffOptions, 'format'> & { readonly colour: boolean | undefined },
 ): string {
   const invalid = sides.filter(({ valid }) => !valid);
-  if (invalid.length === 0) return format === 'json' ? notAppliedText(system, distinctWarnings(sides), colour) : '';
+  if (invalid.length === 0)
+    return format === 'json' ? notAppliedText(system, distinctWarnings(sides), colour) : '';
   const printed = new Set<string>();
   const texts = invalid.map(({ name, diagnostics }) => {
     const errors = diagnostics.filter(({ severity, span, message }) => {
@@ -44,8 +45,14 @@ export function explainIgnoredPassword(
   { play, openOrdinaryKeyring }: CompareSettings,
 ): string | undefined {
   const locked = comparisons.find(({ doubts }) =>
-    doubts.some((doubt) => doubt.kind === 'unread-vault' ? !doubt.isGitCrypt : doubt.kind === 'unread-values' && doubt.help === passwordHelp),
+    doubts.some((doubt) =>
+      doubt.kind === 'unread-vault'
+        ? !doubt.isGitCrypt
+        : doubt.kind === 'unread-values' && doubt.help === passwordHelp,
+    ),
   );
   const openKeyring = locked?.isUnconverted ? openOrdinaryKeyring : play.openKeyring;
-  return locked && !openKeyring().isConfigured ? describeIgnoredSetting(system, 'allowed') : undefined;
+  return locked && !openKeyring().isConfigured
+    ? describeIgnoredSetting(system, 'allowed')
+    : undefined;
 }

@@ -58,7 +58,12 @@ export type Doubt =
   /** A role that was guessed before the change, and that Ansible finds now. */
   | ({ readonly kind: 'regained-role' } & RoleOffPath)
   /** A source of the inventory without which the sides were compared. */
-  | { readonly kind: 'left-out-source'; readonly file: string; readonly reason: string; readonly help?: string | undefined }
+  | {
+      readonly kind: 'left-out-source';
+      readonly file: string;
+      readonly reason: string;
+      readonly help?: string | undefined;
+    }
   /** The hosts are not known, so stand-ins were compared. `isAccepted` is true for `--without-hosts`. */
   | {
       readonly kind: 'unknown-hosts';

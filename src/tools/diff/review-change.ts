@@ -2,6 +2,7 @@
  * The whole way from two sides to a review. `compare` loads the sides and finds their differences, which may hold
  * secrets. `review` accounts for the changed files and edits, and publishes the result without those secrets.
  */
+import { basename } from 'node:path';
 import { listMissingValues } from '../../ansible/analysis/missing-values.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { ok, type Result } from '../../base/data/result.js';
@@ -168,14 +169,18 @@ function listUnread(
 ): readonly Doubt[] {
   const listLocked = (warning: Diagnostic): readonly Doubt[] =>
     depth === 'tasks' ? listLockedFiles(origins.new.analysis.files.system, warning, projects) : [];
-  const ofSources = new Set(all.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)));
-  const others = distinctWarnings(all).filter((warning) => listLocked(warning).length === 0 && !ofSources.has(warning.message));
+  const ofSources = new Set(
+    all.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
+  );
+  const others = distinctWarnings(all).filter(
+    (warning) => listLocked(warning).length === 0 && !ofSources.has(warning.message),
+  );
   return [
-      ...listLeftOut(system, origins, all),
-      ...listPrivate(system, origins.new),
-      ...distinctWarnings(all).flatMap(listLocked),
-      ...listMissingValues(others).map(doubtValues),
-    ];
+    ...listLeftOut(system, origins, all),
+    ...listPrivate(system, origins.new),
+    ...distinctWarnings(all).flatMap(listLocked),
+    ...listMissingValues(others).map(doubtValues),
+  ];
 }
 
 /** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
@@ -275,7 +280,10 @@ function outcomeOf({ name, valid, diagnostics, unreadSources }: SideOutcome): Si
 function doubtValues({ span, message, help }: Diagnostic): Doubt {
   return {
     kind: 'unread-values',
-    warning: isNowhere(span) ? message : `${span.source.name}: ${message}`,
+    warning:
+      isNowhere(span) || message.includes(basename(span.source.path))
+        ? message
+        : `${span.source.name}: ${message}`,
     help,
   };
 }

@@ -106,6 +106,10 @@ export function toUnreadChange(
 }
 
 /** Whether the hosts of a task or file get its change in any run without flags. */
-export function isCertain({ status, conditions, onlyWith }: Pick<CallChange, 'conditions' | 'onlyWith'> & { readonly status: string }): boolean {
+export function isCertain({
+  status,
+  conditions,
+  onlyWith,
+}: Pick<CallChange, 'conditions' | 'onlyWith'> & { readonly status: string }): boolean {
   return status !== 'may change' && conditions.length === 0 && onlyWith === undefined;
 }

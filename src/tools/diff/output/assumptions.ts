@@ -7,7 +7,9 @@ import type { Quote } from './page.js';
 import { selectDoubts } from './pool.js';
 
 type Kind = ShownDoubt['kind'];
-type Wording<Wanted extends Kind> = (doubts: readonly Extract<ShownDoubt, { readonly kind: Wanted }>[]) => string | undefined;
+type Wording<Wanted extends Kind> = (
+  doubts: readonly Extract<ShownDoubt, { readonly kind: Wanted }>[],
+) => string | undefined;
 
 /** A sentence that ends with some of the names. */
 function naming(sentence: string): (doubts: readonly { readonly name: string }[]) => string {
@@ -17,13 +19,19 @@ function naming(sentence: string): (doubts: readonly { readonly name: string }[]
 /** A sentence about roles outside the search path, which ends with the settings that they need. */
 function describeGuess(doubts: readonly RoleOffPath[]): string {
   const names = [...new Set(doubts.map(({ name }) => name))];
-  const advice = adviseOnSettings(doubts.map(({ needs }) => needs), String);
+  const advice = adviseOnSettings(
+    doubts.map(({ needs }) => needs),
+    String,
+  );
   const roles = `the ${names.length === 1 ? 'role' : 'roles'} ${listSome(names)}`;
   return `Ansible does not find ${roles}, so this review reads a guess: ${advice}`;
 }
 
 /** Such as "aws_ec2.yml was not run". */
-export function describeUnreadSources(sources: readonly UnreadSource[], quote: Quote = String): string {
+export function describeUnreadSources(
+  sources: readonly UnreadSource[],
+  quote: Quote = String,
+): string {
   const clauses = Array.from(
     groupedBy(sources, ({ cause }) => cause),
     ([cause, alike]) =>
@@ -46,7 +54,9 @@ const wordings: { readonly [Each in Kind]?: Wording<Each> } = {
   'private-source': (doubts) =>
     `Both sides read ${listSome(doubts.map(({ name }) => name))} from outside Git, so ${doubts.length === 1 ? 'its' : 'their'} own changes are not compared`,
   'lost-role': (doubts) => `After this change, ${describeGuess(doubts)}`,
-  'regained-role': naming('Ansible now finds what was outside its search path, and was only guessed'),
+  'regained-role': naming(
+    'Ansible now finds what was outside its search path, and was only guessed',
+  ),
   'guessed-role': describeGuess,
   'missing-code': (doubts) =>
     doubts.some(({ weight }) => weight === 'assumption')
@@ -54,21 +64,34 @@ const wordings: { readonly [Each in Kind]?: Wording<Each> } = {
           'What is not installed is assumed to read only the files that a variable names, and the templates/, files/ and vars/ of its playbook',
         )(doubts)
       : undefined,
-  'unread-reader': naming('What is missing or could not be read might also read the changed values or groups of other hosts'),
-  'assumed-undefined': naming('What is missing or could not be read is assumed not to set the undefined variables of these tasks'),
+  'unread-reader': naming(
+    'What is missing or could not be read might also read the changed values or groups of other hosts',
+  ),
+  'assumed-undefined': naming(
+    'What is missing or could not be read is assumed not to set the undefined variables of these tasks',
+  ),
   'unread-vault': (doubts) =>
     `${naming('Encrypted files are assumed to override no visible value')(doubts)} (${doubts.every(({ isGitCrypt }) => isGitCrypt) ? 'those of git-crypt are not read' : '--vault-password-file reads them'})`,
-  'other-playbook': naming('These playbooks are assumed to run only with the inventory of their own folder'),
-  'left-out-guest': naming('These groups and hosts may get other results, but were too many to compare'),
+  'other-playbook': naming(
+    'These playbooks are assumed to run only with the inventory of their own folder',
+  ),
+  'left-out-guest': naming(
+    'These groups and hosts may get other results, but were too many to compare',
+  ),
 };
 
 /** Undefined if the review makes no assumption of this kind. */
-export function wordAssumption<Each extends Kind>(review: Pick<ShownRemainder, 'doubts'>, kind: Each): string | undefined {
+export function wordAssumption<Each extends Kind>(
+  review: Pick<ShownRemainder, 'doubts'>,
+  kind: Each,
+): string | undefined {
   const doubts = selectDoubts(review, kind);
   const word: Wording<Each> | undefined = wordings[kind];
   return doubts.length === 0 ? undefined : word?.(doubts);
 }
 
 export function wordAssumptions(review: ShownRemainder): readonly string[] {
-  return (Object.keys(wordings) as readonly Kind[]).flatMap((kind) => wordAssumption(review, kind) ?? []);
+  return (Object.keys(wordings) as readonly Kind[]).flatMap(
+    (kind) => wordAssumption(review, kind) ?? [],
+  );
 }

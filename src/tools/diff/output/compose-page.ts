@@ -10,15 +10,35 @@ import { listHostSections } from './effects.js';
 import { isFailing, listFailing, listFailures } from './failures.js';
 import { listFileEffects } from './file-entries.js';
 import { describeVerdict } from './first-line.js';
-import { describeInventories, joinVerdicts, listUncomparedInventories, reviewOf } from './inventories.js';
+import {
+  describeInventories,
+  joinVerdicts,
+  listUncomparedInventories,
+  reviewOf,
+} from './inventories.js';
 import { listInventorySections } from './inventory-sections.js';
 import { listLastLines } from './last-lines.js';
 import { listTaskNotices } from './notice-entries.js';
-import { keepFirst, nameSome, row, section, toFindOut, type Entry, type Page, type Prose, type Section } from './page.js';
-import { gather, openPool, type Pool } from './pool.js';
+import {
+  keepFirst,
+  nameSome,
+  row,
+  section,
+  toFindOut,
+  type Entry,
+  type Page,
+  type Prose,
+  type Section,
+} from './page.js';
+import { gather, openPool, selectDoubts, type Pool } from './pool.js';
 import { listSettingEffects, listTaskEffects } from './task-entries.js';
 import { isUnknown, listAssumptions, listUnknowns, nameTasks } from './unknowns.js';
-import { createConnectionTest, createDefaultTest, listVariables, toVariableEffect } from './variable-entries.js';
+import {
+  createConnectionTest,
+  createDefaultTest,
+  listVariables,
+  toVariableEffect,
+} from './variable-entries.js';
 import { listVersionEffects } from './version-entries.js';
 
 export interface PageOptions {
@@ -37,11 +57,18 @@ export function composePage(review: Review, options: PageOptions = {}): Page {
     row('?', [`the change can also affect ${nameSome(others.map(({ name }) => name))}`]),
     ...toFindOut('add --recursive to compare all environments'),
   ];
-  const page = compose(pool, review.verdict, { ...options, unknowns: others.length > 0 ? [ofOthers] : [], overview: [] });
+  const page = compose(pool, review.verdict, {
+    ...options,
+    unknowns: others.length > 0 ? [ofOthers] : [],
+    overview: [],
+  });
   // An all-clear must not seem to speak for any of them.
-  const named = others.filter(({ isEdited }) => isEdited || review.verdict.exitCode === 0).map(({ name }) => name);
+  const named = others
+    .filter(({ isEdited }) => isEdited || review.verdict.exitCode === 0)
+    .map(({ name }) => name);
   const verb = others.some(({ isEdited }) => isEdited) ? 'also edits' : 'can also affect';
-  const warning: Prose = (quote) => `The change ${verb} ${nameSome(named.map(quote))}, which ${plural(named.length, 'was', 'were')} not compared.`;
+  const warning: Prose = (quote) =>
+    `The change ${verb} ${nameSome(named.map(quote))}, which ${plural(named.length, 'was', 'were')} not compared.`;
   return named.length === 0 ? page : withWarning(page, warning);
 }
 
@@ -53,14 +80,19 @@ export function composeSeveral(several: SeveralReviews, options: PageOptions = {
   });
   const pool = openPool(reviews, rest, options.isUnfolded === true);
   const { entries: unknowns, names } = listUncomparedInventories(several);
-  const overview = inventories.length === 1 && reviews.length === 1 ? [] : describeInventories(several);
+  const overview =
+    inventories.length === 1 && reviews.length === 1 ? [] : describeInventories(several);
   const page = compose(pool, joinVerdicts(several), { ...options, unknowns, overview });
-  const warning: Prose = (quote) => `${nameSome(names.map(quote))} ${plural(names.length, 'was', 'were')} not compared.`;
+  const warning: Prose = (quote) =>
+    `${nameSome(names.map(quote))} ${plural(names.length, 'was', 'were')} not compared.`;
   return names.length === 0 ? page : withWarning(page, warning);
 }
 
 function withWarning(page: Page, warning: Prose): Page {
-  return { ...page, verdict: (quote) => `${page.verdict(quote).replace(/\.?$/, '.')} ${warning(quote)}` };
+  return {
+    ...page,
+    verdict: (quote) => `${page.verdict(quote).replace(/\.?$/, '.')} ${warning(quote)}`,
+  };
 }
 
 interface Additions extends PageOptions {
@@ -78,12 +110,19 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   const { sections: onHosts, foldedDefaults } = describeHosts(pool);
   const unknowns = [...additions.unknowns, ...listUnknowns(pool)];
   const { ignoredPassword } = additions;
-  const assumptions = [...listAssumptions(pool), ...(ignoredPassword ? [[row('?', [ignoredPassword])]] : [])];
+  const assumptions = [
+    ...listAssumptions(pool),
+    ...(ignoredPassword ? [[row('?', [ignoredPassword])]] : []),
+  ];
   const statesAssumptions = isUnfolded || verdict.outcome !== 'different';
-  const idleEdits = listIdleEdits(pool);
+  // The closing line names the files that are none of Ansible's.
+  const others = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
+  const idleEdits = pool.idleEdits.filter(({ place }) => !others.has(place.file));
   const folded = [
     foldedDefaults > 0 && counted(foldedDefaults, 'new default of a role', 'new defaults of roles'),
-    !isUnfolded && idleEdits.length > 0 && counted(idleEdits.length, 'edit that reaches no host', 'edits that reach no host'),
+    !isUnfolded &&
+      idleEdits.length > 0 &&
+      counted(idleEdits.length, 'edit that reaches no host', 'edits that reach no host'),
     !statesAssumptions && assumptions.length > 0 && counted(assumptions.length, 'assumption'),
   ];
   const regained = wordAssumption(pool, 'regained-role');
@@ -97,13 +136,16 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
       ...section('Roles', regained ? [[row('+', [regained])]] : []),
       ...onHosts,
       ...section('Edits that change no task', listTaskNotices(pool)),
-      ...section('Edits that reach no host', isUnfolded ? idleEdits : []),
+      ...section('Edits that reach no host', isUnfolded ? listIdleEdits(pool) : []),
       ...section('Not known', [
         ...keepFirst(unknowns, isUnfolded ? Infinity : maxUnknowns),
         ...(statesAssumptions ? assumptions : []),
       ]),
     ],
-    closing: listLastLines(pool, folded.filter((count) => count !== false)),
+    closing: listLastLines(
+      pool,
+      folded.filter((count) => count !== false),
+    ),
   };
 }
 
@@ -115,21 +157,33 @@ function withoutEchoes(pool: Pool): Pool {
   const reviews = pool.reviews.map((review) => {
     const { variables, notices } = review.changes;
     const groups = variables.map((group) => ({ ...group, changes: group.changes.filter(isNews) }));
-    const changes = { ...review.changes, variables: groups.filter((group) => group.changes.length > 0), notices: notices.filter(isNews) };
+    const changes = {
+      ...review.changes,
+      variables: groups.filter((group) => group.changes.length > 0),
+      notices: notices.filter(isNews),
+    };
     return { ...review, changes };
   });
   const isOfConnection = createConnectionTest(listVariables(pool));
   return { ...pool, reviews, tasks: pool.tasks.filter((task) => !isOfConnection(task)) };
 }
 
-function describeHosts(pool: Pool): { readonly sections: readonly Section[]; readonly foldedDefaults: number } {
+function describeHosts(pool: Pool): {
+  readonly sections: readonly Section[];
+  readonly foldedDefaults: number;
+} {
   const isUnderPlays = createPlayTest(pool);
-  const tasks = pool.tasks.filter((task) => !isFailing(task) && !isUnknown(task) && !isUnderPlays(task));
+  const tasks = pool.tasks.filter(
+    (task) => !isFailing(task) && !isUnknown(task) && !isUnderPlays(task),
+  );
   const results = [
     ...listVersionEffects(pool),
     ...listSettingEffects(pool),
     ...listTaskEffects(pool, tasks),
-    ...listFileEffects(pool, pool.files.filter((file) => !isFailing(file))),
+    ...listFileEffects(
+      pool,
+      pool.files.filter((file) => !isFailing(file)),
+    ),
   ];
   const variables = pool.depth === 'tasks' ? listVariables(pool) : [];
   const isShownDefault = createDefaultTest(results);
@@ -138,7 +192,10 @@ function describeHosts(pool: Pool): { readonly sections: readonly Section[]; rea
   const ofReaders = [...nameTasks(pool, readers), ...toFindOut('add --files or --tasks')];
   return {
     sections: [
-      ...listHostSections(pool, [...results, ...shown.map((variable) => toVariableEffect(pool, variable))]),
+      ...listHostSections(pool, [
+        ...results,
+        ...shown.map((variable) => toVariableEffect(pool, variable)),
+      ]),
       ...section('Hosts that read a changed host or group', readers.length > 0 ? [ofReaders] : []),
     ],
     foldedDefaults: variables.length - shown.length,
@@ -147,8 +204,13 @@ function describeHosts(pool: Pool): { readonly sections: readonly Section[]; rea
 
 /** Returns a test for the plays that start or stop, and of which the section "Plays" says so. */
 function createPlayTest({ reviews }: Pool): (task: ShownTask) => boolean {
-  const plays = reviews.flatMap(({ changes }) => [...changes.others, ...changes.notices]).filter(({ subject }) => subject === 'play');
+  const plays = reviews
+    .flatMap(({ changes }) => [...changes.others, ...changes.notices])
+    .filter(({ subject }) => subject === 'play');
   const places = new Set(plays.flatMap((play) => [play.old?.place?.text, play.new?.place?.text]));
   return ({ module, status, lines, place }) =>
-    module === 'play' && (status === 'added' || status === 'no longer run') && lines.length === 0 && places.has(place.text);
+    module === 'play' &&
+    (status === 'added' || status === 'no longer run') &&
+    lines.length === 0 &&
+    places.has(place.text);
 }

@@ -22,7 +22,10 @@ export function describeWays(ways: Group<Guarded>, isUnfolded: boolean): readonl
   );
   const ofHosts = Array.from(ways.length > 1 ? byHost : [], ([host, pairs]) => ({
     host,
-    words: describeAny(pairs.map(({ way }) => way), isUnfolded),
+    words: describeAny(
+      pairs.map(({ way }) => way),
+      isUnfolded,
+    ),
   }));
   const byWords = groupedBy(ofHosts, ({ words }) => words);
   const handler = ways[0].isHandler ? '(handler)' : '';
@@ -30,7 +33,10 @@ export function describeWays(ways: Group<Guarded>, isUnfolded: boolean): readonl
   const limits = [...byWords]
     .filter(([words]) => words !== '')
     .map(([words, alike]) => `on ${nameHosts(alike.map(({ host }) => host))} only ${words}`);
-  return [handler, limits.length > 3 && !isUnfolded ? 'under conditions that -v lists' : limits.join('; ')];
+  return [
+    handler,
+    limits.length > 3 && !isUnfolded ? 'under conditions that -v lists' : limits.join('; '),
+  ];
 }
 
 /** One of the ways is enough. Empty if it runs in any case. */

@@ -17,9 +17,18 @@ export function derivedRows(derived: ShownDerived | undefined): Entry {
 }
 
 /** Its hosts are left out if they are those of the heading. */
-export function resultRows({ name, words, hosts, exampleOf }: ShownResult, ofHeading: readonly string[]): Entry {
+export function resultRows(
+  { name, words, hosts, exampleOf }: ShownResult,
+  ofHeading: readonly string[],
+): Entry {
   const count = hosts.some(isStandInName) ? 'several hosts' : counted(exampleOf ?? 0, 'host');
-  const where = exampleOf === undefined ? describeHosts(hosts) : `${count}, shown for ${nameHosts(hosts.slice(0, 1))}`;
-  const cells = exampleOf === undefined && hosts.join() === ofHeading.join() ? [] : [aside(`on ${where}`)];
-  return typeof words === 'string' ? [detail('~', [name, words, ...cells])] : pairDetails(name, words, cells);
+  const where =
+    exampleOf === undefined
+      ? describeHosts(hosts)
+      : `${count}, shown for ${nameHosts(hosts.slice(0, 1))}`;
+  const cells =
+    exampleOf === undefined && hosts.join() === ofHeading.join() ? [] : [aside(`on ${where}`)];
+  return typeof words === 'string'
+    ? [detail('~', [name, words, ...cells])]
+    : pairDetails(name, words, cells);
 }

@@ -14,14 +14,20 @@ export function listUnexplainedEdits(pool: Pool): readonly Entry[] {
     const [{ key, place }] = group;
     const hints = unite(group, ({ reason, isBare }) => (isBare ? [] : [reason]));
     return [
-      row('?', [nameSome(group.map(nameOf), 6), 'edited, but no effect was found', key === '' ? '' : at(place)]),
+      row('?', [
+        nameSome(group.map(nameOf), 6),
+        'edited, but no effect was found',
+        key === '' ? '' : at(place),
+      ]),
       ...hints.map(remark),
     ];
   });
 }
 
 export function listIdleEdits({ idleEdits }: Pool): readonly Entry[] {
-  return idleEdits.map((edit) => [row(' ', [nameOf(edit), edit.reason, edit.key === '' ? '' : at(edit.place)])]);
+  return idleEdits.map((edit) => [
+    row(' ', [nameOf(edit), edit.reason, edit.key === '' ? '' : at(edit.place)]),
+  ]);
 }
 
 function nameOf({ key, place }: ShownEdit): string {

@@ -65,7 +65,9 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
 function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
   const room = { lone: maxLoneRows, following: maxFollowingRows };
   const overflow = new Set<Effect>();
-  const editsFirst = effects.toSorted((left, right) => Number(right.isEdited) - Number(left.isEdited));
+  const editsFirst = effects.toSorted(
+    (left, right) => Number(right.isEdited) - Number(left.isEdited),
+  );
   for (const effect of editsFirst) {
     const kind = effect.sign === '+' || effect.sign === '-' ? 'lone' : 'following';
     if (effect.isEdited && (kind === 'following' || effect.noun === 'variable')) continue;
@@ -73,7 +75,9 @@ function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
     room[kind] -= effect.rows.length;
   }
   const groups = groupedBy(effects, (effect) =>
-    overflow.has(effect) ? [effect.sign, effect.noun, effect.isEdited, keyOfScope(effect)].join() : effect,
+    overflow.has(effect)
+      ? [effect.sign, effect.noun, effect.isEdited, keyOfScope(effect)].join()
+      : effect,
   );
   return Array.from(groups.values(), (group) => {
     if (group.length === 1) return group[0];

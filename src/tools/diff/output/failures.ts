@@ -8,7 +8,15 @@ import type { ShownFile, ShownTask } from '../review.js';
 import type { MissingName } from '../task-changes.js';
 import { describeWays } from './conditions.js';
 import { at, detail, nameSome, remark, row, showLine, type Entry } from './page.js';
-import { describeScope, joinScopes, selectDoubts, unite, type Group, type Pool, type Pooled } from './pool.js';
+import {
+  describeScope,
+  joinScopes,
+  selectDoubts,
+  unite,
+  type Group,
+  type Pool,
+  type Pooled,
+} from './pool.js';
 import { countPlaces, titleOf } from './task-entries.js';
 
 type Failing = Pooled<ShownTask> | Pooled<ShownFile>;
@@ -36,10 +44,15 @@ function listLostRoles(pool: Pool): readonly Entry[] {
   const lost = selectDoubts(pool, 'lost-role');
   const names = unite(lost, ({ name }) => [name]);
   if (lost.length === 0) return [];
-  const advice = adviseOnSettings(lost.map(({ needs }) => needs), String);
+  const advice = adviseOnSettings(
+    lost.map(({ needs }) => needs),
+    String,
+  );
   return [
     [
-      row('x', [`Ansible no longer finds the ${plural(names.length, 'role')} ${nameSome(names)}, so this review reads a guess`]),
+      row('x', [
+        `Ansible no longer finds the ${plural(names.length, 'role')} ${nameSome(names)}, so this review reads a guess`,
+      ]),
       remark(`to mend it: ${advice}`),
     ],
   ];
@@ -88,11 +101,14 @@ function describeWhere(pool: Pool, group: Group<Failing>): readonly string[] {
 function describeMissing(pool: Pool, group: Group<Failing>): Entry {
   const missing = group.flatMap(({ missingName }) => missingName ?? []);
   const users = [...groupedBy(group, ({ place }) => place.text).values()];
-  const isListed = (ways: Group<Failing>): boolean => pool.isUnfolded || users.length === 1 || listEdits(pool, ways).length > 0;
-  const listed = users.filter(isListed).flatMap((ways) => [
-    detail(' ', [nameSome(ways.map(nameOf)), ...describeWhere(pool, ways), at(ways[0].place)]),
-    ...listEdits(pool, ways),
-  ]);
+  const isListed = (ways: Group<Failing>): boolean =>
+    pool.isUnfolded || users.length === 1 || listEdits(pool, ways).length > 0;
+  const listed = users
+    .filter(isListed)
+    .flatMap((ways) => [
+      detail(' ', [nameSome(ways.map(nameOf)), ...describeWhere(pool, ways), at(ways[0].place)]),
+      ...listEdits(pool, ways),
+    ]);
   return [
     ...describeNames(missing, pool.isUnfolded),
     ...listed,
@@ -106,8 +122,12 @@ function describeNames(missing: readonly MissingName[], isUnfolded: boolean): En
   const subject = `${nameSome(names, isUnfolded ? Infinity : 3)} ${plural(names.length, 'is', 'are')}`;
   const loss = missing[0]?.loss;
   if (loss !== undefined)
-    return [row('x', [`${subject} no longer defined: ${loss}`]), remark(`set at ${nameSome(places, isUnfolded ? Infinity : 1)}`)];
-  if (places.length > 0) return [row('x', [`${subject} no longer defined (it was at ${nameSome(places)})`])];
+    return [
+      row('x', [`${subject} no longer defined: ${loss}`]),
+      remark(`set at ${nameSome(places, isUnfolded ? Infinity : 1)}`),
+    ];
+  if (places.length > 0)
+    return [row('x', [`${subject} no longer defined (it was at ${nameSome(places)})`])];
   return [row('x', [`${subject} not defined (if a run gives it, add -e ${names.join()}=VALUE)`])];
 }
 
@@ -118,5 +138,10 @@ function countUsers(pool: Pool, users: readonly Failing[]): Entry {
   const byNoun = groupedBy(users, (user) => ('path' in user ? 'file' : 'task'));
   const counts = Array.from(byNoun, ([noun, alike]) => counted(countPlaces(alike), noun));
   const where = describeScope(pool, joinScopes(users));
-  return [detail(' ', [`${joinWithAnd(counts)} on ${where}, such as ${nameOf(example)}`, at(example.place)])];
+  return [
+    detail(' ', [
+      `${joinWithAnd(counts)} on ${where}, such as ${nameOf(example)}`,
+      at(example.place),
+    ]),
+  ];
 }

@@ -45,7 +45,10 @@ function keyOfResult(file: File): string {
 
 function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
   const [{ status, lines, remarks, isHidden, isCopy, missingName }] = group;
-  const paths = nameSome(group.map(({ path }) => path), isUnfolded ? Infinity : 8);
+  const paths = nameSome(
+    group.map(({ path }) => path),
+    isUnfolded || group.length <= 8 ? Infinity : 3,
+  );
   if (status === 'no longer written') return [row('-', [paths, status])];
   const isBrief = status === 'added' || (remarks.length === 1 && isHidden === true);
   const sources = group.flatMap(({ source }) => (isCopy || isUnfolded ? (source ?? []) : []));
@@ -59,7 +62,9 @@ function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
       aside(sources.length === 0 ? '' : `from ${nameSome(sources, 1)}`),
     ]),
     // A line without a sign is a heading of the file, such as `[Service]`.
-    ...lines.map((line) => (line.sign === ' ' ? detail(' ', [aside(`  ${line.text}`)]) : showLine(line))),
+    ...lines.map((line) =>
+      line.sign === ' ' ? detail(' ', [aside(`  ${line.text}`)]) : showLine(line),
+    ),
     ...(isBrief ? [] : below).map(remark),
   ];
 }

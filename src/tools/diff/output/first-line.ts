@@ -15,19 +15,30 @@ type OnHosts = ShownTask | ShownFile;
 /** `unknowns` is the number of entries under "Not known". */
 export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number): string {
   const lacksHosts = selectDoubts(pool, 'unknown-hosts').some(({ isAccepted }) => !isAccepted);
-  const same = verdict.restsOnAssumption ? 'no differences in what could be read' : 'no differences';
+  const same = verdict.restsOnAssumption
+    ? 'no differences in what could be read'
+    : 'no differences';
   const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
-  if (verdict.outcome === 'equal' && !passes) return lacksHosts ? `The hosts are not known; ${same}.` : same;
+  if (verdict.outcome === 'equal' && !passes)
+    return lacksHosts ? `The hosts are not known; ${same}.` : same;
   const failures = describeFailures(pool, verdict);
-  const changes = [...describeHostMoves(pool), ...describeChanges(pool, verdict, failures.length === 0), ...describeSideEffects(pool)];
+  const changes = [
+    ...describeHostMoves(pool),
+    ...describeChanges(pool, verdict, failures.length === 0),
+    ...describeSideEffects(pool),
+  ];
   const others = unknowns - Number(lacksHosts);
   const sentences = [
     ...(passes ? ['The gate passes: no new failure was found'] : []),
     ...failures,
     ...(failures.length + changes.length === 0 ? [describeCalm(pool, verdict)] : changes),
     ...describeNotices(pool),
-    ...(lacksHosts ? [`The hosts${others > 0 ? ` and ${counted(others, 'other thing')}` : ''} are not known`] : []),
-    ...(!lacksHosts && others > 0 ? [`${counted(others, 'thing is', 'things are')} not known`] : []),
+    ...(lacksHosts
+      ? [`The hosts${others > 0 ? ` and ${counted(others, 'other thing')}` : ''} are not known`]
+      : []),
+    ...(!lacksHosts && others > 0
+      ? [`${counted(others, 'thing is', 'things are')} not known`]
+      : []),
   ];
   return sentences.map((sentence) => `${sentence}.`).join(' ');
 }
@@ -38,7 +49,9 @@ function describeFailures(pool: Pool, { gate }: Verdict): readonly string[] {
   const lost = unite(selectDoubts(pool, 'lost-role'), ({ name }) => [name]).length;
   return [
     ...(lost > 0 ? [`${counted(lost, 'role fails', 'roles fail')} to load`] : []),
-    ...(failing.length > 0 ? [`${isSure ? 'Fails' : 'May fail'}${onHosts(pool, isFailing, isSure)}`] : []),
+    ...(failing.length > 0
+      ? [`${isSure ? 'Fails' : 'May fail'}${onHosts(pool, isFailing, isSure)}`]
+      : []),
   ];
 }
 
@@ -50,7 +63,9 @@ function describeCalm({ depth }: Pool, { outcome, isExhaustive, exitCode }: Verd
 }
 
 function describeHostMoves({ reviews }: Pool): readonly string[] {
-  const changes = reviews.flatMap((review) => review.changes.hosts.flatMap((group) => group.changes));
+  const changes = reviews.flatMap((review) =>
+    review.changes.hosts.flatMap((group) => group.changes),
+  );
   const byWord = groupedBy(changes, ({ action, switched }) => switched?.to ?? action);
   const counts = (['added', 'enabled', 'removed', 'disabled', 'renamed'] as const)
     .filter((word) => byWord.has(word))
@@ -58,40 +73,58 @@ function describeHostMoves({ reviews }: Pool): readonly string[] {
       const count = byWord.get(word)?.length ?? 0;
       return `${index === 0 ? counted(count, 'host is', 'hosts are') : count} ${word}`;
     });
-  return [...(counts.length > 0 ? [joinWithAnd(counts)] : []), ...(byWord.has('moved') ? ['The order of hosts changes'] : [])];
+  return [
+    ...(counts.length > 0 ? [joinWithAnd(counts)] : []),
+    ...(byWord.has('moved') ? ['The order of hosts changes'] : []),
+  ];
 }
 
 /** Something that changes. Those with the same noun and key count once. */
 interface Countable {
   readonly noun: string;
   readonly key: string;
-  readonly course: 'added' | 'removed' | 'other';
+  readonly course: 'added' | 'removed' | 'dropped' | 'other';
 }
 
 function countOnHosts(entry: OnHosts): Countable {
   const isGone = entry.status === 'no longer run' || entry.status === 'no longer written';
-  const ofOld = isGone ? 'removed' : 'other';
+  // Ansible removes nothing from the hosts.
+  const ofOld = isGone ? 'dropped' : 'other';
   const course = entry.status === 'added' ? 'added' : ofOld;
-  return 'path' in entry ? { noun: 'file', key: entry.path, course } : { noun: nounOf(entry), key: entry.place.text + (entry.name ?? ''), course };
+  return 'path' in entry
+    ? { noun: 'file', key: entry.path, course }
+    : { noun: nounOf(entry), key: entry.place.text + (entry.name ?? ''), course };
 }
 
 function countInInventory({ subject, name, action, keys }: ChangeHead): Countable {
   const isWhole = subject === 'variable' || keys.length === 0;
   const course = isWhole && (action === 'added' || action === 'removed') ? action : 'other';
-  return { noun: subject === 'file' ? 'unreadable file' : subject.replace('_', ' '), key: name, course };
+  return {
+    noun: subject === 'file' ? 'unreadable file' : subject.replace('_', ' '),
+    key: name,
+    course,
+  };
 }
 
 /** Such as "2 tasks and 1 file change". */
 function countWithVerb(items: readonly Countable[], verb?: string): string {
-  const counts = Array.from(groupedBy(items, ({ noun }) => noun), ([noun, alike]) => ({ noun, count: new Set(alike.map(({ key }) => key)).size }));
+  const counts = Array.from(
+    groupedBy(items, ({ noun }) => noun),
+    ([noun, alike]) => ({ noun, count: new Set(alike.map(({ key }) => key)).size }),
+  );
   const total = counts.reduce((sum, { count }) => sum + count, 0);
   const [course = 'other', otherCourse] = new Set(items.map((item) => item.course));
-  const ofCourse = course === 'other' || otherCourse ? plural(total, 'changes', 'change') : `${plural(total, 'is', 'are')} ${course}`;
+  const ofCourse =
+    course === 'other' || otherCourse
+      ? plural(total, 'changes', 'change')
+      : `${plural(total, 'is', 'are')} ${course}`;
   return `${joinWithAnd(counts.map(({ noun, count }) => counted(count, noun)))} ${verb ?? ofCourse}`;
 }
 
 const isPossible = (entry: OnHosts): boolean =>
-  entry.status === 'may change' ? 'path' in entry || !isUnknown(entry) : entry.status === 'fails' && !isFailing(entry);
+  entry.status === 'may change'
+    ? 'path' in entry || !isUnknown(entry)
+    : entry.status === 'fails' && !isFailing(entry);
 const isChanged = ({ status }: OnHosts): boolean => status !== 'may change' && status !== 'fails';
 
 function describeChanges(pool: Pool, verdict: Verdict, namesHosts: boolean): readonly string[] {
@@ -100,15 +133,26 @@ function describeChanges(pool: Pool, verdict: Verdict, namesHosts: boolean): rea
   const possible = entries.filter(isPossible).map(countOnHosts);
   const others = pool.reviews.flatMap(({ changes }) => changes.others);
   const inInventory = [
-    ...others.filter(({ subject }) => subject !== 'play' || !changed.some(({ noun }) => noun === 'play')),
+    ...others.filter(
+      ({ subject }) => subject !== 'play' || !changed.some(({ noun }) => noun === 'play'),
+    ),
     ...listVariables(pool).map(({ change }) => change),
   ].map(countInInventory);
-  const ofInventory = (namesHosts ? onTouchedHosts(pool) : '') + (entries.length === 0 ? describeSpared(pool, verdict) : '');
+  const ofInventory =
+    (namesHosts ? onTouchedHosts(pool) : '') +
+    (entries.length === 0 ? describeSpared(pool, verdict) : '');
   const ofEntries = namesHosts ? onHosts(pool, isChanged, true) : '';
   const all = [...changed, ...inInventory];
   return [
-    ...(all.length > 0 ? [countWithVerb(all) + (changed.length > 0 ? ofEntries : ofInventory)] : []),
-    ...(possible.length > 0 ? [countWithVerb(possible, 'may change') + (all.length > 0 ? '' : onHosts(pool, isPossible, false))] : []),
+    ...(all.length > 0
+      ? [countWithVerb(all) + (changed.length > 0 ? ofEntries : ofInventory)]
+      : []),
+    ...(possible.length > 0
+      ? [
+          countWithVerb(possible, 'may change') +
+            (all.length > 0 ? '' : onHosts(pool, isPossible, false)),
+        ]
+      : []),
   ];
 }
 
@@ -121,9 +165,14 @@ function describeSpared({ depth }: Pool, { sparesFiles, isExhaustive }: Verdict)
 
 function describeSideEffects(pool: Pool): readonly string[] {
   const { reviews, depth, areHostsKnown } = pool;
-  const versions = selectDoubts(pool, 'version-change').map(({ type, name }): Countable => ({ noun: type, key: name, course: 'other' }));
+  const versions = selectDoubts(pool, 'version-change').map(({ type, name }): Countable => ({
+    noun: type,
+    key: name,
+    course: 'other',
+  }));
   const regained = unite(selectDoubts(pool, 'regained-role'), ({ name }) => [name]).length;
-  const derived = depth === 'tasks' ? 0 : Math.max(0, ...reviews.map(({ changes }) => changes.derived.count));
+  const derived =
+    depth === 'tasks' ? 0 : Math.max(0, ...reviews.map(({ changes }) => changes.derived.count));
   const connections = unite(reviews, ({ changes }) => changes.derived.connections);
   const among = connections.length === 0 ? '' : `, including ${joinWithAnd(connections)}`;
   const readers = sumOver(pool, (review) => unite(review.readers, ({ hosts }) => hosts).length);
@@ -139,16 +188,22 @@ function describeSideEffects(pool: Pool): readonly string[] {
 function describeNotices({ reviews, taskNotices, tasks, files }: Pool): readonly string[] {
   const skipped = countPlaces(taskNotices.filter(({ edit }) => edit));
   const where = reviews.length > 1 ? 'some inventories' : 'this inventory';
-  const ofSkipped = skipped > 0 ? [`${counted(skipped, 'edited task is', 'edited tasks are')} skipped in ${where}`] : [];
+  const ofSkipped =
+    skipped > 0
+      ? [`${counted(skipped, 'edited task is', 'edited tasks are')} skipped in ${where}`]
+      : [];
   if (tasks.length + files.length > 0) return ofSkipped;
   const relabelled = countPlaces(taskNotices.filter(({ edit }) => !edit));
   const count = (subject: ChangeHead['subject']): number =>
-    unite(reviews, ({ changes }) => changes.notices.flatMap((notice) => (notice.subject === subject ? notice.name : []))).length;
+    unite(reviews, ({ changes }) =>
+      changes.notices.flatMap((notice) => (notice.subject === subject ? notice.name : [])),
+    ).length;
   return [
     ...ofSkipped,
     relabelled > 0 && `${counted(relabelled, 'task gets', 'tasks get')} another name or other tags`,
     count('play') > 0 && `${counted(count('play'), 'play gets', 'plays get')} other hosts`,
-    count('definition') > 0 && `${counted(count('definition'), 'variable is', 'variables are')} no longer set or read`,
+    count('definition') > 0 &&
+      `${counted(count('definition'), 'variable is', 'variables are')} no longer set or read`,
   ].filter((sentence) => sentence !== false);
 }
 
@@ -164,7 +219,8 @@ function ofTotal({ reviews: [review] }: Pool, count: number): string {
 
 /** If hosts come or go, they are among the touched ones, whose number then says nothing about the other changes. */
 function onTouchedHosts(pool: Pool): string {
-  if (!pool.areHostsKnown || pool.reviews.some(({ changes }) => changes.hosts.length > 0)) return '';
+  if (!pool.areHostsKnown || pool.reviews.some(({ changes }) => changes.hosts.length > 0))
+    return '';
   const count = sumOver(pool, ({ hosts }) => hosts.touched);
   return count === 0 ? ', on no host' : ` on ${ofTotal(pool, count)}`;
 }
@@ -172,15 +228,25 @@ function onTouchedHosts(pool: Pool): string {
 /** Such as " on up to 3 of 48 hosts", for the entries that pass the test. Hosts that the inventory lacks are counted apart. */
 function onHosts(pool: Pool, test: (entry: OnHosts) => boolean, marksDoubt: boolean): string {
   if (!pool.areHostsKnown) return '';
-  const listHosts = (review: Review, isWanted: typeof test, isOutside: boolean): readonly string[] => {
+  const listHosts = (
+    review: Review,
+    isWanted: typeof test,
+    isOutside: boolean,
+  ): readonly string[] => {
     const outside = new Set(review.outsideHosts);
     const entries = [...review.tasks, ...review.files].filter(isWanted);
     return unite(entries, ({ hosts }) => hosts).filter((host) => outside.has(host) === isOutside);
   };
   const count = sumOver(pool, (review) => listHosts(review, test, false).length);
-  const certain = sumOver(pool, (review) => listHosts(review, (entry) => test(entry) && isCertain(entry), false).length);
+  const certain = sumOver(
+    pool,
+    (review) => listHosts(review, (entry) => test(entry) && isCertain(entry), false).length,
+  );
   const outside = unite(pool.reviews, (review) => listHosts(review, test, true));
-  const ofOutside = outside.join() === 'localhost' ? 'localhost' : `${counted(outside.length, 'host')} outside the inventory`;
+  const ofOutside =
+    outside.join() === 'localhost'
+      ? 'localhost'
+      : `${counted(outside.length, 'host')} outside the inventory`;
   const parts = [
     ...(count > 0 ? [(marksDoubt && certain < count ? 'up to ' : '') + ofTotal(pool, count)] : []),
     ...(outside.length > 0 ? [ofOutside] : []),

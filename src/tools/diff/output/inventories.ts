@@ -22,7 +22,9 @@ export function statusOf({ outcome }: InventoryEntry<ShownRemainder>): Status {
 /** The verdict on the whole change. It says no more than holds for each inventory. */
 export function joinVerdicts(several: SeveralReviews): Verdict {
   const { inventories, rest, exitCode, gate } = several;
-  const verdicts = [...inventories.flatMap((inventory) => reviewOf(inventory) ?? []), rest].map(({ verdict }) => verdict);
+  const verdicts = [...inventories.flatMap((inventory) => reviewOf(inventory) ?? []), rest].map(
+    ({ verdict }) => verdict,
+  );
   const lacksOne = listUncomparedInventories(several).names.length > 0;
   const isDifferent = exitCode === 1 || verdicts.some(({ outcome }) => outcome === 'different');
   const isEqual = !lacksOne && verdicts.every(({ outcome }) => outcome === 'equal');
@@ -46,7 +48,12 @@ export function listUncomparedInventories({ inventories }: SeveralReviews): {
   const lacking = inventories.filter(isLacking);
   return {
     names: lacking.map(({ file }) => file),
-    entries: lacking.map((inventory) => [row('?', [`${inventory.file}: ${describeResult(inventory)}`, aside(describeCauses(inventory))])]),
+    entries: lacking.map((inventory) => [
+      row('?', [
+        `${inventory.file}: ${describeResult(inventory)}`,
+        aside(describeCauses(inventory)),
+      ]),
+    ]),
   };
 }
 
@@ -67,15 +74,27 @@ export function describeInventories(several: SeveralReviews): readonly Section[]
   const entries = listed
     .filter((inventory) => statusOf(inventory) !== 'unaffected')
     .map((inventory) => [
-      row(statusOf(inventory) === 'changed' ? '~' : ' ', [`${inventory.file}: ${describeResult(inventory)}`]),
+      row(statusOf(inventory) === 'changed' ? '~' : ' ', [
+        `${inventory.file}: ${describeResult(inventory)}`,
+      ]),
       ...[describeCauses(inventory)].filter(Boolean).map(remark),
     ]);
-  const ofUnaffected = row(' ', [`${nameSome(unaffected.map(({ file }) => file), 12)}: not affected`]);
-  return section(countInventories(several), unaffected.length > 0 ? [...entries, [ofUnaffected]] : entries);
+  const ofUnaffected = row(' ', [
+    `${nameSome(
+      unaffected.map(({ file }) => file),
+      12,
+    )}: not affected`,
+  ]);
+  return section(
+    countInventories(several),
+    unaffected.length > 0 ? [...entries, [ofUnaffected]] : entries,
+  );
 }
 
 function describeCauses({ file, causes }: Inventory): string {
-  const names = causes.map((cause) => (cause.file === file ? 'the file itself' : `${cause.file} (${cause.role})`));
+  const names = causes.map((cause) =>
+    cause.file === file ? 'the file itself' : `${cause.file} (${cause.role})`,
+  );
   return names.length === 0 ? '' : `affected by ${nameSome(names)}`;
 }
 
@@ -87,7 +106,8 @@ function describeResult(inventory: Inventory): string {
   }
   const { names, hosts, verdict } = review;
   if (verdict.areHostsKnown && !names.old.exists) return `added with ${counted(hosts.new, 'host')}`;
-  if (verdict.areHostsKnown && !names.new.exists) return `removed with ${counted(hosts.old, 'host')}`;
+  if (verdict.areHostsKnown && !names.new.exists)
+    return `removed with ${counted(hosts.old, 'host')}`;
   const pool = openPool([{ ...review, inventories: [] }], undefined, false);
   return describeVerdict(pool, { ...verdict, gate: undefined }, listUnknowns(pool).length);
 }
@@ -100,12 +120,17 @@ function mayChange(inventory: Inventory): boolean {
 }
 
 function countInventories({ inventories, rest }: SeveralReviews): string {
-  const count = (status: Status): number => inventories.filter((inventory) => statusOf(inventory) === status).length;
-  const others = inventories.filter((inventory) => ['equal', 'unaffected'].includes(statusOf(inventory)));
+  const count = (status: Status): number =>
+    inventories.filter((inventory) => statusOf(inventory) === status).length;
+  const others = inventories.filter((inventory) =>
+    ['equal', 'unaffected'].includes(statusOf(inventory)),
+  );
   // A file that no inventory is known to use may be meant for any of them.
   const open = (rest.verdict.outcome === 'equal' ? others.filter(mayChange) : others).length;
   const unchanged = others.length - open;
-  const withStandIns = inventories.filter((inventory) => statusOf(inventory) === 'errors' && reviewOf(inventory)).length;
+  const withStandIns = inventories.filter(
+    (inventory) => statusOf(inventory) === 'errors' && reviewOf(inventory),
+  ).length;
   const counts = [
     `${count('changed')} changed`,
     ...(open === 0 ? [] : [`${open} may change`]),
@@ -121,15 +146,25 @@ function countInventories({ inventories, rest }: SeveralReviews): string {
  * The markers that end a review comment, so that the action posts it although the exit code is 0. `notices`: it has more
  * to say than "no differences". `incomplete`: it lacks an inventory or a source that the change affects.
  */
-export function listMarkers({ inventories, rest }: SeveralReviews): readonly ('notices' | 'incomplete')[] {
+export function listMarkers({
+  inventories,
+  rest,
+}: SeveralReviews): readonly ('notices' | 'incomplete')[] {
   const verdicts = inventories.flatMap((inventory) => reviewOf(inventory)?.verdict ?? []);
-  const hasNotices = rest.verdict.outcome !== 'equal' || verdicts.some(({ outcome, exitCode }) => outcome !== 'equal' && exitCode === 0);
-  return [...(hasNotices ? ['notices' as const] : []), ...(inventories.some(isIncomplete) ? ['incomplete' as const] : [])];
+  const hasNotices =
+    rest.verdict.outcome !== 'equal' ||
+    verdicts.some(({ outcome, exitCode }) => outcome !== 'equal' && exitCode === 0);
+  return [
+    ...(hasNotices ? ['notices' as const] : []),
+    ...(inventories.some(isIncomplete) ? ['incomplete' as const] : []),
+  ];
 }
 
 function isIncomplete(inventory: Inventory): boolean {
   const { outcome, causes } = inventory;
   if (outcome.status !== 'compared') return isAffected(inventory);
   const leftOut = selectDoubts(outcome.result, 'left-out-source');
-  return causes.some(({ file, role }) => leftOut.some((source) => source.file === file || role === 'variables'));
+  return causes.some(({ file, role }) =>
+    leftOut.some((source) => source.file === file || role === 'variables'),
+  );
 }

@@ -12,7 +12,18 @@ import type { ChangeHead, HostGroup, ShownChange, Subject } from '../review.js';
 import { causeText, reachText } from './cause-text.js';
 import { derivedRows } from './derived-rows.js';
 import { describeDefinition, listPlayEntries } from './notice-entries.js';
-import { aside, detail, keepFirst, nameSome, remark, row, section, type Cell, type Entry, type Section } from './page.js';
+import {
+  aside,
+  detail,
+  keepFirst,
+  nameSome,
+  remark,
+  row,
+  section,
+  type Cell,
+  type Entry,
+  type Section,
+} from './page.js';
 import { gather, type Group, type Pool, type Pooled } from './pool.js';
 import { pairRows, signs, valueRows, valueText } from './value-rows.js';
 import { titleOfVariable } from './variable-entries.js';
@@ -39,7 +50,10 @@ export function listInventorySections(pool: Pool): readonly Section[] {
   return (Object.keys(titles) as Subject[]).flatMap((subject) => listSectionsOn(pool, subject));
 }
 
-function listSectionsOn({ reviews, depth, isUnfolded }: Pool, subject: Subject): readonly Section[] {
+function listSectionsOn(
+  { reviews, depth, isUnfolded }: Pool,
+  subject: Subject,
+): readonly Section[] {
   const title = titles[subject];
   const select = <Change extends ChangeHead>(changes: readonly Change[]): readonly Change[] =>
     changes.filter((change) => change.subject === subject);
@@ -48,26 +62,38 @@ function listSectionsOn({ reviews, depth, isUnfolded }: Pool, subject: Subject):
       changes.hosts.map((group) => ({ ...group, noun: isUnconverted ? 'groups' : 'tags' })),
     );
     return byInventories(title, groups, (alike) =>
-      alike.map(({ changes, derived, noun }) => [...describeHostChanges(changes, noun), ...derivedRows(derived)]),
+      alike.map(({ changes, derived, noun }) => [
+        ...describeHostChanges(changes, noun),
+        ...derivedRows(derived),
+      ]),
     );
   }
   if (subject === 'variable') {
     const groups = depth === 'tasks' ? [] : gather(reviews, ({ changes }) => changes.variables);
     return byInventories(title, groups, (alike) => {
-      const owner = reviews.find(({ inventories }) => inventories.join() === alike[0].inventories.join());
+      const owner = reviews.find(
+        ({ inventories }) => inventories.join() === alike[0].inventories.join(),
+      );
       const hostCount = owner?.verdict.areHostsKnown ? owner.hosts.new : undefined;
       const sorted = connectionsFirst(alike, ({ changes }) => changes);
       return joinHostFiles(sorted).map((joined) => describeVariables(joined, hostCount));
     });
   }
   if (subject === 'play' || subject === 'definition') {
-    const notices = gather(reviews, ({ changes }) => select([...changes.others, ...changes.notices]));
+    const notices = gather(reviews, ({ changes }) =>
+      select([...changes.others, ...changes.notices]),
+    );
     return byInventories(title, notices, (alike) =>
-      keepFirst(subject === 'play' ? listPlayEntries(alike) : alike.map(describeDefinition), isUnfolded ? Infinity : 12),
+      keepFirst(
+        subject === 'play' ? listPlayEntries(alike) : alike.map(describeDefinition),
+        isUnfolded ? Infinity : 12,
+      ),
     );
   }
-  return byInventories(title, gather(reviews, ({ changes }) => select(changes.others)), (alike) =>
-    connectionsFirst(alike, (change) => [change]).map(describeChange),
+  return byInventories(
+    title,
+    gather(reviews, ({ changes }) => select(changes.others)),
+    (alike) => connectionsFirst(alike, (change) => [change]).map(describeChange),
   );
 }
 
@@ -77,10 +103,16 @@ function byInventories<Item>(
   items: readonly Pooled<Item>[],
   describe: (alike: Group<Pooled<Item>>) => readonly Entry[],
 ): readonly Section[] {
-  return [...groupedBy(items, ({ inventories }) => inventories.join('\n')).values()].flatMap((alike) => {
-    const [{ inventories }] = alike;
-    return section((quote) => (inventories.length === 0 ? title : `${title} in ${nameSome(inventories.map(quote))}`), describe(alike));
-  });
+  return [...groupedBy(items, ({ inventories }) => inventories.join('\n')).values()].flatMap(
+    (alike) => {
+      const [{ inventories }] = alike;
+      return section(
+        (quote) =>
+          inventories.length === 0 ? title : `${title} in ${nameSome(inventories.map(quote))}`,
+        describe(alike),
+      );
+    },
+  );
 }
 
 /** Moves what changes a connection variable through a template to the front. */
@@ -95,9 +127,7 @@ function connectionsFirst<T>(
 }
 
 /** Puts the groups together that have the same cause in the own files of their hosts. */
-function joinHostFiles(
-  groups: readonly VariableGroup[],
-): readonly Group<VariableGroup>[] {
+function joinHostFiles(groups: readonly VariableGroup[]): readonly Group<VariableGroup>[] {
   const keyOf = (group: VariableGroup): unknown =>
     group.cause?.kind === 'host_vars' && group.differ === 'nothing'
       ? causeText(group.cause) + reachText(group.cause)
@@ -118,11 +148,7 @@ function describeHostChanges(similar: Group<ChangeHead>, noun: string): Entry {
     ];
   if (first.action === 'moved')
     return [
-      row('~', [
-        namesText(first.hosts ?? [], 12),
-        'moved in the host order',
-        placesOf(first),
-      ]),
+      row('~', [namesText(first.hosts ?? [], 12), 'moved in the host order', placesOf(first)]),
     ];
   const { switched } = first;
   const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
@@ -153,7 +179,9 @@ function describeSubject(change: ShownChange): Entry {
   if (action === 'joined' || action === 'left') return describeMembers(change, subjectName);
   if (keys[0] === 'listed') return describeListing(change);
   if (action === 'moved')
-    return pairRows(`group ${name}, order of hosts`, contrast(valueText(old), valueText(current)), [placesOf({ new: current })]);
+    return pairRows(`group ${name}, order of hosts`, contrast(valueText(old), valueText(current)), [
+      placesOf({ new: current }),
+    ]);
   const title = action === 'renamed' ? `${prefix}${old?.name ?? ''} → ${name}` : subjectName;
   const effects = Object.entries(change.effects ?? {}).filter(([, units]) => units.length > 0);
   return [
@@ -192,25 +220,26 @@ function describeListing({ name, hosts = [], tags, new: current }: ShownChange):
     tags === undefined
       ? 'now listed by the hosts themselves, not only included by other tags'
       : `no longer listed by the hosts themselves, but still included through ${tags.join(', which includes ')}`;
-  return [row('~', [
-    `tag ${name}`,
-    description,
-    `on ${describeHosts(hosts, 6)}`,
-    placesOf({ new: current }),
-  ])];
+  return [
+    row('~', [
+      `tag ${name}`,
+      description,
+      `on ${describeHosts(hosts, 6)}`,
+      placesOf({ new: current }),
+    ]),
+  ];
 }
 
 function consumerRows({ consumers }: ShownChange): Entry {
   if (consumers === undefined) return [];
   if (consumers.length === 0) return [remark('no inventory uses it')];
-  return consumers.map(({ reference, place }) => detail(' ', [`used as ${reference}`, aside(place.text)]));
+  return consumers.map(({ reference, place }) =>
+    detail(' ', [`used as ${reference}`, aside(place.text)]),
+  );
 }
 
 /** The groups have one cause, and share the heading. */
-function describeVariables(
-  groups: Group<VariableGroup>,
-  hostCount: number | undefined,
-): Entry {
+function describeVariables(groups: Group<VariableGroup>, hostCount: number | undefined): Entry {
   const [{ cause, changes: first, differ }] = groups;
   // "A host of web" says whose `group_vars` these are.
   const isPlain =
@@ -246,7 +275,10 @@ function describeVariables(
 }
 
 /** With `isExample`, there are more places. */
-function placesOf({ old, new: current }: Partial<Pick<ChangeHead, 'old' | 'new'>>, isExample = false): Cell {
+function placesOf(
+  { old, new: current }: Partial<Pick<ChangeHead, 'old' | 'new'>>,
+  isExample = false,
+): Cell {
   const places = new Set([old?.place?.text ?? [], current?.place?.text ?? []].flat());
   return aside([...places].join(' → ') + (isExample ? ' …' : ''));
 }

@@ -8,16 +8,28 @@ import { selectDoubts, unite, type Pool } from './pool.js';
 /** `folded` counts what only `-v` shows, such as "2 assumptions". */
 export function listLastLines(pool: Pool, folded: readonly string[]): readonly Prose[] {
   const lines: readonly ((quote: Quote) => readonly string[])[] = [
-    (quote) => [describeSides(pool, quote), describeStandIns(pool, quote), describeOtherFiles(pool, quote)],
+    (quote) => [
+      describeSides(pool, quote),
+      describeStandIns(pool, quote),
+      describeOtherFiles(pool, quote),
+    ],
     (quote) => [
       explainTemplates(pool, quote),
       ...unite(pool.reviews, (review) => [explainHidden(review)]),
-      ...unite(pool.reviews, ({ changes: { derived } }) => (derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [])),
+      ...unite(pool.reviews, ({ changes: { derived } }) =>
+        derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [],
+      ),
       folded.length === 0 ? '' : `${quote('-v')} adds ${joinWithAnd(folded)}`,
     ],
   ];
   return lines
-    .map((list): Prose => (quote) => list(quote).flatMap((sentence) => (sentence ? `${sentence}.` : [])).join(' '))
+    .map(
+      (list): Prose =>
+        (quote) =>
+          list(quote)
+            .flatMap((sentence) => (sentence ? `${sentence}.` : []))
+            .join(' '),
+    )
     .filter((line) => line(String) !== '');
 }
 
@@ -35,17 +47,23 @@ function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): s
     const others = otherSources > 0 ? ` (merged with ${otherSources} more)` : '';
     return quote(path) + others + (exists ? '' : ' (does not exist)');
   };
-  const nameSide = (side: SideName): string => nameInventory(side) + (side.kind === 'path' ? '' : ` in ${nameVersion(side)}`);
+  const nameSide = (side: SideName): string =>
+    nameInventory(side) + (side.kind === 'path' ? '' : ` in ${nameVersion(side)}`);
   const versions = `Compared ${nameVersion(old)} with ${nameVersion(current)}`;
   const isSame = nameInventory(old) === nameInventory(current);
-  if (review.inventories.length > 0 || (isSame && (old.path === '' || !old.exists))) return versions;
-  return isSame ? `${versions} in ${nameInventory(current)}` : `Compared ${nameSide(old)} with ${nameSide(current)}`;
+  if (review.inventories.length > 0 || (isSame && (old.path === '' || !old.exists)))
+    return versions;
+  return isSame
+    ? `${versions} in ${nameInventory(current)}`
+    : `Compared ${nameSide(old)} with ${nameSide(current)}`;
 }
 
 function describeStandIns(pool: Pool, quote: Quote): string {
   const accepted = selectDoubts(pool, 'unknown-hosts').filter(({ isAccepted }) => isAccepted);
   const sources = accepted.flatMap((doubt) => doubt.sources);
-  return accepted.length === 0 ? '' : `${describeUnreadSources(sources, quote)}, so the hosts are not known`;
+  return accepted.length === 0
+    ? ''
+    : `${describeUnreadSources(sources, quote)}, so the hosts are not known`;
 }
 
 function describeOtherFiles(pool: Pool, quote: Quote): string {
@@ -54,7 +72,9 @@ function describeOtherFiles(pool: Pool, quote: Quote): string {
 }
 
 function explainTemplates({ tasks, files }: Pool, quote: Quote): string {
-  const hasTemplates = [...tasks, ...files].some(({ lines }) => lines.some(({ text }) => text.includes('{{')));
+  const hasTemplates = [...tasks, ...files].some(({ lines }) =>
+    lines.some(({ text }) => text.includes('{{')),
+  );
   return hasTemplates ? `${quote('{{ … }}')} hides unchanged text, which may be a secret` : '';
 }
 
@@ -63,7 +83,11 @@ const secretChanges = { old: 'a secret was added', new: 'a secret was removed' }
 function explainHidden({ changes, hiddenSides }: Review): string {
   if (hiddenSides.length === 0) return '';
   // Such an edit may have added or removed a secret.
-  const hasUnreadEdit = changes.others.some(({ subject, action }) => subject === 'file' && action === 'changed');
-  const reason = hasUnreadEdit ? 'a file that cannot be read has changed' : hiddenSides.map((side) => secretChanges[side]).join(' and ');
+  const hasUnreadEdit = changes.others.some(
+    ({ subject, action }) => subject === 'file' && action === 'changed',
+  );
+  const reason = hasUnreadEdit
+    ? 'a file that cannot be read has changed'
+    : hiddenSides.map((side) => secretChanges[side]).join(' and ');
   return `Some ${hiddenSides.join(' and ')} values are hidden because ${reason}`;
 }

@@ -15,7 +15,12 @@ export function listPlayEntries(changes: readonly ChangeHead[]): readonly Entry[
   return Array.from(groups.values(), (similar) => {
     const [{ action, hosts = [] }] = similar;
     const names = nameSome(similar.map(({ name }) => name));
-    return [row(action === 'joined' ? '+' : '-', [names, `${verbOf(similar[0], similar.length)} ${describeHosts(hosts)}`])];
+    return [
+      row(action === 'joined' ? '+' : '-', [
+        names,
+        `${verbOf(similar[0], similar.length)} ${describeHosts(hosts)}`,
+      ]),
+    ];
   });
 }
 
@@ -27,18 +32,32 @@ function verbOf({ action, isUncertain, old, new: current }: ChangeHead, count: n
   return isUncertain ? `may ${verb}` : plural(count, `${verb}s`, verb);
 }
 
-export function describeDefinition({ name, old, new: current, consumers = [], isUncertain }: ChangeHead): Entry {
+export function describeDefinition({
+  name,
+  old,
+  new: current,
+  consumers = [],
+  isUncertain,
+}: ChangeHead): Entry {
   const reads = nameSome(consumers.map(({ place }) => place.text));
   const noLonger = isUncertain ? 'may no longer be' : 'no longer';
   const cells = current?.place
-    ? [`is set at ${current.place.text}, but ${noLonger} read anywhere`, aside(`was read at ${reads}`)]
-    : [`is read at ${reads}, but ${noLonger} set anywhere`, aside(old?.place ? `was at ${old.place.text}` : '')];
+    ? [
+        `is set at ${current.place.text}, but ${noLonger} read anywhere`,
+        aside(`was read at ${reads}`),
+      ]
+    : [
+        `is read at ${reads}, but ${noLonger} set anywhere`,
+        aside(old?.place ? `was at ${old.place.text}` : ''),
+      ];
   return [row('-', [name, ...cells])];
 }
 
 /** The tasks that only get another name or the same other tags share an entry. A skipped one shows its edit. */
 export function listTaskNotices({ taskNotices, isUnfolded }: Pool): readonly Entry[] {
-  const groups = groupedBy(taskNotices, (notice) => (isUnfolded || notice.edit ? notice : notice.reason));
+  const groups = groupedBy(taskNotices, (notice) =>
+    isUnfolded || notice.edit ? notice : notice.reason,
+  );
   return Array.from(groups.values(), (alike) => {
     const [{ reason, place, edit, inventories }] = alike;
     const names = nameSome(alike.map(({ name }) => shorten(name, 60)));

@@ -50,7 +50,9 @@ export interface Cell {
 export type Cells = readonly (Cell | string | undefined)[];
 
 export function row(sign: Sign, cells: Cells): Row {
-  const all = cells.map((cell): Cell => (typeof cell === 'object' ? cell : { kind: 'words', text: cell ?? '' }));
+  const all = cells.map((cell): Cell =>
+    typeof cell === 'object' ? cell : { kind: 'words', text: cell ?? '' },
+  );
   return { sign, isDetail: false, cells: all.filter(({ text }) => text !== '') };
 }
 

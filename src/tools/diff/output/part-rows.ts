@@ -18,20 +18,34 @@ export function partRows(parts: ItemChanges | PartDifference): Entry {
 
 function itemRows({ path, old, new: current }: ItemChange): Entry {
   if (old === undefined || current === undefined)
-    return [detail(old === undefined ? '+' : '-', [path, value(shorten(old ?? current ?? '', maxValueLength))])];
+    return [
+      detail(old === undefined ? '+' : '-', [
+        path,
+        value(shorten(old ?? current ?? '', maxValueLength)),
+      ]),
+    ];
   if (old === current) return [detail('~', [path, 'different value (not shown)'])];
   return pairDetails(path, contrast(old, current), []);
 }
 
 /** A changed value below the first row of an entry. */
-export function pairDetails(title: string, [before, after]: readonly [string, string], cells: Cells): Entry {
+export function pairDetails(
+  title: string,
+  [before, after]: readonly [string, string],
+  cells: Cells,
+): Entry {
   return before.length + after.length <= maxShortChange
     ? [detail('~', [title, value(`${before} → ${after}`), ...cells])]
-    : [detail('~', [title, ...cells]), detail('-', [value(`  ${before}`)]), detail('+', [value(`  ${after}`)])];
+    : [
+        detail('~', [title, ...cells]),
+        detail('-', [value(`  ${before}`)]),
+        detail('+', [value(`  ${after}`)]),
+      ];
 }
 
 function wholePartRows({ unit, counts, removed, added }: PartDifference): Entry {
-  if (removed.length + added.length === 0) return [remark(`same ${counts[0]} ${unit} in a different order`)];
+  if (removed.length + added.length === 0)
+    return [remark(`same ${counts[0]} ${unit} in a different order`)];
   const rest = Math.max(0, removed.length - maxParts) + Math.max(0, added.length - maxParts);
   const [before, after] = [removed.slice(0, maxParts), added.slice(0, maxParts)];
   return [

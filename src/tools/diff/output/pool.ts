@@ -79,14 +79,18 @@ function joinCopies<Value>(copies: readonly Value[], key = ''): Value {
       field,
     );
   const fields = Object.keys(first).map((field) => [field, joinField(field)] as const);
-  return (Array.isArray(first) ? fields.map(([, part]) => part) : Object.fromEntries(fields)) as Value;
+  return (
+    Array.isArray(first) ? fields.map(([, part]) => part) : Object.fromEntries(fields)
+  ) as Value;
 }
 
 export function selectDoubts<Doubt extends ShownDoubt, Kind extends ShownDoubt['kind']>(
   { doubts }: { readonly doubts: readonly Doubt[] },
   kind: Kind,
 ): readonly Extract<Doubt, { readonly kind: Kind }>[] {
-  return doubts.filter((doubt): doubt is Extract<Doubt, { readonly kind: Kind }> => doubt.kind === kind);
+  return doubts.filter(
+    (doubt): doubt is Extract<Doubt, { readonly kind: Kind }> => doubt.kind === kind,
+  );
 }
 
 /** Where something happens. */
@@ -111,7 +115,7 @@ export function joinScopes(scopes: readonly Scope[]): Scope {
   return {
     hosts: unite(bySize, ({ hosts }) => hosts),
     inventories: unite(scopes, ({ inventories }) => inventories),
-    standIn: bySize[0]?.standIn,
+    standIn: unite(scopes, ({ standIn }) => (standIn ? [standIn] : [])).join(' or ') || undefined,
   };
 }
 
@@ -119,7 +123,19 @@ export function joinScopes(scopes: readonly Scope[]): Scope {
 export function describeScope(pool: Pool, scope: Scope, quote: Quote = String): string {
   const { hosts, inventories, standIn } = scope;
   const where = inventories.length === 0 ? '' : ` in ${nameSome(inventories.map(quote))}`;
+  if (areAll(pool, scope)) return `all ${hosts.length} hosts`;
   if (hosts.length > 0) return quote(nameHosts(hosts, pool.isUnfolded ? 20 : 4)) + where;
   if (standIn === undefined) return `no host${where}`;
   return `a host of ${quote(standIn)}${where}${pool.areHostsKnown ? ' (there is none yet)' : ''}`;
+}
+
+/** Whether these are all hosts of the one inventory, and too many to name. */
+function areAll(
+  { reviews: [review], areHostsKnown, isUnfolded }: Pool,
+  { hosts, inventories }: Scope,
+): boolean {
+  if (review === undefined || inventories.length > 0 || !areHostsKnown || isUnfolded) return false;
+  const others = new Set(['localhost', ...review.outsideHosts]);
+  const isSameFleet = review.changes.hosts.length === 0 && !hosts.some((host) => others.has(host));
+  return isSameFleet && hosts.length === review.hosts.new && hosts.length > 5;
 }

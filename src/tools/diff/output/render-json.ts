@@ -252,6 +252,8 @@ function sideJson({ kind, name, commit, path, exists }: SideName): string {
   ]);
 }
 
-export function listLeftOut(review: ShownRemainder): readonly { readonly file: string; readonly reason: string }[] {
+export function listLeftOut(
+  review: ShownRemainder,
+): readonly { readonly file: string; readonly reason: string }[] {
   return selectDoubts(review, 'left-out-source').map(({ file, reason }) => ({ file, reason }));
 }

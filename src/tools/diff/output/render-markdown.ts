@@ -44,7 +44,9 @@ export function renderMarkdown(page: Page, options: MarkdownOptions = {}): strin
   );
   const parts = blocks.map((block, index) => cut(block, shares[index] ?? 0));
   const omitted = parts.reduce((sum, part) => sum + part.omitted, 0);
-  return head + parts.map(({ text }) => text).join('') + (omitted === 0 ? '' : noteRest(omitted)) + end;
+  return (
+    head + parts.map(({ text }) => text).join('') + (omitted === 0 ? '' : noteRest(omitted)) + end
+  );
 }
 
 interface Block {
@@ -61,7 +63,10 @@ function toBlock({ title, entries }: Section): Block {
 /** GitHub colours a line by its first character, and uses `!` for changes. */
 function toLine(row: Row): string {
   const mark = row.sign.replace('~', '!').replace('@', '@@');
-  return layOutCells(mark + (row.isDetail ? '   ' : ' '), row, { paint: (_style, text) => text, width });
+  return layOutCells(mark + (row.isDetail ? '   ' : ' '), row, {
+    paint: (_style, text) => text,
+    width,
+  });
 }
 
 function fence({ title, ticks }: Block, lines: readonly string[]): string {
@@ -105,7 +110,12 @@ function shareRoom(lengths: readonly number[], room: number): readonly number[] 
 
 /** One backtick more than the longest run of them in the text. */
 function ticksAround(text: string): string {
-  return '`'.repeat(maxOf(Array.from(text.matchAll(/`+/g), ([run]) => run.length), 0) + 1);
+  return '`'.repeat(
+    maxOf(
+      Array.from(text.matchAll(/`+/g), ([run]) => run.length),
+      0,
+    ) + 1,
+  );
 }
 
 /** A code span, even if the name has backticks. */

@@ -42,7 +42,8 @@ export function layOutCells(lead: string, { sign, cells }: Row, { paint, width }
     return paint('title', sign === '+' || sign === '-' ? paint(sign, safe) : safe);
   };
   if (cells.length === 0) return lead.trimEnd();
-  if (width === undefined || cells.every(({ kind }) => kind === 'value')) return lead + cells.map(show).join('  ');
+  if (width === undefined || cells.every(({ kind }) => kind === 'value'))
+    return lead + cells.map(show).join('  ');
   const phrases = cells.map((cell, index): Phrase => {
     const gap = index === 0 ? '' : '  ';
     return cell.kind === 'value' ? { whole: gap + show(cell) } : phrasesOf(gap + show(cell));

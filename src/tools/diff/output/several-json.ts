@@ -1,9 +1,22 @@
 /** Formats the reviews of several inventories as one JSON document. */
 import { jsonObject, type JsonStyle } from '../../../inventory/model/json.js';
-import type { ChangesForPrograms, InventoryEntry, SeveralReviews, ShownRemainder, UncomparedFile } from '../review.js';
+import type {
+  ChangesForPrograms,
+  InventoryEntry,
+  SeveralReviews,
+  ShownRemainder,
+  UncomparedFile,
+} from '../review.js';
 import { reviewOf, statusOf } from './inventories.js';
 import { selectDoubts } from './pool.js';
-import { assumptionsField, listDiffFields, listField, listLeftOut, listSharedFields, uncomparedJson } from './render-json.js';
+import {
+  assumptionsField,
+  listDiffFields,
+  listField,
+  listLeftOut,
+  listSharedFields,
+  uncomparedJson,
+} from './render-json.js';
 
 /** `{format, equal, inventories: [{file, status, causes, reason?, left_out?, diff?}]}`; `diff` as for one inventory. */
 export function renderSeveralJson({
@@ -60,9 +73,6 @@ function listUncompared(
   const withNews = (['different', 'noteworthy'] as const).flatMap((outcome) =>
     reviews.filter(({ verdict }) => verdict.outcome === outcome),
   );
-  const doubts = [...withNews, rest].flatMap((review) =>
-    selectDoubts(review, 'uncompared-file'),
-  );
+  const doubts = [...withNews, rest].flatMap((review) => selectDoubts(review, 'uncompared-file'));
   return [...new Map(doubts.map(({ uncompared }) => [uncompared.file, uncompared])).values()];
 }
-

@@ -37,7 +37,7 @@ export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Ef
   const groups = [...byCause.values()].flatMap((group): readonly Group<Joined>[] => {
     // The tasks of a newly written role are news, as long as there is room for them.
     const size = group.reduce((sum, { lines }) => sum + 1 + lines.length, 0);
-    if (size > room || !group.some(isNewlyWritten)) return [group];
+    if (size > room || !isNewlyWritten(group[0])) return [group];
     room -= size;
     return group.map((task) => [task]);
   });
@@ -49,8 +49,19 @@ function isNewlyWritten({ status, isEdited, movedFrom }: Joined): boolean {
 }
 
 function joinWays(tasks: readonly Task[]): readonly Joined[] {
-  const byResult = groupedBy(tasks, ({ place, status, module, name, lines, reason, standIn, onlyWith }) =>
-    JSON.stringify([place.text, status, module, name, lines, reason, standIn, onlyWith]),
+  const byResult = groupedBy(
+    tasks,
+    ({ place, status, module, name, lines, reason, standIn, onlyWith }) =>
+      JSON.stringify([
+        place.text,
+        status,
+        module,
+        name,
+        lines,
+        reason,
+        standIn === undefined,
+        onlyWith,
+      ]),
   );
   return Array.from(byResult.values(), (ways) => ({
     ...ways[0],
@@ -75,7 +86,9 @@ function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
     }
   }
   const gone = new Set(sources.values());
-  return tasks.filter((task) => !gone.has(task)).map((task) => ({ ...task, movedFrom: sources.get(task) }));
+  return tasks
+    .filter((task) => !gone.has(task))
+    .map((task) => ({ ...task, movedFrom: sources.get(task) }));
 }
 
 function keyOfRun(task: Joined): string {
@@ -89,13 +102,17 @@ function startsOrStops({ status }: ShownTask): boolean {
 /** Equal for the tasks that share an entry. */
 function keyOfCause(task: Joined): unknown {
   const { status, role, lines, module, inheritedCondition, movedFrom } = task;
-  const key = (...parts: readonly unknown[]): string => JSON.stringify([status, keyOfScope(task), parts]);
+  const key = (...parts: readonly unknown[]): string =>
+    JSON.stringify([status, keyOfScope(task), parts]);
   if (movedFrom) return key(role, keyOfRun(movedFrom), task.playbooks);
-  if (status === 'may change' && lines.length === 0 && !task.isEdited && !task.edit) return key(explain(task));
+  if (status === 'may change' && lines.length === 0 && !task.isEdited && !task.edit)
+    return key(explain(task));
   if (module === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
   if (inheritedCondition !== undefined) return key(role, inheritedCondition);
-  if (task.isOfRole && module !== 'play') return key(role, startsOrStops(task) ? [] : lines, task.playbooks);
-  return task;
+  if (!task.isOfRole || module === 'play') return task;
+  return startsOrStops(task)
+    ? JSON.stringify([status, role, isNewlyWritten(task)])
+    : key(role, lines);
 }
 
 function toEffect(pool: Pool, group: Group<Joined>): Effect {
@@ -120,7 +137,9 @@ function toEffect(pool: Pool, group: Group<Joined>): Effect {
 /** As Ansible prints it, such as `nginx : Install`. */
 export function titleOf({ role, name, module }: ShownTask): string {
   if (module === 'play' || module === 'playbook' || module === 'role')
-    return name === undefined ? module : `${module} ${module === 'play' ? `"${shorten(name, 80)}"` : name}`;
+    return name === undefined
+      ? module
+      : `${module} ${module === 'play' ? `"${shorten(name, 80)}"` : name}`;
   return (role === undefined ? '' : `${role} : `) + shorten(name ?? module, 80);
 }
 
@@ -134,18 +153,23 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   const lines = [...task.lines, ...(task.edit ?? [])];
   const shown = pool.isUnfolded || task.isEdited ? lines : lines.slice(0, maxLines);
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
-  const namesModule = name !== undefined && nounOf(task) === 'task' && (startsOrStops(task) || pool.isUnfolded);
+  const namesModule =
+    name !== undefined && nounOf(task) === 'task' && (startsOrStops(task) || pool.isUnfolded);
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
     explain(task),
-    readers.length === 0 ? '' : `its result is read by ${nameSome(readers, pool.isUnfolded ? Infinity : 3)}`,
+    readers.length === 0
+      ? ''
+      : `its result is read by ${nameSome(readers, pool.isUnfolded ? Infinity : 3)}`,
   ];
   return [
     row(sign, [
       titleOf(task),
-      namesModule ? module : '',
+      namesModule ? module.replace(/^.*\./, '') : '',
       describeCourse(pool, [task]),
-      ...(status === 'no longer run' && !pool.isUnfolded ? [] : describeWays(ways, pool.isUnfolded)),
+      ...(status === 'no longer run' && !pool.isUnfolded
+        ? []
+        : describeWays(ways, pool.isUnfolded)),
       onlyWith && `only with --tags ${onlyWith.join(',')}`,
       status === 'no longer run' ? '' : describeNotified(ways),
       at(task.place),
@@ -157,20 +181,27 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
 
 function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
   const [first] = group;
-  const role = group.every((task) => task.role === first.role) ? first.role : undefined;
+  const roles = group.every(({ role }) => role) ? unite(group, ({ role = '' }) => [role]) : [];
   const count = counted(countPlaces(group), first.module === 'play' ? 'play' : 'task');
-  const names = group.map((task) => shorten(role === undefined && task.role ? titleOf(task) : (task.name ?? task.module), 50));
-  const shared = startsOrStops(first) ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1) : first.lines;
+  const names = group.map((task) =>
+    task.name === undefined ? task.module : `"${shorten(task.name, 40)}"`,
+  );
+  const shared = startsOrStops(first)
+    ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)
+    : first.lines;
   const isShared = (guard: string): boolean =>
     group.every(({ guards = [], newGuards = [] }) => [...guards, ...newGuards].includes(guard));
   const guards = (first.guards ?? []).filter(isShared);
   const newGuards = first.newGuards?.filter(isShared);
   return [
     row(sign, [
-      role === undefined ? count : `${role} : ${count}`,
+      roles.length === 0 ? count : `${nameSome(roles)} : ${count}`,
       describeCourse(pool, group),
-      ...(first.status === 'added' && shared.length === 0 ? describeWays([{ hosts: [], conditions: guards, guards, newGuards }], false) : []),
+      ...(first.status === 'added' && shared.length === 0
+        ? describeWays([{ hosts: [], conditions: guards, guards, newGuards }], false)
+        : []),
       aside(nameSome(names)),
+      countPlaces(group) === 1 ? at(first.place) : '',
     ]),
     ...shared.map(showLine),
     ...[explain(first)].filter(Boolean).map(remark),
@@ -187,8 +218,10 @@ function describeCourse(pool: Pool, group: Group<Joined>): string {
   const { status, movedFrom } = task;
   const runs = countPlaces(group) === 1 ? 'runs' : 'run';
   if (movedFrom !== undefined) {
-    const hosts = keyOfScope(movedFrom) === keyOfScope(task) ? [] : [describeScope(pool, movedFrom)];
-    const playbooks = movedFrom.playbooks.join() === task.playbooks.join() ? [] : [nameSome(movedFrom.playbooks)];
+    const hosts =
+      keyOfScope(movedFrom) === keyOfScope(task) ? [] : [describeScope(pool, movedFrom)];
+    const playbooks =
+      movedFrom.playbooks.join() === task.playbooks.join() ? [] : [nameSome(movedFrom.playbooks)];
     return `moved here from ${[...hosts, ...playbooks].join(' in ')}`;
   }
   if (status === 'no longer run') return `no longer ${runs}`;

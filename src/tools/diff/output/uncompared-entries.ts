@@ -2,7 +2,14 @@
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { UncomparedFile } from '../review.js';
 import { nameSome, remark, row, toFindOut, type Entry } from './page.js';
-import { describeScope, joinScopes, selectDoubts, type Group, type Pool, type Pooled } from './pool.js';
+import {
+  describeScope,
+  joinScopes,
+  selectDoubts,
+  type Group,
+  type Pool,
+  type Pooled,
+} from './pool.js';
 
 type File = Pooled<UncomparedFile>;
 
@@ -19,12 +26,17 @@ export function listUncomparedFiles(pool: Pool): readonly Entry[] {
     if (role !== undefined && file.startsWith(`${role}/`)) return `${role}/`;
     return files.length > maxSingle ? file.slice(0, file.lastIndexOf('/') + 1) : file;
   };
-  const rank = ([{ isUncertain, hosts }]: Group<File>): number => (isUncertain ? 2 : Number(hosts.length === 0));
-  const entries = [...groupedBy(files, (file) => [folderOf(file), file.reason, file.isUncertain].join()).values()]
+  const rank = ([{ isUncertain, hosts }]: Group<File>): number =>
+    isUncertain ? 2 : Number(hosts.length === 0);
+  const entries = [
+    ...groupedBy(files, (file) => [folderOf(file), file.reason, file.isUncertain].join()).values(),
+  ]
     .sort((left, right) => rank(left) - rank(right))
     .map((group) => describeFiles(pool, group, folderOf(group[0])));
   // One flag helps with all of them, so only the last says so.
-  return entries.map((entry, index) => (index < entries.length - 1 ? entry : [...entry, ...advise(pool, files)]));
+  return entries.map((entry, index) =>
+    index < entries.length - 1 ? entry : [...entry, ...advise(pool, files)],
+  );
 }
 
 function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
@@ -33,17 +45,25 @@ function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
   const names = nameSome(group.map((file) => file.file.slice(start.length) + remarkOn(file)));
   const title = start === '' ? names : `${start}: ${names}`;
   const scope = joinScopes(group);
-  if (reason !== undefined) return [row('?', [title, 'cannot tell what this changes on hosts']), remark(reason)];
+  if (reason !== undefined)
+    return [row('?', [title, 'cannot tell what this changes on hosts']), remark(reason)];
   if (isUncertain) return [row('?', [title, 'changed, but no play is known to load it'])];
   if (scope.hosts.length === 0) return [row('?', [title, 'changed, but reaches no host'])];
   return [row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`])];
 }
 
 function advise({ depth, comparesPlays }: Pool, all: readonly File[]): Entry {
-  const files = all.filter(({ kind, reason, isUncertain }) => !reason && !isUncertain && kind !== 'settings' && kind !== 'source');
+  const files = all.filter(
+    ({ kind, reason, isUncertain }) =>
+      !reason && !isUncertain && kind !== 'settings' && kind !== 'source',
+  );
   if (depth === 'tasks' || files.length === 0) return [];
-  const hasVariables = files.some(({ kind, reordered }) => (kind === 'variables' && !reordered) || kind === 'playbook');
-  return toFindOut(`add --tasks${hasVariables && !comparesPlays ? ', or --all-playbooks for the variables of plays and roles' : ''}`);
+  const hasVariables = files.some(
+    ({ kind, reordered }) => (kind === 'variables' && !reordered) || kind === 'playbook',
+  );
+  return toFindOut(
+    `add --tasks${hasVariables && !comparesPlays ? ', or --all-playbooks for the variables of plays and roles' : ''}`,
+  );
 }
 
 function remarkOn(file: UncomparedFile): string {
@@ -51,6 +71,7 @@ function remarkOn(file: UncomparedFile): string {
   if (reordered !== undefined) return ` (the order of keys in ${nameSome(reordered)})`;
   if (isStillNamed) return ' (removed, but a play may still need it)';
   if (isPartlyCompared && kind === 'settings') return ' (edits other than those versions)';
-  if (isPartlyCompared) return ` (compared only for ${kind === 'content' ? 'some tasks' : 'other plays'})`;
+  if (isPartlyCompared)
+    return ` (compared only for ${kind === 'content' ? 'some tasks' : 'other plays'})`;
   return action === 'changed' ? '' : ` (${action})`;
 }

@@ -5,8 +5,26 @@ import { shorten } from '../../../base/text/shorten.js';
 import type { NamedTask, ShownDoubt, ShownTask } from '../review.js';
 import { describeUnreadSources, wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
-import { at, detail, keepFirst, nameSome, remark, row, showLine, toFindOut, type Entry } from './page.js';
-import { describeScope, joinScopes, selectDoubts, unite, type Group, type Pool, type Pooled } from './pool.js';
+import {
+  at,
+  detail,
+  keepFirst,
+  nameSome,
+  remark,
+  row,
+  showLine,
+  toFindOut,
+  type Entry,
+} from './page.js';
+import {
+  describeScope,
+  joinScopes,
+  selectDoubts,
+  unite,
+  type Group,
+  type Pool,
+  type Pooled,
+} from './pool.js';
 import { countPlaces, titleOf } from './task-entries.js';
 import { listUncomparedFiles } from './uncompared-entries.js';
 import { listUnreadVersions } from './version-entries.js';
@@ -14,7 +32,9 @@ import { listUnreadVersions } from './version-entries.js';
 type Task = Pooled<ShownTask>;
 
 /** Where each kind of doubt stands, in the order of the output. */
-const places: Readonly<Record<ShownDoubt['kind'], ((pool: Pool) => readonly Entry[]) | 'assumption' | 'elsewhere'>> = {
+const places: Readonly<
+  Record<ShownDoubt['kind'], ((pool: Pool) => readonly Entry[]) | 'assumption' | 'elsewhere'>
+> = {
   'version-change': listUnreadVersions,
   'other-task': listOtherTasks,
   'uncompared-file': listUncomparedFiles,
@@ -25,7 +45,10 @@ const places: Readonly<Record<ShownDoubt['kind'], ((pool: Pool) => readonly Entr
       ...toFindOut(help),
     ]),
   'unread-values': (pool) =>
-    selectDoubts(pool, 'unread-values').map(({ warning, help }) => [row('?', [shorten(warning, 400)]), ...toFindOut(help)]),
+    selectDoubts(pool, 'unread-values').map(({ warning, help }) => [
+      row('?', [shorten(warning, 400)]),
+      ...toFindOut(help),
+    ]),
   'left-out-guest': (pool) => state(pool, 'left-out-guest'),
   'guessed-role': (pool) => state(pool, 'guessed-role'),
   'private-source': (pool) => state(pool, 'private-source'),
@@ -43,7 +66,7 @@ const places: Readonly<Record<ShownDoubt['kind'], ((pool: Pool) => readonly Entr
 
 export function listUnknowns(pool: Pool): readonly Entry[] {
   const byCause = groupedBy(pool.tasks.filter(isUnknown), (task) => {
-    const cause = task.isMissingRole ? '' : task.reason;
+    const cause = task.isMissingRole ? '' : (task.isInSubmodule && 'submodules') || task.reason;
     return pool.isUnfolded ? `${task.place.text} ${cause ?? ''}` : cause;
   });
   return [
@@ -75,7 +98,15 @@ function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
   const where = `on ${describeScope(pool, joinScopes(group))}`;
   const read = nameSome(unite(group, ({ mayRead = [] }) => mayRead));
   if (isMissingRole)
-    return [row('?', [`${describeMissingRoles(group)}, and may use ${read}`, where]), ...adviseToInstall(pool, group)];
+    return [
+      row('?', [`${describeMissingRoles(group)}, and may use ${read}`, where]),
+      ...adviseToInstall(pool, group),
+    ];
+  if (group[0].isInSubmodule)
+    return [
+      row('?', [`${describeMissingRoles(group, 'checked out')}, and may use ${read}`, where]),
+      ...toFindOut('git submodule update --init'),
+    ];
   if (module === 'role' || module === 'unknown')
     return [
       row('?', [reason, where]),
@@ -86,22 +117,32 @@ function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
   const count = countPlaces(group);
   const titles = nameSome(group.map(titleOf));
   return [
-    row('?', [`${count > 3 ? counted(count, 'task') : titles} may change ${where}`, count === 1 ? at(place) : '']),
-    remark(openSource ? `its source is chosen during the run, and could ${openSource} ${read}` : reason),
+    row('?', [
+      `${count > 3 ? counted(count, 'task') : titles} may change ${where}`,
+      count === 1 ? at(place) : '',
+    ]),
+    remark(
+      openSource ? `its source is chosen during the run, and could ${openSource} ${read}` : reason,
+    ),
     ...(count > 3 ? [remark(titles)] : []),
   ];
 }
 
-function describeMissingRoles(roles: readonly Task[]): string {
+function describeMissingRoles(roles: readonly Task[], lack = 'installed'): string {
   const names = unite(roles, ({ name = '' }) => [name]);
-  return `the ${plural(names.length, 'role')} ${nameSome(names)} ${plural(names.length, 'is', 'are')} not installed`;
+  return `the ${plural(names.length, 'role')} ${nameSome(names)} ${plural(names.length, 'is', 'are')} not ${lack}`;
 }
 
 /** The missing roles that the change adds, removes or gives other settings. These settings stand under their hosts. */
 function listAddedRoles(pool: Pool): readonly Entry[] {
   const roles = pool.tasks.filter((task) => task.module === 'role' && !isUnknown(task));
   if (roles.length === 0) return [];
-  return [[row('?', [`${describeMissingRoles(roles)}, so no tasks are shown`]), ...adviseToInstall(pool, roles)]];
+  return [
+    [
+      row('?', [`${describeMissingRoles(roles)}, so no tasks are shown`]),
+      ...adviseToInstall(pool, roles),
+    ],
+  ];
 }
 
 function adviseToInstall(pool: Pool, roles: readonly Task[]): Entry {
@@ -116,8 +157,18 @@ function adviseToInstall(pool: Pool, roles: readonly Task[]): Entry {
 function listOtherTasks(pool: Pool): readonly Entry[] {
   const tasks = pool.depth === 'tasks' ? [] : selectDoubts(pool, 'other-task');
   if (tasks.length === 0) return [];
-  const subject = counted(tasks.length, 'other task was edited or reads', 'other tasks were edited or read');
-  return [[row('?', [`${subject} a changed value`]), ...nameTasks(pool, tasks), ...toFindOut('add --tasks')]];
+  const subject = counted(
+    tasks.length,
+    'other task was edited or reads',
+    'other tasks were edited or read',
+  );
+  return [
+    [
+      row('?', [`${subject} a changed value`]),
+      ...nameTasks(pool, tasks),
+      ...toFindOut('add --tasks'),
+    ],
+  ];
 }
 
 export function nameTasks(pool: Pool, tasks: readonly Pooled<NamedTask>[]): Entry {

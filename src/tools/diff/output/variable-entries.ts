@@ -8,18 +8,30 @@ import { aside, at, remark, type Cells, type Entry } from './page.js';
 import { gather, type Pool, type Pooled } from './pool.js';
 import { pairRows, signs, valueRows } from './value-rows.js';
 
-export type Variable = Pooled<Omit<HostGroup<ShownChange>, 'changes'> & { readonly change: ShownChange }>;
+export type Variable = Pooled<
+  Omit<HostGroup<ShownChange>, 'changes'> & { readonly change: ShownChange }
+>;
 
 export function listVariables({ reviews }: Pool): readonly Variable[] {
   return gather(reviews, (review) =>
-    review.changes.variables.flatMap(({ changes, ...group }) => changes.map((change) => ({ ...group, change }))),
+    review.changes.variables.flatMap(({ changes, ...group }) =>
+      changes.map((change) => ({ ...group, change })),
+    ),
   );
 }
 
 export function toVariableEffect(pool: Pool, variable: Variable): Effect {
   const { hosts, inventories, change } = variable;
   const rows = describeVariable(pool, variable);
-  return { hosts, inventories, rows, sign: signs[change.action], noun: 'variable', names: [change.name], isEdited: true };
+  return {
+    hosts,
+    inventories,
+    rows,
+    sign: signs[change.action],
+    noun: 'variable',
+    names: [change.name],
+    isEdited: true,
+  };
 }
 
 /** A template shows its result. Its text appears only if there is none, or if the results look equal. */
@@ -27,28 +39,50 @@ function describeVariable({ isUnfolded }: Pool, variable: Variable): Entry {
   const { change, hosts } = variable;
   const { results = [], notes = [] } = change.derived ?? {};
   const title = `variable ${titleOfVariable(change)}`;
-  const cells = [...describeReach(variable, isUnfolded), at(change.new?.place ?? change.old?.place)];
-  const result = results.find((other) => other.name === change.name && other.hosts.length === hosts.length);
+  const cells = [
+    ...describeReach(variable, isUnfolded),
+    at(change.new?.place ?? change.old?.place),
+  ];
+  const result = results.find(
+    (other) => other.name === change.name && other.hosts.length === hosts.length,
+  );
   const words = isUnfolded || typeof result?.words === 'string' ? undefined : result?.words;
   return [
     ...(words ? pairRows(title, words, cells) : valueRows(change, title, cells)),
-    ...results.filter((other) => !words || other !== result).flatMap((other) => resultRows(other, hosts)),
+    ...results
+      .filter((other) => !words || other !== result)
+      .flatMap((other) => resultRows(other, hosts)),
     ...(isUnfolded ? notes : []).map((note) => remark(`note: ${note}`)),
   ];
 }
 
 export function titleOfVariable({ name, old, reorders }: ShownChange): string {
-  return name + (old?.name === undefined ? '' : ` (was ${old.name})`) + (reorders ? ', order of keys' : '');
+  return (
+    name +
+    (old?.name === undefined ? '' : ` (was ${old.name})`) +
+    (reorders ? ', order of keys' : '')
+  );
 }
 
 function describeReach(variable: Variable, isUnfolded: boolean): Cells {
   const { cause, change, differ, hosts, possibleHosts } = variable;
   // The place says where a value was edited or removed.
-  const isPlain = cause?.reason === 'edited' ? cause.kind !== 'upstream' : cause?.reason === 'silent' && change.action === 'removed';
-  const reason = cause && (isUnfolded || !isPlain) ? `because of ${causeText(cause)}${reachText(cause)}` : cause?.where;
-  const doubt = possibleHosts.length < hosts.length ? `only possibly on ${nameHosts(possibleHosts)}` : 'possibly';
+  const isPlain =
+    cause?.reason === 'edited'
+      ? cause.kind !== 'upstream'
+      : cause?.reason === 'silent' && change.action === 'removed';
+  const reason =
+    cause && (isUnfolded || !isPlain)
+      ? `because of ${causeText(cause)}${reachText(cause)}`
+      : cause?.where;
+  const doubt =
+    possibleHosts.length < hosts.length
+      ? `only possibly on ${nameHosts(possibleHosts)}`
+      : 'possibly';
   return [
-    differ === 'values' ? `on ${nameHosts(change.hosts?.slice(0, 1) ?? [])}; the others have other values` : '',
+    differ === 'values'
+      ? `on ${nameHosts(change.hosts?.slice(0, 1) ?? [])}; the others have other values`
+      : '',
     possibleHosts.length > 0 ? doubt : '',
     aside(reason ?? ''),
   ];
@@ -57,12 +91,16 @@ function describeReach(variable: Variable, isUnfolded: boolean): Cells {
 /** Returns a test for the new defaults of roles whose values the entries of tasks and files show already. */
 export function createDefaultTest(effects: readonly Effect[]): (variable: Variable) => boolean {
   const wordsOf = (text: string): readonly string[] => text.match(/[\w.-]+/g) ?? [];
-  const cells = effects.flatMap(({ rows }) => rows.flatMap((row) => (row.sign === '-' ? [] : row.cells)));
+  const cells = effects.flatMap(({ rows }) =>
+    rows.flatMap((row) => (row.sign === '-' ? [] : row.cells)),
+  );
   const shown = new Set(cells.flatMap(({ kind, text }) => (kind === 'value' ? wordsOf(text) : [])));
   return ({ cause, change }) => {
     if (cause?.kind !== 'role_defaults' || change.action !== 'added') return false;
     // A switch decides what runs, and another `true` in the review says nothing about it.
-    const words = wordsOf(change.new?.value ?? '').filter((word) => word !== 'true' && word !== 'false');
+    const words = wordsOf(change.new?.value ?? '').filter(
+      (word) => word !== 'true' && word !== 'false',
+    );
     return words.length > 0 && words.every((word) => shown.has(word));
   };
 }
@@ -71,12 +109,19 @@ export function createDefaultTest(effects: readonly Effect[]): (variable: Variab
 export function createConnectionTest(variables: readonly Variable[]): (task: ShownTask) => boolean {
   const shown = new Set(
     variables
-      .flatMap(({ change, hosts }) => [{ name: change.name, hosts }, ...(change.derived?.results ?? [])])
-      .flatMap(({ name, hosts }) => (name.startsWith('ansible_') ? hosts.map((host) => `${host} ${name}`) : [])),
+      .flatMap(({ change, hosts }) => [
+        { name: change.name, hosts },
+        ...(change.derived?.results ?? []),
+      ])
+      .flatMap(({ name, hosts }) =>
+        name.startsWith('ansible_') ? hosts.map((host) => `${host} ${name}`) : [],
+      ),
   );
   return ({ module, status, lines, hosts }) =>
     module === 'play' &&
     status === 'changed' &&
     hosts.length > 0 &&
-    lines.every(({ key }) => key !== undefined && hosts.every((host) => shown.has(`${host} ${key}`)));
+    lines.every(
+      ({ key }) => key !== undefined && hosts.every((host) => shown.has(`${host} ${key}`)),
+    );
 }

@@ -24,15 +24,26 @@ export function listUnreadVersions(pool: Pool): readonly Entry[] {
     .filter(({ isCompared }) => !isCompared)
     .map((change) => {
       const others = change.mayHaveMoreHosts ? ', and possibly on others' : '';
-      const users = change.hosts.length === 0 ? 'no host is known to use it' : `used on ${describeScope(pool, change)}${others}`;
+      const users =
+        change.hosts.length === 0
+          ? 'no host is known to use it'
+          : `used on ${describeScope(pool, change)}${others}`;
       return [describeStep('?', change), remark(users), remark(describeCopy(change))];
     });
 }
 
-function describeStep(sign: Sign, { type, name, file, versions, hasOtherSource }: VersionChange): Row {
+function describeStep(
+  sign: Sign,
+  { type, name, file, versions, hasOtherSource }: VersionChange,
+): Row {
   const { old = 'any version', new: current = 'any version' } = versions;
   const step = old === current ? old : `${old} → ${current}`;
-  return row(sign, [`${type} ${name}`, value(step), hasOtherSource ? 'from another source' : '', aside(file)]);
+  return row(sign, [
+    `${type} ${name}`,
+    value(step),
+    hasOtherSource ? 'from another source' : '',
+    aside(file),
+  ]);
 }
 
 function describeCopy({ copy, isCompared }: VersionChange): string {

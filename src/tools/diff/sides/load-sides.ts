@@ -57,7 +57,9 @@ export function listLeftOut(
 ): readonly Doubt[] {
   const reasons = new Map<string, Pick<Diagnostic, 'message' | 'help'>>([
     ...missing.map((path) => [path, { message: 'it exists on neither side' }] as const),
-    ...sides.flatMap(({ unreadSources }) => unreadSources).map((warning) => [warning.span.source.path, warning] as const),
+    ...sides
+      .flatMap(({ unreadSources }) => unreadSources)
+      .map((warning) => [warning.span.source.path, warning] as const),
   ]);
   return [...reasons].map(([path, { message, help }]) => ({
     kind: 'left-out-source',
