@@ -1,10 +1,12 @@
 /** The files among which a run chooses the `src` of `template` or `copy`, mostly by the operating system. */
 import { isAbsolute } from 'node:path';
-import { stringsIn } from '../playbooks/fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { stringsIn, textOf } from '../playbooks/fields.js';
 import { locate } from '../playbooks/locate-files.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
-import { findLoop, listLoopVariables, nameOfFile } from '../playbooks/tasks.js';
-import { findSearch, placeOf } from './find-files.js';
+import { templateAt } from '../playbooks/nodes.js';
+import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
+import { findSearch, follow, placeOf } from './find-files.js';
 import { listIterations, withItem } from './loops.js';
 import { variablesAt } from './read.js';
 import { anyOf, spellTemplate, type Spellings } from './spellings.js';
@@ -18,23 +20,31 @@ export function listPossibleSources(step: TaskStep, host: string): readonly stri
   );
 }
 
+function writtenSource({ task }: TaskStep): string {
+  return textOf(nodeAt(task.args, 'src')) ?? '';
+}
+
 function locateAll(step: TaskStep, host: string): readonly string[] | undefined {
-  const text = nameOfFile(step.task);
+  const text = writtenSource(step);
   if (!isTemplated(text)) return undefined;
   const ofTask = variablesAt({ step, host });
   const subfolder = step.task.action === 'template' ? 'templates' : 'files';
+  // The filter `fileglob` starts in the working directory, which is not known.
+  const globs = findLoop(step.task)?.key === 'with_fileglob' ? listGlobs(step, host) : undefined;
   const paths = anyOf(
     listIterations(step, ofTask).map((iteration) => {
       const variables = withItem(ofTask, iteration);
       return (
         findSearch(step, variables, text)?.paths ??
         locateNames(step, subfolder, spellTemplate({ step, host, variables, text })) ??
-        locateNames(step, 'files', listGlobs(step, host))
+        locateNames(step, 'files', globs)
       );
     }),
   );
   const { files } = step.run.interpreter.project;
-  return paths?.every((path) => files.admits(path)) ? paths : undefined;
+  const isFile = (path: string): boolean =>
+    files.admits(path) && files.system.kindOf(path) === 'file';
+  return paths?.every(isFile) ? paths : undefined;
 }
 
 function locateNames(step: TaskStep, subfolder: string, names: Spellings): Spellings {
@@ -46,15 +56,22 @@ function locateNames(step: TaskStep, subfolder: string, names: Spellings): Spell
   return lists && anyOf(lists);
 }
 
-/** The patterns of `with_fileglob` with a template for each star, if the source is just the item. */
-function listGlobs(step: TaskStep, host: string): Spellings {
+/** Without white space: `{{patterns|map('fileglob')|flatten}}`, perhaps with `|map('realpath')`. */
+const globbingLoop =
+  /^\{\{(\w+)\|map\(["'][\w.]*fileglob["']\)\|flatten(?:\|map\(["'][\w.]*realpath["']\))?\}\}$/;
+
+/** If the source is the item of a loop over `fileglob`: the patterns, with a template for each star. */
+export function listGlobs(step: TaskStep, host: string): Spellings {
   const loop = findLoop(step.task);
   const [item = ''] = listLoopVariables(step.task);
-  if (loop?.key !== 'with_fileglob' || nameOfFile(step.task).replaceAll(' ', '') !== `{{${item}}}`)
+  if (loop === undefined || writtenSource(step).replaceAll(' ', '') !== `{{${item}}}`)
     return undefined;
+  const name = globbingLoop.exec(textOf(loop.value)?.replaceAll(/\s/g, '') ?? '')?.[1];
+  if (name === undefined && loop.key !== 'with_fileglob') return undefined;
   const variables = variablesAt({ step, host });
+  const terms = follow(variables, name ? templateAt(loop, `{{ ${name} }}`) : loop.value);
   const globs = anyOf(
-    stringsIn([loop.value]).map((text) => spellTemplate({ step, host, variables, text })),
+    stringsIn([terms]).map((text) => spellTemplate({ step, host, variables, text })),
   );
   return globs?.map((glob) => glob.replaceAll(/[*?]|\[[^[\]]*\]/g, '{{ any }}'));
 }

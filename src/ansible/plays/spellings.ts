@@ -70,6 +70,8 @@ function spell(template: Template, node: ExpressionNode): Spellings {
   if (node.type === 'concat') return inSequence(spellAll(node.parts));
   if (node.type === 'filter' && ['d', 'default'].includes(shortName(node.name))) {
     const [fallback] = node.args.positional;
+    const given = textOf(evaluate(template, node.value));
+    if (given) return [given];
     return fallback && anyOf(spellAll([node.value, fallback]));
   }
   if (node.type === 'binary' && node.operator === '+' && [node.left, node.right].some(isText))

@@ -9,6 +9,9 @@ import { inputsOf, listInputs, type Segment } from '../../../inventory/expr/temp
 import { stringsIn, itemsOf, textOf } from '../../playbooks/fields.js';
 import { mayBe, isTemplated } from '../../playbooks/name-pattern.js';
 import { describeCachedRole } from '../../playbooks/role-entries.js';
+import { resolveOne } from '../../playbooks/resolve-name.js';
+import { noHost } from '../../plays/hosts.js';
+import { variablesAt } from '../../plays/read.js';
 import { listChain } from '../../plays/open-conditions.js';
 import type { HandlerLoad, Step } from '../../plays/trace.js';
 import { listLeaves } from '../host-files/arguments.js';
@@ -32,6 +35,14 @@ export function loadOf({ scope }: Step): HandlerLoad | undefined {
 export function writtenName({ node }: Step): string {
   return textOf(nodeAt(node, 'name')) ?? '';
 }
+
+/** The name with the results of its templates, if they are known. Ansible evaluates it without a host. */
+export const resolveHandlerName = oncePerObject((step: Step): string => {
+  const written = writtenName(step);
+  if (!isTemplated(written)) return written;
+  const { text, reach } = resolveOne(variablesAt({ step, host: noHost }), written, step.node);
+  return reach === 'known' ? text : written;
+});
 
 export const listTopics = oncePerObject(({ scope, node }: Step) =>
   [...scope.keywords, node].flatMap((owner) => stringsIn(itemsOf(nodeAt(owner, 'listen')))),

@@ -43,6 +43,7 @@ import {
   isCoveredBy,
   isNamed,
   listTopics,
+  resolveHandlerName,
   writtenName,
 } from './picked-handlers.js';
 import { listComponents, listAssignedServices } from './services.js';
@@ -290,7 +291,7 @@ export function mayBeNotified(
   const handler = findHandler(step);
   if (handler === undefined) return true;
   if (seen.size === seen.add(handler).size) return false;
-  const name = writtenName(handler);
+  const name = resolveHandlerName(handler);
   return stops.some(({ step: other, missed }) => {
     if (missed) return missed.isMetBy(host);
     const names = listNotified(other);

@@ -17,6 +17,7 @@ import { listWritten } from '../../../ansible/analysis/catalog/flows.js';
 import {
   findHandler,
   isNamed,
+  resolveHandlerName,
   writtenName,
 } from '../../../ansible/analysis/catalog/picked-handlers.js';
 import { listSections } from '../../../ansible/analysis/catalog/keywords.js';
@@ -141,7 +142,7 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
   const answers = oncePerObject((_run: PlayRun) => new Map<string, readonly string[]>());
   const resolveOne = (run: PlayRun, name: string): readonly string[] => {
     const names = (byRun.get(run) ?? [])
-      .filter((one) => isNamed(one, writtenName(one), [name]))
+      .filter((one) => isNamed(one, resolveHandlerName(one), [name]))
       .map((one) => writtenName(renamed.get(one) ?? one));
     return names.length === 0 || names.some(isTemplated) ? [...names, `"${name}"`] : names;
   };

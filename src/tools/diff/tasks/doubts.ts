@@ -72,7 +72,9 @@ function isSuspectFile(
       file.listHosts().includes(host)
     );
   if (kind === 'near file' && !isCodeUnread(calls.new)) return false;
-  return mayReadFile(calls.new, file.paths.new) || mayReadFile(calls.old, file.paths.old);
+  return (
+    mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old)
+  );
 }
 
 function listSuspectVariables(
