@@ -28,7 +28,7 @@ import type { TypedLine } from './inventory/suggest-command.js';
 import { optimizeLate } from './optimize-late.js';
 import { terminalWidth, type CommandResult } from './terminal/output.js';
 import { outputKind, safeResult } from './terminal/safe-output.js';
-import { withRelativeNames, wrapResult } from './terminal/prose.js';
+import { withRelativeNames, withShortNames, wrapResult } from './terminal/prose.js';
 import { withScreen } from './terminal/screen.js';
 import { withProgress } from './terminal/progress.js';
 import { versionText } from '../base/platform/version.js';
@@ -136,9 +136,14 @@ function withOwnSpellings(args: readonly string[]): readonly string[] {
 /** Only the format `text` is prose. The others are the same in a terminal and in a pipe. */
 async function runInFormat(
   command: Command,
-  context: Context,
+  given: Context,
   parsed: ParsedArguments,
 ): Promise<CommandResult> {
+  const isJson = parsed.format === 'json' || parsed.json === true;
+  const context =
+    command.prose?.shortensInstalled && !isJson
+      ? { ...given, system: withShortNames(given.system) }
+      : given;
   const isText = (parsed.format ?? 'text') === 'text' && parsed.json !== true;
   if (command.prose === undefined || !isText) return await runWithNotices(command, context, parsed);
   const system = withRelativeNames(context.system);

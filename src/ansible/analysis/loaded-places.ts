@@ -12,7 +12,7 @@ import type { Play, PlaybookFolder, Project, RoleUse } from '../playbooks/model.
 import { fitsPattern, toPattern, wildcard } from '../playbooks/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
-import { listRequirements } from '../playbooks/requirements.js';
+import { listRequirements, readRequired } from '../playbooks/requirements.js';
 import { listNamesakes } from '../playbooks/tracked-roles.js';
 import { contentsOf, linksOf } from '../playbooks/scopes.js';
 import { classifyPath } from '../files/path-kind.js';
@@ -49,6 +49,9 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
   if (owner !== undefined) return { users: [owner, ...users], kind: 'variables', role: undefined };
   const [first] = all;
   if (first === undefined) return isUnreadPlaybook(project, path) ? unreadPlaybook : undefined;
+  // A name such as `{{ os }}.yml` fits the requirements beside a playbook, but does not mean them.
+  if (around.some(({ kind }) => kind === 'settings') && readRequired(files, path).size > 0)
+    return { users, kind: 'settings', role: undefined };
   const isContent = inside.length > 0 || all.some(({ kind }) => kind === 'content');
   const role = all.find((place) => place.role !== undefined)?.role;
   return { users, kind: isContent ? 'content' : first.kind, role };

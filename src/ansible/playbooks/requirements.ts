@@ -4,11 +4,10 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { itemsOf, textOf } from './fields.js';
 import type { PlaybookFolder, Project } from './model.js';
 import type { Gap, ProjectFiles } from './project-files.js';
+import { readRequirements } from './requirement-entries.js';
 
 /** Some projects list their roles in a `galaxy.yml`, which otherwise describes a collection. */
 export function isRequirements(files: ProjectFiles, root: string, path: string): boolean {
@@ -42,17 +41,9 @@ export function readRequired(files: ProjectFiles, path: string): ReadonlySet<str
   return parsed?.ok === true ? listNames(parsed.value) : new Set();
 }
 
-const listNames = oncePerObject((root: Node): ReadonlySet<string> => {
-  const sections = root.kind === 'map' ? root.entries.map(({ value }) => value) : [root];
-  return new Set(sections.flatMap((section) => itemsOf(section)).map(nameOfEntry));
-});
-
-/** An entry may be written as `SOURCE,VERSION,NAME`. One from Git without a name gets that of its repository. */
-function nameOfEntry(entry: Node): string {
-  const written = nodeAt(entry, 'name') ?? nodeAt(entry, 'role') ?? nodeAt(entry, 'src') ?? entry;
-  const [source = '', , name] = (textOf(written) ?? '').split(',');
-  return name?.trim() ?? basename(source.trim()).replace(/\.(?:git|tar\.gz)$/, '');
-}
+const listNames = oncePerObject(
+  (root: Node): ReadonlySet<string> => new Set(readRequirements(root).map(({ name }) => name)),
+);
 
 const listAll = oncePerObject(({ files, plays }: Project): readonly string[] => {
   const folders = new Set(plays.map(({ folder }) => folder));

@@ -122,6 +122,8 @@ export interface System {
   readonly project?: string | undefined;
   /** Set in text for people: the files in this folder above `cwd` get relative names too. */
   readonly nearby?: string | undefined;
+  /** Set in a review for people: the files of installed roles and collections outside the project get short names. */
+  readonly shortensInstalled?: boolean | undefined;
   readonly env: Readonly<Record<string, string | undefined>>;
   /**
    * Reads a whole file. Fails if the file changes during the read, rather than returning mixed

@@ -148,6 +148,8 @@ export interface CommandUsage<F extends Flags = Flags, O extends Operands = Oper
 export interface Prose {
   /** Matches the lines that are never broken, such as the contents of files. */
   readonly keeps?: RegExp;
+  /** True if the paths of installed roles and collections are shortened, in Markdown too. */
+  readonly shortensInstalled?: boolean;
 }
 
 export interface Command<

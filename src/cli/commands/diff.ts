@@ -92,7 +92,7 @@ export const diffCommand = defineCommand({
     'inventory-script diff --recursive main...HEAD --tasks --markdown',
   ],
   prints: printsByJson,
-  prose: { keeps: verbatimLine },
+  prose: { keeps: verbatimLine, shortensInstalled: true },
   isAboutInventory: false,
   run(context, options) {
     const { OLD, NEW, PATH, git, recursive, consumers, format } = options;

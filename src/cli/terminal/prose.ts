@@ -18,6 +18,11 @@ export function withRelativeNames(system: System): System {
   return overlay(system, { nearby });
 }
 
+/** Names the files of installed roles and collections like `…/acme/web/roles/proxy/tasks/main.yml`. */
+export function withShortNames(system: System): System {
+  return overlay(system, { shortensInstalled: true });
+}
+
 /** The start of a remark on standard error. Diagnostics are laid out where they are formatted. */
 const remark = /^(?:inventory-script|note|error): /;
 

@@ -121,6 +121,7 @@ function distinct(files: readonly ChangedFile[]): readonly ChangedFile[] {
 function listWholeFiles({ doubts, changes, tasks }: Comparison): readonly string[] {
   return [
     ...listNamedFiles(doubts),
+    ...doubts.flatMap((doubt) => (doubt.kind === 'version-change' ? doubt.file : [])),
     ...changes.flatMap(({ subject, name }) => (subject === 'file' ? name : [])),
     ...tasks.flatMap(({ module, name }) => (module === 'unknown' ? (name ?? []) : [])),
   ];

@@ -37,6 +37,8 @@ import { listCallChanges, listTaskNotices, listUnreadChanges } from './tasks/lis
 import { findPlayVariables, type PlayVariables } from './tasks/play-variables.js';
 import { listRefusedChanges } from './tasks/refused-changes.js';
 import { describeSkippedTasks } from './tasks/skipped-tasks.js';
+import { doubtBumped } from './versions/doubt-entries.js';
+import type { Bump } from './versions/find-bumps.js';
 
 export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   /** The changes of the inventory and of the plays' variables. */
@@ -47,6 +49,7 @@ export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   readonly sources: readonly ChangedFile[];
   /** The changed files whose effect is not known so far. */
   readonly uncompared: readonly UncomparedFile[];
+  readonly bumps: readonly Bump[];
   /** False to evaluate every call. The output is the same. */
   readonly skips: boolean;
 }
@@ -134,9 +137,10 @@ function findFilesAndTasks(
     hasTasks ? listUnreadChanges(sides, edits, compared) : [],
   ].flat();
   const others = [...listOtherTasks(sides, differences, showPath), ...listLeftOut(sides, compared)];
+  const entries = doubtBumped({ files, tasks }, differences, request.bumps);
   return {
-    files: nameGuests(files, differences),
-    tasks: nameGuests(tasks, differences),
+    files: nameGuests(entries.files, differences),
+    tasks: nameGuests(entries.tasks, differences),
     taskNotices: skipped ? [...listTaskNotices(compared), ...skipped.notices] : [],
     readers: [],
     doubts: listDoubts(sides, { request, edits, compared }, others, tasks),

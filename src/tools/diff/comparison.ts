@@ -6,6 +6,7 @@ import type { FileChange, TaskChange } from './file-changes.js';
 import type { Change, Diff, OtherFile, SideName, UncomparedFile } from './model.js';
 import type { SecretPath } from './secret-paths.js';
 import type { CallChange, TaskNotice } from './task-changes.js';
+import type { VersionChange } from './version-changes.js';
 
 /** Text and Markdown are for people, and tend to be published. JSON is for programs, and has unencrypted secrets. */
 export type Audience = 'people' | 'programs';
@@ -40,6 +41,8 @@ export interface Comparison extends Diff, Remainder {
 export type Doubt =
   /** A changed file that a play or the inventory may reach, and whose effect is not known. */
   | { readonly kind: 'uncompared-file'; readonly uncompared: UncomparedFile }
+  /** A role or collection that is required in another version. Unless both were read, its file is an `uncompared-file` too. */
+  | ({ readonly kind: 'version-change' } & VersionChange)
   /** A changed file that nothing is known to use. */
   | ({ readonly kind: 'other-file' } & OtherFile)
   /** One of those that is a playbook, and is taken to run only with the inventory of its own folder. */

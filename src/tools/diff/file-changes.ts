@@ -19,6 +19,8 @@ export interface FileChange {
   readonly remarks: readonly string[];
   /** True if all that its remarks say is that it changes, and is not shown. */
   readonly isHidden?: boolean | undefined;
+  /** The role or collection of which both sides have read one version, although they require different ones. */
+  readonly bumped?: string | undefined;
   /** A heading has a space as its sign, and a line that changes in a hidden part has `~`. */
   readonly lines: readonly ChangeLine[];
 }

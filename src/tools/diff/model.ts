@@ -283,8 +283,10 @@ export interface UncomparedFile {
   /** The display name of the folder of its role. */
   readonly role: string | undefined;
   readonly hosts: readonly string[];
-  /** True if it was compared for some of the plays or tasks that use it. */
+  /** True if it was compared for some of the plays or tasks that use it, or if it has bumps among other edits. */
   readonly isPartlyCompared?: boolean;
+  /** True for a file of requirements in which only versions change. The review lists those in its place. */
+  readonly hasOnlyBumps?: boolean;
   /** True for a removed variables file that a play still names, without an alternative. */
   readonly isStillNamed?: boolean;
   /** Set if all that is not compared is the order of the keys in these values. */

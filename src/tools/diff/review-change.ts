@@ -56,6 +56,7 @@ import {
   type StandInSettings,
 } from './stand-ins/load-with-stand-ins.js';
 import type { Machine } from './sides/snapshots.js';
+import { findBumps } from './versions/find-bumps.js';
 
 export interface CompareSettings extends LoadOptions, StandInSettings {
   /** Folders of inventories that may use the exports; undefined if not requested. */
@@ -191,7 +192,8 @@ async function compareProjects(
   options: DiffPlayOptions,
 ): Promise<Outcome<Findings>> {
   const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
-  const { diff, notices, uncompared, changed, claims } = value;
+  const { diff, notices, changed, claims } = value;
+  const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
   const secrets =
     options.audience === 'people'
       ? findLabelledVariables(diff.changes, () => listTemplates(sides, changed.all))
@@ -207,6 +209,7 @@ async function compareProjects(
         extent,
         diff,
         uncompared,
+        bumps,
         secrets,
       })
     : {
@@ -221,7 +224,6 @@ async function compareProjects(
   const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
   const comparesPlays = options.takesAll || options.playbooks.length > 0;
   const readsRoles = comparesPlays || options.depth !== 'values' || changed.reachable.length > 0;
-  const ofRoles = readsRoles ? compareSearchPaths(sides) : [];
   const comparison: Comparison = {
     ...diff,
     ...onHosts,
@@ -231,7 +233,8 @@ async function compareProjects(
     notices,
     doubts: [
       ...doubts,
-      ...ofRoles,
+      ...(readsRoles ? compareSearchPaths(sides) : []),
+      ...bumps.map(({ change }): Doubt => ({ kind: 'version-change', ...change })),
       ...lookups.map((name): Doubt => ({ kind: 'own-lookup', name })),
     ],
     idleEdits: [],

@@ -11,6 +11,7 @@ import type { CallChange, TaskNotice } from './task-changes.js';
 import type { Verdict, Weight } from './verdict.js';
 
 export type { InventoryEntry, Verdict };
+export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';
 export type { Action, Cause, SideName, Subject, UncomparedFile } from './model.js';
 
@@ -53,6 +54,8 @@ export interface Review<Changes = ChangesForPeople>
   readonly tasks: readonly ShownTask[];
   readonly taskNotices: readonly ShownNotice[];
   readonly readers: readonly NamedTask[];
+  /** The hosts of `files` and `tasks` that neither inventory has, such as the target of a `delegate_to`. */
+  readonly outsideHosts: readonly string[];
   /** The sides on which values are hidden because the other side has a secret of its own. */
   readonly hiddenSides: readonly SideKey[];
 }

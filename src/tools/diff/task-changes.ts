@@ -39,6 +39,8 @@ export interface CallChange {
   readonly isMissingRole?: boolean | undefined;
   /** True if it stands for a playbook or an include that Ansible refuses on one side. */
   readonly isRefusal?: boolean | undefined;
+  /** The role or collection of which both sides have read one version, although they require different ones. */
+  readonly bumped?: string | undefined;
   /** The tasks that read its result, and so may change too. */
   readonly readers: readonly string[];
   /** True if its whole role starts or stops running, or if it only inherits another keyword. */

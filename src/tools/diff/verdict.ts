@@ -39,6 +39,7 @@ const fixedWeights = {
   'own-lookup': 'caveat',
   'unread-reader': 'caveat',
   'guessed-role': 'remark',
+  'version-change': 'remark',
   'private-source': 'remark',
   'other-file': 'remark',
   'other-playbook': 'remark',

@@ -9,6 +9,7 @@ import type { Review, RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } fr
 import { listEditSections } from './edit-lines.js';
 import { listNamedTasks } from './file-sections.js';
 import { listUncomparedSections } from './uncompared-lines.js';
+import { listVersionSections } from './version-lines.js';
 
 type Kind = ShownDoubt['kind'];
 type DoubtOf<Wanted extends Kind> = Extract<ShownDoubt, { readonly kind: Wanted }>;
@@ -108,11 +109,12 @@ const wordings: { readonly [Each in Kind]: Wording<DoubtOf<Each>> } = {
         ? []
         : listNamedTasks('Other tasks that were edited or read a changed value', tasks),
   },
+  'version-change': { as: 'section', list: listVersionSections },
   'uncompared-file': {
     as: 'section',
     list: (doubts, review) =>
       listUncomparedSections(
-        doubts.map(({ uncompared }) => uncompared),
+        doubts.flatMap(({ uncompared }) => (uncompared.hasOnlyBumps ? [] : uncompared)),
         review,
       ),
   },

@@ -17,6 +17,7 @@ import type {
   ShownTask,
   SideName,
   UncomparedFile,
+  VersionChange,
 } from '../review.js';
 import {
   changeJson,
@@ -94,6 +95,7 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
     ...(depth === 'tasks' ? [listField('tasks', review.tasks.map(withHosts))] : []),
     assumptionsField([review]),
     listField('not_compared', uncompared),
+    ...listVersionFields(selectDoubts(review, 'version-change'), numberOf),
     ...(isPart ? [] : listSharedFields(review)),
     ...(lookups.length === 0 ? [] : [['own_lookups', JSON.stringify(lookups)] as const]),
     listField(
@@ -170,6 +172,7 @@ function fileJson(file: ShownFile, numberOf: SetNumbers): string {
     path,
     status: status.replaceAll(' ', '_'),
     certain: isCertain(file),
+    bumped: file.bumped,
     source,
     ...locate(file, numberOf),
     conditions,
@@ -177,6 +180,25 @@ function fileJson(file: ShownFile, numberOf: SetNumbers): string {
     remarks,
     lines: lines.map(({ sign, text }) => sign + text),
   });
+}
+
+function listVersionFields(changes: readonly VersionChange[], numberOf: SetNumbers): Pairs {
+  const items = changes.map(({ type, name, file, versions, copy, hosts, ...change }) =>
+    JSON.stringify({
+      type,
+      name,
+      file,
+      old: versions.old ?? null,
+      new: versions.new ?? null,
+      other_source: change.hasOtherSource,
+      copy: copy.kind,
+      ...(copy.kind === 'installed' && { installed: copy.version ?? null, fits: copy.fits }),
+      host_count: countHosts(hosts),
+      host_set: numberOf(hosts),
+      more_hosts_possible: change.mayHaveMoreHosts,
+    }),
+  );
+  return items.length === 0 ? [] : [listField('required_versions', items)];
 }
 
 function taskNoticeJson({ name, place, reason }: ShownNotice): string {
@@ -188,6 +210,7 @@ function taskJson(task: ShownTask, numberOf: SetNumbers): string {
   return JSON.stringify({
     status: status.replaceAll(' ', '_'),
     certain: isCertain(task),
+    bumped: task.bumped,
     module,
     name,
     role,

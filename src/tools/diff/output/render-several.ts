@@ -311,5 +311,5 @@ function totalOf({ inventories, rest }: SeveralReviews): string {
     ...(count('not_compared') === 0 ? [] : [`${count('not_compared')} not compared`]),
   ];
   const total = `${counted(inventories.length, 'inventory', 'inventories')}: ${counts.join(', ')}`;
-  return [total, ...countOpen(rest, listUncompared(inventories, rest).length)].join('; ');
+  return [total, ...countOpen(rest, [...withNews(inventories), rest])].join('; ');
 }

@@ -61,11 +61,11 @@ export function listSharedSections(
   ];
 }
 
-/** A group of variables, a task, a file, a notice on a task, or a doubt on a file or task. */
+/** A group of variables, a task, a file, a notice on a task, or a doubt on a file, task or version. */
 type Entry = object;
 
 function isEntry({ kind }: ShownDoubt): boolean {
-  return kind === 'uncompared-file' || kind === 'other-task';
+  return kind === 'uncompared-file' || kind === 'other-task' || kind === 'version-change';
 }
 
 function listEntries({ changes, tasks, files, taskNotices, doubts }: Review): readonly Entry[] {

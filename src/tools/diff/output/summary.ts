@@ -8,6 +8,7 @@ import { summarizeDerived } from './derived-lines.js';
 import { selectDoubts } from './doubt-lines.js';
 import { summarizeFiles } from './file-sections.js';
 import { isCertain, nounOf } from './task-sections.js';
+import { countVersions } from './version-lines.js';
 
 /** The first line takes the first of its forms that is no longer than this. The sections have the rest. */
 const maxLength = 90;
@@ -21,7 +22,7 @@ export function summaryOf(review: Review, sections: readonly DiffSection[]): str
   const inInventory = sections.some(({ count }) => count > 0)
     ? [countChanges(review, sections)]
     : [];
-  const open = countOpen(review, selectDoubts(review, 'uncompared-file').length);
+  const open = countOpen(review, [review]);
   const listForms = review.depth === 'tasks' ? listFormsForTasks : listFormsForValues;
   const ofRoles = countMovedRoles(review);
   // Ansible may fail now, so "no task changes" would mislead.
@@ -131,10 +132,21 @@ export function noDifferences({ restsOnAssumption }: Verdict): string {
   return restsOnAssumption ? 'no differences in what could be read' : 'no differences';
 }
 
-/** What is left for the reader to check: `files` changed files that are not compared, and the unexplained edits. */
-export function countOpen(review: ShownRemainder, files: number): readonly string[] {
+/** What is left for the reader to check: the versions and files that `parts` have not compared, and the unexplained edits. */
+export function countOpen(
+  review: ShownRemainder,
+  parts: readonly ShownRemainder[],
+): readonly string[] {
+  const all = { doubts: parts.flatMap(({ doubts }) => doubts) };
+  const versions = selectDoubts(all, 'version-change').filter(({ isCompared }) => !isCompared);
+  const { size: files } = new Set(
+    selectDoubts(all, 'uncompared-file').flatMap(({ uncompared }) =>
+      uncompared.hasOnlyBumps ? [] : uncompared.file,
+    ),
+  );
   const { length: edits } = selectDoubts(review, 'unexplained-edit');
   return [
+    ...countVersions(versions),
     ...(files === 0 ? [] : [`${counted(files, 'changed file')} not compared`]),
     ...(edits === 0 ? [] : [`${counted(edits, 'edit is', 'edits are')} not accounted for`]),
   ];
@@ -197,17 +209,30 @@ function countBriefly(entries: Entries): string {
   return `${joinWithAnd(counts)} affected${failing === 0 ? '' : `, ${counted(failing, 'fails', 'fail')}`}`;
 }
 
-/** Such as "3 of 48 hosts, possibly 2 more". */
-function countHosts({ tasks, files, hosts }: Review): string {
+/** Such as "3 of 48 hosts, possibly 2 more". The hosts that the inventory lacks are counted apart. */
+function countHosts({ tasks, files, hosts, outsideHosts }: Review): string {
   const all = [...tasks, ...files];
-  const certain = new Set(all.flatMap((one) => (isCertain(one) ? one.hosts : []))).size;
-  const possible = new Set(all.flatMap((one) => one.hosts)).size - certain;
+  const outside = new Set(outsideHosts);
+  const count = (entries: typeof all): number =>
+    new Set(entries.flatMap((entry) => entry.hosts).filter((host) => !outside.has(host))).size;
+  const certain = count(all.filter(isCertain));
+  const possible = count(all) - certain;
   const total = counted(Math.max(hosts.old, hosts.new, certain + possible), 'host');
   const reached =
     certain === 0
       ? `possibly ${possible} of ${total}`
       : `${certain} of ${total}${possible === 0 ? '' : `, possibly ${possible} more`}`;
-  return certain + possible === 0 ? 'no host of this inventory' : reached;
+  if (outside.size === 0) return certain + possible === 0 ? 'no host of this inventory' : reached;
+  const isSure = all.some(
+    (entry) => isCertain(entry) && entry.hosts.some((host) => outside.has(host)),
+  );
+  const others = `${isSure ? '' : 'possibly '}${describeOutside(outsideHosts)}`;
+  return certain + possible === 0 ? others : `${reached}, and ${others}`;
+}
+
+function describeOutside(hosts: readonly string[]): string {
+  const isLocal = hosts.every((host) => host === 'localhost');
+  return isLocal ? 'localhost' : `${counted(hosts.length, 'host')} outside the inventory`;
 }
 
 const statuses = [

@@ -70,7 +70,7 @@ function fileBlocks(files: readonly UncomparedFile[]): readonly Block[] {
 }
 
 /** `localhost` counts apart, because the inventory need not have it. */
-function describeReached(hosts: readonly string[]): string {
+export function describeReached(hosts: readonly string[]): string {
   const others = hosts.filter((host) => host !== 'localhost');
   if (others.length === 0) return hosts.length === 0 ? 'no host' : 'localhost';
   const local = others.length < hosts.length ? 'localhost and ' : '';
@@ -81,6 +81,7 @@ function remarkOn(file: UncomparedFile): string {
   const { action, kind, reordered, isPartlyCompared, isStillNamed } = file;
   if (reordered !== undefined) return ` (the order of keys in ${listSome(reordered)})`;
   if (isStillNamed) return ' (removed, but a play may still need it)';
+  if (isPartlyCompared && kind === 'settings') return ' (edits other than those versions)';
   if (isPartlyCompared)
     return ` (compared only for ${kind === 'content' ? 'some tasks' : 'other plays'})`;
   return action === 'changed' ? '' : ` (${action})`;

@@ -2,6 +2,7 @@
  * The door between a comparison and the printers. It hides the secrets that an audience may not see, and leaves only
  * plain data. The other files of this room hold all rules on what `diff` hides.
  */
+import { isStandInName } from '../../../base/text/stand-in-names.js';
 import { createAllowance, type Allowance } from '../derived/allowance.js';
 import type { Audience, Comparison, InventoryEntry, Remainder } from '../comparison.js';
 import type { Change } from '../model.js';
@@ -60,7 +61,15 @@ export function publish<Reader extends Audience>(
     tasks: tasks.map(withPlace),
     taskNotices: taskNotices.map(withPlace),
     readers: readers.map(withPlace),
+    outsideHosts: listOutsideHosts(comparison),
   };
+}
+
+function listOutsideHosts({ sides, files, tasks }: Comparison): readonly string[] {
+  const hosts = new Set([...tasks, ...files].flatMap((entry) => entry.hosts));
+  for (const { resolved } of [sides.old, sides.new])
+    for (const { host } of resolved.hosts) hosts.delete(host.name);
+  return [...hosts].filter((host) => !isStandInName(host));
 }
 
 /** The inventories share one output, so a variable that is a secret in one of them is hidden in all. */

@@ -35,7 +35,7 @@ export function foldStandIns(
     ...(change.possibleHosts && { possibleHosts: fold(change.possibleHosts) }),
   });
   const foldDoubt = (doubt: Doubt): Doubt => {
-    if (doubt.kind === 'other-task') return foldEntry(doubt);
+    if (doubt.kind === 'other-task' || doubt.kind === 'version-change') return foldEntry(doubt);
     return doubt.kind === 'uncompared-file'
       ? { ...doubt, uncompared: foldEntry(doubt.uncompared) }
       : doubt;

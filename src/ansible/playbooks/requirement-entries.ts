@@ -1,0 +1,80 @@
+/** Reads the entries of a `requirements.yml`, in the forms that `ansible-galaxy` accepts. */
+import { posix } from 'node:path';
+import { oncePerObject } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { itemsOf, textOf } from './fields.js';
+
+export interface Requirement {
+  readonly type: 'role' | 'collection';
+  /** The name under which it is installed. A collection from Git gets that of its repository, which may be another. */
+  readonly name: string;
+  /** A version, range, branch or commit. Undefined if any will do. */
+  readonly version: string | undefined;
+  /** Where it comes from. It may hold a token, so it is only compared, and never printed. */
+  readonly source: string;
+  readonly node: Node;
+}
+
+/** The keys of an entry that a `Requirement` stands for. */
+export const requirementKeys: ReadonlySet<string> = new Set([
+  'name',
+  'role',
+  'src',
+  'source',
+  'version',
+]);
+
+/** A file that is a list has only roles. */
+export const readRequirements = oncePerObject((root: Node): readonly Requirement[] => {
+  const roles = itemsOf(root.kind === 'map' ? nodeAt(root, 'roles') : root);
+  const collections = root.kind === 'map' ? itemsOf(nodeAt(root, 'collections')) : [];
+  return [...roles.map(readRole), ...collections.map(readCollection)];
+});
+
+function readRole(node: Node): Requirement {
+  const named = nodeAt(node, 'name') ?? nodeAt(node, 'role');
+  const [source = '', version = ''] = splitEntry(nodeAt(node, 'src') ?? named ?? node);
+  const [written = '', , alias] = splitEntry(named ?? nodeAt(node, 'src') ?? node);
+  const name = alias ?? nameOfRepository(written);
+  return { type: 'role', name, version: readVersion(node) ?? (version || undefined), source, node };
+}
+
+function readCollection(node: Node): Requirement {
+  const server = nodeAt(node, 'source');
+  const [written = '', revision] = splitEntry(nodeAt(node, 'name') ?? server ?? node);
+  const [location = ''] = splitEntry(server);
+  const name = nameOfRepository(written);
+  // Such as `acme-web-1.2.0.tar.gz` and `acme.web:1.2.0`.
+  const [, namespace, shortName, inName] = /^(\w+)[-.](\w+)[-:]([<>=!]*\d.*)$/.exec(name) ?? [];
+  const versionInName = [inName, revision].filter(Boolean).join(',');
+  return {
+    type: 'collection',
+    name: inName === undefined ? name : `${namespace}.${shortName}`,
+    version: readVersion(node) ?? (versionInName || undefined),
+    source: `${location} ${inName === undefined ? written : written.replaceAll(inName, '')}`,
+    node,
+  };
+}
+
+/** Splits `SOURCE,VERSION,NAME`. The credentials of a URL are dropped first, since they may have commas too. */
+function splitEntry(node: Node | undefined): readonly string[] {
+  const text = textOf(node) ?? '';
+  const scheme = text.indexOf('://');
+  const at = text.lastIndexOf('@');
+  const bare = scheme >= 0 && at > scheme ? text.slice(0, scheme + 3) + text.slice(at + 1) : text;
+  return bare.split(',').map((part) => part.trim());
+}
+
+/** Such as `web` for `https://example.org/acme/web.git`. A name from Galaxy stays as it is. */
+export function nameOfRepository(source: string): string {
+  return posix.basename(source.replace(/[?#].*/s, '')).replace(/\.(?:git|tar\.gz)$/, '');
+}
+
+/** The key `version` of a map. YAML reads `1.10` as a number, which is returned as it is written. */
+export function readVersion(map: Node | undefined): string | undefined {
+  const node = nodeAt(map, 'version');
+  if (node === undefined || node.kind === 'null') return undefined;
+  const text = (textOf(node) ?? node.source.text.slice(node.start, node.end)).trim();
+  return text === '' || text === '*' ? undefined : text;
+}

@@ -1,0 +1,34 @@
+/** What a change does to the required versions of roles and collections. All text in it may be published. */
+import type { Both } from './both.js';
+
+export interface VersionChange {
+  readonly type: 'role' | 'collection';
+  readonly name: string;
+  /** The display name of the file of requirements. */
+  readonly file: string;
+  /** Undefined on a side that accepts any version. */
+  readonly versions: Both<string | undefined>;
+  /** True if it comes from another URL or server. */
+  readonly hasOtherSource: boolean;
+  /** The hosts of the plays that use it. */
+  readonly hosts: readonly string[];
+  /** True if other hosts may use it too, as through the short name of a module. */
+  readonly mayHaveMoreHosts: boolean;
+  readonly copy: ReadCopy;
+  /** True if the comparison has seen both versions, because the change edits a copy in the project. */
+  readonly isCompared: boolean;
+}
+
+/** The copy of a role or collection that the comparison has read. */
+export type ReadCopy =
+  /** Both sides have read the same one, from outside Git. `fits` names the sides that ask for its version. */
+  | {
+      readonly kind: 'installed';
+      readonly version: string | undefined;
+      readonly fits: 'old' | 'new' | 'both' | 'neither' | 'unknown';
+    }
+  /** It is part of the project, so each side has read its own. */
+  | { readonly kind: 'tracked' }
+  | { readonly kind: 'missing' }
+  /** The entry names a repository, and it is not known which collection that holds. */
+  | { readonly kind: 'unknown' };
