@@ -24,6 +24,9 @@ inputs:
   extra-vars:
     description: the values of -e for lint and the comment, one on each line, as KEY=VALUE, JSON, YAML or @FILE
     default: ""
+  requirements:
+    description: files such as requirements.yml, one on each line, or auto for those in Git; their roles and collections are installed to be read, and never run
+    default: ""
   checks:
     description: any of validate, lint, format and doctor, separated by spaces
     default: validate
@@ -79,6 +82,7 @@ runs:
         INPUT_TASKS: ${{ inputs.tasks }}
         INPUT_WITHOUT_HOSTS: ${{ inputs.without-hosts }}
         INPUT_EXTRA_VARS: ${{ inputs.extra-vars }}
+        INPUT_REQUIREMENTS: ${{ inputs.requirements }}
         INPUT_CHECKS: ${{ inputs.checks }}
         INPUT_STRICT: ${{ inputs.strict }}
         INPUT_BASE: ${{ inputs.base }}

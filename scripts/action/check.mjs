@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { files, findFormats, input, isOrdinary } from './inputs.mjs';
+import { installRequirements } from './install-requirements.mjs';
 import { withoutPrivate } from './public-sarif.mjs';
 import { reviewOf, updateComment } from './review-comment.mjs';
 
@@ -55,6 +56,12 @@ const flagsByCheck = new Map([
 
 if (!['', 'true', 'false'].includes(input('FILES')))
   log('warning', '`files` must be true or false; to name inventories, use `file`');
+if (input('REQUIREMENTS') !== '')
+  env.INVENTORY_SCRIPT_GALAXY_DIR = installRequirements(
+    input('REQUIREMENTS'),
+    findTarget(),
+    (message) => log('warning', message),
+  );
 const { range, selectsAffected = false } = findChange() ?? {};
 const checks = input('CHECKS')
   .split(/[\s,]+/)
@@ -128,12 +135,16 @@ function writeSarif(path) {
   }
 }
 
-/** Returns the Git range `BASE...HEAD`, if it is known, and whether only the inventories that it affects are checked. */
-function findChange() {
-  const target = isGithub
+/** The revision that a pull or merge request is to be merged into. */
+function findTarget() {
+  return isGithub
     ? env.GITHUB_BASE_REF && `origin/${env.GITHUB_BASE_REF}`
     : env.CI_MERGE_REQUEST_TARGET_BRANCH_SHA || env.CI_MERGE_REQUEST_DIFF_BASE_SHA;
-  const base = input('BASE') || target;
+}
+
+/** Returns the Git range `BASE...HEAD`, if it is known, and whether only the inventories that it affects are checked. */
+function findChange() {
+  const base = input('BASE') || findTarget();
   if (!base || base === 'none') return undefined;
   if (lacksPullRequest(base)) {
     log(

@@ -1,6 +1,9 @@
-/** Exits with 0 if any environment needs ansible-core, so that a job installs it only then. */
+/** Exits with 0 if any environment or the requirements need ansible-core, so that a job installs it only then. */
 import { findFormats, input } from './inputs.mjs';
+import { listRequirements } from './install-requirements.mjs';
 
 const { hasTyped, needsAnsible } = await findFormats();
+const needsGalaxy = listRequirements(input('REQUIREMENTS')).length > 0;
 // Without any inventory, Ansible reads the stand-ins for the comment.
-process.exitCode = needsAnsible || (!hasTyped && input('COMMENT') === 'true') ? 0 : 1;
+process.exitCode =
+  needsAnsible || needsGalaxy || (!hasTyped && input('COMMENT') === 'true') ? 0 : 1;

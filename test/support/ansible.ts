@@ -143,6 +143,7 @@ function writePrograms(ansible: core.Ansible): string {
   for (const program of [
     'ansible',
     'ansible-config',
+    'ansible-galaxy',
     'ansible-inventory',
     'ansible-playbook',
     'ansible-vault',

@@ -1,5 +1,5 @@
 /** Where the collections of a playbook are: installed, beside it, the very repository that holds it, or among Ansible's Python packages. */
-import { dirname, join, sep } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
@@ -18,10 +18,20 @@ export function oncePerFolder<T>(
   return (system, folder) => bySystem(system)(folder);
 }
 
+/** Where a CI job has installed the requirements. It is searched after Ansible's own folders, and Ansible never sees it. */
+export function listGalaxyFolders(
+  system: System,
+  kind: 'roles' | 'collections',
+): readonly string[] {
+  const home = system.env.INVENTORY_SCRIPT_GALAXY_DIR;
+  return home ? [resolve(system.cwd, home, kind)] : [];
+}
+
 export const listCollectionFolders = oncePerFolder((system, { path, config, run }) =>
   [
     ...[run?.start ?? [], path].flat().map((folder) => join(folder, 'collections')),
     ...listCollectionsPaths(system, config),
+    ...listGalaxyFolders(system, 'collections'),
   ].map((folder) => join(folder, 'ansible_collections')),
 );
 

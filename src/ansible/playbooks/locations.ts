@@ -19,7 +19,12 @@ import {
 } from '../../formats/ansible-config/read-config.js';
 import type { Files } from '../files/files.js';
 import { listPackageFolders } from '../plugin-setup/python-packages.js';
-import { findCollection, listSourceCollections, oncePerFolder } from './collections.js';
+import {
+  findCollection,
+  listGalaxyFolders,
+  listSourceCollections,
+  oncePerFolder,
+} from './collections.js';
 import type { PlaybookFolder, Role } from './model.js';
 import type { ProjectFiles } from './project-files.js';
 
@@ -78,9 +83,11 @@ export function listRolesPaths(system: System, config: AnsibleConfig): readonly 
 
 /** The folders that hold nothing but roles, in Ansible's order. */
 export const listRoleFolders = oncePerFolder((system, { path, config }) =>
-  [join(path, 'roles'), ...listRolesPaths(system, config)].filter(
-    (folder) => system.kindOf(folder) === 'folder',
-  ),
+  [
+    join(path, 'roles'),
+    ...listRolesPaths(system, config),
+    ...listGalaxyFolders(system, 'roles'),
+  ].filter((folder) => system.kindOf(folder) === 'folder'),
 );
 
 /** The project's `roles_path` can name any folder, such as `/`, whose subfolders are not roles. */

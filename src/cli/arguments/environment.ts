@@ -3,7 +3,7 @@
 interface Variable {
   readonly name: string;
   readonly description: string;
-  /** True if only tests set it. The reference describes it, but the help does not. */
+  /** True if only tests or our CI jobs set it. The reference describes it, but the help does not. */
   readonly isInternal?: true;
 }
 
@@ -29,6 +29,12 @@ export const environment: readonly Variable[] = [
     name: 'INVENTORY_SCRIPT_CACHE_DIR',
     description:
       'the cache folder; defaults to inventory-script in XDG_CACHE_HOME, or else in ~/.cache',
+  },
+  {
+    name: 'INVENTORY_SCRIPT_GALAXY_DIR',
+    description:
+      "a folder with roles/ and collections/, which are read if Ansible's search paths lack them; the CI jobs set it",
+    isInternal: true,
   },
   {
     name: 'INVENTORY_SCRIPT_DEBUG',
