@@ -65,6 +65,13 @@ export const diffCommand = defineCommand({
       description:
         'show all that the change does: the tasks and files of each host, in every playbook or those of --playbook',
     },
+    'fail-on': {
+      kind: 'choice',
+      value: 'WHAT',
+      description:
+        'what gives the exit code 1; failure needs --tasks, and means that a playbook, task or file newly and certainly fails',
+      choices: ['difference', 'failure'],
+    },
     'without-hosts': {
       kind: 'switch',
       description:
@@ -88,6 +95,7 @@ export const diffCommand = defineCommand({
   examples: [
     'inventory-script diff main...HEAD',
     'inventory-script diff main...HEAD --tasks',
+    'inventory-script diff main...HEAD --tasks --fail-on failure',
     'inventory-script diff main...HEAD --playbook site.yml',
     'inventory-script diff --recursive main...HEAD --tasks --markdown',
   ],
@@ -100,6 +108,9 @@ export const diffCommand = defineCommand({
     const takesAll = options['all-playbooks'];
     if (takesAll && options.playbook.length > 0)
       throw new Misuse('--all-playbooks cannot be combined with --playbook');
+    const isGate = options['fail-on'] === 'failure';
+    if (isGate && !options.tasks)
+      throw new Misuse('--fail-on failure needs --tasks, which finds the failures');
     const open = readOpenOptions(context.system, options);
     const onlyFiles = options.files ? 'files' : 'values';
     const settings: DiffOptions = {
@@ -116,6 +127,7 @@ export const diffCommand = defineCommand({
       play: {
         ...readPlayFlags(context.system, options),
         takesAll,
+        isGate,
         depth: options.tasks ? 'tasks' : onlyFiles,
         audience: format === 'json' ? 'programs' : 'people',
       },

@@ -1,7 +1,7 @@
 /**
  * `diff [OLD] [NEW]`: compares what Ansible receives from two inventories, or two revisions of one.
  * The exit code is 0 if there are no changes, 1 if there are, and 2 if the comparison failed, e.g.
- * because one side has errors.
+ * because one side has errors. With `--fail-on failure`, only a new failure gives 1.
  * Loads late: only `diff` needs it.
  */
 import { openAnalysis } from '../../ansible/analysis/analysis.js';
@@ -38,6 +38,8 @@ import { chooseSides } from './choose-sides.js';
 import { diffSeveral } from './diff-several.js';
 import { noteOtherEnvironments } from './note-other-environments.js';
 import { noteIgnoredPassword, sideMessages } from './side-messages.js';
+import { withGates } from '../../tools/diff/gate.js';
+import { exitCodeOf } from '../../tools/diff/verdict.js';
 
 export async function runDiff(system: System, request: DiffRequest): Promise<CommandResult> {
   const machine = { system, analysis: openAnalysis(system) };
@@ -92,14 +94,14 @@ function printReview(
   const { format, isUnfolded, play } = options;
   if (format === 'json') {
     const data = review(system, compared, play, 'programs');
-    return { exitCode: data.verdict.exitCode, stdout: renderDiffJson(data) };
+    return { exitCode: exitCodeOf(data.verdict), stdout: renderDiffJson(data) };
   }
   const shown = review(system, compared, play, 'people');
   const stdout =
     format === 'text'
       ? renderDiffText(shown, painter(system, colour), isUnfolded)
       : renderDiffMarkdown(shown, { command: textCommandLine(options), isUnfolded });
-  return { exitCode: shown.verdict.exitCode, stdout };
+  return { exitCode: exitCodeOf(shown.verdict), stdout };
 }
 
 function noteMissing(system: System, { missing }: Origins): string {
@@ -122,22 +124,23 @@ async function runSeveral(
   if (!compared.ok) return refuse(system, request, compared.error);
   const { inventories, rest, stderr } = compared.value;
   const { format, isUnfolded } = options;
+  const judge: typeof withGates = (reviews) => (options.play.isGate ? withGates(reviews) : reviews);
   if (format === 'json') {
-    const data = publishSeveral(inventories, rest, 'programs');
+    const data = judge(publishSeveral(inventories, rest, 'programs'));
     return {
-      exitCode: data.exitCode,
+      exitCode: exitCodeOf(data),
       exitCodeOnWriteError: 2,
       stdout: renderSeveralJson(data),
       stderr,
     };
   }
-  const shown = publishSeveral(inventories, rest, 'people');
+  const shown = judge(publishSeveral(inventories, rest, 'people'));
   const layout = { isUnfolded, sharesEntries: isImplied };
   const stdout =
     format === 'text'
       ? renderSeveralText(shown, painter(system, colour), layout)
       : renderSeveralMarkdown(shown, textCommandLine(options), layout);
-  return { exitCode: shown.exitCode, exitCodeOnWriteError: 2, stdout, stderr };
+  return { exitCode: exitCodeOf(shown), exitCodeOnWriteError: 2, stdout, stderr };
 }
 
 /** Builds the command line that prints the same comparison in text format. */
@@ -155,6 +158,7 @@ function textCommandLine(options: DiffOptions): string {
     ...(options.standIns === 'accepted' ? ['--without-hosts'] : []),
     ...(play.takesAll ? ['--all-playbooks'] : []),
     ...(play.depth === 'values' ? [] : [`--${play.depth}`]),
+    ...(play.isGate ? ['--fail-on', 'failure'] : []),
     ...play.playbooks.flatMap((playbook) => ['--playbook', shellWord(playbook)]),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];

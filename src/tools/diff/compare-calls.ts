@@ -40,6 +40,8 @@ import { listRefusedChanges } from './tasks/refused-changes.js';
 import { describeSkippedTasks } from './tasks/skipped-tasks.js';
 import { doubtBumped } from './versions/doubt-entries.js';
 import type { Bump } from './versions/find-bumps.js';
+import { listLoadFailures } from './failures/load-failures.js';
+import { markFailures } from './failures/mark-failures.js';
 
 export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   /** The changes of the inventory and of the plays' variables. */
@@ -53,11 +55,13 @@ export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   readonly bumps: readonly Bump[];
   /** False to evaluate every call. The output is the same. */
   readonly skips: boolean;
+  /** True for `--fail-on failure`. */
+  readonly isGate: boolean;
 }
 
 export interface CallFindings extends Pick<
   Comparison,
-  'files' | 'tasks' | 'taskNotices' | 'readers' | 'doubts' | 'secrets'
+  'files' | 'tasks' | 'loadFailures' | 'taskNotices' | 'readers' | 'doubts' | 'secrets'
 > {
   /** Set with `--tasks`. */
   readonly evidence: Evidence | undefined;
@@ -88,6 +92,7 @@ function findReaders(
   return {
     files: [],
     tasks: [],
+    loadFailures: [],
     taskNotices: [],
     readers,
     doubts: doubtUncompared(uncompared),
@@ -139,10 +144,12 @@ function findFilesAndTasks(
     hasTasks ? listUnreadChanges(sides, edits, compared) : [],
   ].flat();
   const others = [...listOtherTasks(sides, differences, showPath), ...listLeftOut(sides, compared)];
-  const entries = doubtBumped({ files, tasks }, differences, request.bumps);
+  const marked = markFailures(sides, { files, tasks }, compared.failing, request.isGate);
+  const entries = doubtBumped(hasTasks ? marked : { ...marked, tasks }, differences, request.bumps);
   return {
     files: nameGuests(entries.files, differences),
     tasks: nameGuests(entries.tasks, differences),
+    loadFailures: hasTasks ? listLoadFailures(sides, edits, differences) : [],
     taskNotices: skipped ? [...listTaskNotices(compared), ...skipped.notices] : [],
     readers: [],
     doubts: listDoubts(sides, { request, edits, compared }, others, tasks),
@@ -153,7 +160,7 @@ function findFilesAndTasks(
         ...request,
         edits,
         compared,
-        entries: { files, tasks },
+        entries: marked,
         doubtful: skipped.doubtful,
         refused: refused?.files ?? [],
       }),

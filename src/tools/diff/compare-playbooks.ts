@@ -40,6 +40,8 @@ export interface DiffPlayOptions extends PlaybookOptions {
   readonly takesAll: boolean;
   readonly depth: Depth;
   readonly audience: Audience;
+  /** True for `--fail-on failure`. */
+  readonly isGate?: boolean;
 }
 
 export interface ComparedPlaybooks extends PlaybookFindings {

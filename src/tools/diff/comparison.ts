@@ -5,7 +5,7 @@ import type { Both } from './both.js';
 import type { FileChange, TaskChange } from './file-changes.js';
 import type { Change, Diff, OtherFile, SideName, UncomparedFile } from './model.js';
 import type { SecretPath } from './secret-paths.js';
-import type { CallChange, TaskNotice } from './task-changes.js';
+import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
 import type { VersionChange } from './version-changes.js';
 
 /** Text and Markdown are for people, and tend to be published. JSON is for programs, and has unencrypted secrets. */
@@ -30,6 +30,7 @@ export interface Comparison extends Diff, Remainder {
   readonly notices: readonly Change[];
   readonly files: readonly FileChange[];
   readonly tasks: readonly CallChange[];
+  readonly loadFailures: readonly LoadFailure[];
   readonly taskNotices: readonly TaskNotice[];
   /** Without `--files`: what changes on the hosts that only read other hosts. */
   readonly readers: readonly TaskChange[];
@@ -120,6 +121,7 @@ export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
     notices: [],
     files: [],
     tasks: [],
+    loadFailures: [],
     taskNotices: [],
     readers: [],
     doubts: [],

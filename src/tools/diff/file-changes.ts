@@ -19,6 +19,8 @@ export interface FileChange {
   readonly guards: readonly string[];
   /** Set if it fails because a name is not defined. */
   readonly missingName?: MissingName | undefined;
+  /** With the status `fails`: true if it does so newly and certainly, or has lost a name. */
+  readonly isNewFailure?: boolean | undefined;
   readonly notifies: readonly string[];
   /** Such as "mode 0644 → 0600". */
   readonly remarks: readonly string[];

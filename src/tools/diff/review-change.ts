@@ -58,6 +58,7 @@ import {
 } from './stand-ins/load-with-stand-ins.js';
 import type { Machine } from './sides/snapshots.js';
 import { findBumps } from './versions/find-bumps.js';
+import { withGate } from './gate.js';
 
 export interface CompareSettings extends LoadOptions, StandInSettings {
   /** Folders of inventories that may use the exports; undefined if not requested. */
@@ -211,6 +212,7 @@ async function compareProjects(
         changes: [...listed.changes, ...listed.reordered],
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         extent,
+        isGate: options.isGate === true,
         diff,
         uncompared,
         bumps,
@@ -219,6 +221,7 @@ async function compareProjects(
     : {
         files: [],
         tasks: [],
+        loadFailures: [],
         taskNotices: [],
         readers: [],
         doubts: doubtUncompared(uncompared),
@@ -250,12 +253,16 @@ async function compareProjects(
 export function review<Reader extends Audience>(
   system: System,
   compared: NonNullable<ComparedSides['compared']>,
-  { depth }: DiffPlayOptions,
+  { depth, isGate }: DiffPlayOptions,
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
   const { comparison, hosts } = compared;
   const { doubts, idleEdits } = accountForChange(system, [compared], depth, hosts);
-  return publish({ ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits }, audience);
+  const shown = publish(
+    { ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits },
+    audience,
+  );
+  return isGate ? withGate(shown) : shown;
 }
 
 /** With `--without-hosts`, no source runs, even if it gets no stand-ins. Without such a source, nothing changes. */

@@ -7,7 +7,7 @@ import type { Both } from './both.js';
 import type { Depth, Doubt, Edit, InventoryEntry } from './comparison.js';
 import type { FileChange, TaskChange } from './file-changes.js';
 import type { Cause, Change, Diff, SideKey, SideName } from './model.js';
-import type { CallChange, TaskNotice } from './task-changes.js';
+import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
 import type { Verdict, Weight } from './verdict.js';
 
 export type { InventoryEntry, Verdict };
@@ -52,6 +52,7 @@ export interface Review<Changes = ChangesForPeople>
   readonly changes: Changes;
   readonly files: readonly ShownFile[];
   readonly tasks: readonly ShownTask[];
+  readonly loadFailures: readonly Placed<LoadFailure>[];
   readonly taskNotices: readonly ShownNotice[];
   readonly readers: readonly NamedTask[];
   /** The hosts of `files` and `tasks` that neither inventory has, such as the target of a `delegate_to`. */
@@ -198,4 +199,5 @@ export interface SeveralReviews<Changes = ChangesForPeople> {
   readonly inventories: readonly InventoryEntry<Review<Changes>>[];
   readonly rest: ShownRemainder;
   readonly exitCode: 0 | 1 | 2;
+  readonly gate?: Verdict['gate'];
 }

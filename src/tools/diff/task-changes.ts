@@ -39,6 +39,8 @@ export interface CallChange {
   readonly settings?: readonly ChangeLine[] | undefined;
   /** Set if it fails because a name is not defined. */
   readonly missingName?: MissingName | undefined;
+  /** With the status `fails`: true if it does so newly and certainly, or has lost a name. */
+  readonly isNewFailure?: boolean | undefined;
   /** Set if it has the tag `never`. */
   readonly onlyWith?: readonly string[] | undefined;
   readonly notifies: readonly string[];
@@ -69,6 +71,18 @@ export interface MissingName {
   readonly loss?: string | undefined;
   /** True if neither side defines it and the play asks for it, so that it is no failure. */
   readonly isExpected: boolean;
+}
+
+/** A file that can no longer be parsed, or a file or role that a play needs and no longer finds. */
+export interface LoadFailure {
+  /** The file or role. Other entries that say that it was not read have the same name. */
+  readonly name: string;
+  /** The error, or what names the missing part. */
+  readonly span: Span;
+  /** Such as "`site.yml` has an error in line 3 (syntax/invalid)". */
+  readonly reason: string;
+  /** Empty if they are not known. */
+  readonly hosts: readonly string[];
 }
 
 /** The part of an entry that says what happens to the task. */

@@ -2,6 +2,8 @@
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Comparison, Doubt, InventoryEntry, Remainder } from './comparison.js';
 import type { UncomparedFile } from './model.js';
+import type { FileChange } from './file-changes.js';
+import type { CallChange } from './task-changes.js';
 
 /**
  * What a doubt does to the verdict, from most to least:
@@ -141,4 +143,24 @@ export function judgeSeveral(
       : 0;
   });
   return ([2, 1] as const).find((code) => codes.includes(code)) ?? judgeRemainder(rest).exitCode;
+}
+
+/** Whether a task or file fails the gate of `--fail-on failure`. So does each of the `loadFailures` of a review. */
+export function isNewFailure(
+  entry: Pick<CallChange | FileChange, 'status' | 'isNewFailure'>,
+): boolean {
+  return entry.status === 'fails' && entry.isNewFailure === true;
+}
+
+/** Whether a doubt fails that gate. */
+export function isFailingDoubt<Shown extends Pick<Doubt, 'kind'>>(
+  doubt: Shown,
+): doubt is Shown & { readonly kind: 'lost-role' } {
+  return doubt.kind === 'lost-role';
+}
+
+/** The exit code of the process, for one inventory or several. */
+export function exitCodeOf({ exitCode, gate }: Pick<Verdict, 'exitCode' | 'gate'>): 0 | 1 | 2 {
+  if (gate === undefined || exitCode === 2) return exitCode;
+  return gate === 'fails' ? 1 : 0;
 }

@@ -57,6 +57,8 @@ export interface FileFailure {
   readonly isSafeToShow: boolean;
   /** The variable that is not defined. */
   readonly subject: string | undefined;
+  /** The variable or attribute that the filter `mandatory` has found undefined. */
+  readonly missingName?: string;
   /** The file, and the offset in its text. */
   readonly place: (NamedText & { readonly offset: number }) | undefined;
 }
@@ -261,9 +263,9 @@ function orFailure<T>(run: Run, action: () => T): T | FileFailure {
   } catch (error) {
     if (!(error instanceof JinjaError)) throw error;
     run.depth = depth;
-    const { kind, message, isSafeToShow, subject, span } = error;
+    const { kind, message, isSafeToShow, subject, span, missingName } = error;
     const file = failedFiles.get(error);
     const place = file && { ...file, offset: span?.start ?? 0 };
-    return { kind, message, isSafeToShow, subject, place };
+    return { kind, message, isSafeToShow, subject, place, ...(missingName && { missingName }) };
   }
 }

@@ -16,7 +16,12 @@ import { unknownFor } from '../../templates/convert-value.js';
 import { isCommonFact } from '../../templates/run-time-names.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { listLeaves, openArguments, segmentsOf, isOn } from '../host-files/arguments.js';
-import { describeFailure, nameOf, type Renderer } from '../host-files/contents.js';
+import {
+  describeFailure,
+  keepWrittenNames,
+  nameOf,
+  type Renderer,
+} from '../host-files/contents.js';
 import type { Inputs, OpenCondition, FileWrite } from '../host-files/model.js';
 import { readItems, type Items } from '../host-files/read-items.js';
 import {
@@ -33,6 +38,7 @@ import { listNamedInputs } from './named-files.js';
 import { findRefusedWhen, refuseSkipped, toFailure } from './refused-conditions.js';
 import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
 import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
+import type { FileFailure } from '../../../inventory/expr/template-files.js';
 
 export interface CallOptions {
   /** Only these files are rendered. */
@@ -212,18 +218,42 @@ function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly
   const isSilent = onlySteers(job) && refusal === undefined;
   if (isSilent && !isCertain && !isWorthTrying(job, pass, conditions)) return [];
   const call = makeCall(job, { scope, locals, conditions, loopFailure }, refusal);
-  const failure = isCertain ? (early ?? loopFailure) : call.failure;
+  const cause = isCertain ? (early ?? items.failure) : undefined;
+  const failure = cause ? describeFailure(renderer, cause) : call.failure;
   if (isSilent && failure === undefined) return [];
-  const certain = { conditions: [], failingCode: findFailingCode(early, open, items) };
+  const certain = {
+    conditions: [],
+    failingCode: findFailingCode(early, open, items),
+    missingNames: listMissingNames(job, listSubjects(cause), []),
+  };
   return [
     { ...call, failure, ...(isCertain && certain), notes: [...notes, ...call.notes] },
     ...listUnrendered(call),
   ];
 }
 
+function listSubjects(failure: FileFailure | undefined): readonly string[] {
+  const name = failure?.subject ?? failure?.missingName;
+  return name === undefined ? [] : [name];
+}
+
+/** The variables among the names and keys that a task or its files lack. */
+function listMissingNames(
+  { renderer, step }: Job,
+  ofTask: readonly string[],
+  files: readonly FileWrite[],
+): readonly string[] {
+  const ofFiles = files.flatMap(({ content }) =>
+    content.kind === 'fails' ? (content.missingNames ?? []) : [],
+  );
+  return [...keepWrittenNames(renderer, ofTask, step.node.source.text), ...ofFiles].filter((name) =>
+    renderer.scopes.unsetAt(step).has(name),
+  );
+}
+
 /** The first open condition if that fails, as `early` says, and else the loop. */
 function findFailingCode(
-  early: string | undefined,
+  early: FileFailure | undefined,
   open: readonly Doubt[],
   items: Items,
 ): string | undefined {
@@ -257,16 +287,14 @@ function findFailingCondition(
   { renderer, step }: Job,
   scope: TemplateScope,
   open: readonly Doubt[],
-): string | undefined {
+): FileFailure | undefined {
   const first = open.every(({ when }) => when?.step === step) ? open[0]?.when : undefined;
   if (first === undefined) return undefined;
   const expression = parseWhen(first.node);
   if (expression === undefined) return findSyntaxError(renderer, scope, first.node);
   const result = renderer.engine.capture(scope, expression);
   const place = { name: '', text: expression.text, offset: 0 };
-  return 'kind' in result && result.kind === 'undefined'
-    ? describeFailure(renderer, { ...result, place })
-    : undefined;
+  return 'kind' in result && result.kind === 'undefined' ? { ...result, place } : undefined;
 }
 
 /** For a condition without delimiters, which Ansible parses as one expression. */
@@ -274,14 +302,12 @@ function findSyntaxError(
   renderer: Renderer,
   scope: TemplateScope,
   condition: Node,
-): string | undefined {
+): FileFailure | undefined {
   if (condition.kind !== 'string' || isRedacted(condition)) return undefined;
   if (condition.value.trim() === '' || /\{[{%#]|\}\}/.test(condition.value)) return undefined;
   const file = { name: '', text: `{{ ${condition.value} }}` };
   const result = renderer.engine.render(scope, file, 'argument');
-  return 'kind' in result && result.kind === 'syntax'
-    ? describeFailure(renderer, result)
-    : undefined;
+  return 'kind' in result && result.kind === 'syntax' ? result : undefined;
 }
 
 function makeCall(
@@ -293,7 +319,11 @@ function makeCall(
   const { scope, conditions } = pass;
   const { read, failures } = openArguments(renderer, scope);
   const module = readModule(step, read);
-  const { result: args, notes } = renderer.engine.observe(() => readArguments(step, module, read));
+  const {
+    result: args,
+    notes,
+    excused,
+  } = renderer.engine.observe(() => readArguments(step, module, read));
   const failure = toFailure(refusal) ?? failures[0];
   const keywords = new Map([
     ...readKeywords(step, read),
@@ -329,6 +359,7 @@ function makeCall(
     files,
     inputs: listNamedInputs(renderer, scope, { step, module, args }),
     failure: failure ?? (pass.loopFailure === undefined ? findFailingFile(files) : undefined),
+    missingNames: listMissingNames(job, [...excused], files),
     refusal,
     isCaught:
       isOn(keywords.get('ignore_errors')) !== 'no' ||

@@ -46,6 +46,8 @@ export interface Call extends Named {
   readonly gap?: Gap;
   /** Why Ansible fails before it calls the module. */
   readonly failure: string | undefined;
+  /** The variables for whose lack it fails. */
+  readonly missingNames?: readonly string[] | undefined;
   /** The condition or the loop that fails, as it is written. An argument that fails has its code in a hole. */
   readonly failingCode?: string | undefined;
   /** Set if one of its conditions gives no boolean. */

@@ -116,16 +116,22 @@ function toContent(
     const reason = result.isSafeToShow ? result.message : 'a construct is not supported';
     return notRendered(span ? `${lineOf(span)}: ${reason}` : reason, inputs);
   }
+  const lacksName = result.kind === 'undefined' || result.missingName !== undefined;
+  const lenient = lacksName ? engine.leniently(() => engine.observe(render)) : undefined;
   const failure = {
     kind: 'fails',
     message: describeFailure(renderer, result),
     span,
     inputs,
+    missingNames: keepWrittenNames(
+      renderer,
+      [...(lenient?.excused ?? [])],
+      text + (result.place?.text ?? ''),
+    ),
     isLimited: result.kind === 'limit',
   } as const;
-  const lenient =
-    result.kind === 'undefined' ? engine.leniently(() => engine.observe(render)) : undefined;
-  if (lenient === undefined || 'kind' in lenient.result) return failure;
+  if (result.kind !== 'undefined' || lenient === undefined || 'kind' in lenient.result)
+    return failure;
   const content = {
     kind: 'text',
     segments: lenient.result,
@@ -143,6 +149,15 @@ export function traceWords({ scopes }: Renderer, scope: TemplateScope, text: str
     scopes.traceValue(scope, word, templateAt(nowhere, `{{ ${word} }}`)),
   );
   return [decisive('the template', text), inputs];
+}
+
+/** Keeps the names that the code or a variable spells out. Any other may be computed from a secret. */
+export function keepWrittenNames(
+  { engine }: Renderer,
+  names: readonly string[],
+  code: string,
+): readonly string[] {
+  return names.filter((name) => code.includes(name) || engine.isWritten(name));
 }
 
 /** A message is kept only if it quotes no value. Even the name of a variable may be computed from one. */

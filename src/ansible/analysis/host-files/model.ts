@@ -56,6 +56,8 @@ export type Content =
       readonly span?: Span | undefined;
       /** True if it only exceeds our limits. */
       readonly isLimited?: boolean;
+      /** The names and keys that it needs, and that are not defined. */
+      readonly missingNames?: readonly string[];
       /** Set if it fails only because these names are not defined: the content in which they are holes. */
       readonly withHoles?:
         | { readonly names: ReadonlySet<string>; readonly content: Content }

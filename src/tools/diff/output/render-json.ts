@@ -31,6 +31,7 @@ import {
 } from './change-json.js';
 import { listLeftOut, listSentences, selectDoubts } from './doubt-lines.js';
 import { isCertain } from './task-sections.js';
+import { isFailingDoubt, isNewFailure } from '../verdict.js';
 
 export type JsonReview = Review<ChangesForPrograms>;
 
@@ -76,6 +77,7 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
   return [
     ['format', '1'],
     ['equal', String(review.verdict.exitCode === 0)],
+    ...listGateFields(review.verdict.gate, [review]),
     ['old', sideJson(names.old)],
     ['new', sideJson(names.new)],
     ['hosts', hostCountsJson(hosts)],
@@ -104,6 +106,35 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
     ),
     ...(areHostsKnown ? [] : [listField('host_patterns', sets.map(patternsJson))]),
   ];
+}
+
+/** With `--fail-on failure`: the verdict, and all that it rests on. */
+export function listGateFields(
+  gate: JsonReview['verdict']['gate'],
+  reviews: readonly JsonReview[],
+): Pairs {
+  if (gate === undefined) return [];
+  return [
+    ['gate', string(gate)],
+    listField('failures', [...new Set(reviews.flatMap(listFailures))]),
+  ];
+}
+
+function listFailures({ tasks, files, loadFailures, doubts }: JsonReview): readonly string[] {
+  const ofEntries = [...tasks, ...files].filter(isNewFailure).map((entry) => ({
+    place: entry.place.text,
+    reason: 'path' in entry ? entry.remarks.join('; ') : (entry.reason ?? entry.lines.at(-1)?.text),
+    variable: entry.missingName?.name,
+    was_at: entry.missingName?.wasAt,
+    loss: entry.missingName?.loss,
+  }));
+  return [
+    ...loadFailures.map(({ place, reason }) => ({ place: place.text, reason })),
+    ...doubts
+      .filter(isFailingDoubt)
+      .map(({ name }) => ({ reason: `Ansible does not find the role \`${name}\`` })),
+    ...ofEntries,
+  ].map((failure) => JSON.stringify(failure));
 }
 
 /** The stand-ins of a set, each as Ansible's pattern for the hosts that it stands for. */

@@ -36,6 +36,7 @@ import {
   assumptionsField,
   listDiffFields,
   listField,
+  listGateFields,
   listSharedFields,
   uncomparedJson,
 } from './render-json.js';
@@ -99,6 +100,7 @@ export function renderSeveralJson({
   inventories,
   rest,
   exitCode,
+  gate,
 }: SeveralReviews<ChangesForPrograms>): string {
   const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
   const items = inventories.map((inventory) => {
@@ -126,6 +128,10 @@ export function renderSeveralJson({
     ...(main ? listDiffFields(main, true) : []),
     ['format', '1'],
     ['equal', String(exitCode === 0)],
+    ...listGateFields(
+      gate,
+      inventories.flatMap((inventory) => reviewOf(inventory) ?? []),
+    ),
     ...(inventories.some((inventory) => reviewOf(inventory)?.verdict.areHostsKnown === false)
       ? [['hosts_known', 'false'] as const]
       : []),

@@ -15,7 +15,7 @@ import { findSecretLeaves, isCommandKey, typedValue } from '../../tasks/show-arg
 import { mapBoth, type Both } from '../both.js';
 import { contrast, listSome, line, maxValueLength, type ChangeLine } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
-import { publishLines, type Publicity } from './publish-lines.js';
+import { isUndefinedName, publishLines, type Publicity } from './publish-lines.js';
 import { splitLines } from '../file-lines.js';
 import { actionOf, type SideKey } from '../model.js';
 import { listChain } from '../../../ansible/analysis/plays/steps.js';
@@ -173,7 +173,8 @@ function publishWhole(call: Call, argument: Argument, key: SideKey, publicity: P
   if (argument.kind === 'list') return `[${argument.items.map(inner).join(', ')}]`;
   if (argument.kind === 'map')
     return `{${Array.from(argument.entries, ([name, part]) => `${name}: ${inner(part)}`).join(', ')}}`;
-  if (secretsOf(call).has(argument)) return redacted;
+  const isUndefined = argument.segments.length === 1 && argument.segments.every(isUndefinedName);
+  if (secretsOf(call).has(argument) && !isUndefined) return redacted;
   const text = publishLeaf(argument, key, publicity);
   return text.includes('{{')
     ? publishLeaf(withEditedTemplates(argument, key, publicity), key, publicity)

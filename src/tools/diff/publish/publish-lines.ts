@@ -24,6 +24,7 @@ import {
 } from '../file-lines.js';
 import { createBranchFinder } from './find-branch.js';
 import { isCutFrom, losesNoSecret, splitWords, type Successor } from './lost-words.js';
+import { obstacleOf } from '../../../ansible/templates/obstacles.js';
 
 export interface Publicity {
   /** The sides that may have the plain text of a secret of the other one. */
@@ -61,6 +62,7 @@ interface FileSide {
     readonly names: ReadonlyMap<string, string>;
   };
   readonly outlines: () => ReadonlySet<string>;
+  readonly templates: () => ReadonlySet<string>;
 }
 
 /** A changed line that is longer than `maxWhole` is cut around its differences. */
@@ -132,6 +134,7 @@ function createLinePrinter(
       hiddenSides.has(key) &&
       /\w/.test(fileLine.text) &&
       !sides[otherOf(key)].outlines().has(outlineOf(fileLine)) &&
+      !onlyLacksValue(fileLine, sides[otherOf(key)]) &&
       !losesNoSecret(text.replaceAll(redacted, ''), successors[otherOf(key)]());
     if (mayBeSecret) return { key, text: redacted, hidden };
     const hidesRest = fileLine.pieces.some(({ secrets }) => secrets.some(({ isRest }) => isRest));
@@ -157,7 +160,12 @@ function openSide(segments: readonly Segment[], isCommand: boolean | undefined):
       pairs: new Set(inputs.map(({ name, text }) => `${name}\n${text}`)),
     };
   });
-  return { lines, read, outlines: once(() => new Set(lines.map(outlineOf))) };
+  return {
+    lines,
+    read,
+    outlines: once(() => new Set(lines.map(outlineOf))),
+    templates: once(() => new Set(lines.map(templateOf))),
+  };
 }
 
 /** The words of a side that may be shown, for the lines that the other side loses. */
@@ -193,6 +201,31 @@ function outlineOf({ pieces }: FileLine): string {
   return pieces
     .map(({ text, segment }) => (segment.kind === 'value' ? `{{ ${segment.written} }}` : text))
     .join('');
+}
+
+/** Like the outline, but the same whether an expression has a value or is a hole. */
+function templateOf({ pieces }: FileLine): string {
+  return pieces
+    .map(({ text, segment }) => ('written' in segment ? `{{ ${segment.written} }}` : text))
+    .join('');
+}
+
+/** Whether a line reads a name that is not defined, and has no new text that could be the plain text of a secret. */
+function onlyLacksValue(line: FileLine, other: FileSide): boolean {
+  const segments = line.pieces.map(({ segment }) => segment);
+  return (
+    segments.some(isUndefined) &&
+    (segments.every(isUndefinedName) || other.templates().has(templateOf(line)))
+  );
+}
+
+function isUndefined(segment: Segment): boolean {
+  return segment.kind === 'hole' && obstacleOf(segment.unknown).kind === 'undefined';
+}
+
+/** Whether a segment is nothing but a name that is not defined, and so has no value to hide. */
+export function isUndefinedName(segment: Segment): boolean {
+  return segment.kind === 'hole' && isUndefined(segment) && /^\w+$/.test(segment.written);
 }
 
 function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]): string {

@@ -59,6 +59,7 @@ export function publish<Reader extends Audience>(
     changes: publishers[audience](changes, comparison.notices.map(displayChange), shared),
     files: files.map(withPlace),
     tasks: tasks.map(withPlace),
+    loadFailures: comparison.loadFailures.map(withPlace),
     taskNotices: taskNotices.map(withPlace),
     readers: readers.map(withPlace),
     outsideHosts: listOutsideHosts(comparison),

@@ -53,6 +53,7 @@ export function foldStandIns(
     notices: comparison.notices.map(foldChange),
     files: comparison.files.map(foldEntry),
     tasks: comparison.tasks.map(foldEntry),
+    loadFailures: comparison.loadFailures.map(foldEntry),
     readers: comparison.readers.map(foldEntry),
     doubts: comparison.doubts.map(foldDoubt),
   };

@@ -38,6 +38,7 @@ import { openLoneCalls } from './lone-calls.js';
 import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
 import { withoutIdleRefusals } from './refusals.js';
 import { pairSwitchedCalls } from './switched-calls.js';
+import { findFailingCall } from './failing-calls.js';
 
 interface Job extends PlaybookPair, Reach {
   readonly edits: Edits;
@@ -69,6 +70,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     digests,
     isEdited,
     differences: [],
+    failing: [],
     rewritten: new Map(),
     reached: mapBoth(sides, () => new Map()),
     touched: new Set(),
@@ -230,6 +232,7 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
     const causes =
       causesAt(job, pair.old?.row ?? -1, host) | causesAt(job, pair.new?.row ?? -1, host);
     const difference = { host, calls, comparer, standIn, causes, hasMoved: moved(pair) };
+    noteFailing(job, host, pair, causes);
     const both = calls.old && calls.new && { old: calls.old, new: calls.new };
     if (both === undefined || difference.hasMoved !== 'no' || !comparer.isSame(both))
       return isIdleHandler(job, host, pair)
@@ -249,6 +252,12 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
       : { ...difference, suspects };
   });
   return [...differences, ...compareSwitched(job, host, rows, pairs)];
+}
+
+function noteFailing(job: Job, host: string, pair: CallPair, causes: bigint): void {
+  const failing = findFailingCall(job, host, pair);
+  if (failing && !isIdleHandler(job, host, pair) && findHiddenFile(job, causes) === undefined)
+    job.result.failing.push(failing);
 }
 
 /** Without known hosts, any skipped task may run, which `skipped-tasks.ts` says. */

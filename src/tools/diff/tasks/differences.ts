@@ -11,6 +11,7 @@ import type { Both } from '../both.js';
 import type { Causes } from './causes.js';
 import type { CallComparer } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import type { FailingCall } from './failing-calls.js';
 
 /** Two calls of a host that differ or may differ, or one without a counterpart. */
 export interface Difference {
@@ -62,6 +63,7 @@ export interface CatalogDiff {
   readonly catalogs: Both<Catalog>;
   readonly digests: Digests;
   readonly differences: Difference[];
+  readonly failing: FailingCall[];
   /** Equal calls whose tasks are written differently. */
   readonly rewritten: Map<Node, Both<Call>>;
   /** The calls at each step that an edit reaches. */

@@ -1,0 +1,96 @@
+/** Decides whether a call that fails on the new side does so newly and certainly, and which name it lacks. */
+import { hasUnread } from '../../../ansible/analysis/catalog/assumed-undefined.js';
+import { missesFact } from '../../../ansible/analysis/catalog/compared-calls.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { hasWord } from '../../../ansible/playbooks/word-search.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { Both } from '../both.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { MissingName } from '../task-changes.js';
+import { listFalseAssertions, type FailingCall } from '../tasks/failing-calls.js';
+import { asksFor } from './expected-names.js';
+import { findLostName } from './lost-names.js';
+
+export interface Failure {
+  readonly reason: string;
+  readonly missingName: MissingName | undefined;
+  readonly isNewFailure: boolean;
+}
+
+export function judgeCall(sides: Both<PlaySide>, failing: FailingCall): Failure | undefined {
+  const { call, old, host } = failing;
+  const lost = findLost(sides, failing);
+  if (lost !== undefined)
+    return {
+      reason: `\`${lost.name}\` is no longer defined`,
+      missingName: lost,
+      isNewFailure: true,
+    };
+  const reason = call.failure ?? findMissingSource(failing) ?? findBrokenAssertion(failing);
+  if (reason === undefined) return undefined;
+  const names = listMissingNames(call, host).map((name) => ({
+    name,
+    isExpected: asksFor(sides.new, call.step.run, name),
+  }));
+  const unasked = names.filter(({ isExpected }) => !isExpected);
+  const missingName =
+    unasked.find(({ name }) => old?.missingNames?.includes(name) !== true) ??
+    unasked[0] ??
+    names[0];
+  const isCertain = call.conditions.length === 0 && !call.isCaught;
+  return {
+    reason,
+    missingName,
+    isNewFailure: isCertain && missingName?.isExpected !== true && !hasFailed(sides.old, old),
+  };
+}
+
+function findLost(
+  sides: Both<PlaySide>,
+  { call, old, host, findOldStep }: FailingCall,
+): MissingName | undefined {
+  const names = listMissingNames(call, host).filter(
+    (name) => old?.missingNames?.includes(name) !== true,
+  );
+  const oldStep = names.length === 0 ? undefined : findOldStep();
+  if (oldStep === undefined) return undefined;
+  const reader = { steps: { old: oldStep, new: call.step }, host };
+  return names.flatMap((name) => findLostName(sides, reader, name) ?? [])[0];
+}
+
+/** A fact that is no variable is not missing, but has another name. */
+const lacksFact = oncePerObject(missesFact);
+
+function listMissingNames(call: Call, host: string): readonly string[] {
+  if (call.failure !== undefined) return lacksFact(call) ? [] : (call.missingNames ?? []);
+  const assertions = hasUnread(call.step, host) ? [] : listFalseAssertions(call);
+  return [...(call.unset ?? [])].filter((name) => assertions.some((text) => hasWord(text, name)));
+}
+
+/** A call that only lacked what the run gives has worked. */
+function hasFailed(side: PlaySide, call: Call | undefined): boolean {
+  if (call?.failure === undefined || call.isCaught || call.conditions.length > 0) return false;
+  const { missingNames = [], step } = call;
+  return missingNames.length === 0 || missingNames.some((name) => !asksFor(side, step.run, name));
+}
+
+/** A build or an earlier task may create the source of a new `copy`. */
+function findMissingSource({ call, old }: FailingCall): string | undefined {
+  const content = call.files[0]?.content;
+  if (content?.kind !== 'missing') return undefined;
+  const before = old?.files[0]?.content.kind;
+  if (before === 'missing' || before === 'not rendered') return undefined;
+  return before !== undefined || call.module === 'template' ? content.message : undefined;
+}
+
+/** A new assertion that is false may wait for a value of the run, so only one that held before counts. */
+function findBrokenAssertion({ call, old, host }: FailingCall): string | undefined {
+  if (old === undefined || listFalseAssertions(old).length > 0 || hasUnread(call.step, host))
+    return undefined;
+  const held = new Set(
+    old.checks?.get('that')?.flatMap(({ written, holds }) => (holds ? written : [])),
+  );
+  return listFalseAssertions(call).some((written) => held.has(written))
+    ? 'an assertion no longer holds'
+    : undefined;
+}
