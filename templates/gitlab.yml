@@ -30,6 +30,9 @@ spec:
     tasks:
       description: set to "true" to show in the comment all tasks and files that change on each host
       default: "false"
+    fail-on:
+      description: set to failure to fail the job if a playbook, task or file newly and certainly fails, or if a request cannot be compared
+      default: ""
     without-hosts:
       description: set to "true" to accept a review of any host of each group, where the hosts are not in Git; there is then no warning, and no comment without changes
       default: "false"
@@ -62,6 +65,7 @@ inventory-script:
     INPUT_ALL_PLAYBOOKS: $[[ inputs.all-playbooks ]]
     INPUT_FILES: $[[ inputs.files ]]
     INPUT_TASKS: $[[ inputs.tasks ]]
+    INPUT_FAIL_ON: $[[ inputs.fail-on ]]
     INPUT_WITHOUT_HOSTS: $[[ inputs.without-hosts ]]
     INPUT_EXTRA_VARS: $[[ inputs.extra-vars ]]
     INPUT_REQUIREMENTS: $[[ inputs.requirements ]]

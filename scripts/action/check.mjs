@@ -4,6 +4,7 @@
  * exit code of the checks.
  */
 import { spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -68,6 +69,7 @@ const checks = input('CHECKS')
   .filter(Boolean)
   .map((check) => (check === 'validate' ? validate : check));
 const exitCodes = [...new Set(checks)].map(runCheck);
+if (input('FAIL_ON') !== '') exitCodes.push(runGate(input('FAIL_ON')));
 if (input('SARIF') !== '') exitCodes.push(writeSarif(input('SARIF')));
 if (input('REPORT') !== '') exitCodes.push(writeReport(input('REPORT')));
 if (range !== undefined && input('COMMENT') === 'true') await comment();
@@ -122,6 +124,46 @@ function runCheck(check) {
   );
 }
 
+/** The input `fail-on`. A request must not pass because it could not be compared. */
+function runGate(failOn) {
+  if (failOn !== 'failure') return fail('`fail-on` must be failure, or empty');
+  if (range === undefined) {
+    if (findTarget() || env.CI_MERGE_REQUEST_IID)
+      return fail(
+        '`fail-on` cannot compare the request, because its base or its commits are missing',
+      );
+    if (env.CI_OPEN_MERGE_REQUESTS)
+      log(
+        'warning',
+        '`fail-on` compares nothing in a branch pipeline; enable merge request pipelines in `workflow:rules`',
+      );
+    return 0;
+  }
+  console.log('inventory-script diff --tasks --fail-on failure');
+  const tasks = onHosts.includes('--tasks') ? [] : ['--tasks'];
+  const { status, stdout, stderr } = run(
+    ['diff', '--git', range, ...tasks, '--fail-on=failure'],
+    'pipe',
+  );
+  const review = hasPrivate
+    ? 'The review is not printed, because it would show an inventory that is kept out of Git.\n'
+    : stdout;
+  printVerbatim(review + stderr);
+  if (status === 0) return 0;
+  if (status !== 1)
+    return fail(
+      '`fail-on` could not compare every inventory; if the hosts are not in Git, set `without-hosts` to true',
+    );
+  log('error', 'a playbook, task or file newly fails; see the log');
+  return 1;
+}
+
+/** Keeps GitHub from taking a line of the repository for a workflow command. */
+function printVerbatim(text) {
+  const token = randomUUID();
+  console.log(isGithub ? `::stop-commands::${token}\n${text}\n::${token}::` : text);
+}
+
 /** Always covers all inventories: code scanning treats alerts that are missing from the file as fixed. */
 function writeSarif(path) {
   const { stdout, stderr } = run([validate, ...strict, '--format', 'sarif'], 'pipe');
@@ -153,8 +195,8 @@ function findChange() {
     );
     return undefined;
   }
-  // Such an inventory is always checked, so only the comment needs the history.
-  if (isOrdinary && input('COMMENT') !== 'true') return undefined;
+  // Such an inventory is always checked, so only the comment and the gate need the history.
+  if (isOrdinary && input('COMMENT') !== 'true' && input('FAIL_ON') === '') return undefined;
   const affected = isOrdinary
     ? undefined
     : runProgram(['affected', ...inventories, `${base}...HEAD`], 'pipe');

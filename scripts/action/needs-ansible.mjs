@@ -4,6 +4,6 @@ import { listRequirements } from './install-requirements.mjs';
 
 const { hasTyped, needsAnsible } = await findFormats();
 const needsGalaxy = listRequirements(input('REQUIREMENTS')).length > 0;
-// Without any inventory, Ansible reads the stand-ins for the comment.
-process.exitCode =
-  needsAnsible || needsGalaxy || (!hasTyped && input('COMMENT') === 'true') ? 0 : 1;
+// Without any inventory, Ansible reads the stand-ins for the comment and the gate.
+const compares = input('COMMENT') === 'true' || input('FAIL_ON') !== '';
+process.exitCode = needsAnsible || needsGalaxy || (!hasTyped && compares) ? 0 : 1;

@@ -11,6 +11,7 @@ import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
 import type { Verdict, Weight } from './verdict.js';
 
 export type { InventoryEntry, Verdict };
+export { isFailingDoubt, isNewFailure } from './verdict.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';
 export type { Action, Cause, SideName, Subject, UncomparedFile } from './model.js';

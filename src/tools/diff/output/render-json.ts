@@ -31,7 +31,7 @@ import {
 } from './change-json.js';
 import { listLeftOut, listSentences, selectDoubts } from './doubt-lines.js';
 import { isCertain } from './task-sections.js';
-import { isFailingDoubt, isNewFailure } from '../verdict.js';
+import { isFailingDoubt, isNewFailure } from '../review.js';
 
 export type JsonReview = Review<ChangesForPrograms>;
 

@@ -1,0 +1,103 @@
+/** The input `fail-on` of both CI jobs. */
+import { expect } from 'chai';
+import { ansibleVersions } from '../support/ansible.js';
+import { expand, inputValues, prepareGitlabJob } from '../support/ci-jobs.js';
+import type { JobResult, Values } from '../support/ci-jobs.js';
+import { createJobRunner } from '../support/job-runner.js';
+import { testRepository, type Files, type TestRepository } from '../support/repository.js';
+import { startReviewServer, type ReviewServer } from '../support/review-server.js';
+
+describe('a CI job with `fail-on`', function () {
+  this.timeout(180_000);
+  let repository: TestRepository;
+  let server: ReviewServer;
+  let machine: Values;
+  const { runner, searchPath, shell, runAction } = createJobRunner(() => ({ repository, server }));
+  const gate = { 'fail-on': 'failure', checks: '' };
+  const harmless = { 'group_vars/all.yml': 'port: 81\n' };
+  const breaking = { 'group_vars/all.yml': 'prot: 80\n' };
+
+  before(async () => {
+    server = await startReviewServer();
+    const { programs, environment } = (await ansibleVersions()).at(-1) ?? expect.fail('no Ansible');
+    machine = {
+      PYTHONPATH: environment.PYTHONPATH ?? '',
+      PATH: `${programs}:${searchPath}`,
+      HOME: runner,
+      LC_ALL: 'C.UTF-8',
+    };
+  });
+  after(() => {
+    server.close();
+  });
+
+  function openRequest(edit: Files, inventory: Files = { 'inventory/hosts.ini': 'web1\n' }): void {
+    repository = testRepository({
+      ...inventory,
+      'ansible.cfg': '[defaults]\ninventory = inventory\n',
+      'group_vars/all.yml': 'port: 80\n',
+      'site.yml':
+        '- {hosts: all, tasks: [{command: "serve {{ port }}"}, {template: {src: a.j2, dest: /a}}]}\n',
+      'a.j2': 'a\n',
+    });
+    repository.git('update-ref', 'refs/remotes/origin/main', 'HEAD');
+    repository.commit(edit);
+  }
+
+  function runOnGithub(inputs: Values = {}): Promise<JobResult> {
+    return runAction({ ...gate, ...inputs }, machine);
+  }
+
+  function runOnGitlab(inputs: Values = {}, isRequest = true): Promise<JobResult> {
+    const { sources, spec, job } = prepareGitlabJob();
+    const given = { ...gate, ...inputs, repository: `file://${sources.root}`, version: 'main' };
+    return shell(job.script.join('\n'), {
+      ...machine,
+      ...expand(job.variables, inputValues(spec.inputs, given)),
+      INPUT_REPORT: '',
+      ...(isRequest && {
+        CI_MERGE_REQUEST_DIFF_BASE_SHA: 'origin/main',
+        CI_MERGE_REQUEST_IID: '7',
+      }),
+    });
+  }
+
+  async function expectExit(job: Promise<JobResult>, expected: number): Promise<string> {
+    const { exitCode, log } = await job;
+    expect(exitCode, log).to.equal(expected);
+    return log;
+  }
+
+  for (const [name, run] of Object.entries({ GitHub: runOnGithub, GitLab: runOnGitlab })) {
+    it(`passes a difference on ${name}, and stops a failure`, async () => {
+      openRequest(harmless);
+      await expectExit(run({ tasks: 'true' }), 0);
+      repository.commit(breaking);
+      expect(await expectExit(run(), 1)).to.include('site.yml:1');
+    });
+
+    it(`fails on ${name} if the base of a request is missing`, async () => {
+      openRequest(harmless);
+      repository.git('update-ref', '-d', 'refs/remotes/origin/main');
+      expect(await expectExit(run(), 2)).to.include('cannot compare the request');
+    });
+  }
+
+  it('compares nothing outside a request', async () => {
+    openRequest(breaking);
+    await expectExit(runOnGitlab({}, false), 0);
+  });
+
+  it('needs `without-hosts` for a cloud', async () => {
+    openRequest(harmless, { 'inventory/cloud.yml': 'plugin: acme.cloud.servers\n' });
+    await expectExit(runOnGithub(), 2);
+    await expectExit(runOnGithub({ 'without-hosts': 'true' }), 0);
+    repository.commit({ 'a.j2': '{% if %}\n' });
+    await expectExit(runOnGithub({ 'without-hosts': 'true' }), 1);
+  });
+
+  it('refuses another value', async () => {
+    openRequest(harmless);
+    expect(await expectExit(runOnGithub({ 'fail-on': 'true' }), 2)).to.include('must be failure');
+  });
+});
