@@ -135,17 +135,16 @@ function findFilesAndTasks(
   const files = describeWrites(sides, pairs, { ...publicity, digests, showPath });
   const skipped = hasTasks ? describeSkippedTasks(sides, compared) : undefined;
   const refused = hasTasks ? listRefusedChanges(sides, edits, compared) : undefined;
-  const ofCalls = { publicity, isInFiles, playVariables };
   const tasks = [
     refused?.changes ?? [],
     hasTasks ? describeRenames(sides) : [],
-    hasTasks ? listCallChanges(sides, compared, ofCalls) : [],
+    hasTasks ? listCallChanges(sides, compared, { publicity, isInFiles, playVariables }) : [],
     skipped?.changes ?? [],
     hasTasks ? listUnreadChanges(sides, edits, compared) : [],
   ].flat();
   const others = [...listOtherTasks(sides, differences, showPath), ...listLeftOut(sides, compared)];
-  const marked = markFailures(sides, { files, tasks }, compared.failing, request.isGate);
-  const entries = doubtBumped(hasTasks ? marked : { ...marked, tasks }, differences, request.bumps);
+  const marked = markFailures(sides, { files, tasks }, compared.failing, request);
+  const entries = doubtBumped(marked, differences, request.bumps);
   return {
     files: nameGuests(entries.files, differences),
     tasks: nameGuests(entries.tasks, differences),

@@ -185,6 +185,8 @@ function listUnread(
   };
 }
 
+const noEntries = { files: [], tasks: [], loadFailures: [], taskNotices: [], readers: [] };
+
 /** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
 async function compareProjects(
   system: System,
@@ -218,16 +220,7 @@ async function compareProjects(
         bumps,
         secrets,
       })
-    : {
-        files: [],
-        tasks: [],
-        loadFailures: [],
-        taskNotices: [],
-        readers: [],
-        doubts: doubtUncompared(uncompared),
-        secrets,
-        evidence: undefined,
-      };
+    : { ...noEntries, doubts: doubtUncompared(uncompared), secrets, evidence: undefined };
   const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
   const comparesPlays = options.takesAll || options.playbooks.length > 0;
   const readsRoles = comparesPlays || options.depth !== 'values' || changed.reachable.length > 0;

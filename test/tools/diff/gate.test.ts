@@ -3,7 +3,9 @@ import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
 import { diffFolders, diffWorkingTree } from '../../support/diff-edits.js';
 import { testRepository } from '../../support/repository.js';
-import { filesOf, gateRows } from './gate-rows.js';
+import { filesOf } from './gate-projects.js';
+import { fileRows } from './gate-file-rows.js';
+import { nameRows } from './gate-name-rows.js';
 
 interface Gated {
   readonly equal: boolean;
@@ -18,7 +20,7 @@ const flags = ['--tasks', '--fail-on', 'failure'];
 const parse = ({ stdout }: { stdout: string }): Gated => JSON.parse(stdout) as Gated;
 
 describe('diff --fail-on failure, with Git', () => {
-  for (const row of gateRows)
+  for (const row of [...nameRows, ...fileRows])
     it(`${row.gate} for ${row.title}`, async () => {
       const old = filesOf(row, 'old');
       const { commit, git, system } = testRepository(old);

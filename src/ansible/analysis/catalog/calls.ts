@@ -1,6 +1,5 @@
 /** What one task does on one host: a call for each item of its loop, or the reason why there is none. */
 import { basename } from 'node:path';
-import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
@@ -11,17 +10,11 @@ import { findTaskDoubts, type Pass } from '../../plays/loops.js';
 import { describeDoubts, fromWhen, type Doubt } from '../../plays/open-conditions.js';
 import { listTags } from '../../plays/tags.js';
 import type { Step, TaskStep } from '../../plays/trace.js';
-import { parseWhen } from '../../templates/decide-condition.js';
 import { unknownFor } from '../../templates/convert-value.js';
 import { isCommonFact } from '../../templates/run-time-names.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { listLeaves, openArguments, segmentsOf, isOn } from '../host-files/arguments.js';
-import {
-  describeFailure,
-  keepWrittenNames,
-  nameOf,
-  type Renderer,
-} from '../host-files/contents.js';
+import { describeFailure, nameOf, type Renderer } from '../host-files/contents.js';
 import type { Inputs, OpenCondition, FileWrite } from '../host-files/model.js';
 import { readItems, type Items } from '../host-files/read-items.js';
 import {
@@ -39,6 +32,7 @@ import { findRefusedWhen, refuseSkipped, toFailure } from './refused-conditions.
 import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
 import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
 import type { FileFailure } from '../../../inventory/expr/template-files.js';
+import { findFailingCondition, listMissingNames, listSubjects } from './failures.js';
 
 export interface CallOptions {
   /** Only these files are rendered. */
@@ -232,25 +226,6 @@ function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly
   ];
 }
 
-function listSubjects(failure: FileFailure | undefined): readonly string[] {
-  const name = failure?.subject ?? failure?.missingName;
-  return name === undefined ? [] : [name];
-}
-
-/** The variables among the names and keys that a task or its files lack. */
-function listMissingNames(
-  { renderer, step }: Job,
-  ofTask: readonly string[],
-  files: readonly FileWrite[],
-): readonly string[] {
-  const ofFiles = files.flatMap(({ content }) =>
-    content.kind === 'fails' ? (content.missingNames ?? []) : [],
-  );
-  return [...keepWrittenNames(renderer, ofTask, step.node.source.text), ...ofFiles].filter((name) =>
-    renderer.scopes.unsetAt(step).has(name),
-  );
-}
-
 /** The first open condition if that fails, as `early` says, and else the loop. */
 function findFailingCode(
   early: FileFailure | undefined,
@@ -280,34 +255,6 @@ function describePass({ doubt, locals }: Pass<Raw>, inputs: Inputs): readonly Op
       ? { written: `it finds ${basename(path)} first`, inputs }
       : { kind: 'loop', written: 'its loop has items', inputs },
   ];
-}
-
-/** Why the first open `when` of a task fails, if nothing else is in doubt. */
-function findFailingCondition(
-  { renderer, step }: Job,
-  scope: TemplateScope,
-  open: readonly Doubt[],
-): FileFailure | undefined {
-  const first = open.every(({ when }) => when?.step === step) ? open[0]?.when : undefined;
-  if (first === undefined) return undefined;
-  const expression = parseWhen(first.node);
-  if (expression === undefined) return findSyntaxError(renderer, scope, first.node);
-  const result = renderer.engine.capture(scope, expression);
-  const place = { name: '', text: expression.text, offset: 0 };
-  return 'kind' in result && result.kind === 'undefined' ? { ...result, place } : undefined;
-}
-
-/** For a condition without delimiters, which Ansible parses as one expression. */
-function findSyntaxError(
-  renderer: Renderer,
-  scope: TemplateScope,
-  condition: Node,
-): FileFailure | undefined {
-  if (condition.kind !== 'string' || isRedacted(condition)) return undefined;
-  if (condition.value.trim() === '' || /\{[{%#]|\}\}/.test(condition.value)) return undefined;
-  const file = { name: '', text: `{{ ${condition.value} }}` };
-  const result = renderer.engine.render(scope, file, 'argument');
-  return 'kind' in result && result.kind === 'syntax' ? result : undefined;
 }
 
 function makeCall(

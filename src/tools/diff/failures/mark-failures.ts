@@ -18,6 +18,7 @@ import type { FailingCall } from '../tasks/failing-calls.js';
 import { namePlaybook } from '../tasks/list-changes.js';
 import { judgeCall, type Failure } from './judge-call.js';
 import { displayName } from '../../../base/source/display-name.js';
+import type { Extent } from '../tasks/edits.js';
 
 interface Entries {
   readonly files: readonly FileChange[];
@@ -32,7 +33,7 @@ export function markFailures(
   sides: Both<PlaySide>,
   entries: Entries,
   failing: readonly FailingCall[],
-  isGate: boolean,
+  { extent, isGate }: { readonly extent: Extent; readonly isGate: boolean },
 ): Entries {
   const judged = failing.flatMap((failingCall): JudgedCall | [] => {
     const failure = judgeCall(sides, failingCall);
@@ -40,7 +41,7 @@ export function markFailures(
     return failure ? { ...failingCall, ...failure, playbook } : [];
   });
   const listCalls = indexCalls(sides.new, judged);
-  const unshown = new Set(judged.filter((call) => needsEntry(call, isGate)));
+  const unshown = new Set(judged.filter((call) => extent === 'tasks' && needsEntry(call, isGate)));
   for (const entry of [...entries.files, ...entries.tasks])
     for (const host of entry.status === 'fails' ? entry.hosts : [])
       for (const call of listCalls(entry, host)) unshown.delete(call);

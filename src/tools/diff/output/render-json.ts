@@ -46,13 +46,9 @@ export function renderDiffJson(review: JsonReview): string {
 
 /** The fields of the document, each with its JSON. A part of a document on several inventories leaves out what they share. */
 export function listDiffFields(review: JsonReview, isPart = false): Pairs {
-  const {
-    names,
-    hosts,
-    depth,
-    verdict: { areHostsKnown },
-    changes: { changes, notices },
-  } = review;
+  const { names, hosts, depth } = review;
+  const { areHostsKnown } = review.verdict;
+  const { changes, notices } = review.changes;
   const setOf = hostSets();
   const sets: (readonly string[])[] = [];
   const numberOf: SetNumbers = (members) => {

@@ -1,40 +1,8 @@
-/** Commits for `diff --tasks --fail-on failure`. `«old→new»` marks an edit in the text or the path of a file. */
-import type { MissingName } from '../../../src/tools/diff/task-changes.js';
+/** Commits after which a name may be undefined, for the tests of the gate. */
+import { greets, inventory, play, writes, type GateRow } from './gate-projects.js';
 
-export interface GateRow {
-  readonly title: string;
-  readonly files: Readonly<Record<string, string>>;
-  readonly gate: 'passes' | 'fails';
-  readonly missing?: Partial<MissingName>;
-  /** What Ansible says as it fails on the new side. Without it, the new side works. */
-  readonly error?: RegExp;
-  /** The flags with which the new side works nevertheless. */
-  readonly worksWith?: readonly string[];
-  /** True if the old side fails too. */
-  readonly wasBroken?: boolean;
-}
-
-export function filesOf({ files }: GateRow, side: 'old' | 'new'): Record<string, string> {
-  const choose = (text: string): string =>
-    text.replaceAll(/«([^→]*)→([^»]*)»/g, side === 'old' ? '$1' : '$2');
-  const entries = Object.entries({ 'inventory.yaml': inventory('web'), ...files });
-  return Object.fromEntries(
-    entries.flatMap(([path, text]) => (choose(path) ? [[choose(path), `${choose(text)}\n`]] : [])),
-  );
-}
-
-function inventory(tag: string): string {
-  return `plugin: inventory-script\ntags: {web: {}, db: {}}\nhosts: [{name: web1, tags: [${tag}]}]`;
-}
-
-function play(tasks: string, keywords = ''): string {
-  return `- {hosts: all, gather_facts: false, ${keywords} tasks: [${tasks}]}`;
-}
-
-const greets = '{debug: {msg: hello}}';
 const reads = '{debug: {msg: "to {{ depot }}"}}';
 const asserts = '{assert: {that: depot is defined}}';
-const writes = '{template: {src: app.j2, dest: ./app.conf}}';
 const removed = { 'group_vars/all.yml': 'other: 1\n«depot: north→»' };
 const undefinedName = { gate: 'fails', error: /'depot' is undefined/ } as const;
 const lost = { ...undefinedName, missing: { wasAt: 'group_vars/all.yml:2' } };
@@ -43,13 +11,8 @@ const expected = {
   missing: { isExpected: true },
   worksWith: ['-e', 'depot=north'],
 } as const;
-const unparsed = { gate: 'fails', error: /YAML/ } as const;
-const withRole = {
-  'site.yml': play('', 'roles: [app],'),
-  'roles/app/tasks/main.yml': `- ${greets}`,
-};
 
-export const gateRows: readonly GateRow[] = [
+export const nameRows: readonly GateRow[] = [
   {
     title: 'a changed value',
     files: { 'site.yml': play(reads), 'group_vars/all.yml': 'depot: «north→south»' },
@@ -321,120 +284,5 @@ export const gateRows: readonly GateRow[] = [
     },
     gate: 'passes',
     missing: {},
-  },
-  {
-    title: 'a syntax error in a template',
-    files: { 'site.yml': play(writes), 'app.j2': '«x→{% if %}»' },
-    gate: 'fails',
-    error: /Expected an expression/,
-  },
-  {
-    title: 'a deleted template',
-    files: { 'site.yml': play(writes), '«app.j2→»': 'x' },
-    gate: 'fails',
-    error: /Could not find/,
-  },
-  {
-    title: 'a source that an earlier task creates',
-    files: {
-      'site.yml': play(
-        `«${greets}→{command: touch made, delegate_to: localhost}, {copy: {src: made, dest: ./x}}»`,
-      ),
-    },
-    gate: 'passes',
-  },
-  {
-    title: 'a keyword that Ansible refuses',
-    files: { 'site.yml': play(greets, '«→becom: true,»') },
-    gate: 'fails',
-    error: /not a valid attribute/,
-  },
-  {
-    title: 'a playbook that is no YAML',
-    files: { 'site.yml': '- hosts: all\n  gather_facts: false\n  tasks: [«]→»' },
-    ...unparsed,
-  },
-  {
-    title: 'a file of tasks that is no YAML',
-    files: { ...withRole, 'roles/app/tasks/main.yml': '- debug: {«}→»' },
-    ...unparsed,
-  },
-  {
-    title: 'defaults that are no YAML',
-    files: { ...withRole, 'roles/app/defaults/main.yml': 'a: [«]→»' },
-    ...unparsed,
-  },
-  {
-    title: 'a file in `vars_files` that is no YAML',
-    files: { 'site.yml': play(greets, 'vars_files: [a.yml],'), 'a.yml': 'a: [«]→»' },
-    ...unparsed,
-  },
-  {
-    title: '`group_vars` that are no YAML',
-    files: { 'site.yml': play(greets), 'group_vars/all.yml': 'a: [«]→»' },
-    ...unparsed,
-  },
-  {
-    title: '`group_vars` of a playbook that are no YAML',
-    files: { 'a/site.yml': play(greets), 'a/group_vars/all.yml': 'a: [«]→»' },
-    ...unparsed,
-  },
-  {
-    title: 'defaults that are no map',
-    files: { ...withRole, 'roles/app/defaults/main.yml': 'a:« →»1' },
-    gate: 'fails',
-    error: /must contain a dictionary/,
-  },
-  {
-    title: 'a file that was no YAML before',
-    files: { ...withRole, 'roles/app/defaults/main.yml': 'a: [«1→2»' },
-    ...unparsed,
-    gate: 'passes',
-    wasBroken: true,
-  },
-  {
-    title: 'broken YAML that Ansible does not parse',
-    files: { ...withRole, 'roles/app/files/a.yml': 'a: [«]→»', 'docs/b.yml': 'a: [«]→»' },
-    gate: 'passes',
-  },
-  {
-    title: 'a role that leaves the search path',
-    files: { 'site.yml': withRole['site.yml'], '«roles→lib»/app/tasks/main.yml': `- ${greets}` },
-    gate: 'fails',
-    error: /'app' was not found/,
-  },
-  {
-    title: 'a deleted role that a play still names',
-    files: { 'site.yml': withRole['site.yml'], '«roles/app/tasks/main.yml→»': `- ${greets}` },
-    gate: 'fails',
-    error: /'app' was not found/,
-  },
-  {
-    title: 'a deleted role that the requirements now install',
-    files: {
-      'site.yml': withRole['site.yml'],
-      '«roles/app/tasks/main.yml→»': `- ${greets}`,
-      '«→requirements.yml»': '- {name: app, src: acme.app}',
-    },
-    gate: 'passes',
-    error: /'app' was not found/,
-  },
-  {
-    title: 'a deleted file of tasks that a play still imports',
-    files: { 'site.yml': play('{import_tasks: tasks/a.yml}'), '«tasks/a.yml→»': `- ${greets}` },
-    gate: 'fails',
-    error: /Could not find|not found/,
-  },
-  {
-    title: 'a deleted playbook that another still imports',
-    files: { 'site.yml': `- import_playbook: a.yml`, '«a.yml→»': play(greets) },
-    gate: 'fails',
-    error: /Could not find|not found/,
-  },
-  {
-    title: 'a new role that is not installed',
-    files: { 'site.yml': play(greets, '«→roles: [acme.app],»') },
-    gate: 'passes',
-    error: /'acme.app' was not found/,
   },
 ];

@@ -1,0 +1,62 @@
+/** Why the condition of a task fails, and which variables a failing task lacks. */
+import { isRedacted } from '../../../base/secrecy/secrecy.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { FileFailure } from '../../../inventory/expr/template-files.js';
+import type { Doubt } from '../../plays/open-conditions.js';
+import type { TaskStep } from '../../plays/trace.js';
+import { parseWhen } from '../../templates/decide-condition.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+import { keepWrittenNames, type Renderer } from '../host-files/contents.js';
+import type { FileWrite } from '../host-files/model.js';
+
+interface Job {
+  readonly renderer: Renderer;
+  readonly step: TaskStep;
+}
+
+/** Why the first open `when` of a task fails, if nothing else is in doubt. */
+export function findFailingCondition(
+  { renderer, step }: Job,
+  scope: TemplateScope,
+  open: readonly Doubt[],
+): FileFailure | undefined {
+  const first = open.every(({ when }) => when?.step === step) ? open[0]?.when : undefined;
+  if (first === undefined) return undefined;
+  const expression = parseWhen(first.node);
+  if (expression === undefined) return findSyntaxError(renderer, scope, first.node);
+  const result = renderer.engine.capture(scope, expression);
+  const place = { name: '', text: expression.text, offset: 0 };
+  return 'kind' in result && result.kind === 'undefined' ? { ...result, place } : undefined;
+}
+
+/** For a condition without delimiters, which Ansible parses as one expression. */
+function findSyntaxError(
+  renderer: Renderer,
+  scope: TemplateScope,
+  condition: Node,
+): FileFailure | undefined {
+  if (condition.kind !== 'string' || isRedacted(condition)) return undefined;
+  if (condition.value.trim() === '' || /\{[{%#]|\}\}/.test(condition.value)) return undefined;
+  const file = { name: '', text: `{{ ${condition.value} }}` };
+  const result = renderer.engine.render(scope, file, 'argument');
+  return 'kind' in result && result.kind === 'syntax' ? result : undefined;
+}
+
+export function listSubjects(failure: FileFailure | undefined): readonly string[] {
+  const name = failure?.subject ?? failure?.missingName;
+  return name === undefined ? [] : [name];
+}
+
+/** The variables among the names and keys that a task or its files lack. */
+export function listMissingNames(
+  { renderer, step }: Job,
+  ofTask: readonly string[],
+  files: readonly FileWrite[],
+): readonly string[] {
+  const ofFiles = files.flatMap(({ content }) =>
+    content.kind === 'fails' ? (content.missingNames ?? []) : [],
+  );
+  return [...keepWrittenNames(renderer, ofTask, step.node.source.text), ...ofFiles].filter((name) =>
+    renderer.scopes.unsetAt(step).has(name),
+  );
+}
