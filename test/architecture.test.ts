@@ -155,6 +155,8 @@ describe('in the sources,', () => {
     const rooms = Array.from(table.matchAll(/^\| `(.+?)` \|/gm), ([, names = '']) =>
       names.split('`, `'),
     );
+    // A folder is one room as a whole, so `publish/` gets no single file of `files/` or `tasks/`.
+    expect(rooms.flat().filter((name) => /\/./.test(name))).to.deep.equal([]);
     const roomOf = (file: string): number =>
       rooms.findIndex((names) => names.some((name) => file.startsWith(home + name)));
     expect(files.filter((file) => file.startsWith(home) && roomOf(file) < 0)).to.deep.equal([]);
@@ -180,12 +182,6 @@ describe('in the sources,', () => {
         (name) => `tools/diff/${name}`,
       ),
     );
-  });
-
-  it('the room of diff that hides secrets imports nothing from those that compare files and tasks', () => {
-    const targets = listTargets('tools/diff/publish/');
-    expect(targets).to.include('tools/diff/review.js');
-    expect(targets.filter((to) => /^tools\/diff\/(?:files|tasks)\//.test(to))).to.deep.equal([]);
   });
 
   it('the ledger of diff shares no reading of tasks with the comparison', () => {

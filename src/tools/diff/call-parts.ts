@@ -25,9 +25,9 @@ export const partsOfCall = oncePerObject(
     files,
     step,
   }: Call): Readonly<Record<'args' | 'keywords', ReadonlyMap<string, Argument>>> => {
-    const own = new Map<string, Argument>();
+    const spelled = new Map<string, Argument>();
     if (module === 'play' && !args.has('gather_facts') && gathersOnlyIfAsked(step))
-      own.set('gather_facts', textArgument('false'));
+      spelled.set('gather_facts', textArgument('false'));
     for (const [key, value] of args) {
       // The content of a file counts, wherever it comes from.
       if (files.length > 0 && (key === 'src' || key === 'content')) continue;
@@ -38,9 +38,12 @@ export const partsOfCall = oncePerObject(
         continue;
       const segments = segmentsOf(value);
       if (takesCommand(module) && /^(?:_raw_params|cmd)$/.test(key))
-        own.set('cmd', segments ? { kind: 'leaf', segments: withoutLastNewline(segments) } : value);
+        spelled.set(
+          'cmd',
+          segments ? { kind: 'leaf', segments: withoutLastNewline(segments) } : value,
+        );
       else
-        own.set(
+        spelled.set(
           key,
           segments && /^(?:directory_)?mode$/.test(key)
             ? { kind: 'leaf', segments: asMode(segments) }
@@ -48,7 +51,7 @@ export const partsOfCall = oncePerObject(
         );
     }
     return {
-      args: own,
+      args: spelled,
       keywords: new Map([...keywords].filter(countsAsKeyword)),
     };
   },

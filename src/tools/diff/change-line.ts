@@ -22,6 +22,10 @@ export function line(sign: ChangeLine['sign'], parts: readonly string[]): Change
   return { sign, text: escapeControls(parts.filter((part) => part !== '').join('  ')) };
 }
 
+export function distinctLines(lines: readonly ChangeLine[]): readonly ChangeLine[] {
+  return [...new Map(lines.map((entry) => [entry.sign + entry.text, entry])).values()];
+}
+
 export const maxValueLength = 120;
 
 /** Up to this length of both values together, a change is printed whole and not in parts. */

@@ -30,13 +30,25 @@ import {
 import { compareCatalogs } from './tasks/compare-catalogs.js';
 import { inputsOfArguments } from './tasks/describe-calls.js';
 import { describeRenames } from './tasks/describe-renames.js';
+import { openDetails } from './tasks/details.js';
 import { listWrites, type CatalogDiff } from './tasks/differences.js';
 import { findEdits, type EditRequest, type Edits } from './tasks/edits.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
 import { listLeftOut, listOtherTasks, listReaders } from './tasks/list-briefly.js';
-import { listCallChanges, listTaskNotices, listUnreadChanges } from './tasks/list-changes.js';
-import { findPlayVariables, type PlayVariables } from './tasks/play-variables.js';
+import {
+  listCallChanges,
+  listTaskNotices,
+  listUnreadChanges,
+  type Presentation,
+} from './tasks/list-changes.js';
+import {
+  findPlayVariables,
+  selectMissingRoles,
+  type PlayVariables,
+} from './tasks/play-variables.js';
 import { listRefusedChanges } from './tasks/refused-changes.js';
+import { findAddedRoles, type AddedRoles } from './tasks/role-settings.js';
+import { listSetNames } from './tasks/skipped-edits.js';
 import { describeSkippedTasks } from './tasks/skipped-tasks.js';
 
 export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
@@ -109,32 +121,22 @@ function findFilesAndTasks(
     ...pairChangedWrites(sides, compared),
     ...(hasTasks ? [] : differences.flatMap((difference) => listDoubtfulWrites(sides, difference))),
   ];
-  const isInFiles = createFileTest(sides, pairs);
-  const playVariables: PlayVariables = hasTasks
-    ? findPlayVariables(compared, edits, request.diff.changes)
-    : new Map();
-  const ofPlays = [...playVariables.values()];
-  const secrets = request.secrets && [
-    ...request.secrets,
-    ...(hasTasks ? listSecretsOfRoles(sides, request.all, differences, ofPlays) : []),
-    ...listPrintedSecrets(pairs, hasTasks ? differences : [], isInFiles),
-  ];
-  const publicity = openPublicity(sides, { diff: request.diff, secrets }, request.all, [
-    ...listExposedByFiles(pairs),
-    ...ofPlays.flatMap((calls) => listExposedSides(mapBoth(calls, inputsOfArguments))),
-  ]);
+  const { secrets, ...ofCalls } = openPresentation(sides, { request, edits, compared }, pairs);
+  const { publicity, details } = ofCalls;
   const showPath = createPathPrinter(publicity, hasTasks);
-  const files = describeWrites(sides, pairs, { ...publicity, digests, showPath });
-  const skipped = hasTasks ? describeSkippedTasks(sides, compared) : undefined;
+  const files = describeWrites(sides, pairs, { ...publicity, digests, showPath }, details);
+  const skipped = hasTasks ? describeSkippedTasks(sides, compared, publicity) : undefined;
   const refused = hasTasks ? listRefusedChanges(sides, edits, compared) : undefined;
-  const ofCalls = { publicity, isInFiles, playVariables };
-  const tasks = [
-    refused?.changes ?? [],
-    hasTasks ? describeRenames(sides) : [],
-    hasTasks ? listCallChanges(sides, compared, ofCalls) : [],
-    skipped?.changes ?? [],
-    hasTasks ? listUnreadChanges(sides, edits, compared) : [],
-  ].flat();
+  const tasks =
+    skipped && refused
+      ? [
+          ...refused.changes,
+          ...describeRenames(sides),
+          ...listCallChanges(sides, compared, ofCalls),
+          ...skipped.changes,
+          ...listUnreadChanges(sides, edits, compared),
+        ]
+      : [];
   const others = [...listOtherTasks(sides, differences, showPath), ...listLeftOut(sides, compared)];
   return {
     files: nameGuests(files, differences),
@@ -156,6 +158,36 @@ function findFilesAndTasks(
   };
 }
 
+/** Collects the secrets in all that will be printed, since what is a secret in one entry is hidden in all. */
+function openPresentation(
+  sides: Both<PlaySide>,
+  { request, edits, compared }: { request: CallRequest; edits: Edits; compared: CatalogDiff },
+  pairs: ReturnType<typeof pairChangedWrites>,
+): Presentation & Pick<Comparison, 'secrets'> {
+  const { differences } = compared;
+  const hasTasks = request.extent === 'tasks';
+  const isInFiles = createFileTest(sides, pairs);
+  const playVariables: PlayVariables = hasTasks
+    ? findPlayVariables(compared, edits, request.diff.changes, selectMissingRoles(compared))
+    : new Map();
+  const ofPlays = [...playVariables.values()];
+  const addedRoles =
+    hasTasks && request.secrets ? findAddedRoles(compared, edits, request.diff.changes) : undefined;
+  const secrets = request.secrets && [
+    ...request.secrets,
+    ...(addedRoles
+      ? listSecretsOfSettings(sides, request.all, compared, { ofPlays, addedRoles })
+      : []),
+    ...listPrintedSecrets(pairs, hasTasks ? differences : [], isInFiles),
+  ];
+  const publicity = openPublicity(sides, { diff: request.diff, secrets }, request.all, [
+    ...listExposedByFiles(pairs),
+    ...ofPlays.flatMap((calls) => listExposedSides(mapBoth(calls, inputsOfArguments))),
+  ]);
+  const details = addedRoles && openDetails(compared, edits.origins, addedRoles, publicity);
+  return { secrets, publicity, isInFiles, playVariables, details };
+}
+
 function listDoubts(
   sides: Both<PlaySide>,
   { request, edits, compared }: { request: CallRequest; edits: Edits; compared: CatalogDiff },
@@ -174,21 +206,26 @@ function listDoubts(
   ];
 }
 
-/** The secrets among the parameters of missing roles, and among the variables of their plays. */
-function listSecretsOfRoles(
+/** The secrets among the parameters of missing and added roles, the variables of their plays, and those of skipped tasks. */
+function listSecretsOfSettings(
   sides: Both<PlaySide>,
   changed: readonly ChangedFile[],
-  differences: CatalogDiff['differences'],
-  ofPlays: readonly Both<Call>[],
+  compared: CatalogDiff,
+  { ofPlays, addedRoles }: { ofPlays: readonly Both<Call>[]; addedRoles: AddedRoles },
 ): NonNullable<Comparison['secrets']> {
-  const variables = ofPlays.flatMap((calls) => [calls.old, calls.new]);
-  const roles = differences
+  const variables = [...ofPlays, ...addedRoles.playVariables.values()].flatMap((calls) => [
+    calls.old,
+    calls.new,
+  ]);
+  const roles = compared.differences
     .flatMap(({ calls, suspects }) => (suspects ? [] : [calls.old ?? [], calls.new ?? []].flat()))
     .filter(({ gap }) => gap?.kind === 'missing-role');
   const names = [...new Set([...roles, ...variables])].flatMap(({ args }) => [...args.keys()]);
   return [
     ...variables.flatMap(listSecretsOfCall),
-    ...findLabelledNames(names, () => listTemplates(sides, changed)),
+    ...findLabelledNames([...names, ...addedRoles.names, ...listSetNames(compared)], () =>
+      listTemplates(sides, changed),
+    ),
   ];
 }
 

@@ -17,6 +17,12 @@ export interface FileChange {
   readonly conditions: readonly string[];
   /** Of these, the ones that the project has written as `when`. */
   readonly guards: readonly string[];
+  /** The `when`s that the change gives its task, also those that are known to hold. */
+  readonly newGuards?: readonly string[] | undefined;
+  /** Set if a role that starts to run writes it. */
+  readonly role?: string | undefined;
+  /** The settings that the change gives that role. */
+  readonly settings?: readonly ChangeLine[] | undefined;
   /** Set if it fails because a name is not defined. */
   readonly missingName?: MissingName | undefined;
   readonly notifies: readonly string[];

@@ -30,13 +30,17 @@ export interface CallChange {
   readonly conditions: readonly string[];
   /** Of these, the ones that the project has written as `when`. The others are in our words. */
   readonly guards?: readonly string[] | undefined;
-  /** The `when`s that the change gives a task which starts to run, also those that are known to hold. */
+  /** The `when`s that the change gives the task, also those that are known to hold. Unset if its lines or its file have them. */
   readonly newGuards?: readonly string[] | undefined;
   readonly isHandler?: boolean | undefined;
   /** True if the change edits, adds or removes the text of the task. */
   readonly isEdited?: boolean | undefined;
   /** For a task of a role that starts to run: the settings that the change gives this role. */
   readonly settings?: readonly ChangeLine[] | undefined;
+  /** For an edited task that no host is known to run: its edit, as it is written. */
+  readonly edit?: readonly ChangeLine[] | undefined;
+  /** Set if it looks the same, but an unknown part depends on something else: the names of what has changed. */
+  readonly changedNames?: readonly string[] | undefined;
   /** Set if it fails because a name is not defined. */
   readonly missingName?: MissingName | undefined;
   /** Set if it has the tag `never`. */
@@ -78,7 +82,7 @@ export type Finding = Pick<
 
 /** An edit that changes no call. */
 export interface TaskNotice {
-  /** Set for an edited task that every host skips: its edit. */
+  /** Set for an edited task that every host skips: its edit, as it is written. Empty if only its name or spelling changes. */
   readonly edit?: readonly ChangeLine[] | undefined;
   readonly name: string;
   readonly span: Span;

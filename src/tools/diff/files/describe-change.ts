@@ -201,8 +201,12 @@ function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): rea
   );
 }
 
-/** Names the inputs that only one side has. */
 export function describeReason(inputs: Both<Inputs>): string {
+  return `${listSome(listChangedInputs(inputs)) || 'what gives its value'} changed`;
+}
+
+/** Names the inputs that only one side has. */
+export function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
   const all = mapBoth(inputs, (own) =>
     listInputs(own).filter(
       ({ kind, name }) =>
@@ -227,7 +231,7 @@ export function describeReason(inputs: Both<Inputs>): string {
   const names = new Set(
     (written.length > 0 ? written : changed).map(({ name }) => shorten(withoutStandIn(name), 60)),
   );
-  return `${names.size === 0 ? 'what gives its value' : listSome([...names])} changed`;
+  return [...names];
 }
 
 /** Without `mode`, a file keeps the one that it has, so only two known values make a certain change. */

@@ -197,8 +197,17 @@ function judgeUnits(
     counterparts: openCounterparts(pools, evidence),
     stays: (unit) => heads[otherOf(unit.side)].has(keyOfHead(unit)),
   };
-  const moves = groupedBy(acrossFiles.kept, (pair) => `${pair.old.path}\n${pair.new.path}`);
   const unchanged = new Set([...gained.old, ...gained.new]);
+  const moves = groupedBy(
+    acrossFiles.kept.filter((pair) => !unchanged.has(pair.old) || !unchanged.has(pair.new)),
+    (pair) => `${pair.old.path}\n${pair.new.path}`,
+  );
+  // A unit that gives way to its copy in an unchanged file is edited where it was.
+  const editedPlaces = new Map(
+    acrossFiles.kept
+      .filter((pair) => unchanged.has(pair.new))
+      .map((pair) => [pair.new.span, pair.old.span]),
+  );
   return [
     ...[...acrossFiles.edited.new, ...acrossFiles.edited.old]
       .filter((unit) => !unchanged.has(unit))
@@ -214,7 +223,7 @@ function judgeUnits(
     ),
     ...matchings.flatMap(({ kept }) => judgeDisplaced(evidence, kept, false)),
     ...[...moves.values()].flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
-  ];
+  ].map((edit) => ({ ...edit, span: editedPlaces.get(edit.span) ?? edit.span }));
 }
 
 /** Without hosts, a unit that only moves may matter. It is listed at its new place, which also accounts for the old one. */

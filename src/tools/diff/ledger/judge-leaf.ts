@@ -41,6 +41,7 @@ export function judgeLeaf(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (finding.isSkipAssumed && finding.reach !== 'differs') return hangsOnUndefined;
   if (finding.reach === 'skipped') return skippedByAll;
   if (!isRewritten(change, unit, leaf, finding)) return describeUnexplained(change, unit, leaf);
+  if (change.evidence.feedsDifference(unit)) return shown;
   return namesAny(leaf, finding.assumedNames) ? hangsOnUndefined : rewritten;
 }
 

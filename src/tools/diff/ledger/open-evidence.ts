@@ -1,5 +1,6 @@
 /** Joins the evidence of all compared inventories. An edit needs an explanation from only one of them. */
 import type { Project } from '../../../ansible/playbooks/model.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';
 import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../evidence.js';
@@ -21,6 +22,8 @@ export interface JoinedEvidence {
   /** Whether the review lists the task or the play of a variable as added, or as no longer run. */
   readonly isInLoneStep: (unit: PlacedUnit) => boolean;
   readonly ofVariable: (name: string) => Finding | undefined;
+  /** Whether a task is a `set_fact`, and one of its facts is a cause of a difference. */
+  readonly feedsDifference: (unit: PlacedUnit) => boolean;
   readonly ofFile: (path: string) => Finding | undefined;
   readonly listSurroundings: (unit: PlacedUnit) => readonly Node[];
   readonly renderingOf: (side: SideKey, path: string) => string | undefined;
@@ -54,6 +57,13 @@ export function openEvidence(all: readonly Evidence[]): JoinedEvidence {
         (part) => part && all.some(({ lone }) => lone[side].has(keyOfPlace(path, part.start))),
       ),
     ofVariable: (name) => join(({ variables }) => variables.get(name)),
+    feedsDifference: oncePerObject(({ leaves }: PlacedUnit) =>
+      leaves.some(
+        ({ scope, keys: [name = ''] }) =>
+          scope === 'set_fact' &&
+          all.some(({ variables }) => variables.get(name)?.reach === 'differs'),
+      ),
+    ),
     ofFile: (path) => join(({ files }) => files.get(path)),
     listSurroundings: (unit) =>
       all.flatMap(({ surroundings }) => [...(surroundings[unit.side].get(placeOf(unit)) ?? [])]),

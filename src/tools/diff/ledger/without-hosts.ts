@@ -56,7 +56,10 @@ export function listDisplaced(
       return changesFile && evidence.ofVariable(unit.name)?.reach !== 'differs'
         ? { pair, fate: unexplained('it moves, so another value may win on some host') }
         : [];
-    const isQuiet = unit.kind === 'task' && evidence.ofStep(unit)?.reach !== 'differs';
+    const isQuiet =
+      unit.kind === 'task' &&
+      evidence.ofStep(unit)?.reach !== 'differs' &&
+      !evidence.feedsDifference(unit);
     return isQuiet && (changesFile || changesBlock(pair))
       ? { pair, fate: unexplained('it moves, so other conditions may apply to it') }
       : [];

@@ -7,16 +7,14 @@ import { readInventory, type PlaySide } from '../plays/play-side.js';
 import type { Diff, SideKey } from '../model.js';
 import { isSecretInput } from './rendered-secrets.js';
 import { hidePlainText } from './hide-plain-text.js';
+import { createNewValueTest } from './new-values.js';
 import { createSecretTest, type SecretPath } from '../secret-paths.js';
 import { createWithheldTest } from './withheld-inputs.js';
 import type { Publicity } from './publish-lines.js';
 
 export function openPublicity(
   sides: Both<PlaySide>,
-  {
-    diff,
-    secrets = [],
-  }: { readonly diff: Diff; readonly secrets: readonly SecretPath[] | undefined },
+  { diff, secrets }: { readonly diff: Diff; readonly secrets: readonly SecretPath[] | undefined },
   files: readonly ChangedFile[],
   exposed: readonly SideKey[],
 ): Publicity {
@@ -41,7 +39,8 @@ export function openPublicity(
           .flatMap(({ hosts, groups }) => [...hosts, ...groups.keys()]),
       ),
   );
-  const isSecret = createSecretTest(secrets);
+  const isSecret = createSecretTest(secrets ?? []);
+  const newValueTest = once(() => createNewValueTest(diff.changes));
   const hidden = diff.exposedSides.length === 0 ? undefined : hidePlainText(diff);
   const isWithheld = hidden && createWithheldTest(diff.changes, hidden.changes);
   return {
@@ -50,6 +49,9 @@ export function openPublicity(
     ),
     hiddenSides: new Set([...(hidden?.hiddenSides ?? []), ...exposed]),
     isEdited: (text, key) => count[key](text) > count[otherOf(key)](text),
+    // A host that joins a group gets new variables too, but no changed file has their values.
+    isNewValue: (input) => newValueTest()(input) && count.new(input.text) > 0,
+    isForPeople: secrets !== undefined,
     isName: (text) => names().has(text),
     namesBranches: sides.new.inventory.unknownHosts !== undefined,
   };

@@ -194,6 +194,11 @@ function readsItemAsSecret(call: Call): boolean {
     .some(({ pieces }) => pieces.some(({ secrets }) => secrets.length > 0));
 }
 
+/** Whether any argument has a secret, by its key or by a label in its text. */
+export function hasSecretArgument(call: Call): boolean {
+  return secretsOf(call).size > 0 || readsItemAsSecret(call);
+}
+
 /** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those with a value of the change. */
 export function publishCall(
   call: Call,

@@ -30,6 +30,10 @@ export interface Publicity {
   readonly hiddenSides: ReadonlySet<SideKey>;
   /** Whether the changed files have a text more often on this side than on the other. */
   readonly isEdited: (text: string, key: SideKey) => boolean;
+  /** Whether the review prints it as the value of a new variable. */
+  readonly isNewValue: (input: Input) => boolean;
+  /** True for text and Markdown, in which an edited `when` is shown whole, also if it is decided. */
+  readonly isForPeople: boolean;
   /** The names of hosts and groups are no secrets. */
   readonly isName: (text: string) => boolean;
   /** Whether any template uses it as a secret, or the review hides it as the value of a variable. */
@@ -215,7 +219,9 @@ function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): V
     return !isHidden || !isCutFrom(successor, text);
   };
   const isTouched = (input: Input): boolean =>
-    isReplaced(input) || (!isHidden && publicity.isEdited(input.text, key));
+    isReplaced(input) ||
+    (!isHidden && publicity.isEdited(input.text, key)) ||
+    (!isHidden && key === 'new' && publicity.isNewValue(input));
   const mayBeShown = (input: Input): boolean => {
     if (input.kind === 'scalar') return !isHidden || other.read().names.has(input.name);
     return (

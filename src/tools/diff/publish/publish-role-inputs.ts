@@ -1,4 +1,4 @@
-/** Decides what is shown of the values that a missing role gets: its parameters, and the changed variables of its play. */
+/** Decides what is shown of the values that an added role gets: its parameters, and the changed variables of its play. */
 import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import type { Argument } from '../../../ansible/analysis/host-files/model.js';
@@ -42,7 +42,7 @@ export function publishPlayVariables(
 }
 
 /** A map or a list of maps that only one side has takes a line for each value. */
-function publishInput(
+export function publishInput(
   calls: Both<Call>,
   part: PartChange,
   publicity: Publicity,

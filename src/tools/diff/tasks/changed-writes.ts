@@ -30,6 +30,7 @@ import {
 import type { SecretPath } from '../secret-paths.js';
 import { shareContents } from '../files/shared-contents.js';
 import { describeSuspects } from './describe-calls.js';
+import type { Details } from './details.js';
 import { type CatalogDiff, listWrites, type Difference } from './differences.js';
 import { describeRenamedSource } from './renamed-sources.js';
 import { listGuards } from '../publish/publish-conditions.js';
@@ -164,6 +165,7 @@ export function describeWrites(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
   tools: Publicity & { readonly digests: Digests; readonly showPath: ShowPath },
+  details: Details | undefined,
 ): readonly FileChange[] {
   const { system } = sides.new.inventory.files;
   const described = new Map<
@@ -198,6 +200,7 @@ export function describeWrites(
       conditions: write.conditions.map(({ written }) => showCondition(written)),
       guards: listGuards(write.conditions),
       isCopy: write.content.kind === 'copy',
+      ...(writes.new && details?.ofFile(host, writes.new)),
     };
     memo(changes, JSON.stringify(change), () => ({
       ...change,

@@ -34,6 +34,7 @@ import { publishParameters } from '../publish/publish-role-inputs.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { describeMove } from './describe-order.js';
 import type { Difference, Move } from './differences.js';
+import { listEditedConditions } from './edited-conditions.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './refusals.js';
 import { describeRenamedSource } from './renamed-sources.js';
@@ -311,6 +312,17 @@ function describeContents(
   });
 }
 
+/** The publicity for calls without a counterpart. A removed task may have the plain text of a secret that an added one reads. */
+export function forLoneCalls(all: readonly Difference[], publicity: Publicity): Publicity {
+  const inputs = mapBoth({ old: all, new: all }, (differences, key) =>
+    [...new Set(differences.flatMap(({ calls }) => calls[key] ?? []))].map(inputsOfArguments),
+  );
+  return {
+    ...publicity,
+    hiddenSides: new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]),
+  };
+}
+
 export function inputsOfArguments({ args, keywords }: Call): Inputs {
   return [...args.values(), ...keywords.values()].flatMap(listLeaves).map(inputsOf);
 }
@@ -344,5 +356,8 @@ function compareConditions(
   const texts = mapBoth(calls, ({ conditions }) =>
     conditions.flatMap(({ kind, written }) => (kind === 'never' ? [] : written)),
   );
-  return [publishWhen(texts, publicity) ?? []].flat();
+  // Without the decided conditions, one that replaces an open one would seem to be no condition at all.
+  const edited = listEditedConditions(mapBoth(calls, ({ step }) => step));
+  const whole = mapBoth(texts, (open, key) => [...new Set([...open, ...edited[key]])]);
+  return [publishWhen(publicity.isForPeople ? whole : texts, publicity) ?? []].flat();
 }

@@ -1,4 +1,4 @@
-/** Finds the edited `when` because of which a task starts or stops running. */
+/** Finds the edited `when` because of which a task starts or stops running, and the conditions that are new. */
 import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
 import { mayRunTask } from '../../../ansible/analysis/catalog/stops.js';
 import { fromWhen, listChain, type Step } from '../../../ansible/analysis/plays/steps.js';
@@ -12,6 +12,8 @@ import { writtenName } from '../../../ansible/analysis/catalog/picked-handlers.j
 import type { Row } from './align-stops.js';
 import type { Difference, EditedCondition } from './differences.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { Publicity } from '../publish/publish-lines.js';
 
 /** `calls` has a call on one side. */
 export type ConditionFinder = (
@@ -87,11 +89,40 @@ function whenOf({ node }: Step): string {
   return itemsOf(nodeAt(node, 'when')).map(keyOfValue).join('\n');
 }
 
+/** The conditions that only one of two steps has, with those of the blocks, includes and role entries around it. */
+export function listEditedConditions(steps: Both<Step>): Both<readonly string[]> {
+  const conditions = mapBoth(steps, (step) => new Set(listConditions(step)));
+  return mapBoth(conditions, (codes, key) =>
+    [...codes].filter((code) => !conditions[otherOf(key)].has(code)),
+  );
+}
+
+/** The conditions that the change gives the new call, whether or not they are decided. They may hold secrets. */
+export function listNewConditions(
+  { calls, comparer }: Difference,
+  { isEdited }: Pick<Publicity, 'isEdited'>,
+): readonly string[] {
+  const step = calls.new?.step;
+  if (step === undefined) return [];
+  if (calls.old) return listEditedConditions({ old: calls.old.step, new: step }).new;
+  const ofEditedTask =
+    step.task && comparer.isEdited(step, 'new') ? itemsOf(nodeAt(step.node, 'when')) : [];
+  const added = listWhenNodes(step).filter(({ source, start, end }) =>
+    isEdited(source.text.slice(start, end).trim(), 'new'),
+  );
+  return codesOf([...added, ...ofEditedTask], step);
+}
+
 /** Outermost first. */
-const listConditions = oncePerObject((step: Step): readonly string[] => {
-  const nodes = listChain(step).flatMap(({ scope, task }) => [
+const listWhenNodes = oncePerObject((step: Step): readonly Node[] =>
+  listChain(step).flatMap(({ scope, task }) => [
     ...scope.conditions.flatMap(({ when = [] }) => when),
     ...itemsOf(nodeAt(task?.node, 'when')),
-  ]);
+  ]),
+);
+
+const listConditions = oncePerObject((step: Step) => codesOf(listWhenNodes(step), step));
+
+function codesOf(nodes: readonly Node[], step: Step): readonly string[] {
   return [...new Set(nodes.map((node) => fromWhen(node, step).written))];
-});
+}

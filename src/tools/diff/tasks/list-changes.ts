@@ -13,9 +13,10 @@ import type { Node } from '../../../formats/yaml/node.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { otherHost, type PlayRun, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { mapBoth, type Both } from '../both.js';
-import { listExposedSides } from '../publish/publicity.js';
+import { distinctLines } from '../change-line.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import type { Details } from './details.js';
 import type { Edits } from './edits.js';
 import { startOf, type Span } from '../../../base/source/source.js';
 import { listReachedHosts } from '../plays/side-users.js';
@@ -23,7 +24,7 @@ import {
   describeDifference,
   describeMoved,
   describeSwitches,
-  inputsOfArguments,
+  forLoneCalls,
   nameOfCall,
   type CallDescription,
 } from './describe-calls.js';
@@ -40,6 +41,8 @@ export interface Presentation {
   /** Whether the review shows this difference already, as a changed file of its host. */
   readonly isInFiles: (difference: Difference) => boolean;
   readonly playVariables: PlayVariables;
+  /** Undefined for JSON. */
+  readonly details: Details | undefined;
 }
 
 interface Described {
@@ -101,9 +104,13 @@ export function listCallChanges(
 function joinDescriptions(items: readonly [Described, ...Described[]]): CallDescription {
   const all = items.map(({ description }) => description);
   const lines = all.flatMap((description) => description.lines);
+  const settings = all.flatMap((description) => description.settings ?? []);
+  const newGuards = new Set(all.flatMap((description) => description.newGuards ?? []));
   return {
     ...items[0].description,
-    lines: [...new Map(lines.map((line) => [line.sign + line.text, line])).values()],
+    lines: distinctLines(lines),
+    settings: settings.length === 0 ? undefined : distinctLines(settings),
+    newGuards: newGuards.size === 0 ? undefined : [...newGuards],
     conditions: joinConditions(all.map(({ conditions }) => conditions)),
     guards: joinConditions(all.map(({ guards = [] }) => guards)),
     notifies: [...new Set(all.flatMap(({ notifies }) => notifies))],
@@ -131,16 +138,9 @@ export function namePlaybook(
 
 function createDescriber(
   all: readonly Difference[],
-  { publicity, isInFiles, playVariables }: Presentation,
+  { publicity, isInFiles, playVariables, details }: Presentation,
 ): (difference: Difference) => Described | [] {
-  // A task that is removed may have the plain text of a secret that an added one reads.
-  const inputs = mapBoth({ old: all, new: all }, (own, key) =>
-    [...new Set(own.flatMap(({ calls }) => calls[key] ?? []))].map(inputsOfArguments),
-  );
-  const ofLone = {
-    ...publicity,
-    hiddenSides: new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]),
-  };
+  const ofLone = forLoneCalls(all, publicity);
   const descriptions = oncePerObject((_call: Call) =>
     oncePerObject((_other: Call) => new Map<string, CallDescription | undefined>()),
   );
@@ -174,7 +174,8 @@ function createDescriber(
       ...description.lines,
       ...describePlayVariables(playVariables, difference, ofLone),
     ];
-    return { difference, call, description: { ...description, lines } };
+    const more = details?.ofCall(difference, description, isInFiles(difference));
+    return { difference, call, description: { ...description, ...more, lines } };
   };
 }
 

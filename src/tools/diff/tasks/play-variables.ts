@@ -1,6 +1,6 @@
 /**
- * Finds the variables that a change sets in a play to which it adds a role that is not installed. No task is known to
- * read them, so nothing else would show them. The result holds secrets.
+ * Finds the variables that a change sets in a play to which it adds a role. The tasks of that role are unknown or
+ * folded, so nothing else would show them. The result holds secrets.
  */
 import { madeUpCall } from '../../../ansible/analysis/catalog/calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
@@ -23,7 +23,7 @@ import type { Edits } from './edits.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
 
 /**
- * Maps the difference of an added, missing role to two made-up calls, whose arguments are the old and new values of the
+ * Maps the difference of an added role to two made-up calls, whose arguments are the old and new values of the
  * changed variables. If a play gains several such roles, each variable is listed only for the first.
  */
 export type PlayVariables = ReadonlyMap<Difference, Both<Call>>;
@@ -35,11 +35,26 @@ const layersOfPlays: ReadonlySet<Layer['kind']> = new Set([
   'task vars',
 ] as const);
 
+interface RoleCalls {
+  /** Their calls stand for whole roles. */
+  readonly differences: readonly Difference[];
+  /** Whether the entry of a role sets a variable itself. */
+  readonly isGiven: (role: Call, name: string) => boolean;
+}
+
+export function selectMissingRoles({ differences }: CatalogDiff): RoleCalls {
+  return {
+    differences: differences.filter(({ calls }) => calls.new?.gap?.kind === 'missing-role'),
+    isGiven: ({ args }, name) => args.has(name),
+  };
+}
+
 /** The variables in `listed` are left out, because the review shows them already. */
 export function findPlayVariables(
   compared: CatalogDiff,
   edits: Edits,
   listed: readonly Change[],
+  { differences, isGiven }: RoleCalls,
 ): PlayVariables {
   const editedPaths = new Set(edits.files.flatMap(({ paths }) => [paths.old, paths.new]));
   const isEdited = ({ run }: Step, { source }: Span): boolean =>
@@ -49,10 +64,10 @@ export function findPlayVariables(
   );
   const shownIn = oncePerObject((_run: PlayRun) => new Map<string, Set<string>>());
   const variables = new Map<Difference, Both<Call>>();
-  for (const difference of compared.differences) {
+  for (const difference of differences) {
     const { host, calls } = difference;
     const role = calls.old ? undefined : calls.new;
-    if (role?.gap?.kind !== 'missing-role' || !isEdited(role.step, role.span)) continue;
+    if (role === undefined || !isEdited(role.step, role.span)) continue;
     const start = findOldStarts(compared).get(role.step.run);
     const steps = { old: compared.catalogs.old.hasHost(host) ? start : undefined, new: role.step };
     const maps = mapBoth(steps, (step) =>
@@ -60,7 +75,7 @@ export function findPlayVariables(
     );
     const shown = memo(shownIn(role.step.run), host, () => new Set());
     const names = findChangedInMaps(maps).filter(
-      (name) => !inReview.has(name) && !shown.has(name) && !role.args.has(name),
+      (name) => !inReview.has(name) && !shown.has(name) && !isGiven(role, name),
     );
     if (names.length === 0) continue;
     for (const name of names) shown.add(name);

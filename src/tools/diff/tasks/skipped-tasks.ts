@@ -7,7 +7,7 @@ import { isGuest, isWork, otherHost, type Step } from '../../../ansible/analysis
 import { itemAt } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { showCode, showCondition } from '../../render/show-content.js';
-import type { Both } from '../both.js';
+import { mapBoth, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { toUnreadChange, type CallChange, type TaskNotice } from '../task-changes.js';
@@ -15,6 +15,8 @@ import { writtenName } from '../../../ansible/analysis/catalog/picked-handlers.j
 import type { CatalogDiff } from './differences.js';
 import { findEdited, findRespelled, identifyTask } from './edited-tasks.js';
 import { namePlaybook } from './list-changes.js';
+import { describeEdits } from './skipped-edits.js';
+import type { Publicity } from '../publish/publish-lines.js';
 
 export interface SkippedTasks {
   readonly notices: TaskNotice[];
@@ -34,7 +36,11 @@ interface EditedStep {
 
 const reason = 'it is edited, and may run if a missing role or an unread file sets its variable';
 
-export function describeSkippedTasks(sides: Both<PlaySide>, compared: CatalogDiff): SkippedTasks {
+export function describeSkippedTasks(
+  sides: Both<PlaySide>,
+  compared: CatalogDiff,
+  publicity: Publicity,
+): SkippedTasks {
   const result: SkippedTasks = { notices: [], changes: [], doubtful: new Set() };
   const byTask = groupedBy(listEditedSteps(compared), ({ key, step }) =>
     identifyTask(sides[key], step),
@@ -42,7 +48,15 @@ export function describeSkippedTasks(sides: Both<PlaySide>, compared: CatalogDif
   const skipped = [...byTask.values()].filter((steps) => !steps.some(({ runs }) => runs));
   const respelled = findRespelled(compared);
   const areHostsKnown = sides.new.inventory.unknownHosts === undefined;
+  const bySide = mapBoth(sides, (_side, side) =>
+    skipped.flat().flatMap(({ key, step }) => (key === side ? step : [])),
+  );
+  const edits = publicity.isForPeople
+    ? describeEdits(sides, compared, bySide, publicity)
+    : undefined;
   for (const steps of skipped) {
+    const nodes = new Set(steps.map(({ step }) => step.node));
+    const edit = edits && [...nodes].flatMap((node) => edits.get(node) ?? []);
     const { step } = steps.at(-1) ?? steps[0];
     const [name, span] = [showCode(writtenName(step), false) || undefined, step.node];
     const edited = steps.filter(({ step }) => !respelled.has(step));
@@ -58,6 +72,7 @@ export function describeSkippedTasks(sides: Both<PlaySide>, compared: CatalogDif
         name: name ?? 'a task',
         span,
         reason: 'edited, but every host skips it',
+        edit,
       });
     else
       result.changes.push({
@@ -68,6 +83,7 @@ export function describeSkippedTasks(sides: Both<PlaySide>, compared: CatalogDif
           reason: areHostsKnown ? reason : describeGuard(doubtful),
         }),
         module: step.task ? callOf(step.task).module : 'unknown',
+        edit,
         role: step.use?.role.name,
         playbooks: [...new Set(doubtful.flatMap((one) => namePlaybook(sides, one.step.run) || []))],
       });

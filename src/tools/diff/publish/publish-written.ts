@@ -1,0 +1,184 @@
+/** Decides what is shown of values as they are written: the edit of a task that no host runs, and the settings of a role. */
+import { madeUpCall } from '../../../ansible/analysis/catalog/calls.js';
+import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { isOn, textArgument } from '../../../ansible/analysis/host-files/arguments.js';
+import { createDigests } from '../../../ansible/analysis/host-files/digests.js';
+import type { Argument } from '../../../ansible/analysis/host-files/model.js';
+import { listChain, type Step } from '../../../ansible/analysis/plays/steps.js';
+import { itemsOf } from '../../../ansible/playbooks/fields.js';
+import { keyOfValue, textAt } from '../../../ansible/playbooks/nodes.js';
+import { findModule } from '../../../ansible/playbooks/written-call.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { holdsRedacted, isRedacted, redacted } from '../../../base/secrecy/secrecy.js';
+import { isSecretFile } from '../../../base/secrecy/secret-files.js';
+import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { mapParts } from '../../../formats/yaml/walk.js';
+import { mapBoth, type Both } from '../both.js';
+import { listChangedParts } from '../call-parts.js';
+import { line, type ChangeLine } from '../change-line.js';
+import { actionOf } from '../model.js';
+import { hasSecretArgument } from './publish-arguments.js';
+import { publishChecks, publishWhen } from './publish-conditions.js';
+import type { Publicity } from './publish-lines.js';
+import { publishInput } from './publish-role-inputs.js';
+
+/** The arguments and keywords of a task, or the settings of a role, by their names. */
+type Values = ReadonlyMap<string, Node>;
+
+const holdsConditions = /^(?:when|changed_when|failed_when|until|that)$/;
+
+/** The values of these keywords end up in the arguments of their task. */
+const feedsArguments = /^(?:vars$|loop$|with_)/;
+
+/** These arguments end up in the file that their task names. */
+const fillsFile = /^(?:content|line|block|value|replace|regexp|search_string)$/;
+
+/** The arguments and keywords in which two versions of a task differ. A side may lack the task. */
+export function publishEdit(
+  steps: Both<Step | undefined>,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const step = steps.new ?? steps.old;
+  if (step === undefined) return [];
+  const values = mapBoth(steps, readTask);
+  const versions = [values.old, values.new];
+  const isPrivate = [steps.old, steps.new].some((version) => version && mayBePrivate(version));
+  const writesSecret = versions.some(namesSecretFile);
+  const takesSecret =
+    writesSecret ||
+    versions.some((version) => hasSecretArgument(toCall(step, fillTemplates(version))));
+  const isHidden = (name: string): boolean =>
+    (isPrivate && !/^(?:module|when|no_log|diff)$/.test(name)) ||
+    (writesSecret && fillsFile.test(name)) ||
+    (takesSecret && feedsArguments.test(name));
+  return publishValues(step, values, isHidden, publicity);
+}
+
+/** `step` is the start of the role. Only what the change writes is shown, since an untouched value may be a credential. */
+export function publishSettings(
+  step: Step,
+  settings: Values,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const edited = [...settings].filter(([name, { source, start, end }]) =>
+    [name, source.text.slice(start, end).trim()].some((text) => publicity.isEdited(text, 'new')),
+  );
+  return publishValues(step, { old: new Map(), new: new Map(edited) }, () => false, publicity);
+}
+
+/** Whether a step, or anything around it, may have `no_log: true` or `diff: false`. */
+export function mayBePrivate(step: Step): boolean {
+  return listChain(step)
+    .flatMap(({ scope, task, node }) => [...scope.keywords, ...(task?.blocks ?? []), node])
+    .flatMap((node) => entriesOf(node))
+    .some(
+      ({ key, value }) =>
+        (key === 'no_log' && isOn(toArgument(value)) !== 'no') ||
+        (key === 'diff' && isOn(toArgument(value)) !== 'yes'),
+    );
+}
+
+function publishValues(
+  step: Step,
+  values: Both<Values>,
+  isHidden: (name: string) => boolean,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const calls = mapBoth(values, (version) => toCall(step, version));
+  const digests = createDigests({ roots: [], countsUnread: false });
+  const parts = groupedBy(listChangedParts(digests, calls), ({ keys }) => keys[0]);
+  return [...new Set([...values.new.keys(), ...values.old.keys()])].flatMap((name) => {
+    const nodes = mapBoth(values, (version) => version.get(name));
+    if (nodes.old && nodes.new && keyOfValue(nodes.old) === keyOfValue(nodes.new)) return [];
+    const isSecret = [nodes.old, nodes.new].some(
+      (node) => node && (holdsRedacted(node) || isUsedAsSecret(name, node, publicity)),
+    );
+    if (isSecret || isHidden(name))
+      return line(' ', [name, `${actionOf(nodes.old, nodes.new)} (not shown)`]);
+    return holdsConditions.test(name)
+      ? publishConditions(name, nodes, publicity)
+      : (parts.get(name) ?? []).flatMap((part) => publishInput(calls, part, publicity));
+  });
+}
+
+function publishConditions(
+  name: string,
+  nodes: Both<Node | undefined>,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const codes = mapBoth(nodes, (node) => itemsOf(node).map((item) => textOfScalar(item).trim()));
+  if (name !== 'when') {
+    const checks = mapBoth(codes, (list) => list.map((written) => ({ written, holds: undefined })));
+    return publishChecks(name, checks, publicity);
+  }
+  const text = publishWhen(codes, publicity);
+  return text === undefined ? [] : [line(' ', [text])];
+}
+
+/** Whether the review takes any part of a variable for a secret. Each key of `vars` is a variable. */
+function isUsedAsSecret(name: string, node: Node, publicity: Publicity): boolean {
+  if (node.kind === 'list')
+    return node.items.some((item, index) => isUsedAsSecret(`${name}[${index}]`, item, publicity));
+  if (node.kind !== 'map')
+    return publicity.isSecret({ kind: 'string', name, text: textOfScalar(node) });
+  const prefix = name === 'vars' ? '' : `${name}.`;
+  return node.entries.some(({ key, value }) => isUsedAsSecret(prefix + key, value, publicity));
+}
+
+/** Puts a word in the place of each `{{ … }}`, since a template after a label such as `password` is no secret itself. */
+function fillTemplates(values: Values): Values {
+  const fill = (node: Node): Node =>
+    node.kind === 'string'
+      ? { ...node, value: node.value.replaceAll(/\{\{[^{}]*\}\}/g, 'string-1') }
+      : mapParts(node, fill);
+  return new Map(Array.from(values, ([name, node]) => [name, fill(node)]));
+}
+
+function namesSecretFile(values: Values): boolean {
+  return [values.get('dest'), values.get('path')].some(
+    (node) => node && isSecretFile(textOfScalar(node)),
+  );
+}
+
+/** Without the name of the task. A keyword that is also an argument, such as `timeout`, becomes `task timeout`. */
+function readTask(step: Step | undefined): Values {
+  const task = step?.task;
+  if (task === undefined) return new Map();
+  const { module, entries, freeForm } = callOf(task);
+  const values = new Map<string, Node>([['module', textAt(task.node, module)]]);
+  if (freeForm) values.set(/^(?:include|import)_/.test(module) ? 'file' : 'cmd', freeForm);
+  const args = nodeAt(task.node, 'args');
+  for (const { key, value } of [...entriesOf(args), ...entries]) values.set(key, value);
+  const skipped = ['name', 'action', 'local_action', findModule(task.node)?.key];
+  if (args?.kind === 'map') skipped.push('args');
+  for (const { key, value } of task.node.entries)
+    if (!skipped.includes(key)) values.set(values.has(key) ? `task ${key}` : key, value);
+  return values;
+}
+
+/** A made-up call with these arguments, so that the rules for the arguments of real calls apply. */
+function toCall(step: Step, values: Values): Call {
+  return madeUpCall(
+    { step, span: step.node, role: undefined, name: undefined, module: 'unknown', tags: [] },
+    { args: new Map(Array.from(values, ([name, node]) => [name, toArgument(node)])) },
+  );
+}
+
+function toArgument(node: Node): Argument {
+  if (isRedacted(node)) return textArgument(redacted);
+  if (node.kind === 'list') return { kind: 'list', items: node.items.map(toArgument) };
+  if (node.kind !== 'map') return textArgument(textOfScalar(node));
+  return {
+    kind: 'map',
+    entries: new Map(node.entries.map(({ key, value }) => [key, toArgument(value)])),
+  };
+}
+
+/** A number keeps its spelling, such as `0644`. */
+function textOfScalar(node: Node): string {
+  if (node.kind === 'int' || node.kind === 'float')
+    return node.source.text.slice(node.start, node.end);
+  return 'value' in node ? String(node.value) : node.kind;
+}

@@ -1,0 +1,119 @@
+/** What a review for people adds to the entry of a task or file: new conditions, the settings of its role, and its causes. */
+import { listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
+import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
+import { once, oncePerObject } from '../../../base/data/memo.js';
+import { formatLocation } from '../../../base/source/position.js';
+import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
+import { mapBoth, type Both } from '../both.js';
+import type { FileChange } from '../file-changes.js';
+import { listChangedInputs } from '../files/describe-change.js';
+import { publishCondition } from '../publish/publish-conditions.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import type { CallChange, Finding } from '../task-changes.js';
+import type { Origins } from './causes.js';
+import { forLoneCalls } from './describe-calls.js';
+import type { CatalogDiff, Difference } from './differences.js';
+import { listNewConditions } from './edited-conditions.js';
+import { describeSettings, type AddedRoles } from './role-settings.js';
+
+export interface Details {
+  readonly ofCall: (
+    difference: Difference,
+    finding: Finding,
+    isInFiles: boolean,
+  ) => Pick<CallChange, 'newGuards' | 'settings' | 'changedNames'>;
+  /** For a write of the new side. */
+  readonly ofFile: (
+    host: string,
+    write: FileWrite,
+  ) => Pick<FileChange, 'newGuards' | 'settings' | 'role'>;
+}
+
+export function openDetails(
+  { differences }: CatalogDiff,
+  origins: Origins,
+  roles: AddedRoles,
+  general: Publicity,
+): Details {
+  const publicity = forLoneCalls(differences, general);
+  const settingsOf = describeSettings(roles, publicity);
+  const guardsOf = (difference: Difference): readonly string[] =>
+    listNewConditions(difference, publicity).map((code) =>
+      publishCondition(code, 'new', publicity),
+    );
+  const keyOfWrite = oncePerObject(
+    ({ path, span }: FileWrite) => `\n${path}\n${formatLocation(span)}`,
+  );
+  const byWrite = once(() => {
+    const writers = new Map<string, Difference>();
+    for (const difference of differences)
+      for (const write of difference.calls.new?.files ?? [])
+        writers.set((write.target ?? difference.host) + keyOfWrite(write), difference);
+    return writers;
+  });
+  return {
+    ofCall: (difference, finding, isInFiles) => ({
+      newGuards:
+        isInFiles || hasConditionLine(difference) ? undefined : unlessEmpty(guardsOf(difference)),
+      settings: unlessEmpty(settingsOf(difference)),
+      changedNames: unlessEmpty(listChangedNames(difference, finding, origins)),
+    }),
+    ofFile(host, write) {
+      const difference = byWrite().get(host + keyOfWrite(write));
+      if (difference === undefined) return {};
+      const settings = unlessEmpty(settingsOf(difference));
+      return {
+        newGuards: unlessEmpty(guardsOf(difference)),
+        settings,
+        role: settings || difference.isOfRole ? difference.calls.new?.role : undefined,
+      };
+    },
+  };
+}
+
+/** Whether the lines of a task say how its `when` changes. */
+function hasConditionLine({ calls, comparer: { digests }, editedCondition }: Difference): boolean {
+  return calls.old && calls.new
+    ? digests.ofConditions(calls.old.conditions) !== digests.ofConditions(calls.new.conditions)
+    : editedCondition !== undefined;
+}
+
+/** For two calls that differ only in what their unknown parts depend on: the inputs that differ, or else the causes. */
+function listChangedNames(
+  { calls: { old, new: current }, causes, suspects }: Difference,
+  { status, lines }: Finding,
+  origins: Origins,
+): readonly string[] {
+  if (!old || !current || suspects || status !== 'may change' || lines.length > 0) return [];
+  const inputs = changedInputsOf(old)(current);
+  if (inputs.length > 0) return inputs;
+  // A cause of the kind `task` may have the name of the variable that an edited task registers.
+  const named = origins
+    .list(causes)
+    .filter(({ kind, name }) =>
+      kind === 'task' ? /^\w+$/.test(name) : kind !== 'host' && kind !== 'near file',
+    );
+  const names = named.map(({ kind, name }) => (kind === 'group' ? `the group ${name}` : name));
+  return [...new Set([...listEditedFeeders({ old, new: current }), ...names])];
+}
+
+/** The edited keywords that give values to the arguments of a task, such as "its loop". */
+function listEditedFeeders(calls: Both<Call>): readonly string[] {
+  return entriesOf(calls.new.step.task?.node).flatMap(({ key, value }) => {
+    if (!/^(?:vars$|loop|with_)/.test(key)) return [];
+    const before = nodeAt(calls.old.step.node, key);
+    return before && keyOfValue(before) === keyOfValue(value) ? [] : `its ${key}`;
+  });
+}
+
+const changedInputsOf = oncePerObject((old: Call) =>
+  oncePerObject((current: Call) =>
+    listChangedInputs(mapBoth({ old, new: current }, listOpenInputs)),
+  ),
+);
+
+function unlessEmpty<Item>(items: readonly Item[]): readonly Item[] | undefined {
+  return items.length === 0 ? undefined : items;
+}

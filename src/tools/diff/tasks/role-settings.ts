@@ -1,0 +1,142 @@
+/**
+ * Finds the settings that a change gives an installed role whose tasks start to run: the parameters and `vars` of its
+ * entry or task, and the changed variables of its play. The tasks of such a role are folded, so they show no value.
+ */
+import { isPrivate, madeUpCall } from '../../../ansible/analysis/catalog/calls.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { listChain, type Step } from '../../../ansible/analysis/plays/steps.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { isSecretFile } from '../../../base/secrecy/secret-files.js';
+import { entriesOf } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
+import { mapBoth } from '../both.js';
+import { line, type ChangeLine } from '../change-line.js';
+import type { Change } from '../model.js';
+import { listExposedSides } from '../publish/publicity.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import { mayBePrivate, publishSettings } from '../publish/publish-written.js';
+import { inputsOfArguments } from './describe-calls.js';
+import type { CatalogDiff, Difference } from './differences.js';
+import type { Edits } from './edits.js';
+import { describePlayVariables, findPlayVariables, type PlayVariables } from './play-variables.js';
+
+/** It holds secrets. */
+export interface AddedRoles {
+  /** Maps the start of each role to the differences of its new calls, with those of the roles inside it. */
+  readonly differences: ReadonlyMap<Step, readonly Difference[]>;
+  readonly playVariables: PlayVariables;
+  /** The names of all parameters and `vars`. */
+  readonly names: readonly string[];
+}
+
+/** The variables in `listed` are left out, because the review shows them already. */
+export function findAddedRoles(
+  compared: CatalogDiff,
+  edits: Edits,
+  listed: readonly Change[],
+): AddedRoles {
+  const editedPaths = new Set(edits.files.map(({ paths }) => paths.new));
+  const isInEditedFile = oncePerObject(({ run, node }: Step) =>
+    editedPaths.has(run.interpreter.project.files.system.realPath(node.source.path)),
+  );
+  const differences = new Map<Step, Difference[]>();
+  for (const difference of compared.differences)
+    for (const start of listStarts(difference).filter(isInEditedFile))
+      memo(differences, start, () => []).push(difference);
+  const ofRoles = [...differences].flatMap(([start, ofRole]) => standForRole(start, ofRole));
+  const isGiven = ({ step }: Call, name: string): boolean => readGiven(step).has(name);
+  return {
+    differences,
+    playVariables: findPlayVariables(compared, edits, listed, { differences: ofRoles, isGiven }),
+    names: [...differences.keys()].flatMap((start) => [...readGiven(start).keys()]),
+  };
+}
+
+/** Returns a function that gives the settings of the roles around a new call. They are the same for all hosts. */
+export function describeSettings(
+  { differences, playVariables }: AddedRoles,
+  publicity: Publicity,
+): (difference: Difference) => readonly ChangeLine[] {
+  const withVariables = groupedBy(playVariables, ([{ calls }]) => calls.new?.step);
+  const describeRole = oncePerObject((start: Step): readonly ChangeLine[] => {
+    const ofRole = differences.get(start);
+    if (ofRole === undefined) return [];
+    const isSecret = createSecretTest(start, ofRole, publicity);
+    const ofPlay = (withVariables.get(start) ?? []).map(([difference, calls]) => {
+      const exposed = listExposedSides(mapBoth(calls, inputsOfArguments));
+      const hiddenSides = new Set([...publicity.hiddenSides, ...exposed]);
+      return describePlayVariables(playVariables, difference, {
+        ...publicity,
+        isSecret,
+        hiddenSides,
+      });
+    });
+    return [
+      ...publishSettings(start, readGiven(start), { ...publicity, isSecret }),
+      ...joinHosts(ofPlay),
+    ];
+  });
+  return (difference) => listStarts(difference).flatMap(describeRole);
+}
+
+/** The lines of the first host stand for all, so that a value such as a host's name does not split the entries. */
+function joinHosts(byHost: readonly (readonly ChangeLine[])[]): readonly ChangeLine[] {
+  const [first = []] = byHost;
+  const variants = new Set(byHost.map((lines) => JSON.stringify(lines)));
+  return variants.size > 1
+    ? [...first, line(' ', ['(on one host; others get other values)'])]
+    : first;
+}
+
+/** The starts of the roles around a call that only the new side makes, outermost first. */
+function listStarts({ calls }: Difference): readonly Step[] {
+  return calls.old || !calls.new
+    ? []
+    : listChain(calls.new.step).filter(({ kind }) => kind === 'role');
+}
+
+const readGiven = oncePerObject(({ use }: Step): ReadonlyMap<string, Node> => {
+  const entries = [...(use?.vars ?? []), use?.params].flatMap((map) => entriesOf(map));
+  return new Map(entries.map(({ key, value }) => [key, value]));
+});
+
+/** One difference for each host that did not run the role before. Its made-up call stands for the whole role. */
+function standForRole(step: Step, differences: readonly Difference[]): readonly Difference[] {
+  const named = {
+    step,
+    span: step.node,
+    role: undefined,
+    name: undefined,
+    module: 'role',
+    tags: [],
+  };
+  const calls = { old: undefined, new: madeUpCall(named, {}) };
+  const byHost = groupedBy(
+    differences.filter(({ isOfRole }) => isOfRole),
+    ({ host }) => host,
+  );
+  return Array.from(byHost.values(), ([first]) => ({ ...first, calls }));
+}
+
+/** A setting is also a secret if its role has `no_log`, or if a task with `no_log` or a file of secrets reads it. */
+function createSecretTest(
+  start: Step,
+  differences: readonly Difference[],
+  { isSecret }: Publicity,
+): Publicity['isSecret'] {
+  if (mayBePrivate(start)) return () => true;
+  const calls = new Set(differences.flatMap((difference) => difference.calls.new ?? []));
+  const inputs = [...calls]
+    .filter(
+      ({ keywords, files }) => isPrivate(keywords) || files.some(({ path }) => isSecretFile(path)),
+    )
+    .map((call) => [
+      inputsOfArguments(call),
+      call.files.map(({ content }) => inputsOf('segments' in content ? content.segments : [])),
+    ]);
+  const variableOf = (name: string): string => name.replace(/\W.*/s, '');
+  const hidden = new Set(listInputs(inputs).map(({ name }) => variableOf(name)));
+  return (input) => isSecret(input) || hidden.has(variableOf(input.name));
+}

@@ -1,0 +1,85 @@
+/** Pairs the two versions of each edited task that no host runs, and words their edit. */
+import { traceName } from '../../../ansible/analysis/catalog/stops.js';
+import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
+import { writtenName } from '../../../ansible/analysis/catalog/picked-handlers.js';
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
+import { textsIn } from '../../../base/secrecy/redact-text.js';
+import { holdsRedacted } from '../../../base/secrecy/secrecy.js';
+import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { codeRanges } from '../../../inventory/expr/scan-jinja.js';
+import type { Inputs } from '../../../inventory/expr/template-files.js';
+import { mapBoth, type Both } from '../both.js';
+import type { ChangeLine } from '../change-line.js';
+import type { SideKey } from '../model.js';
+import { pairBy } from '../plays/pair-plays.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { listExposedSides } from '../publish/publicity.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import { publishEdit } from '../publish/publish-written.js';
+import type { CatalogDiff } from './differences.js';
+import { findEdited, keyOfTask } from './edited-tasks.js';
+
+/** Maps the node of each task to its edit. If both sides have the task, only the new node is a key. */
+export function describeEdits(
+  sides: Both<PlaySide>,
+  compared: CatalogDiff,
+  skipped: Both<readonly Step[]>,
+  publicity: Publicity,
+): ReadonlyMap<Node, readonly ChangeLine[]> {
+  const tasks = mapBoth(skipped, (steps) => [
+    ...new Map(steps.map((step) => [step.node, step])).values(),
+  ]);
+  const fileOf = ({ node }: Step, key: SideKey): string => sides[key].identify(node.source.path);
+  const pairs = pairBy(tasks, [
+    keyOfTask,
+    (step, key) => (writtenName(step) ? `${fileOf(step, key)} ${writtenName(step)}` : key),
+    (step, key) => `${fileOf(step, key)} ${step.task ? callOf(step.task).module : ''}`,
+  ]);
+  const listExposed = (steps: Both<readonly Step[]>): readonly SideKey[] =>
+    listExposedSides(
+      mapBoth(steps, (list, key) => list.map((step) => traceTask(compared, step, key))),
+    );
+  // A task that is removed may have the plain text of a secret that any other edited one reads.
+  const hasLone = pairs.some((pair) => !pair.old || !pair.new);
+  const ofLone = hasLone
+    ? listExposed(mapBoth(findEdited(compared), (steps) => [...steps.keys()]))
+    : [];
+  const edits = new Map<Node, readonly ChangeLine[]>();
+  for (const pair of pairs) {
+    const exposed =
+      pair.old && pair.new ? listExposed({ old: [pair.old], new: [pair.new] }) : ofLone;
+    const hiddenSides = new Set([...publicity.hiddenSides, ...exposed]);
+    const step = pair.new ?? pair.old;
+    if (step) edits.set(step.node, publishEdit(pair, { ...publicity, hiddenSides }));
+  }
+  return edits;
+}
+
+/** The variables that edited tasks without calls set. An edit shows their values, unless they are used as secrets. */
+export function listSetNames(compared: CatalogDiff): readonly string[] {
+  const edited = findEdited(compared);
+  return [...edited.old, ...edited.new]
+    .filter(([, byHost]) => [...byHost.values()].every((calls) => calls.length === 0))
+    .flatMap(([{ task, node }]) => [
+      ...entriesOf(nodeAt(node, 'vars')),
+      ...(task?.action === 'set_fact' ? callOf(task).entries : []),
+    ])
+    .map(({ key }) => key);
+}
+
+/** What the templates and the `when` of a task would read on its first host. An encrypted value in it counts as one secret. */
+function traceTask({ catalogs, reached }: CatalogDiff, step: Step, key: SideKey): Inputs {
+  const host = [...(reached[key].get(step)?.keys() ?? [])].find(catalogs[key].hasHost);
+  const when = nodeAt(step.node, 'when');
+  const code = textsIn(step.node).flatMap((text) =>
+    codeRanges(text, 'template').map(({ start, end }) => text.slice(start, end)),
+  );
+  const names = new Set(
+    [...code, ...(when ? textsIn(when) : [])].join(' ').match(/\b[A-Za-z_]\w*/g),
+  );
+  return [
+    holdsRedacted(step.node) ? { kind: 'secret', name: '!vault', text: '' } : [],
+    host === undefined ? [] : [...names].map((name) => traceName(catalogs[key], step, host, name)),
+  ];
+}

@@ -1,0 +1,48 @@
+/** The data that `diff --tasks` hands to its printers for people. */
+import { openAnalysis } from '../../src/ansible/analysis/analysis.js';
+import type { DiffOptions } from '../../src/cli/diff/choice.js';
+import { chooseSides } from '../../src/cli/diff/choose-sides.js';
+import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
+import { askGitForChanges } from '../../src/tools/diff/plays/changed-files.js';
+import { compare, review } from '../../src/tools/diff/review-change.js';
+import type { Review } from '../../src/tools/diff/review.js';
+import { memorySystem } from './memory-system.js';
+
+/** `«old→new»` in the text of a file is the edit. */
+export async function reviewEdit(files: Readonly<Record<string, string>>): Promise<Review> {
+  const copy = (folder: string, part: string): (readonly [string, string])[] =>
+    Object.entries(files).map(([path, text]) => [
+      `${folder}/${path}`,
+      text.replaceAll(/«([^→]*)→([^»]*)»/g, part),
+    ]);
+  const system = memorySystem(Object.fromEntries([...copy('/old', '$1'), ...copy('/new', '$2')]), {
+    cwd: '/new',
+  });
+  const play = readPlayFlags(system, { 'playbook-dir': undefined });
+  const options: DiffOptions = {
+    operands: ['/old', '/new'],
+    files: [],
+    git: false,
+    recursive: false,
+    hasPassword: false,
+    open: { playbookDir: undefined, runsSources: false, vault: [] },
+    format: 'text',
+    isUnfolded: false,
+    standIns: 'none',
+    openOrdinaryKeyring: play.openKeyring,
+    play: { ...play, takesAll: false, depth: 'tasks', audience: 'people' },
+    consumers: undefined,
+  };
+  const machine = { system, analysis: openAnalysis(system) };
+  const command = { file: undefined, scriptPath: '', colour: false, commandNames: [] };
+  const choice = await chooseSides(machine, { command, options });
+  if (choice.kind !== 'one') throw new Error('the project must have one inventory');
+  const result = await compare(
+    machine,
+    choice.origins,
+    options,
+    askGitForChanges(system, choice.origins),
+  );
+  if (!result?.ok || !result.value.compared) throw new Error('the sides cannot be compared');
+  return review(system, result.value.compared, options.play, 'people');
+}
