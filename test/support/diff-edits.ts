@@ -56,3 +56,8 @@ export function describeBothWays(title: string, define: (diff: DiffEdit) => void
     define(diffWorkingTree);
   });
 }
+
+/** A review without the sentence that says what was compared, which depends on the way of comparing. */
+export function withoutSides(review: string): string {
+  return review.replace(/^Compared .*?\.(?: |\n\n?)/m, '').replace(/\n+$/, '\n');
+}

@@ -5,7 +5,8 @@ import { toComparison } from '../../src/tools/diff/comparison.js';
 import { publish } from '../../src/tools/diff/publish/publish.js';
 import type { Review } from '../../src/tools/diff/review.js';
 import type { Diff, Side } from '../../src/tools/diff/model.js';
-import { sectionsOf } from '../../src/tools/diff/output/lines.js';
+import { composePage } from '../../src/tools/diff/output/compose-page.js';
+import { renderRow } from '../../src/tools/diff/output/render-text.js';
 import { resolvePath, type Resolution } from '../../src/pipeline.js';
 import { formatDiagnostics } from './golden.js';
 import { memorySystem } from './memory-system.js';
@@ -55,8 +56,8 @@ export function reviewOf(
 
 /** Returns the lines of a diff, including section titles. */
 export function linesOf(diff: Diff): readonly string[] {
-  return sectionsOf(reviewOf(diff)).flatMap(({ title, blocks }) => [
-    title,
-    ...blocks.flatMap((block) => block.map(({ sign, text }) => `${sign} ${text}`)),
+  return composePage(reviewOf(diff)).sections.flatMap(({ title, entries }) => [
+    title(String),
+    ...entries.flat().map((row) => renderRow(row, { paint: (_style, text) => text })),
   ]);
 }

@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { runCommandLine, type CommandOutput } from './command-line.js';
-import { diffFolders, diffFoldersBelow, withoutParent, type DiffEdit } from './diff-edits.js';
+import { diffFolders, diffFoldersBelow, withoutParent, withoutSides, type DiffEdit } from './diff-edits.js';
 import { fixtureFolder } from './golden.js';
 import { memorySystem } from './memory-system.js';
 
@@ -74,7 +74,7 @@ function openProject(text: string, parent: string): Runner {
   return async (args) => withoutParent(await runCommandLine(system, args), parent);
 }
 
-/** The output lacks the two lines that name the sides. */
+/** The output lacks the sentence that names the sides. */
 function openVersions(text: string, diff: DiffEdit): Runner {
   const version = (part: string) =>
     Object.fromEntries(listFiles(text.replaceAll(/«([^→]*)→([^»]*)»/g, part)));
@@ -83,7 +83,7 @@ function openVersions(text: string, diff: DiffEdit): Runner {
   return async ([command, ...flags]) => {
     expect(command).to.equal('diff');
     const run = await diff(old, { ...removed, ...current }, flags);
-    return { ...run, stdout: run.stdout.replace(/^--- .*\n\+{3} .*\n/, '') };
+    return { ...run, stdout: withoutSides(run.stdout) };
   };
 }
 

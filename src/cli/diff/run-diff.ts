@@ -1,7 +1,7 @@
 /**
  * `diff [OLD] [NEW]`: compares what Ansible receives from two inventories, or two revisions of one.
  * The exit code is 0 if there are no changes, 1 if there are, and 2 if the comparison failed, e.g.
- * because one side has errors.
+ * because one side has errors. With `--fail-on failure`, only a new failure gives 1.
  * Loads late: only `diff` needs it.
  */
 import { openAnalysis } from '../../ansible/analysis/analysis.js';
@@ -23,7 +23,8 @@ import { compare, review } from '../../tools/diff/review-change.js';
 import { failureText } from '../../tools/diff/sides/revision-range.js';
 import type { Origins } from '../../tools/diff/sides/side-environments.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
-import type { Verdict } from '../../tools/diff/verdict.js';
+import { withGates } from '../../tools/diff/gate.js';
+import { exitCodeOf, type Verdict } from '../../tools/diff/verdict.js';
 import { screenWidth } from '../terminal/screen.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
@@ -93,7 +94,13 @@ function toResult(
   stdout: string,
   stderr: string,
 ): CommandResult {
-  return { exitCode: verdict.exitCode, exitCodeOnWriteError: 2, stdout, stderr, isLaidOut: true };
+  return {
+    exitCode: exitCodeOf(verdict),
+    exitCodeOnWriteError: 2,
+    stdout,
+    stderr,
+    isLaidOut: true,
+  };
 }
 
 function printPage(
@@ -129,11 +136,12 @@ async function runSeveral(
   const compared = await diffSeveral(machine, pairs, settings);
   if (!compared.ok) return refuse(system, request, compared.error);
   const { inventories, rest, stderr, ignoredPassword } = compared.value;
+  const judge: typeof withGates = (reviews) => (options.play.isGate ? withGates(reviews) : reviews);
   if (options.format === 'json') {
-    const data = publishSeveral(inventories, rest, 'programs');
+    const data = judge(publishSeveral(inventories, rest, 'programs'));
     return toResult(data, renderSeveralJson(data), stderr);
   }
-  const shown = publishSeveral(inventories, rest, 'people');
+  const shown = judge(publishSeveral(inventories, rest, 'people'));
   const page = composeSeveral(shown, { isUnfolded: options.isUnfolded, ignoredPassword });
   return toResult(shown, printPage(system, request, page, listMarkers(shown)), stderr);
 }
@@ -153,6 +161,7 @@ function textCommandLine(options: DiffOptions): string {
     ...(options.standIns === 'accepted' ? ['--without-hosts'] : []),
     ...(play.takesAll ? ['--all-playbooks'] : []),
     ...(play.depth === 'values' ? [] : [`--${play.depth}`]),
+    ...(play.isGate ? ['--fail-on', 'failure'] : []),
     ...play.playbooks.flatMap((playbook) => ['--playbook', shellWord(playbook)]),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];

@@ -58,6 +58,7 @@ import {
 } from './stand-ins/load-with-stand-ins.js';
 import type { Machine } from './sides/snapshots.js';
 import { findBumps } from './versions/find-bumps.js';
+import { withGate } from './gate.js';
 
 export interface CompareSettings extends LoadOptions, StandInSettings {
   /** Folders of inventories that may use the exports; undefined if not requested. */
@@ -183,6 +184,8 @@ function listUnread(
   ];
 }
 
+const noEntries = { files: [], tasks: [], loadFailures: [], taskNotices: [], readers: [] };
+
 /** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
 async function compareProjects(
   system: System,
@@ -210,20 +213,13 @@ async function compareProjects(
         changes: [...listed.changes, ...listed.reordered],
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         extent,
+        isGate: options.isGate === true,
         diff,
         uncompared,
         bumps,
         secrets,
       })
-    : {
-        files: [],
-        tasks: [],
-        taskNotices: [],
-        readers: [],
-        doubts: doubtUncompared(uncompared),
-        secrets,
-        evidence: undefined,
-      };
+    : { ...noEntries, doubts: doubtUncompared(uncompared), secrets, evidence: undefined };
   const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
   const comparesPlays = options.takesAll || options.playbooks.length > 0;
   const readsRoles = comparesPlays || options.depth !== 'values' || changed.reachable.length > 0;
@@ -249,12 +245,16 @@ async function compareProjects(
 export function review<Reader extends Audience>(
   system: System,
   compared: NonNullable<ComparedSides['compared']>,
-  { depth }: DiffPlayOptions,
+  { depth, isGate }: DiffPlayOptions,
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
   const { comparison, hosts } = compared;
   const { doubts, idleEdits } = accountForChange(system, [compared], depth, hosts);
-  return publish({ ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits }, audience);
+  const shown = publish(
+    { ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits },
+    audience,
+  );
+  return isGate ? withGate(shown) : shown;
 }
 
 /** With `--without-hosts`, no source runs, even if it gets no stand-ins. Without such a source, nothing changes. */

@@ -30,15 +30,21 @@ export interface CallChange {
   readonly conditions: readonly string[];
   /** Of these, the ones that the project has written as `when`. The others are in our words. */
   readonly guards?: readonly string[] | undefined;
-  /** The `when`s that the change gives a task which starts to run, also those that are known to hold. */
+  /** The `when`s that the change gives the task, also those that are known to hold. Unset if its lines or its file have them. */
   readonly newGuards?: readonly string[] | undefined;
   readonly isHandler?: boolean | undefined;
   /** True if the change edits, adds or removes the text of the task. */
   readonly isEdited?: boolean | undefined;
   /** For a task of a role that starts to run: the settings that the change gives this role. */
   readonly settings?: readonly ChangeLine[] | undefined;
+  /** For an edited task that no host is known to run: its edit, as it is written. */
+  readonly edit?: readonly ChangeLine[] | undefined;
+  /** Set if it looks the same, but an unknown part depends on something else: the names of what has changed. */
+  readonly changedNames?: readonly string[] | undefined;
   /** Set if it fails because a name is not defined. */
   readonly missingName?: MissingName | undefined;
+  /** With the status `fails`: true if it does so newly and certainly, or has lost a name. */
+  readonly isNewFailure?: boolean | undefined;
   /** Set if it has the tag `never`. */
   readonly onlyWith?: readonly string[] | undefined;
   readonly notifies: readonly string[];
@@ -48,6 +54,14 @@ export interface CallChange {
   readonly mayRead?: readonly string[] | undefined;
   /** True if it only stands for a role that is not installed, and looks the same on both sides. */
   readonly isMissingRole?: boolean | undefined;
+  /** The same for a role in a submodule that is not checked out. */
+  readonly isInSubmodule?: boolean | undefined;
+  /** Set if only a run chooses its source: whether that could `be` one of the files in `mayRead`, or `read` a variable there. */
+  readonly openSource?: 'be' | 'read' | undefined;
+  /** True if it stands for a changed file that Ansible Vault has encrypted. */
+  readonly isVault?: boolean | undefined;
+  /** True if it starts or stops with its play, and the host has its role in that playbook on both sides. */
+  readonly isRepeat?: boolean | undefined;
   /** True if it stands for a playbook or an include that Ansible refuses on one side. */
   readonly isRefusal?: boolean | undefined;
   /** The role or collection of which both sides have read one version, although they require different ones. */
@@ -71,6 +85,18 @@ export interface MissingName {
   readonly isExpected: boolean;
 }
 
+/** A file that can no longer be parsed, or a file or role that a play needs and no longer finds. */
+export interface LoadFailure {
+  /** The file or role. Other entries that say that it was not read have the same name. */
+  readonly name: string;
+  /** The error, or what names the missing part. */
+  readonly span: Span;
+  /** Such as "`site.yml` has an error in line 3 (syntax/invalid)". */
+  readonly reason: string;
+  /** Empty if they are not known. */
+  readonly hosts: readonly string[];
+}
+
 /** The part of an entry that says what happens to the task. */
 export type Finding = Pick<
   CallChange,
@@ -80,7 +106,7 @@ export type Finding = Pick<
 
 /** An edit that changes no call. */
 export interface TaskNotice {
-  /** Set for an edited task that every host skips: its edit. */
+  /** Set for an edited task that every host skips: its edit, as it is written. Empty if only its name or spelling changes. */
   readonly edit?: readonly ChangeLine[] | undefined;
   readonly name: string;
   readonly span: Span;

@@ -1,6 +1,5 @@
 /** What one task does on one host: a call for each item of its loop, or the reason why there is none. */
 import { basename } from 'node:path';
-import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
@@ -11,7 +10,6 @@ import { findTaskDoubts, type Pass } from '../../plays/loops.js';
 import { describeDoubts, fromWhen, type Doubt } from '../../plays/open-conditions.js';
 import { listTags } from '../../plays/tags.js';
 import type { Step, TaskStep } from '../../plays/trace.js';
-import { parseWhen } from '../../templates/decide-condition.js';
 import { unknownFor } from '../../templates/convert-value.js';
 import { isCommonFact } from '../../templates/run-time-names.js';
 import type { TemplateScope } from '../../templates/scopes.js';
@@ -33,6 +31,8 @@ import { listNamedInputs } from './named-files.js';
 import { findRefusedWhen, refuseSkipped, toFailure } from './refused-conditions.js';
 import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
 import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
+import type { FileFailure } from '../../../inventory/expr/template-files.js';
+import { findFailingCondition, listMissingNames, listSubjects } from './failures.js';
 
 export interface CallOptions {
   /** Only these files are rendered. */
@@ -212,9 +212,14 @@ function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly
   const isSilent = onlySteers(job) && refusal === undefined;
   if (isSilent && !isCertain && !isWorthTrying(job, pass, conditions)) return [];
   const call = makeCall(job, { scope, locals, conditions, loopFailure }, refusal);
-  const failure = isCertain ? (early ?? loopFailure) : call.failure;
+  const cause = isCertain ? (early ?? items.failure) : undefined;
+  const failure = cause ? describeFailure(renderer, cause) : call.failure;
   if (isSilent && failure === undefined) return [];
-  const certain = { conditions: [], failingCode: findFailingCode(early, open, items) };
+  const certain = {
+    conditions: [],
+    failingCode: findFailingCode(early, open, items),
+    missingNames: listMissingNames(job, listSubjects(cause), []),
+  };
   return [
     { ...call, failure, ...(isCertain && certain), notes: [...notes, ...call.notes] },
     ...listUnrendered(call),
@@ -223,7 +228,7 @@ function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly
 
 /** The first open condition if that fails, as `early` says, and else the loop. */
 function findFailingCode(
-  early: string | undefined,
+  early: FileFailure | undefined,
   open: readonly Doubt[],
   items: Items,
 ): string | undefined {
@@ -252,38 +257,6 @@ function describePass({ doubt, locals }: Pass<Raw>, inputs: Inputs): readonly Op
   ];
 }
 
-/** Why the first open `when` of a task fails, if nothing else is in doubt. */
-function findFailingCondition(
-  { renderer, step }: Job,
-  scope: TemplateScope,
-  open: readonly Doubt[],
-): string | undefined {
-  const first = open.every(({ when }) => when?.step === step) ? open[0]?.when : undefined;
-  if (first === undefined) return undefined;
-  const expression = parseWhen(first.node);
-  if (expression === undefined) return findSyntaxError(renderer, scope, first.node);
-  const result = renderer.engine.capture(scope, expression);
-  const place = { name: '', text: expression.text, offset: 0 };
-  return 'kind' in result && result.kind === 'undefined'
-    ? describeFailure(renderer, { ...result, place })
-    : undefined;
-}
-
-/** For a condition without delimiters, which Ansible parses as one expression. */
-function findSyntaxError(
-  renderer: Renderer,
-  scope: TemplateScope,
-  condition: Node,
-): string | undefined {
-  if (condition.kind !== 'string' || isRedacted(condition)) return undefined;
-  if (condition.value.trim() === '' || /\{[{%#]|\}\}/.test(condition.value)) return undefined;
-  const file = { name: '', text: `{{ ${condition.value} }}` };
-  const result = renderer.engine.render(scope, file, 'argument');
-  return 'kind' in result && result.kind === 'syntax'
-    ? describeFailure(renderer, result)
-    : undefined;
-}
-
 function makeCall(
   job: Job,
   pass: Pick<WriteJob, 'scope' | 'locals' | 'conditions' | 'loopFailure'>,
@@ -293,7 +266,11 @@ function makeCall(
   const { scope, conditions } = pass;
   const { read, failures } = openArguments(renderer, scope);
   const module = readModule(step, read);
-  const { result: args, notes } = renderer.engine.observe(() => readArguments(step, module, read));
+  const {
+    result: args,
+    notes,
+    excused,
+  } = renderer.engine.observe(() => readArguments(step, module, read));
   const failure = toFailure(refusal) ?? failures[0];
   const keywords = new Map([
     ...readKeywords(step, read),
@@ -329,6 +306,7 @@ function makeCall(
     files,
     inputs: listNamedInputs(renderer, scope, { step, module, args }),
     failure: failure ?? (pass.loopFailure === undefined ? findFailingFile(files) : undefined),
+    missingNames: listMissingNames(job, [...excused], files),
     refusal,
     isCaught:
       isOn(keywords.get('ignore_errors')) !== 'no' ||

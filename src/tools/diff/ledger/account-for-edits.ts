@@ -31,7 +31,7 @@ import {
 import { judgeContent, judgeUnreached } from './judge-file.js';
 import { judgeLeaf, type Change } from './judge-leaf.js';
 import { judgeVariable } from './judge-variable.js';
-import { shown, unexplained, type Fate, type Leaf } from './model.js';
+import { shown, withoutEffect, type Fate, type Leaf } from './model.js';
 import { openEvidence, type JoinedEvidence } from './open-evidence.js';
 import {
   isSameByText,
@@ -197,8 +197,17 @@ function judgeUnits(
     counterparts: openCounterparts(pools, evidence),
     stays: (unit) => heads[otherOf(unit.side)].has(keyOfHead(unit)),
   };
-  const moves = groupedBy(acrossFiles.kept, (pair) => `${pair.old.path}\n${pair.new.path}`);
   const unchanged = new Set([...gained.old, ...gained.new]);
+  const moves = groupedBy(
+    acrossFiles.kept.filter((pair) => !unchanged.has(pair.old) || !unchanged.has(pair.new)),
+    (pair) => `${pair.old.path}\n${pair.new.path}`,
+  );
+  // A unit that gives way to its copy in an unchanged file is edited where it was.
+  const editedPlaces = new Map(
+    acrossFiles.kept
+      .filter((pair) => unchanged.has(pair.new))
+      .map((pair) => [pair.new.span, pair.old.span]),
+  );
   return [
     ...[...acrossFiles.edited.new, ...acrossFiles.edited.old]
       .filter((unit) => !unchanged.has(unit))
@@ -214,7 +223,7 @@ function judgeUnits(
     ),
     ...matchings.flatMap(({ kept }) => judgeDisplaced(evidence, kept, false)),
     ...[...moves.values()].flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
-  ];
+  ].map((edit) => ({ ...edit, span: editedPlaces.get(edit.span) ?? edit.span }));
 }
 
 /** Without hosts, a unit that only moves may matter. It is listed at its new place, which also accounts for the old one. */
@@ -260,7 +269,7 @@ function judgeOrder(
   const [first] = findReordered(quiet, (unit) => (equalUnits.get(identify(unit))?.length ?? 0) > 1);
   if (first === undefined) return [];
   const { kind, span } = first.new;
-  return [{ fate: unexplained('its order changes, but no call does'), span, key: kind }];
+  return [{ fate: withoutEffect('its order changes, but no call does'), span, key: kind }];
 }
 
 /** A key that is listed on the new side of a file is not listed again for the old one. */
@@ -271,7 +280,9 @@ function listEdits(
   newPathOf: (path: string) => string,
 ): readonly Edit[] {
   const edits = judged.flatMap(({ fate, span, key }) =>
-    'reason' in fate && fate.kind === kind ? { span, key, reason: fate.reason } : [],
+    'reason' in fate && fate.kind === kind
+      ? { span, key, reason: fate.reason, isBare: 'isBare' in fate }
+      : [],
   );
   const byKey = groupedBy(edits, ({ span, key }) => `${newPathOf(span.source.path)}\n${key}`);
   return [...byKey.values()]

@@ -16,6 +16,7 @@ import {
   skippedByAll,
   strayTemplate,
   unexplained,
+  withoutEffect,
   unreached,
   type Fate,
 } from './model.js';
@@ -94,6 +95,6 @@ export function judgeContent(
     return files.new.system.kindOf(file.new) === undefined
       ? idle('it is removed, and no task used it')
       : unexplained('no task that runs uses it');
-  if (rendering === undefined) return unexplained('its content changes, but no call does');
+  if (rendering === undefined) return withoutEffect('its content changes, but no call does');
   return judgeTemplate(readTexts(), rendered, finding.assumedNames);
 }

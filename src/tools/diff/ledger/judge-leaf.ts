@@ -14,6 +14,7 @@ import {
   shown,
   skippedByAll,
   unexplained,
+  withoutEffect,
   type Fate,
   type Leaf,
 } from './model.js';
@@ -41,6 +42,7 @@ export function judgeLeaf(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (finding.isSkipAssumed && finding.reach !== 'differs') return hangsOnUndefined;
   if (finding.reach === 'skipped') return skippedByAll;
   if (!isRewritten(change, unit, leaf, finding)) return describeUnexplained(change, unit, leaf);
+  if (change.evidence.feedsDifference(unit)) return shown;
   return namesAny(leaf, finding.assumedNames) ? hangsOnUndefined : rewritten;
 }
 
@@ -180,6 +182,6 @@ export function namesAny({ value }: Leaf, names: ReadonlySet<string>): boolean {
 
 export function describeUnexplained({ counterparts }: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (counterparts.listRivals(unit, leaf).length > 0)
-    return unexplained('its value changes, but no call does');
-  return unexplained(`it is ${unit.side === 'old' ? 'removed' : 'added'}, but no call changes`);
+    return withoutEffect('its value changes, but no call does');
+  return withoutEffect(`it is ${unit.side === 'old' ? 'removed' : 'added'}, but no call changes`);
 }

@@ -10,6 +10,7 @@ import {
   rewritten,
   shown,
   unexplained,
+  withoutEffect,
   type Fate,
 } from './model.js';
 import { tidyTemplate } from './spelling.js';
@@ -50,12 +51,12 @@ export function judgeTemplate(
   );
   const edited = findEditedLines(lines, ({ isAssumed }) => isAssumed);
   if (edited.old.length + edited.new.length > maxSearched)
-    return unexplained('its text changes, but no file does');
+    return withoutEffect('its text changes, but no file does');
   const fates = (['new', 'old'] as const).flatMap((side) =>
     edited[side].map(({ text, isAssumed }): Fate => {
       const isRendered = isIn(renderings[side], text);
       if (isRendered && !isIn(renderings[otherOf(side)], text))
-        return unexplained('its text changes, but no file does');
+        return withoutEffect('its text changes, but no file does');
       if (isAssumed || (!isRendered && assumedNames.size > 0)) return hangsOnUndefined;
       return isRendered ? rewritten : idle('no host renders the edited lines');
     }),

@@ -40,7 +40,7 @@ export interface Leaf {
 export type Fate =
   | { readonly kind: 'shown' | 'harmless' | 'rewritten' }
   | { readonly kind: 'idle'; readonly reason: string; readonly isUnreached: boolean }
-  | { readonly kind: 'unexplained'; readonly reason: string };
+  | { readonly kind: 'unexplained'; readonly reason: string; readonly isBare?: boolean };
 
 export const shown: Fate = { kind: 'shown' };
 export const harmless: Fate = { kind: 'harmless' };
@@ -53,6 +53,11 @@ export function idle(reason: string): Fate {
 /** Idle for a reason that holds whatever the hosts and their variables are. */
 export function unreached(reason: string): Fate {
   return { kind: 'idle', reason, isUnreached: true };
+}
+
+/** Unexplained, with a reason that says no more than that no effect was found. */
+export function withoutEffect(reason: string): Fate {
+  return { kind: 'unexplained', reason, isBare: true };
 }
 
 export function unexplained(reason: string): Fate {

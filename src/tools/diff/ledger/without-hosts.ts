@@ -9,14 +9,14 @@ import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { listUnits, type PlacedUnit } from './find-edits.js';
-import { strayTemplate, unexplained, type Fate } from './model.js';
+import { strayTemplate, unexplained, withoutEffect, type Fate } from './model.js';
 import type { JoinedEvidence } from './open-evidence.js';
 import { spell } from './spelling.js';
 
 /**
  * The fate of an edit that changes no call with the variables in Git, but may do so with those of the unseen inventory.
  */
-export const noChangeWithGitVariables = unexplained('with the variables in Git, no call changes');
+export const noChangeWithGitVariables = withoutEffect('with the variables in Git, no call changes');
 
 export function withoutHosts(fate: Fate): Fate {
   if (fate.kind === 'rewritten') return noChangeWithGitVariables;
@@ -56,7 +56,10 @@ export function listDisplaced(
       return changesFile && evidence.ofVariable(unit.name)?.reach !== 'differs'
         ? { pair, fate: unexplained('it moves, so another value may win on some host') }
         : [];
-    const isQuiet = unit.kind === 'task' && evidence.ofStep(unit)?.reach !== 'differs';
+    const isQuiet =
+      unit.kind === 'task' &&
+      evidence.ofStep(unit)?.reach !== 'differs' &&
+      !evidence.feedsDifference(unit);
     return isQuiet && (changesFile || changesBlock(pair))
       ? { pair, fate: unexplained('it moves, so other conditions may apply to it') }
       : [];

@@ -3,11 +3,12 @@
  * changes, the changes for each set of hosts, and what is not known.
  */
 import { counted, plural } from '../../../base/text/counted.js';
-import type { ChangeHead, Review, SeveralReviews, ShownTask, Verdict } from '../review.js';
+import type { Review, SeveralReviews, ShownTask, Verdict } from '../review.js';
 import { wordAssumption } from './assumptions.js';
+import { withoutEchoes } from './echoes.js';
 import { listIdleEdits } from './edit-entries.js';
 import { listHostSections } from './effects.js';
-import { isFailing, listFailing, listFailures } from './failures.js';
+import { isFailing, listFailures } from './failures.js';
 import { listFileEffects } from './file-entries.js';
 import { describeVerdict } from './first-line.js';
 import {
@@ -33,12 +34,7 @@ import {
 import { gather, openPool, selectDoubts, type Pool } from './pool.js';
 import { listSettingEffects, listTaskEffects } from './task-entries.js';
 import { isUnknown, listAssumptions, listUnknowns, nameTasks } from './unknowns.js';
-import {
-  createConnectionTest,
-  createDefaultTest,
-  listVariables,
-  toVariableEffect,
-} from './variable-entries.js';
+import { createDefaultTest, listVariables, toVariableEffect } from './variable-entries.js';
 import { listVersionEffects } from './version-entries.js';
 
 export interface PageOptions {
@@ -147,25 +143,6 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
       folded.filter((count) => count !== false),
     ),
   };
-}
-
-/** Leaves out what only repeats another entry: the removal of a name under "Fails", and the plays that get a new address. */
-function withoutEchoes(pool: Pool): Pool {
-  const missing = new Set(listFailing(pool).map(({ missingName }) => missingName?.name));
-  const isNews = ({ action, name, subject, keys }: ChangeHead): boolean =>
-    action !== 'removed' || !missing.has(subject === 'variable' ? (keys[0] ?? name) : name);
-  const reviews = pool.reviews.map((review) => {
-    const { variables, notices } = review.changes;
-    const groups = variables.map((group) => ({ ...group, changes: group.changes.filter(isNews) }));
-    const changes = {
-      ...review.changes,
-      variables: groups.filter((group) => group.changes.length > 0),
-      notices: notices.filter(isNews),
-    };
-    return { ...review, changes };
-  });
-  const isOfConnection = createConnectionTest(listVariables(pool));
-  return { ...pool, reviews, tasks: pool.tasks.filter((task) => !isOfConnection(task)) };
 }
 
 function describeHosts(pool: Pool): {

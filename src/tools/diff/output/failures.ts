@@ -4,8 +4,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted, plural } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { joinWithAnd } from '../../../base/text/some-names.js';
-import type { ShownFile, ShownTask } from '../review.js';
-import type { MissingName } from '../task-changes.js';
+import type { MissingName, ShownFile, ShownTask } from '../review.js';
 import { describeWays } from './conditions.js';
 import { at, detail, nameSome, remark, row, showLine, type Entry } from './page.js';
 import {
@@ -37,7 +36,14 @@ export function listFailures(pool: Pool): readonly Entry[] {
   const entries = Array.from(byCause.values(), (group) =>
     group[0].missingName ? describeMissing(pool, group) : describeOther(pool, group),
   );
-  return [...listLostRoles(pool), ...entries];
+  const unloaded = pool.loadFailures.map((failure) => [
+    row('x', [
+      failure.reason,
+      failure.hosts.length > 0 ? `on ${describeScope(pool, failure)}` : '',
+      at(failure.place),
+    ]),
+  ]);
+  return [...listLostRoles(pool), ...unloaded, ...entries];
 }
 
 function listLostRoles(pool: Pool): readonly Entry[] {

@@ -3,7 +3,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted, plural } from '../../../base/text/counted.js';
 import { joinWithAnd } from '../../../base/text/some-names.js';
 import type { ChangeHead, Review, ShownFile, ShownTask, Verdict } from '../review.js';
-import { isCertain } from '../task-changes.js';
+import { isCertain, isNewFailure } from '../review.js';
 import { isFailing, listFailing } from './failures.js';
 import { selectDoubts, unite, type Pool } from './pool.js';
 import { countPlaces, nounOf } from './task-entries.js';
@@ -21,7 +21,7 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
   const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
   if (verdict.outcome === 'equal' && !passes)
     return lacksHosts ? `The hosts are not known; ${same}.` : same;
-  const failures = describeFailures(pool, verdict);
+  const failures = describeFailures(pool);
   const changes = [
     ...describeHostMoves(pool),
     ...describeChanges(pool, verdict, failures.length === 0),
@@ -43,12 +43,16 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
   return sentences.map((sentence) => `${sentence}.`).join(' ');
 }
 
-function describeFailures(pool: Pool, { gate }: Verdict): readonly string[] {
+function describeFailures(pool: Pool): readonly string[] {
   const failing = listFailing(pool);
-  const isSure = gate === undefined ? failing.some(isCertain) : gate === 'fails';
+  const isSure = failing.some(isNewFailure);
+  const unloaded = unite(pool.loadFailures, ({ name }) => [name]).length;
   const lost = unite(selectDoubts(pool, 'lost-role'), ({ name }) => [name]).length;
   return [
     ...(lost > 0 ? [`${counted(lost, 'role fails', 'roles fail')} to load`] : []),
+    ...(unloaded > 0
+      ? [`${counted(unloaded, 'file or role fails', 'files or roles fail')} to load`]
+      : []),
     ...(failing.length > 0
       ? [`${isSure ? 'Fails' : 'May fail'}${onHosts(pool, isFailing, isSure)}`]
       : []),
@@ -138,9 +142,10 @@ function describeChanges(pool: Pool, verdict: Verdict, namesHosts: boolean): rea
     ),
     ...listVariables(pool).map(({ change }) => change),
   ].map(countInInventory);
+  // The pool lacks the plays that only get a new address.
+  const isSpared = pool.reviews.every(({ tasks, files }) => tasks.length + files.length === 0);
   const ofInventory =
-    (namesHosts ? onTouchedHosts(pool) : '') +
-    (entries.length === 0 ? describeSpared(pool, verdict) : '');
+    (namesHosts ? onTouchedHosts(pool) : '') + (isSpared ? describeSpared(pool, verdict) : '');
   const ofEntries = namesHosts ? onHosts(pool, isChanged, true) : '';
   const all = [...changed, ...inInventory];
   return [

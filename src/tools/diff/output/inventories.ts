@@ -1,6 +1,7 @@
 /** What a review of several inventories says about each of them, and about all together. */
 import { counted } from '../../../base/text/counted.js';
 import type { InventoryEntry, Review, SeveralReviews, ShownRemainder, Verdict } from '../review.js';
+import { withoutEchoes } from './echoes.js';
 import { describeVerdict } from './first-line.js';
 import { aside, nameSome, remark, row, section, type Entry, type Section } from './page.js';
 import { openPool, selectDoubts } from './pool.js';
@@ -108,7 +109,7 @@ function describeResult(inventory: Inventory): string {
   if (verdict.areHostsKnown && !names.old.exists) return `added with ${counted(hosts.new, 'host')}`;
   if (verdict.areHostsKnown && !names.new.exists)
     return `removed with ${counted(hosts.old, 'host')}`;
-  const pool = openPool([{ ...review, inventories: [] }], undefined, false);
+  const pool = withoutEchoes(openPool([{ ...review, inventories: [] }], undefined, false));
   return describeVerdict(pool, { ...verdict, gate: undefined }, listUnknowns(pool).length);
 }
 

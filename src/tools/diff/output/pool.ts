@@ -21,6 +21,7 @@ export interface Pool extends Pick<ShownRemainder, 'depth' | 'comparesPlays' | '
   readonly tasks: readonly Pooled<ShownTask>[];
   readonly files: readonly Pooled<ShownFile>[];
   readonly taskNotices: readonly Pooled<ShownNotice>[];
+  readonly loadFailures: readonly Pooled<Review['loadFailures'][number]>[];
   readonly doubts: readonly Pooled<ShownDoubt>[];
   readonly areHostsKnown: boolean;
   /** True with `-v`. */
@@ -42,6 +43,7 @@ export function openPool(
     tasks: gather(reviews, ({ tasks }) => tasks),
     files: gather(reviews, ({ files }) => files),
     taskNotices: gather(reviews, ({ taskNotices }) => taskNotices),
+    loadFailures: gather(reviews, ({ loadFailures }) => loadFailures),
     doubts: gather(remainders, ({ doubts }) => doubts),
     areHostsKnown: reviews.every(({ verdict }) => verdict.areHostsKnown),
     isUnfolded,

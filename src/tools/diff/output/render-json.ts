@@ -7,7 +7,7 @@ import {
 } from '../../../base/text/stand-in-names.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../../inventory/model/json.js';
 import { hostSets } from '../host-sets.js';
-import { isCertain } from '../task-changes.js';
+import { isCertain, isFailingDoubt, isNewFailure } from '../review.js';
 import type {
   ChangesForPrograms,
   NamedTask,
@@ -46,13 +46,9 @@ export function renderDiffJson(review: JsonReview): string {
 
 /** The fields of the document, each with its JSON. A part of a document on several inventories leaves out what they share. */
 export function listDiffFields(review: JsonReview, isPart = false): Pairs {
-  const {
-    names,
-    hosts,
-    depth,
-    verdict: { areHostsKnown },
-    changes: { changes, notices },
-  } = review;
+  const { names, hosts, depth } = review;
+  const { areHostsKnown } = review.verdict;
+  const { changes, notices } = review.changes;
   const setOf = hostSets();
   const sets: (readonly string[])[] = [];
   const numberOf: SetNumbers = (members) => {
@@ -77,6 +73,7 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
   return [
     ['format', '1'],
     ['equal', String(review.verdict.exitCode === 0)],
+    ...listGateFields(review.verdict.gate, [review]),
     ['old', sideJson(names.old)],
     ['new', sideJson(names.new)],
     ['hosts', hostCountsJson(hosts)],
@@ -105,6 +102,35 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
     ),
     ...(areHostsKnown ? [] : [listField('host_patterns', sets.map(patternsJson))]),
   ];
+}
+
+/** With `--fail-on failure`: the verdict, and all that it rests on. */
+export function listGateFields(
+  gate: JsonReview['verdict']['gate'],
+  reviews: readonly JsonReview[],
+): Pairs {
+  if (gate === undefined) return [];
+  return [
+    ['gate', string(gate)],
+    listField('failures', [...new Set(reviews.flatMap(listFailures))]),
+  ];
+}
+
+function listFailures({ tasks, files, loadFailures, doubts }: JsonReview): readonly string[] {
+  const ofEntries = [...tasks, ...files].filter(isNewFailure).map((entry) => ({
+    place: entry.place.text,
+    reason: 'path' in entry ? entry.remarks.join('; ') : (entry.reason ?? entry.lines.at(-1)?.text),
+    variable: entry.missingName?.name,
+    was_at: entry.missingName?.wasAt,
+    loss: entry.missingName?.loss,
+  }));
+  return [
+    ...loadFailures.map(({ place, reason }) => ({ place: place.text, reason })),
+    ...doubts
+      .filter(isFailingDoubt)
+      .map(({ name }) => ({ reason: `Ansible does not find the role \`${name}\`` })),
+    ...ofEntries,
+  ].map((failure) => JSON.stringify(failure));
 }
 
 /** The stand-ins of a set, each as Ansible's pattern for the hosts that it stands for. */

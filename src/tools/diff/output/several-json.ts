@@ -13,6 +13,7 @@ import {
   assumptionsField,
   listDiffFields,
   listField,
+  listGateFields,
   listLeftOut,
   listSharedFields,
   uncomparedJson,
@@ -23,6 +24,7 @@ export function renderSeveralJson({
   inventories,
   rest,
   exitCode,
+  gate,
 }: SeveralReviews<ChangesForPrograms>): string {
   const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
   const items = inventories.map((inventory) => {
@@ -50,6 +52,10 @@ export function renderSeveralJson({
     ...(main ? listDiffFields(main, true) : []),
     ['format', '1'],
     ['equal', String(exitCode === 0)],
+    ...listGateFields(
+      gate,
+      inventories.flatMap((inventory) => reviewOf(inventory) ?? []),
+    ),
     ...(inventories.some((inventory) => reviewOf(inventory)?.verdict.areHostsKnown === false)
       ? [['hosts_known', 'false'] as const]
       : []),

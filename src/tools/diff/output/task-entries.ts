@@ -224,7 +224,8 @@ function describeCourse(pool: Pool, group: Group<Joined>): string {
       movedFrom.playbooks.join() === task.playbooks.join() ? [] : [nameSome(movedFrom.playbooks)];
     return `moved here from ${[...hosts, ...playbooks].join(' in ')}`;
   }
-  if (status === 'no longer run') return `no longer ${runs}`;
+  if (status === 'no longer run')
+    return `no longer ${runs}${group.every(({ isRepeat }) => isRepeat) ? ' in this play, but another play has the role' : ''}`;
   if (status === 'moved') return `${runs} in another order`;
   return status === 'works again' ? status : '';
 }

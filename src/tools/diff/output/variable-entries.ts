@@ -1,6 +1,6 @@
 /** With `--tasks`, the changed variables stand under their hosts, beside the tasks and files that they change. */
 import { nameHosts } from '../host-words.js';
-import type { HostGroup, ShownChange, ShownTask } from '../review.js';
+import type { HostGroup, ShownChange } from '../review.js';
 import { causeText, reachText } from './cause-text.js';
 import { resultRows } from './derived-rows.js';
 import type { Effect } from './effects.js';
@@ -103,25 +103,4 @@ export function createDefaultTest(effects: readonly Effect[]): (variable: Variab
     );
     return words.length > 0 && words.every((word) => shown.has(word));
   };
-}
-
-/** Returns a test for the plays of which only a variable such as `ansible_host` changes, whose own entry says so. */
-export function createConnectionTest(variables: readonly Variable[]): (task: ShownTask) => boolean {
-  const shown = new Set(
-    variables
-      .flatMap(({ change, hosts }) => [
-        { name: change.name, hosts },
-        ...(change.derived?.results ?? []),
-      ])
-      .flatMap(({ name, hosts }) =>
-        name.startsWith('ansible_') ? hosts.map((host) => `${host} ${name}`) : [],
-      ),
-  );
-  return ({ module, status, lines, hosts }) =>
-    module === 'play' &&
-    status === 'changed' &&
-    hosts.length > 0 &&
-    lines.every(
-      ({ key }) => key !== undefined && hosts.every((host) => shown.has(`${host} ${key}`)),
-    );
 }

@@ -20,7 +20,7 @@ import {
   withEditedAssertion,
   type PartChange,
 } from '../call-parts.js';
-import { line, listSome } from '../change-line.js';
+import { line, listSome, remarkLine } from '../change-line.js';
 import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { inputsOf, type Inputs } from '../../../inventory/expr/template-files.js';
@@ -34,6 +34,7 @@ import { publishParameters } from '../publish/publish-role-inputs.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { describeMove } from './describe-order.js';
 import type { Difference, Move } from './differences.js';
+import { listEditedConditions } from './edited-conditions.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './refusals.js';
 import { describeRenamedSource } from './renamed-sources.js';
@@ -64,7 +65,7 @@ function withSwitches(difference: Difference, call: Call, finding: Finding): Fin
   const remark = describeSwitches(difference, call);
   return remark === undefined
     ? finding
-    : { status: 'may change', lines: [...finding.lines, line(' ', [remark])] };
+    : { status: 'may change', lines: [...finding.lines, remarkLine(remark)] };
 }
 
 export function describeSwitches(
@@ -247,7 +248,7 @@ function describeUnequal(
     const [own, [key = '']] = [publishPart(calls, part, publicity), part.keys];
     return isHidden && own.length > 0 && !/^(?:no_log|diff)$/.test(key)
       ? line(' ', [key, 'changed (not shown)'])
-      : own;
+      : own.map((shown) => ({ ...shown, key }));
   });
   const certain = [
     ...listOtherChanges(difference, calls),
@@ -260,11 +261,7 @@ function describeUnequal(
     ...(isInFiles ? [] : [describeRenamedSource(calls) ?? []].flat()),
   ];
   const ofFiles = isInFiles ? [] : describeContents(calls, { ...publicity, digests });
-  const lines = [
-    ...ofParts,
-    ...ofFiles.flatMap((one) => one.lines),
-    ...remarks.map((text) => line(' ', [text])),
-  ];
+  const lines = [...ofParts, ...ofFiles.flatMap((one) => one.lines), ...remarks.map(remarkLine)];
   if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
   const failure = findNewFailure(difference);
   if (failure !== undefined) return { status: 'fails', lines, reason: failure };
@@ -311,6 +308,17 @@ function describeContents(
   });
 }
 
+/** The publicity for calls without a counterpart. A removed task may have the plain text of a secret that an added one reads. */
+export function forLoneCalls(all: readonly Difference[], publicity: Publicity): Publicity {
+  const inputs = mapBoth({ old: all, new: all }, (differences, key) =>
+    [...new Set(differences.flatMap(({ calls }) => calls[key] ?? []))].map(inputsOfArguments),
+  );
+  return {
+    ...publicity,
+    hiddenSides: new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]),
+  };
+}
+
 export function inputsOfArguments({ args, keywords }: Call): Inputs {
   return [...args.values(), ...keywords.values()].flatMap(listLeaves).map(inputsOf);
 }
@@ -344,5 +352,8 @@ function compareConditions(
   const texts = mapBoth(calls, ({ conditions }) =>
     conditions.flatMap(({ kind, written }) => (kind === 'never' ? [] : written)),
   );
-  return [publishWhen(texts, publicity) ?? []].flat();
+  // Without the decided conditions, one that replaces an open one would seem to be no condition at all.
+  const edited = listEditedConditions(mapBoth(calls, ({ step }) => step));
+  const whole = mapBoth(texts, (open, key) => [...new Set([...open, ...edited[key]])]);
+  return [publishWhen(publicity.isForPeople ? whole : texts, publicity) ?? []].flat();
 }

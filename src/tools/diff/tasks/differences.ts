@@ -12,6 +12,7 @@ import type { Causes } from './causes.js';
 import type { CallComparer } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import type { WorkLimit } from './work-limit.js';
+import type { FailingCall } from './failing-calls.js';
 
 /** Two calls of a host that differ or may differ, or one without a counterpart. */
 export interface Difference {
@@ -29,6 +30,8 @@ export interface Difference {
   readonly hiddenBy?: string | undefined;
   /** True for a call without a counterpart, if the host runs its whole role or play on only this side. */
   readonly isOfRole?: boolean;
+  /** True if its whole play comes or goes, and the other side has its role in another play. */
+  readonly isRepeat?: boolean;
   /** True for a call with the tag `never`, if both sides also get to its task through another entry of its role. */
   readonly hasOtherEntry?: boolean;
   /** Set for a call without a counterpart, if the other side has its task under another `when`. */
@@ -63,6 +66,7 @@ export interface CatalogDiff {
   readonly catalogs: Both<Catalog>;
   readonly digests: Digests;
   readonly differences: Difference[];
+  readonly failing: FailingCall[];
   /** Equal calls whose tasks are written differently. */
   readonly rewritten: Map<Node, Both<Call>>;
   /** The calls at each step that an edit reaches. */

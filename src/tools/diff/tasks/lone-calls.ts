@@ -15,7 +15,9 @@ export function openLoneCalls(
   { stops, catalogs }: PlaybookPair,
   host: string,
   pairs: readonly CallPair[],
-): (calls: Difference['calls']) => Pick<Difference, 'isOfRole' | 'hiddenBy' | 'hasOtherEntry'> {
+): (
+  calls: Difference['calls'],
+) => Pick<Difference, 'isOfRole' | 'isRepeat' | 'hiddenBy' | 'hasOtherEntry'> {
   const lone = mapBoth(stops, (_own, key) =>
     pairs
       .flatMap((pair) => (pair[otherOf(key)] === undefined ? (pair[key]?.call ?? []) : []))
@@ -51,6 +53,7 @@ export function openLoneCalls(
     const isOfPlay = lone[key].some((one) => one.module === 'play' && one.step.run === step.run);
     return {
       isOfRole: isOfPlay || (role !== undefined && !roles[otherOf(key)]().has(role)),
+      isRepeat: isOfPlay && role !== undefined && roles[otherOf(key)]().has(role),
       hasOtherEntry: hasNeverTag(call) && repeated[key]().has(step.node),
       ...(hiddenBy && { hiddenBy }),
     };
