@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { emitList } from '../src/ansible/output/list.js';
 import { locateInventory } from '../src/cli/inventory/locate.js';
 import { compareInventories } from '../src/tools/diff/compare.js';
-import { renderDiffText } from '../src/tools/diff/output/render-text.js';
+import { composePage } from '../src/tools/diff/output/compose-page.js';
+import { renderText } from '../src/tools/diff/output/render-text.js';
 import type { Diagnostic } from '../src/base/diagnostics/diagnostic.js';
 import { explainLeaves } from '../src/ansible/layers/fold.js';
 import { explainText } from '../src/tools/query/explain/explain-text.js';
@@ -67,9 +68,9 @@ function difference(folder: string): string {
     };
   });
   if (old === undefined || now === undefined) throw new Error('a fixture has two sides');
-  return renderDiffText(
-    reviewOf(compareInventories(old.side, now.side), { old: old.name, new: now.name }),
-    (_, text) => text,
+  return renderText(
+    composePage(reviewOf(compareInventories(old.side, now.side), { old: old.name, new: now.name })),
+    { paint: (_, text) => text },
   );
 }
 

@@ -15,6 +15,11 @@ export function remarkLine(text: string): ChangeLine {
   return { ...line(' ', [text]), isRemark: true };
 }
 
+/** Says how the `when` of a task changes. */
+export function conditionLine(text: string): ChangeLine {
+  return { ...line(' ', [text]), key: 'when' };
+}
+
 export function line(sign: ChangeLine['sign'], parts: readonly string[]): ChangeLine {
   return { sign, text: escapeControls(parts.filter((part) => part !== '').join('  ')) };
 }

@@ -2,11 +2,12 @@
 import { expect } from 'chai';
 import {
   maxMarkdownLength,
-  renderDiffMarkdown,
+  renderMarkdown,
 } from '../../../src/tools/diff/output/render-markdown.js';
 import { runCommandLine, type CommandOutput } from '../../support/command-line.js';
 import { reviewOf, diffOf, linesOf } from '../../support/diff-sides.js';
 import { memorySystem, type MemoryEntry } from '../../support/memory-system.js';
+import { composePage } from '../../../src/tools/diff/output/compose-page.js';
 
 function run(
   files: Readonly<Record<string, MemoryEntry>>,
@@ -148,7 +149,7 @@ describe('diff', () => {
       `hosts:\n${Array.from({ length: 3000 }, (_, index) => `  - {name: h${index}, vars: {v${index}: ${value}}}\n`).join('')}`;
     const review = reviewOf(diffOf(many('1'), many('2')));
     for (const limit of [maxMarkdownLength, 5000, 1200]) {
-      const text = renderDiffMarkdown(review, { limit });
+      const text = renderMarkdown(composePage(review), { limit });
       expect(text.length).to.be.lessThanOrEqual(limit);
       const printedCount = [...text.matchAll(/^(?:@@| {4}h|! v)/gm)].length;
       expect(printedCount).to.be.greaterThan(limit / 60);
@@ -167,7 +168,7 @@ describe('diff', () => {
 it('diff --markdown shows part of every section, however long the others are', () => {
   const many = (from: number, value: string): string =>
     `tags:\n${Array.from({ length: 900 }, (_, index) => `  t${from + index}: {}\n`).join('')}vars:\n${Array.from({ length: 900 }, (_, index) => `  v${index}: ${value.repeat(90)}\n`).join('')}hosts: [{name: h}]\n`;
-  const text = renderDiffMarkdown(reviewOf(diffOf(many(0, 'a'), many(1000, 'b'))));
+  const text = renderMarkdown(composePage(reviewOf(diffOf(many(0, 'a'), many(1000, 'b')))));
   expect(text.length).to.be.within(maxMarkdownLength - 1000, maxMarkdownLength);
   for (const [pattern, minCount] of [
     [/^[-+] tag t/gm, 300],

@@ -110,14 +110,14 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
     ...listAssumptions(pool),
     ...(ignoredPassword ? [[row('?', [ignoredPassword])]] : []),
   ];
-  const statesAssumptions = isUnfolded || verdict.outcome !== 'different';
+  const isAllClear = verdict.outcome !== 'different';
+  const statesAssumptions = isUnfolded || isAllClear;
   // The closing line names the files that are none of Ansible's.
   const others = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
   const idleEdits = pool.idleEdits.filter(({ place }) => !others.has(place.file));
   const folded = [
     foldedDefaults > 0 && counted(foldedDefaults, 'new default of a role', 'new defaults of roles'),
-    !isUnfolded &&
-      idleEdits.length > 0 &&
+    !isUnfolded && isAllClear && idleEdits.length > 0 &&
       counted(idleEdits.length, 'edit that reaches no host', 'edits that reach no host'),
     !statesAssumptions && assumptions.length > 0 && counted(assumptions.length, 'assumption'),
   ];

@@ -155,6 +155,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
   const namesModule =
     name !== undefined && nounOf(task) === 'task' && (startsOrStops(task) || pool.isUnfolded);
+  const omitsConditions = !pool.isUnfolded && (status === 'no longer run' || lines.some(({ key }) => key === 'when'));
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
     explain(task),
@@ -167,7 +168,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
       titleOf(task),
       namesModule ? module.replace(/^.*\./, '') : '',
       describeCourse(pool, [task]),
-      ...(status === 'no longer run' && !pool.isUnfolded
+      ...(omitsConditions
         ? []
         : describeWays(ways, pool.isUnfolded)),
       onlyWith && `only with --tags ${onlyWith.join(',')}`,

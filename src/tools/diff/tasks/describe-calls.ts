@@ -20,7 +20,7 @@ import {
   withEditedAssertion,
   type PartChange,
 } from '../call-parts.js';
-import { line, listSome, remarkLine } from '../change-line.js';
+import { conditionLine, line, listSome, remarkLine } from '../change-line.js';
 import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { inputsOf, type Inputs } from '../../../inventory/expr/template-files.js';
@@ -171,7 +171,7 @@ function describeStartOrStop(
   const hasArguments =
     !isInFiles && !isPrivate(call.keywords) && !isExplained(call, editedCondition);
   const lines = [
-    ...(condition === undefined ? [] : [line(' ', [condition])]),
+    ...(condition === undefined ? [] : [conditionLine(condition)]),
     ...(hasArguments ? publish() : []),
   ];
   const failure = findNewFailure(difference);
@@ -257,8 +257,6 @@ function describeUnequal(
   const remarks = [
     ...certain,
     ...(hasMoved === 'may' ? ['it may also run in another order'] : []),
-    ...(isInFiles ? [] : compareConditions(digests, calls, publicity)),
-    ...(isInFiles ? [] : [describeRenamedSource(calls) ?? []].flat()),
   ];
   const ofFiles = isInFiles ? [] : describeContents(calls, { ...publicity, digests });
   const lines = [...ofParts, ...ofFiles.flatMap((one) => one.lines), ...remarks.map(remarkLine)];
