@@ -7,7 +7,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { runCommandLine, type CommandOutput } from './command-line.js';
-import { diffFolders, diffFoldersBelow, withoutParent, withoutSides, type DiffEdit } from './diff-edits.js';
+import {
+  diffFolders,
+  diffFoldersBelow,
+  withoutParent,
+  withoutSides,
+  type DiffEdit,
+} from './diff-edits.js';
 import { fixtureFolder } from './golden.js';
 import { memorySystem } from './memory-system.js';
 

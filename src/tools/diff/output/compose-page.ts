@@ -117,7 +117,9 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   const idleEdits = pool.idleEdits.filter(({ place }) => !others.has(place.file));
   const folded = [
     foldedDefaults > 0 && counted(foldedDefaults, 'new default of a role', 'new defaults of roles'),
-    !isUnfolded && isAllClear && idleEdits.length > 0 &&
+    !isUnfolded &&
+      isAllClear &&
+      idleEdits.length > 0 &&
       counted(idleEdits.length, 'edit that reaches no host', 'edits that reach no host'),
     !statesAssumptions && assumptions.length > 0 && counted(assumptions.length, 'assumption'),
   ];

@@ -52,7 +52,7 @@ function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
   if (status === 'no longer written') return [row('-', [paths, status])];
   const isBrief = status === 'added' || (remarks.length === 1 && isHidden === true);
   const sources = group.flatMap(({ source }) => (isCopy || isUnfolded ? (source ?? []) : []));
-  const below = missingName ? [describeExpected(missingName.name)] : remarks;
+  const below = missingName?.isExpected ? [describeExpected(missingName.name)] : remarks;
   return [
     row(signs[status], [
       paths,

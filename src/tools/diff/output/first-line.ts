@@ -199,6 +199,8 @@ function describeNotices({ reviews, taskNotices, tasks, files }: Pool): readonly
       : [];
   if (tasks.length + files.length > 0) return ofSkipped;
   const relabelled = countPlaces(taskNotices.filter(({ edit }) => !edit));
+  // The plays of a host that comes or goes need no mention.
+  const hasSameHosts = reviews.every(({ changes }) => changes.hosts.length === 0);
   const count = (subject: ChangeHead['subject']): number =>
     unite(reviews, ({ changes }) =>
       changes.notices.flatMap((notice) => (notice.subject === subject ? notice.name : [])),
@@ -206,7 +208,9 @@ function describeNotices({ reviews, taskNotices, tasks, files }: Pool): readonly
   return [
     ...ofSkipped,
     relabelled > 0 && `${counted(relabelled, 'task gets', 'tasks get')} another name or other tags`,
-    count('play') > 0 && `${counted(count('play'), 'play gets', 'plays get')} other hosts`,
+    hasSameHosts &&
+      count('play') > 0 &&
+      `${counted(count('play'), 'play gets', 'plays get')} other hosts`,
     count('definition') > 0 &&
       `${counted(count('definition'), 'variable is', 'variables are')} no longer set or read`,
   ].filter((sentence) => sentence !== false);

@@ -57,7 +57,11 @@ interface Block {
 
 function toBlock({ title, entries }: Section): Block {
   const lines = entries.flat().map(toLine);
-  return { title: `**${title(quote)}**`, lines, ticks: ticksAround(lines.join('\n')).padEnd(3, '`') };
+  return {
+    title: `**${title(quote)}**`,
+    lines,
+    ticks: ticksAround(lines.join('\n')).padEnd(3, '`'),
+  };
 }
 
 /** GitHub colours a line by its first character, and uses `!` for changes. */

@@ -155,7 +155,8 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
   const namesModule =
     name !== undefined && nounOf(task) === 'task' && (startsOrStops(task) || pool.isUnfolded);
-  const omitsConditions = !pool.isUnfolded && (status === 'no longer run' || lines.some(({ key }) => key === 'when'));
+  const omitsConditions =
+    !pool.isUnfolded && (status === 'no longer run' || lines.some(({ key }) => key === 'when'));
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
     explain(task),
@@ -168,9 +169,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
       titleOf(task),
       namesModule ? module.replace(/^.*\./, '') : '',
       describeCourse(pool, [task]),
-      ...(omitsConditions
-        ? []
-        : describeWays(ways, pool.isUnfolded)),
+      ...(omitsConditions ? [] : describeWays(ways, pool.isUnfolded)),
       onlyWith && `only with --tags ${onlyWith.join(',')}`,
       status === 'no longer run' ? '' : describeNotified(ways),
       at(task.place),

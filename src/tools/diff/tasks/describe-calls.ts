@@ -254,12 +254,15 @@ function describeUnequal(
     ...listOtherChanges(difference, calls),
     ...(hasMoved === 'yes' ? ['it also runs in another order'] : []),
   ];
-  const remarks = [
-    ...certain,
-    ...(hasMoved === 'may' ? ['it may also run in another order'] : []),
-  ];
+  const remarks = [...certain, ...(hasMoved === 'may' ? ['it may also run in another order'] : [])];
   const ofFiles = isInFiles ? [] : describeContents(calls, { ...publicity, digests });
-  const lines = [...ofParts, ...ofFiles.flatMap((one) => one.lines), ...remarks.map(remarkLine)];
+  const lines = [
+    ...ofParts,
+    ...ofFiles.flatMap((one) => one.lines),
+    ...remarks.map(remarkLine),
+    ...(isInFiles ? [] : compareConditions(digests, calls, publicity).map(conditionLine)),
+    ...(isInFiles ? [] : [describeRenamedSource(calls) ?? []].flat().map(remarkLine)),
+  ];
   if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
   const failure = findNewFailure(difference);
   if (failure !== undefined) return { status: 'fails', lines, reason: failure };
