@@ -89,7 +89,7 @@ describe('a CI job with `fail-on`', function () {
   });
 
   it('needs `without-hosts` for a cloud', async () => {
-    openRequest(harmless, { 'inventory/cloud.yml': 'plugin: acme.cloud.servers\n' });
+    openRequest({ 'a.j2': 'b\n' }, { 'inventory/cloud.yml': 'plugin: acme.cloud.servers\n' });
     await expectExit(runOnGithub(), 2);
     await expectExit(runOnGithub({ 'without-hosts': 'true' }), 0);
     repository.commit({ 'a.j2': '{% if %}\n' });

@@ -211,9 +211,9 @@ function mayBeAffected(machine: Machine, pair: InventoryPair, settings: SeveralS
   return pair.causes !== undefined || isCompleted || mayBeUnread(machine, pair, settings);
 }
 
-/** An inventory that only the files of plays reach fails the command only if those files are compared. */
+/** An inventory that only the files of plays reach fails the command only if those files are compared, or gated. */
 function mayFail(isReached: boolean, { play, isImplied }: SeveralSettings): boolean {
-  return !isReached || play.takesAll || isImplied;
+  return !isReached || play.takesAll || play.isGate === true || isImplied;
 }
 
 /** The line of an inventory that is not compared names the files that affect it. */

@@ -84,6 +84,13 @@ describe('diff --fail-on failure, with Git', () => {
       expect(exitCodes).to.deep.equal([0, 1, 2]);
     });
 
+  it('does not say that it passes if an inventory has errors', async () => {
+    const edit = { 'stage/inventory.yaml': inventory('[') };
+    expect(parse(await diffWorkingTree(project, edit, ['-r', ...flags, '--json'])).gate).to.equal(
+      'unknown',
+    );
+  });
+
   it('adds no field without the flag', async () => {
     const { stdout, exitCode } = await diffWorkingTree(project, breaking, [
       '-r',

@@ -73,7 +73,7 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
   return [
     ['format', '1'],
     ['equal', String(review.verdict.exitCode === 0)],
-    ...listGateFields(review.verdict.gate, [review]),
+    ...listGateFields(review.verdict, [review]),
     ['old', sideJson(names.old)],
     ['new', sideJson(names.new)],
     ['hosts', hostCountsJson(hosts)],
@@ -106,12 +106,12 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
 
 /** With `--fail-on failure`: the verdict, and all that it rests on. */
 export function listGateFields(
-  gate: JsonReview['verdict']['gate'],
+  { gate, exitCode }: Pick<JsonReview['verdict'], 'gate' | 'exitCode'>,
   reviews: readonly JsonReview[],
 ): Pairs {
   if (gate === undefined) return [];
   return [
-    ['gate', string(gate)],
+    ['gate', string(gate === 'passes' && exitCode === 2 ? 'unknown' : gate)],
     listField('failures', [...new Set(reviews.flatMap(listFailures))]),
   ];
 }

@@ -129,7 +129,7 @@ export function renderSeveralJson({
     ['format', '1'],
     ['equal', String(exitCode === 0)],
     ...listGateFields(
-      gate,
+      { gate, exitCode },
       inventories.flatMap((inventory) => reviewOf(inventory) ?? []),
     ),
     ...(inventories.some((inventory) => reviewOf(inventory)?.verdict.areHostsKnown === false)
