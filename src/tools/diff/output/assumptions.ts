@@ -81,13 +81,16 @@ const wordings: { readonly [Each in Kind]?: Wording<Each> } = {
 };
 
 /** Undefined if the review makes no assumption of this kind. */
-export function wordAssumption<Each extends Kind>(
+export function wordAssumption(
   review: Pick<ShownRemainder, 'doubts'>,
-  kind: Each,
+  kind: Kind,
 ): string | undefined {
   const doubts = selectDoubts(review, kind);
-  const word: Wording<Each> | undefined = wordings[kind];
-  return doubts.length === 0 ? undefined : word?.(doubts);
+  return doubts.length === 0 ? undefined : wordingOf(kind)?.(doubts);
+}
+
+function wordingOf<Each extends Kind>(kind: Each): Wording<Each> | undefined {
+  return wordings[kind];
 }
 
 export function wordAssumptions(review: ShownRemainder): readonly string[] {

@@ -66,8 +66,9 @@ const places: Readonly<
 
 export function listUnknowns(pool: Pool): readonly Entry[] {
   const byCause = groupedBy(pool.tasks.filter(isUnknown), (task) => {
-    const cause = task.isMissingRole ? '' : (task.isInSubmodule && 'submodules') || task.reason;
-    return pool.isUnfolded ? `${task.place.text} ${cause ?? ''}` : cause;
+    if (pool.isUnfolded) return task;
+    if (task.isInSubmodule) return 'submodules';
+    return task.isMissingRole ? 'missing roles' : task.reason;
   });
   return [
     ...Array.from(byCause.values(), (group) => describeUnknownTasks(pool, group)),
