@@ -40,7 +40,7 @@ describe('the account of plays and files', () => {
 
   it('is counted in Markdown', async () => {
     const { stdout } = await diffFolders({ ...inventory, ...before }, after, ['--markdown']);
-    expect(stdout).to.include('2 plays').and.include('1 variable').and.include('1 file');
+    expect(stdout).to.match(/^\*\*.* 2 plays .* 1 variable .* 1 thing is not known/);
   });
 
   it('has a file whose keys are in another order as changed variables', async () => {
@@ -85,14 +85,17 @@ describe('the account of plays and files', () => {
   });
 
   for (const [count, last] of [
-    [12, '  files/z9 (added)  reaches 1 host: web1'],
-    [13, '  files/: z0 (added), z1 (added), z10 (added) and 10 more  reaches 1 host: web1'],
+    [12, '? files/z9 (added)  cannot tell what this changes on web1'],
+    [
+      13,
+      '? files/: z0 (added), z1 (added), z10 (added) and 10 more  cannot tell what this changes on web1',
+    ],
   ] as const)
     it(`gives ${count} files of a folder ${count === 12 ? 'a line each' : 'one line'}`, async () => {
       const files = { ...inventory, 'site.yml': '- {hosts: web1, roles: [missing]}\n' };
       const edit = Object.fromEntries(times(count, (index) => [`files/z${index}`, '']));
       const { stdout } = await diffFolders(files, edit, []);
-      expect(stdout.trimEnd().split('\n').at(-2)).to.equal(last);
+      expect(stdout.match(/^\? files.*/gm)?.at(-1)).to.equal(last);
     });
 
   it('has a file of variables that is not UTF-8 text, if it has changed', async () => {

@@ -24,24 +24,29 @@ async function diff(files: Files, edit: Files, flags: string): Promise<string> {
 
 describe('the summary of diff, with Git', () => {
   it('says that no file changes if nothing reads the changed variable', async () => {
-    expect(await diff({}, port(2), '--files')).to.include('1 change; no file on a host changes\n');
+    expect(await diff({}, port(2), '--files')).to.include(', but no file on a host changes.\n');
   });
 
   for (const [title, files, edit, summary] of [
-    ['another task is edited', {}, play('b'), '1 other task may change'],
-    ['another task reads the variable', play('{{ port }}'), port(2), '1 other task may change'],
-    ['a role is missing', { 'site.yml': '- {hosts: all, roles: [absent]}\n' }, port(2), '1 change'],
+    ['another task is edited', {}, play('b'), '? 1 other task'],
+    ['another task reads the variable', play('{{ port }}'), port(2), '? 1 other task'],
+    [
+      'a role is missing',
+      { 'site.yml': '- {hosts: all, roles: [absent]}\n' },
+      port(2),
+      '1 variable changes',
+    ],
     [
       'a file is encrypted',
       { 'host_vars/web1.yml': '$ANSIBLE_VAULT;1.1;AES256\n6162\n' },
       port(2),
-      '1 change',
+      '1 variable changes',
     ],
     [
       'a file is not compared',
       {},
       { ...port(2), 'library/lineinfile.py': 'pass\n' },
-      'not compared',
+      '? library/lineinfile.py (added)  cannot tell',
     ],
   ] as const)
     it(`does not say so if ${title}`, async () => {
@@ -60,30 +65,31 @@ describe('the summary of diff, with Git', () => {
     );
     expect(await diff(files, { 'README.md': 'a\n' }, '--tasks'))
       .to.include('no differences\n')
-      .and.not.include('assumed');
+      .and.not.include('assum');
   });
 
   it('does not call the tasks of an added inventory unchanged', async () => {
     const edit = { 'new.yaml': 'hosts: [{name: db1}]\n', ...play('b') };
     expect(await diff({}, edit, '-i new.yaml --tasks'))
       .to.include('is only on the new side, so the tasks of its hosts are not compared')
-      .and.not.include('no task or file changes');
+      .and.not.match(/no task or file changes/i);
   });
 
   for (const flags of ['-r --markdown', '-r --files --markdown'])
     it(`calls an inventory unchanged only without an edited task, with ${flags}`, async () => {
-      expect(await diff({}, play('b'), flags))
-        .to.include('0 changed, 1 may change')
+      const lab = { 'lab/inventory.yaml': 'plugin: inventory-script\nhosts: [{name: lab1}]\n' };
+      expect(await diff(lab, play('b'), flags))
+        .to.include('0 changed, 2 may change')
         .and.not.include('unchanged');
-      expect(await diff({}, { 'README.md': 'a\n' }, flags)).to.include('0 changed, 1 unchanged');
+      expect(await diff(lab, { 'README.md': 'a\n' }, flags)).to.include('0 changed, 2 unchanged');
     });
 });
 
 describe('diff -r --tasks', () => {
   for (const [title, edit, verdict, isEqual] of [
-    ['an edited task', play('b'), 'inventory.yaml: 1 of 1 host: 1 task changed', false],
-    ['a refactoring', play("{{ 'a' }}"), '1 inventory: 0 changed, 1 unchanged', true],
-    ['a new module', { 'library/own.py': 'pass\n' }, '1 changed file not compared', false],
+    ['an edited task', play('b'), '1 task changes on 1 of 1 host.', false],
+    ['a refactoring', play("{{ 'a' }}"), 'no differences\n', true],
+    ['a new module', { 'library/own.py': 'pass\n' }, 'Cannot tell what changes.', false],
     ['variables for -e', { 'vars/job.yml': 'port: 3\n' }, '0 changed, 1 may change', false],
   ] as const)
     it(`gives its verdict on ${title}`, async () => {
@@ -104,7 +110,7 @@ describe('diff --tasks with a vault password', () => {
 
   it('names only the reader of the value that has changed', async () => {
     expect(await diff(files, vault('one: hush3\ntwo: hush2\n'), flags))
-      .to.include('1 task may change\n')
+      .to.include('1 task may change on 1 of 1 host.\n')
       .and.include('because one changed')
       .and.not.include('hush');
   });

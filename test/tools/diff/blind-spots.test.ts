@@ -29,14 +29,14 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
       ],
     ],
     files: { 'roles/app/tasks/main.yml': '- {command: migrate, environment: {DEBUG: «a→b»}}' },
-    line: /roles\/app\/tasks\/main\.yml:1 +environment\.DEBUG +its value changes, but no call does/,
+    line: /\? environment\.DEBUG .* roles\/app\/tasks\/main\.yml:1\n +its value changes, but no call does/,
   },
   'an argument': {
     patches: [
       ['call-parts.ts', 'const segments = segmentsOf(value);', "if (key === 'shell') continue;"],
     ],
     files: { 'roles/app/tasks/main.yml': '- user: {name: app, shell: /bin/«false→bash»}' },
-    line: /roles\/app\/tasks\/main\.yml:1 +shell +its value changes, but no call does/,
+    line: /\? shell .* roles\/app\/tasks\/main\.yml:1\n +its value changes, but no call does/,
   },
   'the type of a variable': {
     patches: [
@@ -47,7 +47,7 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
       'roles/app/tasks/main.yml': '- uri: {url: /api, body: {size: "{{ size }}"}}',
       'roles/app/defaults/main.yml': 'size: «1→"1"»',
     },
-    line: /roles\/app\/defaults\/main\.yml:1 +size /,
+    line: /\? size .* roles\/app\/defaults\/main\.yml:1/,
   },
   'a kind of file': {
     patches: [
@@ -71,7 +71,7 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
         '- {hosts: all, name: «Start→Stop», tasks: [command: «start→stop»]}',
       ].join('\n'),
     },
-    line: /site\.yml:\d +\w+ +its order changes, but no call does/,
+    line: /site\.yml:\d\n +its order changes, but no call does/,
   },
 };
 
@@ -146,11 +146,12 @@ describe('diff --tasks, when the comparison is blind to', () => {
       };
 
       const sighted = await review('nothing');
-      expect(sighted.stdout).to.include('@@ 1 host: web1').and.not.include('no effect was found');
+      expect(sighted.stdout).to.include('\nOn web1').and.not.include('no effect was found');
 
       const blind = await review(title);
       expect(blind.stdout)
-        .to.match(/^no task changes, but \d+ edits? (?:is|are) not accounted for$/m)
+        .to.match(/^Cannot tell what changes\./)
+        .and.include('edited, but no effect was found')
         .and.match(line);
       expect(blind.exitCode).to.equal(1);
     });

@@ -273,8 +273,9 @@ describe('diff --tasks', () => {
     it(`names the host for ${title}`, async () => {
       const { exitCode, stdout } = await compare(row);
       expect(stdout)
-        .to.match(/^(?:@@|[~?] \/a +on) 1 host: web1/m)
-        .and.not.include('Not compared');
+        .to.match(/^(?:On|[x?] .* on) web1\b/m)
+        .and.not.include('cannot tell what this changes')
+        .and.not.include('changed, but');
       expect(exitCode).to.equal(1);
     });
 
@@ -282,8 +283,8 @@ describe('diff --tasks', () => {
     it(`names the host for a file that ${title} may read`, async () => {
       const { exitCode, stdout } = await compare(row);
       expect(stdout)
-        .to.match(/^(?:@@|\? \/a +on) 1 host: web1/m)
-        .and.match(/Not compared[^]*key\.txt +reaches 1 host: web1/);
+        .to.match(/^\? .*(?:may change| ) on web1\b/m)
+        .and.include('key.txt  cannot tell what this changes on web1');
       expect(exitCode).to.equal(1);
     });
 
@@ -291,7 +292,7 @@ describe('diff --tasks', () => {
     it(`finds no change in ${title}`, async () => {
       const { exitCode, stdout } = await compare(row);
       expect(exitCode, stdout).to.equal(0);
-      expect(stdout).to.match(/^no (?:differences|task or file changes)$/m);
+      expect(stdout).to.match(/^(?:no differences\n|No task or file changes\.)/);
     });
 
   it('pairs an edited task whose file also fits the name in an `include_vars`', async () => {
@@ -303,6 +304,6 @@ describe('diff --tasks', () => {
         'tasks/start_app.yml': '- {name: Start, command: start «1→2»}',
       }),
     ]);
-    expect(stdout).to.match(/^1 of \d hosts?: 1 task changed$/m);
+    expect(stdout).to.match(/^1 task changes on 1 of 1 host\.\n/);
   });
 });

@@ -5,6 +5,7 @@ import {
   renderMarkdown,
 } from '../../../src/tools/diff/output/render-markdown.js';
 import { runCommandLine, type CommandOutput } from '../../support/command-line.js';
+import { withoutSides } from '../../support/diff-edits.js';
 import { reviewOf, diffOf, linesOf } from '../../support/diff-sides.js';
 import { memorySystem, type MemoryEntry } from '../../support/memory-system.js';
 import { composePage } from '../../../src/tools/diff/output/compose-page.js';
@@ -41,7 +42,7 @@ describe('diff of two files or folders', () => {
     expect(await run(files, 'a', 'b/inventory.yml')).to.deep.equal({
       exitCode: 1,
       stdout:
-        '--- a/inventory.yaml\n+++ b/inventory.yml\n2 of 2 hosts touched, 1 change\n\nVariables\n@@ 2 of 2 hosts, because of tag web (order 0)\n    web[1:2]\n~ x  1 → "1"  a/inventory.yaml:1:24 → b/inventory.yml:1:24\n',
+        '1 variable changes on 2 of 2 hosts.\n\nVariables\n@@ 2 of 2 hosts, because of tag web (order 0)\n    web[1:2]\n~ x  1 → "1"  a/inventory.yaml:1:24 → b/inventory.yml:1:24\n\nCompared a/inventory.yaml with b/inventory.yml.\n',
       stderr: '',
     });
   });
@@ -50,11 +51,11 @@ describe('diff of two files or folders', () => {
     const nothing = { exitCode: 0, stderr: '' };
     expect(await run(files, 'a', 'a/inventory.yaml')).to.deep.equal({
       ...nothing,
-      stdout: '--- a/inventory.yaml\n+++ a/inventory.yaml\nno differences\n',
+      stdout: 'no differences\nCompared a/inventory.yaml with a/inventory.yaml.\n',
     });
     expect(await run(files, 'a', 'a', '--markdown')).to.deep.equal({
       ...nothing,
-      stdout: '**Inventory:** `a/inventory.yaml` → `a/inventory.yaml`\n\nNo changes for Ansible.\n',
+      stdout: '**no differences**\n\nCompared `a/inventory.yaml` with `a/inventory.yaml`.\n',
     });
     expect(JSON.parse((await run(files, 'a', 'a', '--json')).stdout)).to.include({
       format: 1,
@@ -62,11 +63,11 @@ describe('diff of two files or folders', () => {
     });
   });
 
-  it('colors lines by their sign', async () => {
+  it('colors the signs, and makes the changed value bright', async () => {
     const { stdout } = await run(files, 'a', 'b', '--color');
     expect(stdout)
-      .to.contain('\u001b[1mVariables\u001b[22m\n\u001b[36m@@ 2 of 2 hosts')
-      .and.to.contain('\u001b[33m~ x');
+      .to.contain('\u001b[36m@@\u001b[39m 2 of 2 hosts')
+      .and.to.contain('\u001b[33m~\u001b[39m x  \u001b[1m1 → "1"\u001b[22m');
   });
 
   it('reports that there is no inventory, or that there are two', async () => {
@@ -128,11 +129,9 @@ describe('diff', () => {
       'b.yaml',
       '--markdown',
     );
-    expect(stdout).to.equal(`**Inventory:** \`\`a\`b.yaml\`\` → \`b.yaml\`
+    expect(stdout).to.equal(`**1 variable is added on 1 of 1 host.**
 
-1 of 1 host touched, 1 change.
-
-<details open><summary>Variables: 1 change</summary>
+**Variables**
 
 \`\`\`\`\`diff
 @@ 1 of 1 host, because of the host's own vars
@@ -140,7 +139,7 @@ describe('diff', () => {
 + a  "\`\`\`\\n</details> @everyone <!-- | \`\`\`\`"  b.yaml:1:32
 \`\`\`\`\`
 
-</details>
+Compared \`\`a\`b.yaml\`\` with \`b.yaml\`.
 `);
   });
 
@@ -155,7 +154,7 @@ describe('diff', () => {
       expect(printedCount).to.be.greaterThan(limit / 60);
       expect(text).to.match(
         new RegExp(
-          `\n {2}… ${9000 - printedCount} more lines\n[^]*\n… and ${9000 - printedCount} more lines, too many for a comment. To see all changes, run \`inventory-script diff\`\\.\n$`,
+          `\n {2}… ${9000 - printedCount} more lines\n[^]*\n… and ${9000 - printedCount} more lines, too many for a comment. To see all changes, run \`inventory-script diff\`\\.\n\nCompared .*\n$`,
         ),
       );
       expect([...text.matchAll(/<details/g)].length).to.equal(
@@ -196,6 +195,7 @@ hosts: [{name: web1, vars: {ansible_user: "\${network.token}"}}]
         form,
       );
       expect({ exitCode, stderr }).to.deep.equal({ exitCode: 1, stderr: '' });
+      expect(stdout).to.not.include('Not known');
       expect(stdout.replaceAll(/(?:alpha|omega)\/(?:web|network)/g, '')).to.not.match(
         /alpha|omega/,
       );
@@ -254,7 +254,7 @@ describe('diff of exports', () => {
 
   it('lists each reference to an export that was changed or removed', async () => {
     const { stdout } = await run(files, 'old', 'network', '--consumers', 'web,lab');
-    expect(stdout.slice(stdout.indexOf('Exports'))).to.equal(`Exports
+    expect(withoutSides(stdout.slice(stdout.indexOf('Exports')))).to.equal(`Exports
 - export id  string  old/inventory.yaml:2:11
     used as net.id  web/inventory.yaml:2:12
     used as net.id  web/inventory.yaml:2:30
@@ -295,11 +295,11 @@ describe('diff: difficult changes', () => {
       'vars: {seed: &v {x: 1}}\ntags: {a: {order: 1, vars: *v}, b: {order: 2, vars: *v}}\nhosts: [{name: h1, tags: [a]}, {name: h2, tags: [b]}]\n',
       'vars: {seed: &v {x: 2}}\ntags: {a: {order: 1, vars: *v}, b: {order: 2, vars: *v}}\nhosts: [{name: h1, tags: [a]}, {name: h2, tags: [b]}]\n',
       [
-        "@ 2 of 2 hosts, because of the inventory's vars",
+        "@@ 2 of 2 hosts, because of the inventory's vars",
         '~ seed.x  1 → 2  inventory.yaml:1:21',
-        '@ 1 of 2 hosts, because of tag a (order 1)',
+        '@@ 1 of 2 hosts, because of tag a (order 1)',
         '~ x  1 → 2  inventory.yaml:1:21',
-        '@ 1 of 2 hosts, because of tag b (order 2)',
+        '@@ 1 of 2 hosts, because of tag b (order 2)',
         '~ x  1 → 2  inventory.yaml:1:21',
       ],
     ],
@@ -314,7 +314,7 @@ describe('diff: difficult changes', () => {
       'vars: {my-app: {a: 1}}\nhosts: [{name: web1}]\n',
       'vars: {my_app: {a: 2}}\nhosts: [{name: web1}]\n',
       [
-        "@ 1 of 1 host, because of the inventory's vars",
+        "@@ 1 of 1 host, because of the inventory's vars",
         '~ my_app.a (was my-app.a)  1 → 2  inventory.yaml:1:20',
       ],
     ],
@@ -323,7 +323,7 @@ describe('diff: difficult changes', () => {
       'vars: {a: 1, b: {c: {d: 1}}}\nhosts: [{name: web1}]\n',
       'vars: {a: {x: 1}, b: {c: 2}}\nhosts: [{name: web1}]\n',
       [
-        "@ 1 of 1 host, because of the inventory's vars",
+        "@@ 1 of 1 host, because of the inventory's vars",
         '~ a  1 → {"x": 1}  inventory.yaml:1:11 → inventory.yaml:1:15',
         '~ b.c  {"d": 1} → 2  inventory.yaml:1:25 → inventory.yaml:1:26',
       ],
@@ -335,7 +335,7 @@ describe('diff: difficult changes', () => {
       [
         '~ web1 → shop1  same address 192.0.2.1  inventory.yaml:2:16',
         '~ tag web → shop  on 2 hosts: shop1, web2  inventory.yaml:1:8',
-        '@ 2 of 2 hosts, because of tag shop (order 1)',
+        '@@ 2 of 2 hosts, because of tag shop (order 1)',
         '~ y  2 → 3  inventory.yaml:1:40 → inventory.yaml:1:41',
       ],
     ],
@@ -345,7 +345,7 @@ describe('diff: difficult changes', () => {
       'hosts: [{name: b, vars: {ansible_host: 192.0.2.1}}]\n',
       [
         '- a  no tags  inventory.yaml:1:16',
-        "@ 1 of 1 host, because of the host's own vars",
+        "@@ 1 of 1 host, because of the host's own vars",
         '~ ansible_host  "192.0.2.2" → "192.0.2.1"  inventory.yaml:1:84 → inventory.yaml:1:40',
       ],
     ],

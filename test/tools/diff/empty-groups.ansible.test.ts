@@ -23,7 +23,9 @@ describe('an edit of group_vars that no host gets', () => {
       it(`is compared for an imagined host if the inventory has none: ${group} ${flags}`, async () => {
         const { exitCode, stdout } = await review(sample, group, 'size', flags);
         expect(exitCode).to.equal(1);
-        expect(stdout).to.include('a host of `web`').and.include('register 1 → register 2');
+        expect(stdout)
+          .to.include('a host of web (there is none yet)')
+          .and.include('register 1 → register 2');
       });
 
   for (const [title, hosts, name] of [

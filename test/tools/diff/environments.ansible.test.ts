@@ -66,7 +66,7 @@ const rows: readonly Row[] = [
     },
     edit: { 'inventories/cloud/group_vars/all.yml': 'size: 2\n' },
     exitCode: 0,
-    lines: [/^inventories.cloud.aws_ec2.yml: not compared: .* plugins are not run by default/m],
+    lines: [/^\? inventories.cloud.aws_ec2.yml: not compared: .* plugins are not run by default/m],
   },
   {
     title: 'starts Ansible only for the environment that has changed',
@@ -74,8 +74,8 @@ const rows: readonly Row[] = [
     exitCode: 1,
     lines: [
       /size {2}1 → 2/,
-      /^inventories\/prod\/hosts: not affected$/m,
-      /^inventories\/staging\/hosts: 1 of 1/m,
+      /^ +inventories\/prod\/hosts: not affected$/m,
+      /^~ inventories\/staging\/hosts: 1 variable changes on 1 of 1/m,
     ],
     starts: 2,
   },
@@ -99,7 +99,7 @@ const rows: readonly Row[] = [
       'ansible.cfg': undefined,
     },
     exitCode: 1,
-    lines: [/prod\/hosts: removed with 1 host/, /staging\/hosts: 1 host added, /],
+    lines: [/prod\/hosts: removed with 1 host/, /staging\/hosts: 1 host is added\./],
   },
   {
     title: 'names an environment with a plugin, and compares the others',
@@ -120,7 +120,7 @@ const rows: readonly Row[] = [
     exitCode: 2,
     lines: [
       /size {2}1 → 2/,
-      /^inventories\/prod: no differences in what could be read/m,
+      /^ +inventories\/prod: The hosts are not known; no differences in what could be read/m,
       /1 without hosts/,
     ],
   },
@@ -132,7 +132,7 @@ const rows: readonly Row[] = [
     },
     edit: { 'inventories/prod/group_vars/all.yml': 'size: 3\n' },
     exitCode: 1,
-    lines: [/1 change; made\.ini is not compared/, /^lab\/hosts: not compared/m],
+    lines: [/size {2}1 → 3/, /^\? .*made\.ini.* neither side/m, /^ +lab\/hosts: not compared/m],
   },
   {
     title: 'fails on an error in any environment',
@@ -176,7 +176,7 @@ describe('diff --recursive', () => {
     expect(inventories.map(({ status }) => status)).to.deep.equal(['equal', 'changed']);
   });
 
-  it('never says "No changes for Ansible" if a source beside a typed inventory was left out', async () => {
+  it('never says "no differences" if a source beside a typed inventory was left out', async () => {
     const files = {
       'ansible.cfg': '[defaults]\ninventory = inventory.yaml,old/hosts\n',
       'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: new1}]\n',
@@ -187,8 +187,9 @@ describe('diff --recursive', () => {
       (await diff(files, { 'old/group_vars/web.yml': 'port: 2\n' }, `HEAD~1 ${flags}`, false))
         .stdout;
     expect(await print('--markdown'))
-      .to.include('the compared values are the same. Not compared: `old/hosts`.')
-      .and.include('old/group_vars/web.yml  no play is known to load it');
+      .to.match(/^\*\*The compared values are the same\. .* not known/)
+      .and.match(/^\? .*old\/hosts/m)
+      .and.include('old/group_vars/web.yml  changed, but no play is known to load it');
     expect(JSON.parse(await print('--json'))).to.have.nested.property(
       'left_out[0].file',
       'old/hosts',
@@ -226,7 +227,7 @@ describe('diff across a conversion', () => {
       const same = await diff(before, convert('db', 1), line);
       expect(same.exitCode, same.stdout + same.stderr).to.equal(0);
       const { stdout } = await diff(before, convert('prod', 2), line);
-      expect(stdout).to.include('3 changes').and.include('size  1 → 2');
+      expect(stdout).to.include('2 groups and 1 variable change').and.include('size  1 → 2');
       expect(stdout)
         .to.match(/^- group db {2}on 1 host: db1/m)
         .and.match(/^\+ group prod {2}on 1 host: db1/m);
@@ -234,7 +235,8 @@ describe('diff across a conversion', () => {
 
   it('shows the typed inventory as added if the old one cannot be read', async () => {
     const { exitCode, stdout } = await diff(before, convert('db', 1), '-r HEAD~1', false);
-    expect(stdout).to.include('inventory.yaml: added with 2 hosts; hosts is not compared');
+    expect(stdout).to.include('2 hosts are added').and.include('inventory.yaml (does not exist)');
+    expect(stdout.match(/hosts`? is not compared/g), stdout).to.have.length(1);
     expect(exitCode).to.equal(1);
   });
 });
@@ -250,7 +252,9 @@ describe('diff with a typed inventory and another source', () => {
   for (const line of ['HEAD~1', '-r HEAD~1 HEAD'])
     it(`${line} shows the values and groups that the other source changes`, async () => {
       const { stdout, starts } = await diff(mixed, edit, line);
-      expect(stdout).to.include('2 of 3 hosts touched, 2 changes').and.include('size  1 → 2');
+      expect(stdout)
+        .to.include('1 group and 1 variable change on 2 of 3 hosts')
+        .and.include('size  1 → 2');
       expect(stdout).to.include('+ group db  on 1 host: a');
       expect(starts).to.equal(2);
     });
@@ -259,7 +263,9 @@ describe('diff with a typed inventory and another source', () => {
     const hosts = '{name: a, tags: [web]}, {name: b, tags: [web], vars: {size: 1}}';
     const moved = { 'inventory.yaml': typed(hosts, 'tags: {web: {}}\n'), 'rest.ini': '[db]\nc\n' };
     const { stdout } = await diff(mixed, moved, 'HEAD~1');
-    expect(stdout).to.include('1 change').and.include('+ tag web  on 1 host: b');
+    expect(stdout)
+      .to.match(/^1 tag changes on 1 of 3 hosts\.\n/)
+      .and.include('+ tag web  on 1 host: b');
   });
 
   it('lists a changed source that was not read, with all hosts', async () => {
@@ -271,7 +277,7 @@ describe('diff with a typed inventory and another source', () => {
 
   it('names the other source if Ansible is missing, and passes', async () => {
     const { exitCode, stdout } = await diff(mixed, edit, '-r HEAD~1 --markdown', false);
-    expect(stdout).to.include('`rest.ini` is not compared').and.include('<!--');
+    expect(stdout).to.include('`rest.ini` are left out').and.include('<!--');
     expect(exitCode).to.equal(0);
   });
 });
@@ -300,7 +306,9 @@ describe('a warning of diff that has no place', () => {
   it('gets none from its revision', async () => {
     const files = { ...project, 'inventories/prod/vars_plugins/own.py': '' };
     const edit = { 'inventories/prod/hosts': '[web]\nprod2\n' };
-    const { stderr } = await diff(files, edit, 'HEAD~1 HEAD');
+    const { stdout } = await diff(files, edit, 'HEAD~1 HEAD');
+    expect(stdout).to.match(/^\? the vars plugin `.*own\.py` was not run/m);
+    const { stderr } = await diff(files, edit, 'HEAD~1 HEAD --json');
     expect(stderr).to.match(/^warning: the vars plugin `.*own\.py` was not run/m);
   });
 });
@@ -314,7 +322,7 @@ describe('diff --tasks, when the file in an inventory folder gets another name',
     };
     const edit = { 'inventory/old': undefined, 'inventory/new': 'web1\n' };
     const { exitCode, stdout, stderr } = await diff(files, edit, 'HEAD~1 HEAD --tasks');
-    expect(stdout, stderr).to.include('1 task changed');
+    expect(stdout, stderr).to.include('note old → note new');
     expect(exitCode).to.equal(1);
   });
 });

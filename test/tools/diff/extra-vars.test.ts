@@ -36,7 +36,7 @@ describe('diff with -e', () => {
       repository.git('add', '--all');
       const system = { ...nodeSystem, cwd: repository.root };
       const { stdout, stderr } = await runCommandLine(system, ['diff', ...flags.split(' ')]);
-      expect(stdout, stderr).to.include(expected).and.not.include('ot compared');
+      expect(stdout, stderr).to.include(expected).and.not.include('Not known');
     });
 });
 
@@ -70,16 +70,16 @@ describe('diff with a file of -e that a side lacks', () => {
     it(`uses an untracked one for both sides of ${flags}`, async () => {
       const { stdout, stderr } = await diff(prepare(), flags);
       expect(stdout)
-        .to.match(/- +size 1\n\+ +size 2/)
-        .and.not.include('job.yml');
+        .to.match(/- size 1\n +\+ size 2/)
+        .and.not.match(/job\.yml|Not known/);
       expect(stderr).to.equal('');
     });
 
   it('says that an untracked one is encrypted', async () => {
     const repository = prepare();
     repository.write({ 'ci/job.yml': '$ANSIBLE_VAULT;1.1;AES256\n6162\n' });
-    const { stderr } = await diff(repository, 'HEAD~1 HEAD -e @ci/job.yml');
-    expect(stderr).to.include('job.yml` is encrypted');
+    const { stdout } = await diff(repository, 'HEAD~1 HEAD -e @ci/job.yml');
+    expect(stdout).to.include('job.yml` is encrypted');
   });
 
   for (const [revisions, side] of [
@@ -88,7 +88,8 @@ describe('diff with a file of -e that a side lacks', () => {
   ] as const)
     it(`says that only the ${side} side has it, also to a reviewer`, async () => {
       const repository = prepare({ 'ci/job.yml': 'cache: true\n' });
-      const { stdout, stderr } = await diff(repository, `${revisions} -e @ci/job.yml --markdown`);
+      const { stdout } = await diff(repository, `${revisions} -e @ci/job.yml --markdown`);
+      const { stderr } = await diff(repository, `${revisions} -e @ci/job.yml --json`);
       for (const text of [stdout, stderr])
         expect(text).to.include(`only the ${side} side has \`ci/job.yml\``);
     });
@@ -96,7 +97,7 @@ describe('diff with a file of -e that a side lacks', () => {
   it('says that neither side has one that is only in the index', async () => {
     const repository = prepare();
     repository.git('add', '--all');
-    const { stderr } = await diff(repository, 'HEAD~1 HEAD -e @ci/job.yml');
-    expect(stderr).to.include('neither side has `ci/job.yml`');
+    const { stdout } = await diff(repository, 'HEAD~1 HEAD -e @ci/job.yml');
+    expect(stdout).to.include('neither side has `ci/job.yml`');
   });
 });

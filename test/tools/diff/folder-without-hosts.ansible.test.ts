@@ -30,7 +30,7 @@ describe('an inventory whose folder has only group_vars', () => {
         const { exitCode, stdout } = await diff(flags);
         expect(exitCode, flags).to.equal(flags.endsWith('--without-hosts') ? 1 : 2);
         expect(stdout).to.include('register 1 → register 2').and.include('a host of web');
-        expect(stdout).not.to.include('no inventory, merged');
+        expect(stdout).not.to.match(/no inventory\W+merged/);
       }
     });
 
@@ -68,13 +68,16 @@ describe('an inventory whose folder has only group_vars', () => {
     const args = ['diff', 'main~1', 'main', '-r', '--tasks'];
     const { exitCode, stdout } = await runCommandLine(system, args);
     expect(exitCode).to.equal(1);
-    expect(stdout).to.include('1 host: web1');
+    expect(stdout).to.include('On web1');
   });
 
   it('needs no hosts in a search if all plays are for localhost', async () => {
     const local = { 'site.yml': '- {hosts: localhost, roles: [app]}\n' };
     const { exitCode, stdout } = await project({ ...files, ...local }, size(2)).diff('-r');
     expect(exitCode).to.equal(1);
-    expect(stdout).to.include('1 host: localhost').and.include('register 1 → register 2');
+    expect(stdout)
+      .to.include('On localhost')
+      .and.include('register 1 → register 2')
+      .and.not.include('no host');
   });
 });

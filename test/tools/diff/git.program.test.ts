@@ -32,11 +32,11 @@ function history(): TestRepository {
   return repository;
 }
 
-/** The output without its header and summary. */
+/** The first line of each entry, also of those under "Not known". */
 function bodyOf({ stdout }: CommandOutput): string {
   return stdout
     .split('\n')
-    .filter((line) => /^[-+~@]/.test(line) && !/^(?:---|\+\+\+)/.test(line))
+    .filter((line) => /^[-+~@?]/.test(line))
     .join('\n');
 }
 
@@ -96,11 +96,10 @@ describe('diff of revisions', () => {
 
   it('names both sides', async () => {
     const id = repository.git('rev-parse', 'HEAD').slice(0, 10);
-    expect((await run()).stdout).to.match(
-      new RegExp(
-        `^--- HEAD \\(${id}\\) {2}fleet/inventory\\.yaml\n\\+\\+\\+ working tree {2}fleet/inventory\\.yaml\n2 of 2 hosts touched, 1 change\n`,
-      ),
+    expect((await run()).stdout).to.include(
+      '\nCompared HEAD with the working tree in fleet/inventory.yaml.\n',
     );
+    expect((await run('-v')).stdout).to.include(`\nCompared HEAD (${id}) with the working tree`);
   });
 
   it('finds the inventory beside the working directory, and shows paths relative to it', async () => {
@@ -157,9 +156,9 @@ describe('diff of revisions', () => {
       '-i',
       'old/inventory.yaml',
     ]);
-    expect(gone.stdout).to.match(
-      /^--- HEAD~1 .*\n\+\+\+ HEAD \(\w+\) {2}old\/inventory\.yaml \(does not exist\)\n.*\n\nHosts\n- web1 {2}no tags/,
-    );
+    expect(gone.stdout)
+      .to.include('\nHosts\n- web1  no tags')
+      .and.include('in HEAD~1 with old/inventory.yaml (does not exist) in HEAD.');
     expect(bodyOf(await runCommandLine(moved.system(), ['diff', 'HEAD~1', '-i', 'new']))).to.equal(
       '+ web1  no tags  new/inventory.yml:1:16',
     );
@@ -282,7 +281,7 @@ describe('diff of revisions', () => {
     });
     const args = ['diff', 'HEAD~1', 'HEAD', '-i', 'web'];
     const first = await runCommandLine(repo.system(), args);
-    expect(first.stdout.split('\n').slice(4).join('\n')).to.equal(`Upstreams
+    const changes = `Upstreams
 ~ upstream network.region  "north" → "south"  network/inventory.yaml:2:32
     network.region  network/inventory.yaml:2:32  declared
 
@@ -290,13 +289,15 @@ Variables
 @@ 2 of 2 hosts, because of the upstream value network.region
     web[1:2]
 ~ region  "in north" → "in south"  web/inventory.yaml:2:39
-`);
-    expect(first.stderr).to.match(
-      /^HEAD:web\/inventory\.yaml:1:13: warning: the upstream `network` has not been applied yet/,
-    );
-    expect(first.stderr.split('\n')).to.have.length(2);
+`;
+    expect(first.stdout)
+      .to.include(`${changes}\nNot known\n`)
+      .and.include('1 thing is not known')
+      .and.include('? HEAD:web/inventory.yaml: the upstream `network` has not been applied yet');
     await runCommandLine(repo.system(), ['apply', '-i', 'network', '--set', 'vpc=vpc-1']);
-    expect(await runCommandLine(repo.system(), args)).to.deep.equal({ ...first, stderr: '' });
+    const applied = await runCommandLine(repo.system(), args);
+    expect(applied.stdout).to.include(`${changes}\nCompared `);
+    for (const output of [first, applied]) expect(output).to.include({ exitCode: 1, stderr: '' });
     repo.git('add', '--force', 'network/.inventory.state.json');
     repo.git('commit', '--quiet', '--amend', '--no-edit');
     await runCommandLine(repo.system(), ['apply', '-i', 'network', '--set', 'vpc=vpc-2']);

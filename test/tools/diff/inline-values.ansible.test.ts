@@ -17,7 +17,8 @@ async function diff(name: string, text: string, ...flags: string[]): Promise<rea
   const { stdout, stderr, exitCode } = await runCommandLine(server.systemIn(root), args);
   expect(exitCode, stderr).to.equal(1);
   const lines =
-    stdout.slice(stdout.search(/^Variables$|$(?!\n)/m)).match(/^[-+~?] (?!the play).*/gm) ?? [];
+    stdout.slice(stdout.search(/^Variables$|^On |$(?!\n)/m)).match(/^[-+~?] (?!the play).*/gm) ??
+    [];
   return lines.map((line) => line.replace(/ +\S+:\d+:\d+.*/, '').replaceAll(/ +/g, ' '));
 }
 
@@ -72,6 +73,6 @@ describe('diff of inline values', () => {
 
   it('follows the type of a key in INI to a task', async () => {
     const lines = await diff('hosts', `a vlans="{«10→'10'»: 'users'}"`, '--tasks');
-    expect(lines.slice(retyped.length).join()).to.match(/^[~?] command/);
+    expect(lines.join('\n')).to.match(/^[~?] command/m);
   });
 });

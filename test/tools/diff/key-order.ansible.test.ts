@@ -168,7 +168,7 @@ describe('a map whose keys are swapped', () => {
     });
     expect(stdout).to.include('~ rules, order of keys  ["a", "b"] → ["b", "a"]');
     expect(stdout).to.include(
-      'group_vars/all.yml (the order of keys in deep.inner)  reaches 1 host: h',
+      'group_vars/all.yml (the order of keys in deep.inner)  cannot tell what this changes on h',
     );
   });
 });

@@ -1,6 +1,7 @@
 /** `diff` of two folders whose inventories, playbooks and settings lie in unusual places. */
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
+import { withoutSides } from '../../support/diff-edits.js';
 import { memorySystem } from '../../support/memory-system.js';
 import type { Entries } from '../../support/small-projects.js';
 
@@ -15,7 +16,7 @@ function repository(root: string, entries: Entries): Entries {
 async function diff(line: string, ...parts: readonly Entries[]): Promise<string> {
   const system = memorySystem(Object.assign({}, ...parts) as Entries, { cwd: '/new' });
   const { stdout, stderr } = await runCommandLine(system, ['diff', ...line.split(' ')]);
-  return stdout.replace(/^--- .*\n\+{3} .*\n/, '') + stderr;
+  return withoutSides(stdout) + stderr;
 }
 
 describe('two copies of a project', () => {
@@ -26,7 +27,9 @@ describe('two copies of a project', () => {
     const run = (more: Entries) =>
       diff('/old/prod /new/prod', withKey('/old', '1'), withKey('/new', '2', more));
     expect(await run({})).to.equal('no differences\n');
-    expect(await run({ 'site.yml': '- {hosts: all}' })).to.include('keys/a.pub  reaches 1 host');
+    expect(await run({ 'site.yml': '- {hosts: all}' })).to.include(
+      'keys/a.pub  cannot tell what this changes on h\n',
+    );
   });
 
   it('each have the named playbook, unless it lies outside both', async () => {
@@ -39,7 +42,9 @@ describe('two copies of a project', () => {
         repository('/shared', site(3)),
       );
     expect(await run('/new/site.yml')).to.include('~ x  1 → 2');
-    expect(await run('/shared/site.yml')).to.not.match(/Variables|Plays|warning|error/);
+    expect(await run('/shared/site.yml'))
+      .to.include('? site.yml  cannot tell')
+      .and.not.match(/Variables|Plays|warning|error|^\? (?!site\.yml )/m);
   });
 
   it('have the same files beside their playbooks after the inventory has moved', async () => {
@@ -59,7 +64,7 @@ describe('two copies of a project', () => {
         'shared/b': root,
       });
     expect(await diff('/old/prod /new/prod', copy('/old'), copy('/new'))).to.match(
-      /^ {2}shared\/a {2}reaches.*\n {2}shared\/b {2}reaches/m,
+      /^\? shared\/a .* on h\n\? shared\/b .* on h$/m,
     );
   });
 });

@@ -16,13 +16,15 @@ const project = {
   'roles/app/defaults/main.yml': 'app_port: 80\n',
 };
 const misspelled = { 'roles/app/defaults/main.yml': 'app_port: 80\napp_prot: 81\n' };
-const line = /^ +roles\/app\/defaults\/main\.yml:2 +app_prot +no task that runs reads it$/gm;
+const line = /^\? app_prot .* roles\/app\/defaults\/main\.yml:2\n +no task that runs reads it$/gm;
 
 describe('the ledger of diff --tasks', () => {
   it('sees a file that Git does not track yet', async () => {
     const added = { 'roles/app/vars/main.yml': 'app_prot: 81\n' };
     const { exitCode, stdout } = await diffWorkingTree(project, added, ['--tasks']);
-    expect(stdout).to.match(/roles\/app\/vars\/main\.yml:1 +app_prot +no task that runs reads it/);
+    expect(stdout).to.match(
+      /app_prot .* roles\/app\/vars\/main\.yml:1\n +no task that runs reads it/,
+    );
     expect(exitCode).to.equal(1);
   });
 
@@ -45,7 +47,7 @@ hosts: [{name: web1, tags: [web]}]
     for (const [title, edit] of Object.entries(edits))
       it(`has no line for ${title}`, async () => {
         const { stdout } = await diffWorkingTree(withService, edit, ['--tasks']);
-        expect(stdout).to.match(/^1 of 1 host: 1 (?:task|file) changed/m);
+        expect(stdout).to.match(/^1 (?:task|file) and 1 \w+ change on 1 of 1 host\.\n/);
         expect(stdout).to.not.include('no effect was found');
       });
   });

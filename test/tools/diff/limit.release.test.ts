@@ -19,7 +19,7 @@ describe('diff with more than 200,000 distinct calls', function () {
   it('names the hosts that it has not compared', async () => {
     const { stdout, exitCode } = await diffFolders(files, { 'inventory.yaml': inventory(2) }, []);
     expect(exitCode).to.equal(1);
-    expect(stdout).to.include('it reaches 210 more hosts');
-    expect(stdout).to.match(/too many tasks to compare.* on 9 hosts: web\[202:210\]/);
+    expect(stdout).to.include('It reaches 210 more hosts');
+    expect(stdout).to.match(/too many tasks to compare.* on web\[202:210\]/);
   });
 });

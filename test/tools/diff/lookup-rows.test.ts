@@ -32,8 +32,11 @@ describe('diff --tasks with a lookup that may read any variable', function () {
 - command: su {{ app.user }}
 `,
     );
-    expect(stdout).to.include('more tasks depend on a lookup').and.not.include('Not compared');
-    expect(stdout).to.include('direct 81').and.include('computed 81').and.include('1 task fails');
+    expect(stdout)
+      .to.include('more tasks depend on a lookup')
+      .and.not.match(/cannot tell what this changes|changed, but/);
+    expect(stdout).to.include('direct 81').and.include('computed 81');
+    expect(stdout).to.match(/^Fails\nx .*main\.yml:513$/m);
   });
 
   it('has no such entry if the host overrides the edited value', async () => {

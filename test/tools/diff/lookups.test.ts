@@ -69,8 +69,8 @@ describe('a template with a lookup', () => {
       const run = open(`{{ ${code} }}`, {}, { port_live: 81 });
       const { stdout } = await run('diff', 'inventory.yaml', '/new/inventory.yaml');
       expect(stdout).to.match(/port_live.*80 → 81/);
-      const line = stdout.split('\n').find((text) => text.startsWith('~   reader'));
-      if (expected === undefined) expect(line, stdout).to.equal(undefined);
+      const line = stdout.split('\n').find((text) => text.startsWith('    ~ reader'));
+      if (expected === undefined) expect(stdout).to.not.include('reader');
       else expect(line, stdout).to.match(expected);
       const project = {
         '/p/inventory.yaml': 'hosts: [{name: web1, vars: {port_live: 80}}]',
@@ -116,7 +116,9 @@ describe('a template with a lookup', () => {
     };
     const { stdout } = await diffFolders(files, edit, []);
     expect(stdout).to.not.include('reader');
-    expect(stdout).to.match(/\nThe project's lookup plugin role_var may read what changed\n$/);
+    expect(stdout).to.include(
+      "\nNot known\n? the project's lookup plugin role_var may read what changed\n\n",
+    );
     const json = await diffFolders(files, edit, ['--json']);
     expect(JSON.parse(json.stdout)).to.have.deep.property('own_lookups', ['role_var']);
     expect((await diffFolders(files, {}, [])).stdout).to.not.include('role_var');

@@ -41,7 +41,7 @@ describe('the order of the hosts in a group', () => {
     const { stdout, exitCode } = await diff(files, ini('[db] b a'), '-i', 'hosts.ini');
     expect(stdout)
       .to.include('~ group db, order of hosts  ["a", "b"] → ["b", "a"]  hosts.ini:5:')
-      .and.include('~   primary  "a" → "b"  on 3 hosts');
+      .and.include('~ primary  "a" → "b"  on 3 hosts');
     expect(exitCode).to.equal(1);
   });
 

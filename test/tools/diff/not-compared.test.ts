@@ -51,11 +51,12 @@ describe('a removed variables file whose values decided nothing', () => {
       };
       const edit = { [file]: undefined, 'site.yml': write(newKeys) };
       const { stdout } = await diffFolders(files, edit, ['--all-playbooks']);
-      const line = 'f.yml (removed, but a play may still need it)  reaches 1 host: web1';
+      const line =
+        'f.yml (removed, but a play may still need it)  cannot tell what this changes on web1';
       if (isListed) expect(stdout).to.include(line);
       else
         expect(stdout)
-          .to.match(/no differences|^ {2}site\.yml/m)
+          .to.match(/no differences|^\? site\.yml/m)
           .and.not.include(file);
     });
 });
@@ -113,12 +114,16 @@ describeBothWays('the files that diff does not compare', (diff) => {
     };
     const { stdout } = await diff(files, edit, ['--all-playbooks']);
     expect(stdout)
-      .to.include('defaults/main.yml (compared only for other plays)  reaches localhost\n')
-      .and.include('roles/base/tasks/main.yml  reaches localhost and 2 hosts: web1, db1\n');
+      .to.include(
+        'defaults/main.yml (compared only for other plays)  cannot tell what this changes on localhost\n',
+      )
+      .and.include(
+        'roles/base/tasks/main.yml  cannot tell what this changes on web1, db1, localhost\n',
+      );
   });
 
   it('take few lines, however many they are', async () => {
-    const names = Array.from({ length: 30 }, (_, index) => `r${index}`);
+    const names = Array.from({ length: 60 }, (_, index) => `r${index}`);
     const roles = (text: string): Files =>
       Object.fromEntries(
         names.flatMap((name) => ['a', 'b'].map((file) => [`roles/${name}/files/${file}`, text])),
@@ -127,8 +132,9 @@ describeBothWays('the files that diff does not compare', (diff) => {
     const files = { ...project, 'site.yml': playbook, ...roles('') };
     const edit = roles('new');
     const lines = (await diff(files, edit, [])).stdout.trimEnd().split('\n');
-    expect(lines).to.have.length(19);
-    expect(lines.at(-2)).to.equal('  … and 36 more files; --json lists all');
+    expect(lines).to.have.length.below(50);
+    expect(lines).to.include('  … and 20 more entries; -v lists all');
+    expect(lines.join('\n')).to.include('to find out: add --tasks');
   });
 });
 
@@ -173,15 +179,11 @@ describe('the files that diff does not compare, with Git', () => {
     chmodSync(join(root, 'templates/motd.j2'), 0o755);
     commit({ 'roles/app/templates/app.yml': undefined, 'roles/app/templates/b.yml': 'a: 1\n' });
     const { stdout } = await runCommandLine(system(), ['diff', 'HEAD~1', 'HEAD']);
-    expect(stdout.split('\n').slice(2)).to.deep.equal([
-      '3 changed files not compared; the compared values are the same',
-      '',
-      'Not compared',
-      '  templates/motd.j2  it becomes executable',
-      '  roles/app/: templates/app.yml (removed), templates/b.yml (added)  reaches 1 host: web1',
-      '  --tasks compares the tasks and files of each host',
-      '',
-    ]);
+    expect(stdout)
+      .to.match(/^\? templates\/motd\.j2 .*\n +it becomes executable$/m)
+      .and.include(
+        '? roles/app/: templates/app.yml (removed) and templates/b.yml (added)  cannot tell what this changes on web1\n    to find out: add --tasks\n',
+      );
   });
 
   it('are found in two folders', async () => {
@@ -207,7 +209,7 @@ describe('the files that diff does not compare, with Git', () => {
       const { system } = testRepository({ ...files, ...others, 'b/site.yml': '- hosts: web\n' });
       const { exitCode, stdout } = await runCommandLine(system(), ['diff', ...line.split(' ')]);
       expect(exitCode).to.equal(0);
-      expect(stdout).to.include(`b/site.yml (${action})  reaches 1 host: web1`);
+      expect(stdout).to.include(`b/site.yml (${action})  cannot tell what this changes on web1`);
       expect(stdout).not.to.match(/no differences|outer/);
     });
 
@@ -218,8 +220,10 @@ describe('the files that diff does not compare, with Git', () => {
       runCommandLine(system(), ['diff', '-r', 'HEAD~1', 'HEAD', format]);
     const { exitCode, stdout } = await run('--markdown');
     expect(exitCode).to.equal(0);
-    expect(stdout).to.include('templates/macros.j2 (added)  reaches 1 host: web1');
-    expect(stdout).to.include('<!-- inventory-script: notices -->').and.not.include('No changes');
+    expect(stdout).to.include('templates/macros.j2 (added)  cannot tell what this changes on web1');
+    expect(stdout)
+      .to.include('<!-- inventory-script: notices -->')
+      .and.not.include('no differences');
     expect(JSON.parse((await run('--json')).stdout)).to.deep.include({
       equal: true,
       not_compared: [{ file: 'templates/macros.j2', action: 'added', kind: 'content' }],

@@ -57,16 +57,18 @@ describe('the account of changed files, with Git,', () => {
     const edit = Object.fromEntries(['a', 'b', 'c', 'd', 'e'].map((name) => [`${name}.md`, '']));
     const text = await diffWorkingTree(project, edit, []);
     expect(text.stdout).to.match(
-      /\nno differences\n5 other files changed: a.md, b.md, c.md and 2 more\n$/,
+      /^no differences\n.* Also changed: a.md, b.md, c.md and 2 more\.\n$/,
     );
     const comment = await diffWorkingTree(project, edit, ['-r', '--markdown']);
-    expect(comment.stdout).to.match(/\n5 other files changed: `a.md`, .* and 2 more\.\n$/);
+    expect(comment.stdout).to.match(/Also changed: `a.md`, .* and 2 more\.\n$/);
   });
 
   it('causes a comment for a file of variables', async () => {
     const edit = { 'envs/prod.yml': 'workers: 3\n' };
     const { stdout } = await diffWorkingTree(project, edit, ['-r', '--markdown']);
-    expect(stdout).to.include('envs/prod.yml  no play is known to load it').and.include(notices);
+    expect(stdout)
+      .to.include('envs/prod.yml  changed, but no play is known to load it')
+      .and.include(notices);
   });
 
   it('leaves to each inventory its own files', async () => {
@@ -75,7 +77,7 @@ describe('the account of changed files, with Git,', () => {
     const { stdout } = await diffWorkingTree(files, { 'a/group_vars/all.yml': 'x: 1\n' }, ['-r']);
     expect(stdout)
       .to.include('+ x  1')
-      .and.not.to.match(/not compared|other file/i);
+      .and.not.to.match(/not compared|not known|also changed/i);
   });
 
   it('takes a file for compared if the inventory reads it through a link', async () => {
@@ -88,7 +90,7 @@ describe('the account of changed files, with Git,', () => {
     const { stdout } = await diffWorkingTree(files, edit, ['-i', 'a']);
     expect(stdout)
       .to.include('~ x  1 → 2')
-      .and.not.to.match(/not compared|other file/i);
+      .and.not.to.match(/not compared|not known|also changed/i);
   });
 
   it('says in the comment what could not be read on either side', async () => {
@@ -100,9 +102,9 @@ describe('the account of changed files, with Git,', () => {
         '--all-playbooks',
         '--markdown',
       ]);
-      expect(stdout).to.include('Could not be read: 2 warnings');
+      expect(stdout.match(/is not installed/g)).to.have.length(2);
       expect(stdout).to.match(/on the old side, .* `gone` is not installed/);
-      expect(stdout).to.match(/^ {2}plays may .* `lost` is not installed/m);
+      expect(stdout).to.match(/^\? plays may .* `lost` is not installed/m);
     }
   });
 
@@ -117,7 +119,9 @@ describe('the account of changed files, with Git,', () => {
     repository.git('commit', '--quiet', '--message', 'with a commit that the clone lacks');
     const { stdout } = await runCommandLine(repository.system(), ['diff', '--all-playbooks']);
     expect(stdout).to.not.include('+ workers');
-    expect(stdout).to.include('roles/pool  cannot be read on the old side: it is in the submodule');
+    expect(stdout).to.match(
+      /^\? roles\/pool .*\n +cannot be read on the old side: it is in the submodule/m,
+    );
   });
 
   it('names a file whose object a partial clone lacks', async () => {
@@ -134,6 +138,8 @@ describe('the account of changed files, with Git,', () => {
     const args = ['diff', 'HEAD~1', 'HEAD', '--all-playbooks'];
     const { stdout } = await runCommandLine(repository.system(), args);
     expect(stdout).to.not.include('+ workers');
-    expect(stdout).to.include(`${path}  cannot be read on the old side: the git object ${id}`);
+    expect(stdout).to.include(
+      `? ${path}  cannot tell what this changes on hosts\n    cannot be read on the old side: the git object ${id}`,
+    );
   });
 });

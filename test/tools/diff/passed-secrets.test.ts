@@ -79,7 +79,7 @@ it('diff shows nothing of a secret that passes through set_fact, vars or a loop'
         variables(2),
         ['--files', '--all-playbooks'],
       );
-      expect(stdout).to.match(/^[~?] \/etc\/a /m);
+      expect(stdout).to.match(/^[~?] \/etc\/a\s/m);
       expect(stdout + stderr).not.to.match(/ebra/i);
     }),
     { numRuns: Number(process.env.SECRET_RUNS ?? 12) },

@@ -44,14 +44,14 @@ describeBothWays('diff, about the hosts of plays', (diff) => {
     [
       'a removed playbook',
       { 'site.yml': undefined },
-      `- ${deploy}, removed,  loses 1 host: web1`,
+      `- ${deploy}  removed; ran on 1 host: web1`,
       0,
       1,
     ],
     [
       'an added playbook',
       { 'db.yml': '- {hosts: db}\n' },
-      '+ the play at db.yml:1, added,  gains 1 host: db1',
+      '+ the play at db.yml:1  added, for 1 host: db1',
       0,
       1,
     ],
@@ -81,7 +81,7 @@ describeBothWays('diff, about the hosts of plays', (diff) => {
 });
 
 describeBothWays('diff, about the last definition of a variable', (diff) => {
-  const title = 'Variables that are no longer set';
+  const title = 'Variables that are no longer set or read';
   it('reports one of the inventory that a play reads, although another inventory has it', async () => {
     expect(await compare(diff, { 'group_vars/web.yml': undefined }, title, [])).to.equal(
       '1\n- port  is read at roles/app/templates/app.conf:1:4, but no longer set anywhere  was at group_vars/web.yml:1:1',
@@ -106,7 +106,7 @@ describeBothWays('diff, about the last definition of a variable', (diff) => {
 });
 
 describeBothWays('diff, about the last reader of a variable', (diff) => {
-  const title = 'Variables that are no longer read';
+  const title = 'Variables that are no longer set or read';
   const conf = 'roles/app/templates/app.conf';
   const withoutPort = { [conf]: '{{ size }} {{ home }}\n' };
   const notice = (words: string): string =>
@@ -123,7 +123,7 @@ describeBothWays('diff, about the last reader of a variable', (diff) => {
 
   it('shares a section with a lost definition', async () => {
     const edit = { ...withoutPort, 'roles/app/defaults/main.yml': 'size: 2\n' };
-    const section = await compare(diff, edit, 'Variables that are no longer set or read', []);
+    const section = await compare(diff, edit, title, []);
     expect(section).to.include('- port').and.to.include('- home');
   });
 

@@ -25,6 +25,7 @@ async function diff(vars: Vars, flags: readonly string[] = [], added: Vars = {})
     args,
   );
   expect({ exitCode, stderr }).to.deep.equal({ exitCode: 1, stderr: '' });
+  expect(stdout).to.not.include('Not known');
   return stdout;
 }
 
@@ -104,7 +105,8 @@ describe('a result in the text of diff', () => {
 
   it('keeps the variables of a play and of the inventory as they are written', async () => {
     expect(await diff({}, ['--playbook', 'site.yml']))
-      .to.include('"{{ role_code }} {{ code }} south"  on 2 hosts')
+      .to.include('~ args  on 2 hosts')
+      .and.include('"{{ role_code }} {{ code }} south"')
       .and.not.match(credential);
   });
 

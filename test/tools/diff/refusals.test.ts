@@ -27,10 +27,9 @@ async function listRefusals(edits: Files, old: Files = {}): Promise<readonly str
   const system = memorySystem(files, { cwd: '/new', env: { PYTHONPATH: '/python' } });
   const { stdout, stderr } = await runCommandLine(system, ['diff', '/old', '/new', '--tasks']);
   expect(stderr).to.equal('');
-  return Array.from(
-    stdout.matchAll(/(\w+\.yml:\d+).*\n +Ansible refuses (.*)/g),
-    ([, place = '', reason = '']) => `${place} ${reason.split(/[,;]/)[0] ?? ''}`,
-  );
+  const refusals = [...stdout.matchAll(/(\w+\.yml:\d+).*\n +Ansible refuses (.*)/g)];
+  expect(stdout.match(/Ansible refuses/g) ?? [], stdout).to.have.length(refusals.length);
+  return refusals.map(([, place = '', reason = '']) => `${place} ${reason.split(/[,;]/)[0] ?? ''}`);
 }
 
 const removed = '`include` was removed in ansible-core 2.16';

@@ -47,7 +47,10 @@ describe('a condition that gives no boolean', () => {
   for (const name of ['full', 'empty'])
     it(`is a change when it is repaired for the ${name} list`, async () => {
       const { stdout } = await run(diff, `{command: go, when: ${name}«→ | length > 0»}`);
-      expect(stdout).to.include('1 task changed').and.include(`\`${name}\` gave a list`);
+      expect(stdout)
+        .to.include('1 task changes')
+        .and.include(`\`${name}\` gave a list`)
+        .and.not.include('change no task');
     });
 
   const harmless = {
@@ -65,7 +68,7 @@ describe('a condition that gives no boolean', () => {
 
   it('leaves a task that both sides refuse to the usual comparison', async () => {
     const { stdout } = await run(diff, '{name: Go, command: go, when: «empty→full»}');
-    expect(stdout).to.include('1 task added');
+    expect(stdout).to.include('1 task is added');
   });
 
   it('fails in `tasks`, but only with a version that refuses it', async () => {

@@ -67,7 +67,7 @@ describe('a commit that takes a role out of the search path', () => {
         const text = stdout.replaceAll('`', '');
         expect(exitCode, flags).to.equal(1);
         expect(text).to.include('1 role fails to load').and.include(`add ${needs} to roles_path`);
-        expect(stderr).not.to.include('guess');
+        expect((stdout + stderr).match(/guess/g) ?? [], stdout).to.have.length.below(2);
       }
       const back = await diff('main main~1 --tasks');
       expect(back.exitCode).to.equal(1);

@@ -21,7 +21,11 @@ describe('diff without -i', () => {
       write({ [old]: undefined });
       write({ 'ansible.cfg': setting(current), [current]: inventory(2) });
       const { stdout } = await runCommandLine(system(), ['diff']);
-      expect(stdout).to.include('size  1 → 2').and.include(`working tree  ${current}`);
+      expect(stdout)
+        .to.include('size  1 → 2')
+        .and.include(
+          old === current ? `the working tree in ${current}` : `${current} in the working tree`,
+        );
     });
 });
 
@@ -48,7 +52,7 @@ describe('a role that is installed, and that Git ignores,', () => {
         expect(stderr).to.equal('');
         expect(stdout)
           .to.include(`(not shown)  group_vars/all.yml:1:7 → ${role}/defaults`)
-          .and.not.include('private');
+          .and.not.match(/private|Not known/);
       }
     });
 

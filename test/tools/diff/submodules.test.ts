@@ -33,7 +33,7 @@ describe('a role in a submodule', () => {
     expect((await run('diff', '--tasks')).stdout).to.include('mode  0700 → 0755');
     repository.commit({});
     const { stdout, exitCode } = await run('diff', 'HEAD~1', 'HEAD', '--tasks');
-    expect(stdout).to.include('1 of 1 host: 1 task changed\n').and.include('mode  0700 → 0755');
+    expect(stdout).to.include('1 task changes on 1 of 1 host.\n').and.include('mode  0700 → 0755');
     expect(exitCode).to.equal(1);
   });
 
@@ -41,7 +41,7 @@ describe('a role in a submodule', () => {
     const { repository, run, update } = openProject();
     update({ 'README.md': 'The shop\n' });
     const { stdout, exitCode } = await run('diff', '--tasks');
-    expect(stdout).to.include('no differences\n1 other file changed: roles/shop/README.md');
+    expect(stdout).to.match(/^no differences\n.* Also changed: roles\/shop\/README\.md\.\n$/);
     expect(exitCode).to.equal(0);
     writeFiles(join(repository.root, 'roles/shop'), tasks('0750'));
     expect((await run('diff', '--tasks')).stdout).to.include('mode  0700 → 0750');
@@ -58,10 +58,13 @@ describe('a role in a submodule', () => {
       for (const args of [
         ['lint', '--format', 'json'],
         ['tasks', 'web1'],
-        ['diff', '--tasks'],
+        ['diff', '--tasks', '--json'],
       ])
         expect((await run(...args)).stdout, args[0]).to.include(
           `the role \`shop\` ${verb} in the submodule \`${folder}\`, which is not checked out (run \`git submodule update --init\`)`,
         );
+      expect((await run('diff', '--tasks')).stdout).to.match(
+        /^\? the role shop .*checked out.*\n +to find out: git submodule update --init$/m,
+      );
     });
 });

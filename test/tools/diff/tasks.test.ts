@@ -236,7 +236,7 @@ describeBothWays('diff, with a value that wins only in some versions of Ansible'
       };
       const edit = { [path]: text.replace('2', '3') };
       const { stdout } = await diff(files, edit, ['--playbook=site.yml']);
-      expect(stdout).to.include(`Not compared\n  ${path}  reaches 1 host: a`);
+      expect(stdout).to.include(`Not known\n? ${path}  cannot tell what this changes on a\n`);
     });
 });
 
@@ -260,9 +260,9 @@ describeBothWays('diff, with a value that is read through hostvars', (diff) => {
       const edit = { 'host_vars/a.yml': 'port: 2\n' };
       const { stdout, exitCode } = await diff(files, edit, ['--playbook=site.yml']);
       expect(exitCode).to.equal(1);
-      expect(stdout.match(/^~ +(?:port|url) .*?→ \S+/gm)).to.deep.equal([
+      expect(stdout.match(/^ *~ (?:port|url) .*?→ \S+/gm)).to.deep.equal([
         '~ port  1 → 2',
-        '~   url  "x:1" → "x:2"',
+        '    ~ url  "x:1" → "x:2"',
       ]);
     });
 });

@@ -21,25 +21,25 @@ describe('diff -r with parts that it cannot read', () => {
   for (const format of ['text', 'markdown'])
     it(`names the vaults of all inventories in one note, in ${format}`, async () => {
       const flags = ['-r', '--tasks', `--format=${format}`];
-      const { stdout, stderr } = await diffWorkingTree(project, ofTask, flags);
-      const lines = (stdout + stderr).split('\n').filter((line) => /encrypted/i.test(line));
-      expect(lines).to.have.length(1);
-      expect(lines[0]).to.include('live/group_vars/all.yml').and.include('test/group_vars/all.yml');
+      expect((await diffWorkingTree(project, ofTask, flags)).stdout).to.match(/adds \d assumption/);
+      const { stdout } = await diffWorkingTree(project, ofTask, [...flags, '-v']);
+      const notes = stdout.split(/^\? /m).filter((entry) => /encrypted/i.test(entry));
+      expect(notes, stdout).to.have.length(1);
+      expect(notes[0]).to.include('live/group_vars/all.yml').and.include('test/group_vars/all.yml');
     });
 
-  for (const flag of ['--json', '--verbose'])
-    it(`keeps the warning on a vault with ${flag}`, async () => {
-      const { stderr } = await diffWorkingTree(project, ofTask, ['-r', '--tasks', flag]);
-      expect(stderr).to.include('[ansible/unread-vars-file]');
-    });
+  it('keeps the warning on a vault with --json', async () => {
+    const { stderr } = await diffWorkingTree(project, ofTask, ['-r', '--tasks', '--json']);
+    expect(stderr).to.include('[ansible/unread-vars-file]');
+  });
 
   for (const [flags, code] of [
     [['--tasks'], 1],
     [[], 0],
   ] as const)
-    it(`names the setting for an edited role once for each inventory, and exits with ${code}`, async () => {
+    it(`names the setting for an edited role once for all inventories, and exits with ${code}`, async () => {
       const { stdout, exitCode } = await diffWorkingTree(project, ofRole, ['-r', ...flags]);
-      expect(stdout.match(/add `shared` to `roles_path`/g)).to.have.length(2);
+      expect(stdout.match(/add `shared` to `roles_path`/g)).to.have.length(1);
       expect(exitCode).to.equal(code);
     });
 });

@@ -8,6 +8,9 @@ import { testRepository, type Files, type TestRepository } from '../../support/r
 const inventory = { 'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: web1}]\n' };
 const play = (tasks: string, rest = ''): string => `- {hosts: all, ${rest} tasks: [${tasks}]}\n`;
 
+const notKnown = (file: string, reason: string): string =>
+  `? ${file}  cannot tell what this changes on hosts\n    ${reason}`;
+
 async function diff(
   repository: TestRepository,
   ...flags: string[]
@@ -58,10 +61,11 @@ describe('a file that ansible.cfg leads to', () => {
     it(`is ${isListed ? '' : 'not '}${file}, ${text === undefined ? 'removed' : 'edited'}`, async () => {
       const repository = testRepository(project);
       repository.write({ [file]: text });
+      const title = text === undefined ? `${file} (removed)` : file;
       for (const flags of [[], ['-r']])
         await expectLine(
           repository,
-          isListed ? `${file}  ansible.cfg leads to it` : undefined,
+          isListed ? notKnown(title, 'ansible.cfg leads to it') : undefined,
           ...flags,
         );
     });
@@ -77,8 +81,8 @@ describe('an executable bit', () => {
     'bin/unused': '#!/bin/sh\n',
   };
   for (const [file, mode, line] of [
-    ['bin/announce', 0o644, 'bin/announce  it is no longer executable'],
-    ['bin/pass', 0o755, 'bin/pass  it becomes executable'],
+    ['bin/announce', 0o644, notKnown('bin/announce', 'it is no longer executable')],
+    ['bin/pass', 0o755, notKnown('bin/pass', 'it becomes executable')],
     ['bin/unused', 0o644, undefined],
     ['site.yml', 0o755, undefined],
   ] as const)
@@ -134,7 +138,10 @@ describe('an edit of tags, if ansible.cfg selects by them,', () => {
         'roles/app/tasks/main.yml': '- ping:\n',
       });
       repository.write({ 'site.yml': after });
-      await expectLine(repository, isListed ? 'site.yml  ansible.cfg selects tasks' : undefined);
+      await expectLine(
+        repository,
+        isListed ? notKnown('site.yml', 'ansible.cfg selects tasks') : undefined,
+      );
     });
 });
 
@@ -160,6 +167,6 @@ describe('a sparse checkout', () => {
     repository.write({ 'shared/all.yml': 'word: welcome\n' });
     await expectLine(repository, 'hello 2 → welcome 2');
     repository.write({ 'host_vars/web1.yml': undefined });
-    await expectLine(repository, '- workers');
+    await expectLine(repository, 'x workers is no longer defined');
   });
 });

@@ -80,8 +80,10 @@ describe('an inventory that is kept out of Git', () => {
       for (const flags of lines) {
         const text = await diff(flags);
         expect(text.exitCode, flags + text.stderr).to.equal(1);
-        expect(text.stdout).to.include('1 host: planted1').and.include('enrol 76007');
-        expect(text.stdout).to.match(/^Both sides read \S+ from outside Git, so its own changes/m);
+        expect(text.stdout).to.include('On planted1').and.include('enrol 76007');
+        expect(text.stdout).to.match(
+          /^\? Both sides read \S+ from outside Git, so its own changes/m,
+        );
         const markdown = await diff(`${flags} --markdown`);
         expectStandIns(markdown, 'is kept out of Git and was not read');
         expect(markdown.stdout + markdown.stderr).to.not.match(/planted|192\.0|7600[17]/);
@@ -130,7 +132,7 @@ describe('an inventory that is kept out of Git', () => {
     const { root } = project({ ...ignored, ...setting('private/hosts') });
     const { exitCode, stdout } = await runIn(root, '--tasks');
     expect(exitCode).to.equal(0);
-    expect(stdout).to.include('no differences\nBoth sides read private/hosts');
+    expect(stdout).to.include('no differences\n\nNot known\n? Both sides read private/hosts');
   });
 
   it('is not read if nobody names it', async () => {
@@ -179,9 +181,10 @@ describe('several inventories without a default', () => {
     for (const flags of ['', '--markdown']) {
       const { exitCode, stdout } = await diff(flags);
       expect(exitCode).to.equal(1);
-      expect(stdout).to.match(/In `?inventories.prod.hosts`? and `?inventories.staging.hosts/);
-      expect(stdout).to.include('@@ 2 hosts: prod1, staging1').and.include('@@ 1 host: lab1');
-      expect(stdout.match(/enrol \d/g)).to.deep.equal(['enrol 1', 'enrol 5']);
+      expect(stdout.replaceAll('`', ''))
+        .to.include('On prod1, staging1 in inventories/prod/hosts and inventories/staging/hosts')
+        .and.include('On lab1 in inventories/lab/hosts');
+      expect(stdout.match(/enrol \d/g)).to.have.members(['enrol 1', 'enrol 5']);
       expect(stdout).to.include('3 inventories: 3 changed');
     }
     expect(await diff('--json')).to.deep.equal(await diff('--json -r'));
@@ -194,13 +197,13 @@ describe('several inventories without a default', () => {
     );
     const { stdout } = await diff();
     expect(stdout.match(/size {2}2 → 3/g)).to.have.length(1);
-    expect(stdout).to.include('@@ prod1, staging1');
+    expect(stdout).to.match(/^On prod1, staging1 (?:.+\n)+~ variable size/m);
   });
 
   it('fail if one is not read, which gets stand-ins', async () => {
     const { diff } = project({ ...both, 'inventories/cloud/aws_ec2.yml': plugin });
     expectStandIns(await diff(), 'inventories/cloud/aws_ec2.yml was not run');
-    expect((await diff()).stdout).to.match(/\nThe exit code is 2 unless [^\n]*\n$/);
+    expect((await diff()).stdout.match(/the exit code is 2 unless/g)).to.have.length(1);
     const { inventories } = JSON.parse((await diff('--json')).stdout) as {
       inventories: { status: string; diff: { hosts_known?: boolean } }[];
     };
@@ -231,7 +234,7 @@ describe('in a subfolder,', () => {
   const hosts = { ...variables, 'hosts.ini': '[web]\nweb1\n' };
   const rows: readonly (readonly [title: string, files: Files, exitCode: number, text: string])[] =
     [
-      ['one inventory', { ...hosts, ...setting('hosts.ini') }, 1, '1 host: web1'],
+      ['one inventory', { ...hosts, ...setting('hosts.ini') }, 1, 'On web1'],
       ['several', both, 1, 'prod1'],
       ['a plugin', { ...setting('aws_ec2.yml'), 'aws_ec2.yml': plugin }, 2, 'was not run'],
       ['a missing one', setting('hosts.ini'), 2, '../../hosts.ini does not exist'],
@@ -290,7 +293,7 @@ describe('stand-ins take the place of', () => {
     for (const line of ['old/inventory new/inventory', '-r old new']) {
       const output = await runIn(folder, `${line} --tasks`);
       expectStandIns(output, 'not run');
-      expect(output.stdout).to.include('size  1 → 2').and.include('1 task changed');
+      expect(output.stdout).to.include('size  1 → 2').and.include('1 task and 1 variable change');
     }
   });
 
@@ -309,7 +312,7 @@ describe('stand-ins take the place of', () => {
       hosts: '[web]\nweb1 site=a size=1\n',
     }).diff();
     expect(exitCode).to.equal(1);
-    expect(stdout).to.include('1 host: web1');
+    expect(stdout).to.include('On web1');
     expect(stderr).to.include('using `hosts`');
   });
 });
