@@ -29,14 +29,14 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
       ],
     ],
     files: { 'roles/app/tasks/main.yml': '- {command: migrate, environment: {DEBUG: «a→b»}}' },
-    line: /\? environment\.DEBUG .* roles\/app\/tasks\/main\.yml:1\n +its value changes, but no call does/,
+    line: /\? environment\.DEBUG .* roles\/app\/tasks\/main\.yml:1$/m,
   },
   'an argument': {
     patches: [
       ['call-parts.ts', 'const segments = segmentsOf(value);', "if (key === 'shell') continue;"],
     ],
     files: { 'roles/app/tasks/main.yml': '- user: {name: app, shell: /bin/«false→bash»}' },
-    line: /\? shell .* roles\/app\/tasks\/main\.yml:1\n +its value changes, but no call does/,
+    line: /\? shell .* roles\/app\/tasks\/main\.yml:1$/m,
   },
   'the type of a variable': {
     patches: [
@@ -71,7 +71,7 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
         '- {hosts: all, name: «Start→Stop», tasks: [command: «start→stop»]}',
       ].join('\n'),
     },
-    line: /site\.yml:\d\n +its order changes, but no call does/,
+    line: /\? play .* site\.yml:\d$/m,
   },
 };
 

@@ -36,7 +36,9 @@ describe('diff with -e', () => {
       repository.git('add', '--all');
       const system = { ...nodeSystem, cwd: repository.root };
       const { stdout, stderr } = await runCommandLine(system, ['diff', ...flags.split(' ')]);
-      expect(stdout, stderr).to.include(expected).and.not.include('Not known');
+      expect(stdout, stderr)
+        .to.include(expected)
+        .and.not.match(/cannot tell|changed, but/);
     });
 });
 

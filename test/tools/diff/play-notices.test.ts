@@ -100,7 +100,12 @@ describeBothWays('diff, about the last definition of a variable', (diff) => {
       await compare(diff, { ...edit, 'roles/app/vars/main.yml': 'home: /\n' }, title, []),
     ).to.equal('0');
     expect(
-      await compare(diff, { ...edit, 'roles/app/templates/app.conf': '' }, title, []),
+      await compare(
+        diff,
+        { ...edit, 'roles/app/templates/app.conf': '{{ port }} {{ size }}\n' },
+        title,
+        [],
+      ),
     ).to.equal('0');
   });
 });
