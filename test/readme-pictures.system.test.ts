@@ -2,6 +2,7 @@
  * Makes the pictures of the README and the guides from our examples, and fails if those in `docs/images/` are out of date. Pixels
  * differ between machines, so the screenshot is compared by the text that it shows.
  */
+import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
@@ -50,6 +51,23 @@ describe('the pictures of the README (renew them with `npm run pictures`)', () =
     expectGolden(join(images, 'tasks.svg'), terminalPicture(transcript, columns), folder);
   });
 
+  it('show the review of the guide in a terminal of 80 columns, and as a comment', async () => {
+    const folder = temporaryFolder('pictures');
+    cpSync(fixtureFolder('pages', 'review'), folder, { recursive: true });
+    const setup = `git() { command git -c user.name=t -c user.email=t@example.org "$@"; }; . ./setup.sh`;
+    execFileSync('sh', ['-ec', setup], { cwd: folder, stdio: 'ignore' });
+    const command = 'diff HEAD~1 HEAD --tasks';
+    const transcript = prompt(command) + (await outputOf(folder, `${command} --color`, 80));
+    expectGolden(join(images, 'review.svg'), terminalPicture(transcript, 80), folder);
+    const comment = (await outputOf(folder, `${command} --markdown`)).trimEnd().split('\n');
+    const quoted = comment.map((line) => `> ${line}`.trimEnd()).join('\n');
+    const guide = join(projectRoot, 'docs/guides/diff.md');
+    const [before, , after] = readFileSync(guide, 'utf8').split(
+      /(?<=<!-- review as a comment -->)|(?=<!-- end of the review -->)/,
+    );
+    expectGolden(guide, `${before}\n${quoted}\n\n${after}`, folder);
+  });
+
   it('show the report as a browser does', async function () {
     this.timeout(300_000);
     const html = await outputOf(example, 'report production --output=-');
@@ -80,8 +98,8 @@ function prompt(command: string): string {
   return `\u001b[32m$\u001b[39m \u001b[1minventory-script ${command}\u001b[22m\n`;
 }
 
-async function outputOf(folder: string, command: string): Promise<string> {
-  const system = withScreen(systemIn(folder), () => columns);
+async function outputOf(folder: string, command: string, width = columns): Promise<string> {
+  const system = withScreen(systemIn(folder), () => width);
   const { stdout } = await runProgram(system, command.split(' '), tool);
   return Array.from(stdout).join('');
 }

@@ -35,8 +35,8 @@ export interface CallChange {
   readonly isHandler?: boolean | undefined;
   /** True if the change edits, adds or removes the text of the task. */
   readonly isEdited?: boolean | undefined;
-  /** For a task of a role that starts to run: the settings that the change gives this role. */
-  readonly settings?: readonly ChangeLine[] | undefined;
+  /** For a task of a role that starts to run: the settings that the change gives this role, and those around it. */
+  readonly settings?: readonly RoleSettings[] | undefined;
   /** For an edited task that no host is known to run: its edit, as it is written. */
   readonly edit?: readonly ChangeLine[] | undefined;
   /** Set if it looks the same, but an unknown part depends on something else: the names of what has changed. */
@@ -62,6 +62,10 @@ export interface CallChange {
   readonly isVault?: boolean | undefined;
   /** True if it starts or stops with its play, and the host has its role in that playbook on both sides. */
   readonly isRepeat?: boolean | undefined;
+  /** True if only some items of its loop start or stop. */
+  readonly isOfItems?: boolean | undefined;
+  /** For a task that starts or stops: a number that is equal for tasks with the same text. */
+  readonly textNumber?: number | undefined;
   /** True if it stands for a playbook or an include that Ansible refuses on one side. */
   readonly isRefusal?: boolean | undefined;
   /** The role or collection of which both sides have read one version, although they require different ones. */
@@ -72,6 +76,11 @@ export interface CallChange {
   readonly isOfRole: boolean;
   /** The first of its lines, if it starts or stops running because a `when` around it is edited. */
   readonly inheritedCondition?: string | undefined;
+}
+
+export interface RoleSettings {
+  readonly role: string;
+  readonly lines: readonly ChangeLine[];
 }
 
 /** A variable that a task or template needs, and that nothing defines for it. */

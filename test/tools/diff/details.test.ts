@@ -89,7 +89,10 @@ describe('the tasks and files of an added role have its settings', () => {
   ] as const)
     it(title, async () => {
       const { tasks, files } = await reviewPlay(body);
-      const actual = [...tasks, ...files].map(({ role, settings }) => [role, textsOf(settings)]);
+      const actual = [...tasks, ...files].map(({ settings }) => [
+        settings?.[0]?.role,
+        textsOf(settings?.[0]?.lines),
+      ]);
       expect(actual).to.deep.equal([
         ['logs', expected],
         ['logs', expected],
@@ -110,7 +113,9 @@ describe('the tasks and files of an added role have its settings', () => {
         const { tasks, files } = await reviewPlay(body, {
           'roles/logs/tasks/main.yml': `- ${task}`,
         });
-        expect(textsOf([...tasks, ...files][0]?.settings)?.at(-1)).to.match(/^word .*not shown/);
+        expect(textsOf([...tasks, ...files][0]?.settings?.[0]?.lines)?.at(-1)).to.match(
+          /^word .*not shown/,
+        );
       }
     });
 
@@ -121,7 +126,7 @@ describe('the tasks and files of an added role have its settings', () => {
       'word: Zq7planted, no_log: true',
     ]) {
       const { tasks } = await reviewPlay(`roles: [«→{role: logs, ${setting}}»]`);
-      expect(textsOf(tasks[0]?.settings)?.join()).to.include('not shown');
+      expect(textsOf(tasks[0]?.settings?.[0]?.lines)?.join()).to.include('not shown');
     }
   });
 

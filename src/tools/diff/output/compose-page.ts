@@ -125,23 +125,25 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   ];
   const regained = wordAssumption(pool, 'regained-role');
   const firstLine = describeVerdict(pool, verdict, unknowns.length);
+  const sections = [
+    ...section('Fails', listFailures(pool)),
+    ...additions.overview,
+    ...listInventorySections(pool),
+    ...section('Roles', regained ? [[row('+', [regained])]] : []),
+    ...onHosts,
+    ...section('Edits that change no task', listTaskNotices(pool)),
+    ...section('Edits that reach no host', isUnfolded ? listIdleEdits(pool) : []),
+    ...section('Not known', [
+      ...keepFirst(unknowns, isUnfolded ? Infinity : maxUnknowns),
+      ...(statesAssumptions ? assumptions : []),
+    ]),
+  ];
   return {
     verdict: () => firstLine,
-    sections: [
-      ...section('Fails', listFailures(pool)),
-      ...additions.overview,
-      ...listInventorySections(pool),
-      ...section('Roles', regained ? [[row('+', [regained])]] : []),
-      ...onHosts,
-      ...section('Edits that change no task', listTaskNotices(pool)),
-      ...section('Edits that reach no host', isUnfolded ? listIdleEdits(pool) : []),
-      ...section('Not known', [
-        ...keepFirst(unknowns, isUnfolded ? Infinity : maxUnknowns),
-        ...(statesAssumptions ? assumptions : []),
-      ]),
-    ],
+    sections,
     closing: listLastLines(
       pool,
+      sections,
       folded.filter((count) => count !== false),
     ),
   };

@@ -13,9 +13,14 @@ const maxLength = 80;
 
 /**
  * `ways` are the entries of one task, which hosts and playbooks may reach under different conditions. Only the
- * project's own conditions are printed, and `-v` adds those in our words.
+ * project's own conditions are printed, and `-v` adds those in our words. `edited` is the line of the entry that
+ * shows an edited condition, which is then not repeated.
  */
-export function describeWays(ways: Group<Guarded>, isUnfolded: boolean): readonly string[] {
+export function describeWays(
+  ways: Group<Guarded>,
+  isUnfolded: boolean,
+  edited = '',
+): readonly string[] {
   const byHost = groupedBy(
     ways.flatMap((way) => way.hosts.map((host) => ({ host, way }))),
     ({ host }) => host,
@@ -25,11 +30,13 @@ export function describeWays(ways: Group<Guarded>, isUnfolded: boolean): readonl
     words: describeAny(
       pairs.map(({ way }) => way),
       isUnfolded,
+      edited,
     ),
   }));
   const byWords = groupedBy(ofHosts, ({ words }) => words);
   const handler = ways[0].isHandler ? '(handler)' : '';
-  if (byWords.size < 2) return [handler, ofHosts[0]?.words ?? describeAny(ways, isUnfolded)];
+  if (byWords.size < 2)
+    return [handler, ofHosts[0]?.words ?? describeAny(ways, isUnfolded, edited)];
   const limits = [...byWords]
     .filter(([words]) => words !== '')
     .map(([words, alike]) => `on ${nameHosts(alike.map(({ host }) => host))} only ${words}`);
@@ -40,18 +47,21 @@ export function describeWays(ways: Group<Guarded>, isUnfolded: boolean): readonl
 }
 
 /** One of the ways is enough. Empty if it runs in any case. */
-function describeAny(ways: readonly Guarded[], isUnfolded: boolean): string {
+function describeAny(ways: readonly Guarded[], isUnfolded: boolean, edited: string): string {
   const added = unite(ways, ({ newGuards = [] }) => newGuards);
   const all = joinConditions(ways.map(({ conditions }) => conditions));
   const guards = joinConditions(ways.map((way) => way.guards ?? []));
   // A handler always has the condition that it is notified.
   const hasOurs = all.length > guards.length + Number(ways[0]?.isHandler === true);
-  const older = (isUnfolded && hasOurs ? all : guards).filter((text) => !added.includes(text));
+  const older = (isUnfolded && hasOurs ? all : guards).filter(
+    (text) => !added.includes(text) && !edited.includes(text),
+  );
   let room = isUnfolded ? Infinity : maxLength;
   const short = older.filter(({ length }) => (room -= length) >= 0);
   const [words] = describeConditions([...short, ...added], Infinity);
   const isCut = short.length < older.length;
-  if (words === undefined) return isCut || hasOurs ? 'under a condition' : '';
+  if (words === undefined && isCut) return describeConditions(older, maxLength / 2).join();
+  if (words === undefined) return hasOurs && edited === '' ? 'under a condition' : '';
   return isCut ? `${words} and …` : words;
 }
 

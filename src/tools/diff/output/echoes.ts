@@ -8,12 +8,18 @@ import { listVariables } from './variable-entries.js';
 export function withoutEchoes(pool: Pool): Pool {
   const missing = new Set(listFailing(pool).map(({ missingName }) => missingName?.name));
   const unloaded = new Set(pool.loadFailures.map(({ name }) => name));
+  const unread = new Set(pool.tasks.filter(isUnknown).map(({ name }) => name));
   const isOfConnection = createConnectionTest(pool);
   return {
     ...pool,
     reviews: pool.reviews.map((review) => ({
       ...review,
-      changes: withoutRemovals(review.changes, missing),
+      changes: {
+        ...withoutRemovals(review.changes, missing),
+        others: review.changes.others.filter(
+          ({ subject, name }) => subject !== 'file' || !unread.has(name),
+        ),
+      },
     })),
     tasks: pool.tasks.filter(
       (task) => !isOfConnection(task) && !(isUnknown(task) && unloaded.has(task.name ?? '')),

@@ -79,8 +79,8 @@ function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
       ? [effect.sign, effect.noun, effect.isEdited, keyOfScope(effect)].join()
       : effect,
   );
-  return Array.from(groups.values(), (group) => {
-    if (group.length === 1) return group[0];
+  return [...groups.values()].flatMap((group): Effect | Group<Effect> => {
+    if (group.length <= 3) return group;
     const rest = join(group);
     const cells = [
       counted(rest.names.length, `more ${rest.noun}`),

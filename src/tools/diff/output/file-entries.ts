@@ -51,7 +51,9 @@ function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
   );
   if (status === 'no longer written') return [row('-', [paths, status])];
   const isBrief = status === 'added' || (remarks.length === 1 && isHidden === true);
-  const sources = group.flatMap(({ source }) => (isCopy || isUnfolded ? (source ?? []) : []));
+  const sources = group.flatMap(({ source, path }) =>
+    isCopy || isUnfolded || path.includes('⟦') ? (source ?? []) : [],
+  );
   const below = missingName?.isExpected ? [describeExpected(missingName.name)] : remarks;
   return [
     row(signs[status], [
@@ -59,7 +61,7 @@ function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
       isBrief ? remarks.join(', ') : '',
       ...describeWays([group[0]], isUnfolded),
       describeNotified(group),
-      aside(sources.length === 0 ? '' : `from ${nameSome(sources, 1)}`),
+      aside(sources.length === 0 ? '' : `from ${nameSome(sources)}`),
     ]),
     // A line without a sign is a heading of the file, such as `[Service]`.
     ...lines.map((line) =>

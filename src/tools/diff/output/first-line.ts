@@ -18,9 +18,12 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
   const same = verdict.restsOnAssumption
     ? 'no differences in what could be read'
     : 'no differences';
+  const hosts = pool.reviews.some(({ names }) => names.new.otherSources)
+    ? 'Some hosts'
+    : 'The hosts';
   const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
   if (verdict.outcome === 'equal' && !passes)
-    return lacksHosts ? `The hosts are not known; ${same}.` : same;
+    return lacksHosts ? `${hosts} are not known; ${same}.` : same;
   const failures = describeFailures(pool);
   const changes = [
     ...describeHostMoves(pool),
@@ -34,7 +37,7 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
     ...(failures.length + changes.length === 0 ? [describeCalm(pool, verdict)] : changes),
     ...describeNotices(pool),
     ...(lacksHosts
-      ? [`The hosts${others > 0 ? ` and ${counted(others, 'other thing')}` : ''} are not known`]
+      ? [`${hosts}${others > 0 ? ` and ${counted(others, 'other thing')}` : ''} are not known`]
       : []),
     ...(!lacksHosts && others > 0
       ? [`${counted(others, 'thing is', 'things are')} not known`]
@@ -60,8 +63,12 @@ function describeFailures(pool: Pool): readonly string[] {
 }
 
 /** What can be said if the review has found no change. */
-function describeCalm({ depth }: Pool, { outcome, isExhaustive, exitCode }: Verdict): string {
-  if (outcome === 'different' || exitCode === 2) return 'Cannot tell what changes';
+function describeCalm(
+  { depth, reviews }: Pool,
+  { outcome, isExhaustive, exitCode }: Verdict,
+): string {
+  if (outcome === 'different' || exitCode === 2 || (outcome !== 'equal' && reviews.length === 0))
+    return 'Cannot tell what changes';
   if (depth !== 'tasks') return 'The compared values are the same';
   return isExhaustive ? 'No task or file changes' : 'No task is known to change';
 }
@@ -87,16 +94,20 @@ function describeHostMoves({ reviews }: Pool): readonly string[] {
 interface Countable {
   readonly noun: string;
   readonly key: string;
-  readonly course: 'added' | 'removed' | 'dropped' | 'other';
+  readonly course: 'added' | 'removed' | 'no longer applied' | 'other';
 }
 
 function countOnHosts(entry: OnHosts): Countable {
   const isGone = entry.status === 'no longer run' || entry.status === 'no longer written';
   // Ansible removes nothing from the hosts.
-  const ofOld = isGone ? 'dropped' : 'other';
+  const ofOld = isGone ? 'no longer applied' : 'other';
   const course = entry.status === 'added' ? 'added' : ofOld;
   return 'path' in entry
-    ? { noun: 'file', key: entry.path, course }
+    ? {
+        noun: 'file',
+        key: entry.path + (entry.path.includes('⟦') ? (entry.source ?? '') : ''),
+        course,
+      }
     : { noun: nounOf(entry), key: entry.place.text + (entry.name ?? ''), course };
 }
 

@@ -2,11 +2,17 @@
 import { joinWithAnd } from '../../../base/text/some-names.js';
 import type { Review, SideName } from '../review.js';
 import { describeUnreadSources } from './assumptions.js';
-import { nameSome, type Prose, type Quote } from './page.js';
+import { nameSome, type Prose, type Quote, type Section } from './page.js';
 import { selectDoubts, unite, type Pool } from './pool.js';
 
 /** `folded` counts what only `-v` shows, such as "2 assumptions". */
-export function listLastLines(pool: Pool, folded: readonly string[]): readonly Prose[] {
+export function listLastLines(
+  pool: Pool,
+  sections: readonly Section[],
+  folded: readonly string[],
+): readonly Prose[] {
+  const cells = sections.flatMap(({ entries }) => entries.flat().flatMap((row) => row.cells));
+  const shown = new Set(cells.map(({ text }) => text));
   const lines: readonly ((quote: Quote) => readonly string[])[] = [
     (quote) => [
       describeSides(pool, quote),
@@ -14,7 +20,8 @@ export function listLastLines(pool: Pool, folded: readonly string[]): readonly P
       describeOtherFiles(pool, quote),
     ],
     (quote) => [
-      explainTemplates(pool, quote),
+      warnOfLeftovers(pool),
+      explainTemplates(pool, shown, quote),
       ...unite(pool.reviews, (review) => [explainHidden(review)]),
       ...unite(pool.reviews, ({ changes: { derived } }) =>
         derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [],
@@ -40,7 +47,8 @@ function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): s
     if (kind === 'working tree') return 'the working tree';
     // A job in CI names revisions by their whole hashes.
     if (name === commit) return quote(commit.slice(0, 10));
-    return quote(name) + (isUnfolded && commit ? ` (${commit.slice(0, 10)})` : '');
+    const base = name.includes('...') ? 'the merge base of ' : '';
+    return base + quote(name) + (isUnfolded && commit ? ` (${commit.slice(0, 10)})` : '');
   };
   const nameInventory = ({ path, exists, otherSources = 0 }: SideName): string => {
     if (path === '') return 'no inventory';
@@ -50,7 +58,7 @@ function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): s
   const nameSide = (side: SideName): string =>
     nameInventory(side) + (side.kind === 'path' ? '' : ` in ${nameVersion(side)}`);
   const versions = `Compared ${nameVersion(old)} with ${nameVersion(current)}`;
-  const isSame = nameInventory(old) === nameInventory(current);
+  const isSame = old.kind !== 'path' && nameInventory(old) === nameInventory(current);
   if (review.inventories.length > 0 || (isSame && (old.path === '' || !old.exists)))
     return versions;
   return isSame
@@ -71,9 +79,20 @@ function describeOtherFiles(pool: Pool, quote: Quote): string {
   return files.length === 0 ? '' : `Also changed: ${nameSome(files, pool.isUnfolded ? 100 : 3)}`;
 }
 
-function explainTemplates({ tasks, files }: Pool, quote: Quote): string {
+function warnOfLeftovers({ tasks, files }: Pool): string {
+  const hasStops = [...tasks, ...files].some(
+    ({ status }) => status === 'no longer run' || status === 'no longer written',
+  );
+  return hasStops ? 'Ansible does not undo what no longer runs' : '';
+}
+
+function explainTemplates(
+  { tasks, files }: Pool,
+  shown: ReadonlySet<string>,
+  quote: Quote,
+): string {
   const hasTemplates = [...tasks, ...files].some(({ lines }) =>
-    lines.some(({ text }) => text.includes('{{')),
+    lines.some(({ text }) => text.includes('{{') && shown.has(text)),
   );
   return hasTemplates ? `${quote('{{ … }}')} hides unchanged text, which may be a secret` : '';
 }

@@ -74,8 +74,10 @@ function joinWays(tasks: readonly Task[]): readonly Joined[] {
 
 /** A task that stops on some hosts or in some playbook, and starts alike elsewhere, has moved. */
 function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
-  const identify = ({ name, module, lines, place, isEdited }: Joined): string =>
-    JSON.stringify([name, module, lines, isEdited && lines.length > 0 ? '' : place.file]);
+  const identify = ({ name, role, lines, textNumber, inventories }: Joined): string | undefined =>
+    textNumber === undefined
+      ? undefined
+      : JSON.stringify([textNumber, inventories, name, role, lines]);
   const sources = new Map<Joined, Joined>();
   for (const alike of groupedBy(tasks.filter(startsOrStops), identify).values()) {
     const stopping = alike.filter(({ status }) => status === 'no longer run');
@@ -153,10 +155,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   const lines = [...task.lines, ...(task.edit ?? [])];
   const shown = pool.isUnfolded || task.isEdited ? lines : lines.slice(0, maxLines);
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
-  const namesModule =
-    name !== undefined && nounOf(task) === 'task' && (startsOrStops(task) || pool.isUnfolded);
-  const omitsConditions =
-    !pool.isUnfolded && (status === 'no longer run' || lines.some(({ key }) => key === 'when'));
+  const namesModule = name !== undefined && nounOf(task) === 'task';
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
     explain(task),
@@ -169,7 +168,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
       titleOf(task),
       namesModule ? module.replace(/^.*\./, '') : '',
       describeCourse(pool, [task]),
-      ...(omitsConditions ? [] : describeWays(ways, pool.isUnfolded)),
+      ...describeWays(ways, pool.isUnfolded, lines.find(({ key }) => key === 'when')?.text),
       onlyWith && `only with --tags ${onlyWith.join(',')}`,
       status === 'no longer run' ? '' : describeNotified(ways),
       at(task.place),
@@ -224,10 +223,12 @@ function describeCourse(pool: Pool, group: Group<Joined>): string {
       movedFrom.playbooks.join() === task.playbooks.join() ? [] : [nameSome(movedFrom.playbooks)];
     return `moved here from ${[...hosts, ...playbooks].join(' in ')}`;
   }
+  if (startsOrStops(task) && group.every(({ ways }) => ways.every(({ isOfItems }) => isOfItems)))
+    return status === 'added' ? `${runs} for more items` : `no longer ${runs} for some items`;
   if (status === 'no longer run')
     return `no longer ${runs}${group.every(({ isRepeat }) => isRepeat) ? ' in this play, but another play has the role' : ''}`;
   if (status === 'moved') return `${runs} in another order`;
-  return status === 'works again' ? status : '';
+  return status === 'works again' ? 'loads again' : '';
 }
 
 function explain({ status, reason, changedNames = [], missingName }: ShownTask): string {
@@ -242,13 +243,15 @@ export function describeExpected(name: string): string {
 
 /** One entry for each added role that the change gives settings. */
 export function listSettingEffects({ tasks, files }: Pool): readonly Effect[] {
-  const given = [...tasks, ...files].filter(({ settings = [] }) => settings.length > 0);
-  const bySettings = groupedBy(given, ({ role, settings }) => JSON.stringify([role, settings]));
+  const given = [...tasks, ...files].flatMap((entry) =>
+    (entry.settings ?? []).map((settings) => ({ ...entry, given: settings })),
+  );
+  const bySettings = groupedBy(given, (entry) => JSON.stringify(entry.given));
   return Array.from(bySettings.values(), (group) => {
-    const [{ role = '', settings = [] }] = group;
+    const { role, lines } = group[0].given;
     return {
       ...joinScopes(group),
-      rows: [row('+', [`role ${role}`, 'with these settings']), ...settings.map(showLine)],
+      rows: [row('+', [`role ${role}`, 'with these settings']), ...lines.map(showLine)],
       sign: '+',
       noun: 'variable',
       names: [role],

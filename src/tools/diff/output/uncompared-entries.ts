@@ -28,15 +28,16 @@ export function listUncomparedFiles(pool: Pool): readonly Entry[] {
   };
   const rank = ([{ isUncertain, hosts }]: Group<File>): number =>
     isUncertain ? 2 : Number(hosts.length === 0);
-  const entries = [
-    ...groupedBy(files, (file) => [folderOf(file), file.reason, file.isUncertain].join()).values(),
-  ]
-    .sort((left, right) => rank(left) - rank(right))
-    .map((group) => describeFiles(pool, group, folderOf(group[0])));
-  // One flag helps with all of them, so only the last says so.
-  return entries.map((entry, index) =>
-    index < entries.length - 1 ? entry : [...entry, ...advise(pool, files)],
+  const byFolder = groupedBy(files, (file) =>
+    [folderOf(file), file.reason, file.isUncertain].join(),
   );
+  const groups = [...byFolder.values()].sort((left, right) => rank(left) - rank(right));
+  // One flag helps with all of them, so only the last says so.
+  const last = groups.findLast((group) => advise(pool, group).length > 0);
+  return groups.map((group) => [
+    ...describeFiles(pool, group, folderOf(group[0])),
+    ...(group === last ? advise(pool, files) : []),
+  ]);
 }
 
 function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {

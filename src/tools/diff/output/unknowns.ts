@@ -41,7 +41,7 @@ const places: Readonly<
   'unexplained-edit': listUnexplainedEdits,
   'left-out-source': (pool) =>
     selectDoubts(pool, 'left-out-source').map(({ file, reason, help }) => [
-      row('?', [`${file} is not compared: ${reason}`]),
+      row('?', [reason.includes(file) ? reason : `${file} is not compared: ${reason}`]),
       ...toFindOut(help),
     ]),
   'unread-values': (pool) =>
@@ -174,7 +174,11 @@ function listOtherTasks(pool: Pool): readonly Entry[] {
 
 export function nameTasks(pool: Pool, tasks: readonly Pooled<NamedTask>[]): Entry {
   const entries = tasks.map((task) => [
-    detail(' ', [shorten(task.name ?? '', 70), `on ${describeScope(pool, task)}`, at(task.place)]),
+    detail(' ', [
+      shorten(task.name ?? 'a task', 70),
+      `on ${describeScope(pool, task)}`,
+      at(task.place),
+    ]),
   ]);
   return keepFirst(entries, pool.isUnfolded ? Infinity : 12).flat();
 }

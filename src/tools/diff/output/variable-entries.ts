@@ -34,7 +34,7 @@ export function toVariableEffect(pool: Pool, variable: Variable): Effect {
   };
 }
 
-/** A template shows its result. Its text appears only if there is none, or if the results look equal. */
+/** A template shows its result. Its text appears only if there is none, or if the results look equal. A long list shows its edited items. */
 function describeVariable({ isUnfolded }: Pool, variable: Variable): Entry {
   const { change, hosts } = variable;
   const { results = [], notes = [] } = change.derived ?? {};
@@ -46,7 +46,8 @@ function describeVariable({ isUnfolded }: Pool, variable: Variable): Entry {
   const result = results.find(
     (other) => other.name === change.name && other.hosts.length === hosts.length,
   );
-  const words = isUnfolded || typeof result?.words === 'string' ? undefined : result?.words;
+  const words =
+    isUnfolded || change.parts || typeof result?.words === 'string' ? undefined : result?.words;
   return [
     ...(words ? pairRows(title, words, cells) : valueRows(change, title, cells)),
     ...results

@@ -202,7 +202,9 @@ export function describeWrites(
       isCopy: write.content.kind === 'copy',
       ...(writes.new && details?.ofFile(host, writes.new)),
     };
-    memo(changes, JSON.stringify(change), () => ({
+    // For people, the source tells apart the files whose destinations have the same hole.
+    const key = JSON.stringify([change, details && change.path.includes('⟦') && source]);
+    memo(changes, key, () => ({
       ...change,
       span,
       source: source && displayName(system, source),

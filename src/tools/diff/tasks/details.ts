@@ -4,9 +4,10 @@ import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
 import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
-import { once, oncePerObject } from '../../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';
 import type { FileChange } from '../file-changes.js';
 import { listChangedInputs } from '../files/describe-change.js';
@@ -26,13 +27,17 @@ export interface Details {
     isInFiles: boolean,
   ) => Pick<
     CallChange,
-    'newGuards' | 'settings' | 'changedNames' | 'isInSubmodule' | 'openSource' | 'isRepeat'
+    | 'newGuards'
+    | 'settings'
+    | 'changedNames'
+    | 'isInSubmodule'
+    | 'openSource'
+    | 'isRepeat'
+    | 'isOfItems'
+    | 'textNumber'
   >;
   /** For a write of the new side. */
-  readonly ofFile: (
-    host: string,
-    write: FileWrite,
-  ) => Pick<FileChange, 'newGuards' | 'settings' | 'role'>;
+  readonly ofFile: (host: string, write: FileWrite) => Pick<FileChange, 'newGuards' | 'settings'>;
 }
 
 export function openDetails(
@@ -57,6 +62,14 @@ export function openDetails(
         writers.set((write.target ?? difference.host) + keyOfWrite(write), difference);
     return writers;
   });
+  const numbers = new Map<string, number>();
+  const numberOf = oncePerObject((node: Node) =>
+    memo(numbers, keyOfValue(node), () => numbers.size),
+  );
+  const numberText = ({ calls }: Difference): number | undefined => {
+    const task = calls.old && calls.new ? undefined : (calls.old ?? calls.new)?.step.task;
+    return task && numberOf(task.node);
+  };
   return {
     ofCall: (difference, finding, isInFiles) => ({
       newGuards:
@@ -66,15 +79,15 @@ export function openDetails(
       isInSubmodule: difference.suspects && difference.calls.new?.gap?.submodule !== undefined,
       openSource: findOpenSource(difference),
       isRepeat: difference.isRepeat,
+      isOfItems: difference.isOfItems,
+      textNumber: numberText(difference),
     }),
     ofFile(host, write) {
       const difference = byWrite().get(host + keyOfWrite(write));
       if (difference === undefined) return {};
-      const settings = unlessEmpty(settingsOf(difference));
       return {
         newGuards: unlessEmpty(guardsOf(difference)),
-        settings,
-        role: settings || difference.isOfRole ? difference.calls.new?.role : undefined,
+        settings: unlessEmpty(settingsOf(difference)),
       };
     },
   };

@@ -32,6 +32,8 @@ export interface Difference {
   readonly isOfRole?: boolean;
   /** True if its whole play comes or goes, and the other side has its role in another play. */
   readonly isRepeat?: boolean;
+  /** True if its task has other items in its loop, which both sides have. */
+  readonly isOfItems?: boolean;
   /** True for a call with the tag `never`, if both sides also get to its task through another entry of its role. */
   readonly hasOtherEntry?: boolean;
   /** Set for a call without a counterpart, if the other side has its task under another `when`. */

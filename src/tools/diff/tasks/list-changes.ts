@@ -7,6 +7,7 @@ import { listProducers } from '../../../ansible/analysis/host-files/trace-writer
 import { hasWrongShape } from '../../../ansible/playbooks/project-files.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -109,7 +110,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
   return {
     ...items[0].description,
     lines: distinctLines(lines),
-    settings: settings.length === 0 ? undefined : distinctLines(settings),
+    settings: settings.length === 0 ? undefined : [...new Set(settings)],
     newGuards: newGuards.size === 0 ? undefined : [...newGuards],
     conditions: joinConditions(all.map(({ conditions }) => conditions)),
     guards: joinConditions(all.map(({ guards = [] }) => guards)),
@@ -239,7 +240,7 @@ export function listUnreadChanges(
       isVault:
         sides.new
           .plays()
-          .project.files.readIf(paths.new, (text) => text.startsWith('$ANSIBLE_VAULT')) !==
+          .project.files.readIf(paths.new, (text) => isVaultText(text) && !isGitCryptText(text)) !==
         undefined,
     }));
   const hosts = sides.new.inventory.listHosts().filter((host) => edits.hosts.has(host));

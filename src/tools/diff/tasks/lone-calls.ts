@@ -17,7 +17,7 @@ export function openLoneCalls(
   pairs: readonly CallPair[],
 ): (
   calls: Difference['calls'],
-) => Pick<Difference, 'isOfRole' | 'isRepeat' | 'hiddenBy' | 'hasOtherEntry'> {
+) => Pick<Difference, 'isOfRole' | 'isRepeat' | 'isOfItems' | 'hiddenBy' | 'hasOtherEntry'> {
   const lone = mapBoth(stops, (_own, key) =>
     pairs
       .flatMap((pair) => (pair[otherOf(key)] === undefined ? (pair[key]?.call ?? []) : []))
@@ -36,6 +36,14 @@ export function openLoneCalls(
     ),
   );
   const repeated = mapBoth(stops, (_own, key) => once(() => findRepeatedTasks(pairs, key)));
+  const paired = once(
+    () =>
+      new Set(
+        pairs.flatMap((pair) =>
+          pair.old && pair.new ? [pair.old.call.step, pair.new.call.step] : [],
+        ),
+      ),
+  );
   return (calls) => {
     const key = calls.new ? 'new' : 'old';
     const call = calls[key];
@@ -54,6 +62,7 @@ export function openLoneCalls(
     return {
       isOfRole: isOfPlay || (role !== undefined && !roles[otherOf(key)]().has(role)),
       isRepeat: isOfPlay && role !== undefined && roles[otherOf(key)]().has(role),
+      isOfItems: paired().has(step),
       hasOtherEntry: hasNeverTag(call) && repeated[key]().has(step.node),
       ...(hiddenBy && { hiddenBy }),
     };

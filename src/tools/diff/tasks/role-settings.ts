@@ -17,6 +17,7 @@ import type { Change } from '../model.js';
 import { listExposedSides } from '../publish/publicity.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { mayBePrivate, publishSettings } from '../publish/publish-written.js';
+import type { RoleSettings } from '../task-changes.js';
 import { inputsOfArguments } from './describe-calls.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import type { Edits } from './edits.js';
@@ -58,9 +59,9 @@ export function findAddedRoles(
 export function describeSettings(
   { differences, playVariables }: AddedRoles,
   publicity: Publicity,
-): (difference: Difference) => readonly ChangeLine[] {
+): (difference: Difference) => readonly RoleSettings[] {
   const withVariables = groupedBy(playVariables, ([{ calls }]) => calls.new?.step);
-  const describeRole = oncePerObject((start: Step): readonly ChangeLine[] => {
+  const describeRole = oncePerObject((start: Step): RoleSettings | [] => {
     const ofRole = differences.get(start);
     if (ofRole === undefined) return [];
     const isSecret = createSecretTest(start, ofRole, publicity);
@@ -73,10 +74,11 @@ export function describeSettings(
         hiddenSides,
       });
     });
-    return [
+    const lines = [
       ...publishSettings(start, readGiven(start), { ...publicity, isSecret }),
       ...joinHosts(ofPlay),
     ];
+    return lines.length === 0 ? [] : { role: start.use?.role.name ?? '', lines };
   });
   return (difference) => listStarts(difference).flatMap(describeRole);
 }
