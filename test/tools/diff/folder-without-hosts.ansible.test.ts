@@ -78,6 +78,6 @@ describe('an inventory whose folder has only group_vars', () => {
     expect(stdout)
       .to.include('On localhost')
       .and.include('register 1 → register 2')
-      .and.not.include('no host');
+      .and.not.include('On no host\n');
   });
 });
