@@ -136,10 +136,14 @@ describe('files that Git ignores', () => {
         'host_vars/web1.yml': 'd: 1\n',
       });
       const line = `-i ${file} diff --playbook-dir .`;
-      expect(await runIn(repository.root, line)).to.include({ exitCode: 0, stderr: '' });
+      const unchanged = await runIn(repository.root, line);
+      expect(unchanged).to.include({ exitCode: 0, stderr: '' });
+      expect(unchanged.stdout).to.match(/^no differences\nCompared .*\n$/);
       repository.write({ 'group_vars/all/new.yml': 'untracked: 1\n' });
       const { stdout } = await runIn(repository.root, line);
-      expect(stdout).to.include('+ untracked  1  group_vars/all/new.yml:1').and.include('1 change');
+      expect(stdout)
+        .to.include('+ untracked  1  group_vars/all/new.yml:1')
+        .and.match(/^1 variable is added on 1 of 1 host\./);
     });
 
   it('cannot be compared if they are the inventory', async () => {

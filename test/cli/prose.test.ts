@@ -71,7 +71,7 @@ async function outputOf(system: System, command: string, width?: number): Promis
     withScreen(system, () => width),
     command.split(' '),
   );
-  return (stdout + stderr).replace(/^--- HEAD \(\w+\)/, '--- HEAD');
+  return stdout + stderr;
 }
 
 describe('the text for people, with Git', () => {

@@ -48,7 +48,10 @@ describe('without hosts in Git,', function () {
       expect(server.comments[0]?.body).to.include('enrol').and.include('--without-hosts');
       const accepted = await runAction({ ...inputs, checks: '', 'without-hosts': 'true' }, machine);
       expect(accepted).to.deep.equal({ exitCode: 0, log: '' });
-      expect(server.comments[0]?.body).to.include('any host').and.not.include('--without-hosts');
+      expect(server.comments[0]?.body)
+        .to.include('a host of web')
+        .and.include('the hosts are not known')
+        .and.not.include('--without-hosts');
     });
 
   it('GitHub publishes nothing of an inventory that is kept out of Git', async () => {

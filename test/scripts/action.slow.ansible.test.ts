@@ -120,7 +120,7 @@ describe('in the CI of examples/company,', function () {
     expect(exitCode, log).to.equal(0);
     expect(textOf(tools, 'python.log')).to.match(/^-m venv .*\ninstall .* ansible-core<2\.\d+\n$/);
     expect(log).to.include('::warning::ansible-core could not be installed');
-    expect(server.comments[0]?.body).to.include('`inventories/lab/hosts`: not compared');
+    expect(server.comments[0]?.body).to.include('? inventories/lab/hosts: not compared');
   });
 
   it('GitHub warns if a live source has not been fetched, so that nothing is compared', async () => {
@@ -169,10 +169,10 @@ describe('in the CI of examples/company,', function () {
     expect(exitCode, log).to.equal(0);
     expect(log).to.not.include('::warning::');
     expect(server.comments[0]?.body).to.include(
-      'roles/app/defaults/main.yml  reaches 1 host: web1',
+      'roles/app/defaults/main.yml  cannot tell what this changes on web1',
     );
     await runAction({ ...inputs, 'all-playbooks': 'true' });
-    expect(server.comments[0]?.body).to.include('workers  2 → 3').and.not.include('Not compared');
+    expect(server.comments[0]?.body).to.include('workers  2 → 3').and.not.include('Not known');
   });
 
   it('GitHub shows the files on hosts on request, even if no variable changes', async () => {
@@ -197,8 +197,9 @@ describe('in the CI of examples/company,', function () {
         .to.include('/etc/app.conf')
         .and.match(/^\+ +workers 3$/m);
 
+    writeFiles(runner, { summary: '' });
     await runAction({ ...inputs, tasks: 'true' });
-    expect(textOf(runner, 'summary')).to.include('1 of 1 host: 1 file changed');
+    expect(textOf(runner, 'summary')).to.include('1 file changes on 1 of 1 host');
   });
 
   it('GitHub keeps a comment for each choice of playbooks and extra variables', async () => {

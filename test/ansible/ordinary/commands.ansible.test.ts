@@ -287,7 +287,7 @@ describe('an ordinary inventory', function () {
     }
     expect((await run(oldest.systemIn(root), 'diff hosts.ini')).exitCode).to.equal(0);
     expect((await run(oldest.systemIn(root), 'diff -i hosts.ini -i more1,')).stdout).to.include(
-      '+++ working tree  hosts.ini, merged with 1 more\n',
+      'with the working tree in hosts.ini (merged with 1 more).\n',
     );
   });
 });

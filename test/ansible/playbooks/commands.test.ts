@@ -182,7 +182,7 @@ describe('with playbooks,', () => {
       'fleet/host_vars/db1.yml': 'size: 2\nown: "db.{{ domain }}"\n',
     });
     const { stdout } = await run('diff', ...named);
-    expect(stdout.match(/(?<=^~ {3})\w.*/gm)).to.have.members([
+    expect(stdout.match(/(?<=^ {4}~ )\w.*/gm)).to.have.members([
       'own  "db.org" → "db.net"  on 1 host: db1',
       'peer  1 → 2  on 2 hosts: web[1:2]',
       'url  "org{{ path }}" → "net{{ path }}"  on 2 hosts: web[1:2]',

@@ -56,11 +56,14 @@ describe('with group_vars and host_vars,', () => {
           ]),
         ),
       );
-      for (const command of ['diff', 'hosts --json --vars', 'get web1 ansible_user']) {
+      for (const command of ['diff --json', 'hosts --json --vars', 'get web1 ansible_user']) {
         const { stderr } = await run(...(command + flag).split(' '));
         expect(stderr.match(/unread-vars-file/g), command).to.have.length(lines);
         expect(stderr).to.include(text).and.include('--vault-password-file');
       }
+      const { stdout } = await run(...`diff${flag}`.split(' '));
+      expect(stdout.match(/^\? .*encrypted/gm), stdout).to.have.length(lines);
+      expect(stdout).to.include(text).and.include('--vault-password-file');
     });
 
   it('the report has the values of each host', async () => {

@@ -84,9 +84,11 @@ describe('in a working directory whose name is not UTF-8,', () => {
 
   it('diff compares with a Git revision', () => {
     const git = 'git -c user.email=a@example.org -c user.name=a';
-    expect(
-      shell(`git init -q && git add . && ${git} commit -q -m one && "$TOOL" diff HEAD`),
-    ).to.include({ code: 0, stderr: '' });
+    const unchanged = shell(
+      `git init -q && git add . && ${git} commit -q -m one && "$TOOL" diff HEAD`,
+    );
+    expect(unchanged).to.include({ code: 0, stderr: '' });
+    expect(unchanged.stdout).to.match(/^no differences\nCompared /);
     expect(
       shell('echo "hosts: []" > sub/more.yaml && cd sub && "$TOOL" diff HEAD -i ..').stdout,
     ).to.include('lanst');

@@ -245,14 +245,18 @@ describe('diff with several inventories', () => {
     const { exitCode, stdout } = await run(system, 'diff -r HEAD~1..HEAD');
     expect(exitCode).to.equal(1);
     expect(stdout).to.include('~ port  1 → 2');
-    expect(stdout.split('\n').slice(-7, -1)).to.deep.equal([
-      'a/inventory.yaml: 1 of 1 host touched, 1 change; affected by common.yaml (include)',
-      'alone/inventory.yaml: not affected',
-      'b/inventory.yaml: no differences; affected by common.yaml (include)',
-      'new/inventory.yaml: added with 1 host; affected by the file itself',
-      'old/inventory.yaml: removed with 1 host; affected by the file itself',
-      '5 inventories: 3 changed, 2 unchanged',
-    ]);
+    expect(stdout).to.include(`
+5 inventories: 3 changed, 2 unchanged
+~ a/inventory.yaml: 1 variable changes on 1 of 1 host.
+    affected by common.yaml (include)
+  b/inventory.yaml: no differences
+    affected by common.yaml (include)
+~ new/inventory.yaml: added with 1 host
+    affected by the file itself
+~ old/inventory.yaml: removed with 1 host
+    affected by the file itself
+  alone/inventory.yaml: not affected
+`);
   });
 
   const rows: [operands: string, exitCode: number, statuses: string][] = [
@@ -282,10 +286,13 @@ describe('diff with several inventories', () => {
     });
     const { stdout } = await run(folders, 'diff -r old new --markdown');
     expect(stdout.length).to.be.within(maxMarkdownLength * 0.9, maxMarkdownLength);
-    expect(stdout.match(/^- `\d+\.yaml`/gm)).to.have.length(50);
+    expect(stdout.match(/^! \d+\.yaml: /gm)).to.have.length(50);
     expect(stdout).to.match(
-      /<\/details>[^<]*more inventories\. To see all changes, run `inventory-script diff --recursive old new`\.\n$/,
+      /```\n\n… and \d+ more lines, too many for a comment\. To see all changes, run `inventory-script diff --recursive old new`\.\n/,
     );
+    expect(stdout.split('\n').at(-2))
+      .to.match(/^Compared /)
+      .and.not.include('.yaml');
   });
 });
 

@@ -265,8 +265,13 @@ describe('a change in a project with two environments', () => {
         expect((await run(system(), `lint --strict ${flags}`)).stdout).to.include(`: ${linted} (`);
       const note =
         'inventory-script: the change can also affect `prod/inventory.yaml`; add --recursive to compare all environments\n';
-      expect((await run(system(), 'diff')).stderr).to.equal(isNoted ? note : '');
-      expect((await run(system(), 'diff -i staging')).stderr).to.equal('');
+      expect((await run(system(), 'diff --json')).stderr).to.equal(isNoted ? note : '');
+      expect((await run(system(), 'diff --json -i staging')).stderr).to.equal('');
+      const entry =
+        '? the change can also affect prod/inventory.yaml\n    to find out: add --recursive';
+      const { stdout } = await run(system(), 'diff');
+      expect(stdout.includes(entry), stdout).to.equal(isNoted);
+      expect((await run(system(), 'diff -i staging')).stdout).to.not.include(entry);
     });
 });
 

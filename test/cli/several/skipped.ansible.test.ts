@@ -58,7 +58,7 @@ describe('an environment that is merely encrypted or dynamic', function () {
       }
       const { exitCode, stdout } = await run('diff -r');
       expect(exitCode, stdout).to.equal(0);
-      expect(stdout).to.match(/^inventories\/live\/.*not compared: /m);
+      expect(stdout).to.match(/^\? inventories\/live\/.*not compared: /m);
     });
 
   it('is a note of doctor, and is marked in JSON', async () => {
