@@ -77,7 +77,12 @@ export type Doubt =
   /** A group or host whose variables the change may concern, and that got no stand-in because there are too many. */
   | { readonly kind: 'left-out-guest'; readonly name: string }
   /** A warning that values are missing, as for a file that cannot be decrypted. */
-  | { readonly kind: 'unread-values'; readonly warning: string; readonly help: string | undefined }
+  | {
+      readonly kind: 'unread-values';
+      readonly warning: string;
+      readonly help: string | undefined;
+      readonly encryptedFile?: string | undefined;
+    }
   /** A lookup plugin of the project, which may read what changed. */
   | { readonly kind: 'own-lookup'; readonly name: string }
   /** A role or file of tasks that is missing. It is taken to read no file that nothing names. `requirements` would install it. */

@@ -3,7 +3,7 @@
  * secrets. `review` accounts for the changed files and edits, and publishes the result without those secrets.
  */
 import { basename } from 'node:path';
-import { listMissingValues } from '../../ansible/analysis/missing-values.js';
+import { listMissingValues, isOfEncryptedFile } from '../../ansible/analysis/missing-values.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -277,7 +277,8 @@ function outcomeOf({ name, valid, diagnostics, unreadSources }: SideOutcome): Si
   return { name, valid, diagnostics, unreadSources };
 }
 
-function doubtValues({ span, message, help }: Diagnostic): Doubt {
+function doubtValues(warning: Diagnostic): Doubt {
+  const { span, message, help } = warning;
   return {
     kind: 'unread-values',
     warning:
@@ -285,5 +286,6 @@ function doubtValues({ span, message, help }: Diagnostic): Doubt {
         ? message
         : `${span.source.name}: ${message}`,
     help,
+    encryptedFile: isOfEncryptedFile(warning) ? span.source.name : undefined,
   };
 }

@@ -50,7 +50,9 @@ describe('a condition that gives no boolean', () => {
       expect(stdout)
         .to.include('1 task changes')
         .and.include(`\`${name}\` gave a list`)
-        .and.not.include('change no task');
+        .and.not.include('no effect was found');
+      // With the empty list, the task no longer fails, and is now skipped.
+      expect(stdout.includes('skipped in this inventory')).to.equal(name === 'empty');
     });
 
   const harmless = {

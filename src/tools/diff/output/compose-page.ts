@@ -13,6 +13,7 @@ import { listFileEffects } from './file-entries.js';
 import { describeVerdict } from './first-line.js';
 import {
   describeInventories,
+  isEditedLink,
   joinVerdicts,
   listUncomparedInventories,
   reviewOf,
@@ -77,7 +78,9 @@ export function composeSeveral(several: SeveralReviews, options: PageOptions = {
   const pool = openPool(reviews, rest, options.isUnfolded === true);
   const { entries: unknowns, names } = listUncomparedInventories(several);
   const overview =
-    inventories.length === 1 && reviews.length === 1 ? [] : describeInventories(several);
+    inventories.length === 1 && reviews.length === 1 && !inventories.some(isEditedLink)
+      ? []
+      : describeInventories(several);
   const page = compose(pool, joinVerdicts(several), { ...options, unknowns, overview });
   const warning: Prose = (quote) =>
     `${nameSome(names.map(quote))} ${plural(names.length, 'was', 'were')} not compared.`;
@@ -105,11 +108,7 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   const pool = isUnfolded ? whole : withoutEchoes(whole);
   const { sections: onHosts, foldedDefaults } = describeHosts(pool);
   const unknowns = [...additions.unknowns, ...listUnknowns(pool)];
-  const { ignoredPassword } = additions;
-  const assumptions = [
-    ...listAssumptions(pool),
-    ...(ignoredPassword ? [[row('?', [ignoredPassword])]] : []),
-  ];
+  const assumptions = listAssumptions(pool);
   const isAllClear = verdict.outcome !== 'different';
   const statesAssumptions = isUnfolded || isAllClear;
   // The closing line names the files that are none of Ansible's.
@@ -136,6 +135,9 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
     ...section('Not known', [
       ...keepFirst(unknowns, isUnfolded ? Infinity : maxUnknowns),
       ...(statesAssumptions ? assumptions : []),
+      ...(additions.ignoredPassword && (statesAssumptions || asksForPassword(pool))
+        ? [[row('?', [additions.ignoredPassword])]]
+        : []),
     ]),
   ];
   return {
@@ -147,6 +149,13 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
       folded.filter((count) => count !== false),
     ),
   };
+}
+
+/** Whether an entry of "Not known" may be about a vault. */
+function asksForPassword(pool: Pool): boolean {
+  return (
+    pool.tasks.some(({ isVault }) => isVault) || selectDoubts(pool, 'unread-values').length > 0
+  );
 }
 
 function describeHosts(pool: Pool): {

@@ -1,4 +1,5 @@
 /** The verdict in words. It says what fails, what changes and how much is not known, and agrees with the exit code. */
+import { maxOf } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted, plural } from '../../../base/text/counted.js';
 import { joinWithAnd } from '../../../base/text/some-names.js';
@@ -188,7 +189,12 @@ function describeSideEffects(pool: Pool): readonly string[] {
   }));
   const regained = unite(selectDoubts(pool, 'regained-role'), ({ name }) => [name]).length;
   const derived =
-    depth === 'tasks' ? 0 : Math.max(0, ...reviews.map(({ changes }) => changes.derived.count));
+    depth === 'tasks'
+      ? 0
+      : maxOf(
+          reviews.map(({ changes }) => changes.derived.count),
+          0,
+        );
   const connections = unite(reviews, ({ changes }) => changes.derived.connections);
   const among = connections.length === 0 ? '' : `, including ${joinWithAnd(connections)}`;
   const readers = sumOver(pool, (review) => unite(review.readers, ({ hosts }) => hosts).length);

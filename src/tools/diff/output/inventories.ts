@@ -68,6 +68,16 @@ function isAffected({ causes, isReached }: Inventory): boolean {
   return causes.length > 0 || isReached;
 }
 
+/** Whether the edited inventory has another name in Git, which only the list of inventories would show. */
+export function isEditedLink({ file, causes }: Inventory): boolean {
+  return causes.some(
+    (cause) =>
+      cause.role === 'inventory' &&
+      !file.includes(cause.file) &&
+      !cause.file.startsWith(`${file}/`),
+  );
+}
+
 /** A row for each inventory, with its own verdict and the changed files that it depends on. */
 export function describeInventories(several: SeveralReviews): readonly Section[] {
   const listed = several.inventories.filter((inventory) => !isLacking(inventory));

@@ -45,6 +45,9 @@ function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): s
   const { old, new: current } = review.names;
   const nameVersion = ({ kind, name, commit = '' }: SideName): string => {
     if (kind === 'working tree') return 'the working tree';
+    // Of several inventories, the first stands for the folder that has them all.
+    const suffix = `/${review.inventories.join()}`;
+    if (kind === 'path' && name.endsWith(suffix)) return quote(name.slice(0, -suffix.length));
     // A job in CI names revisions by their whole hashes.
     if (name === commit) return quote(commit.slice(0, 10));
     const base = name.includes('...') ? 'the merge base of ' : '';

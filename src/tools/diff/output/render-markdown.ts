@@ -94,19 +94,25 @@ function cut(block: Block, room: number): { readonly text: string; readonly omit
 
 /**
  * Small sections get all that they need, and the larger ones share the rest equally. If there are too many, those in
- * the middle get nothing, since the first has the failures and the last what is not known.
+ * the middle get nothing, since the first has the failures and the last what is not known. The first may take a quarter of the room.
  */
 function shareRoom(lengths: readonly number[], room: number): readonly number[] {
   const all = [...lengths.entries()];
+  const reserved = Math.min(lengths[0] ?? 0, Math.floor(room / 4));
   let free = room;
   const admitted = [...all.slice(0, 1), ...all.slice(1).slice(-1), ...all.slice(1, -1)]
-    .filter(([index, length]) => (free -= Math.min(length, minSectionLength)) >= 0 || index === 0)
+    .filter(
+      ([index, length]) =>
+        (free -= Math.max(index === 0 ? reserved : 0, Math.min(length, minSectionLength))) >= 0 ||
+        index === 0,
+    )
+    .map(([index, length]) => [index, index === 0 ? length - reserved : length] as const)
     .sort(([, left], [, right]) => left - right);
   const shares: number[] = [];
-  let remaining = room;
+  let remaining = room - reserved;
   for (const [rank, [index, length]] of admitted.entries()) {
     const share = Math.min(length, Math.floor(remaining / (admitted.length - rank)));
-    shares[index] = share;
+    shares[index] = index === 0 ? share + reserved : share;
     remaining -= share;
   }
   return shares;

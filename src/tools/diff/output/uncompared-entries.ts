@@ -32,11 +32,12 @@ export function listUncomparedFiles(pool: Pool): readonly Entry[] {
     [folderOf(file), file.reason, file.isUncertain].join(),
   );
   const groups = [...byFolder.values()].sort((left, right) => rank(left) - rank(right));
-  // One flag helps with all of them, so only the last says so.
-  const last = groups.findLast((group) => advise(pool, group).length > 0);
+  // One flag helps with all of them, so only the last says so, or the first of a list that may be cut short.
+  const helped = groups.filter((group) => advise(pool, group).length > 0);
+  const advised = helped.at(groups.length > maxSingle ? 0 : -1);
   return groups.map((group) => [
     ...describeFiles(pool, group, folderOf(group[0])),
-    ...(group === last ? advise(pool, files) : []),
+    ...(group === advised ? advise(pool, files) : []),
   ]);
 }
 

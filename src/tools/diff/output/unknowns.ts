@@ -44,11 +44,7 @@ const places: Readonly<
       row('?', [reason.includes(file) ? reason : `${file} is not compared: ${reason}`]),
       ...toFindOut(help),
     ]),
-  'unread-values': (pool) =>
-    selectDoubts(pool, 'unread-values').map(({ warning, help }) => [
-      row('?', [shorten(warning, 400)]),
-      ...toFindOut(help),
-    ]),
+  'unread-values': listUnreadValues,
   'left-out-guest': (pool) => state(pool, 'left-out-guest'),
   'guessed-role': (pool) => state(pool, 'guessed-role'),
   'private-source': (pool) => state(pool, 'private-source'),
@@ -181,6 +177,19 @@ export function nameTasks(pool: Pool, tasks: readonly Pooled<NamedTask>[]): Entr
     ]),
   ]);
   return keepFirst(entries, pool.isUnfolded ? Infinity : 12).flat();
+}
+
+/** The encrypted files that need the same help share an entry. */
+function listUnreadValues(pool: Pool): readonly Entry[] {
+  const byCause = groupedBy(selectDoubts(pool, 'unread-values'), (doubt) =>
+    pool.isUnfolded || doubt.encryptedFile === undefined ? doubt : doubt.help,
+  );
+  return Array.from(byCause.values(), (group) => {
+    const [{ warning, help }] = group;
+    const files = unite(group, ({ encryptedFile = '' }) => [encryptedFile]);
+    const ofSeveral = `${files.length} encrypted files were not read, and may override values: ${nameSome(files)}`;
+    return [row('?', [files.length > 1 ? ofSeveral : shorten(warning, 400)]), ...toFindOut(help)];
+  });
 }
 
 function listOwnLookups(pool: Pool): readonly Entry[] {
