@@ -74,6 +74,8 @@ const scenes: readonly Scene[] = [
       ['role_path', 'ROOT/roles/app'],
       ['ansible_role_name', 'app'],
       ['ansible_parent_role_names | join(",")', 'outer'],
+      ['ansible_parent_role_paths | join(",")', 'ROOT/roles/outer'],
+      ['ansible_collection_name is none', 'True', all],
       ['hostvars.db1.role_name is defined', 'False'],
     ],
   },
