@@ -94,11 +94,13 @@ function cut(block: Block, room: number): { readonly text: string; readonly omit
 
 /**
  * Small sections get all that they need, and the larger ones share the rest equally. If there are too many, those in
- * the middle get nothing, since the first has the failures and the last what is not known. The first may take a quarter of the room.
+ * the middle get nothing, since the first has the failures and the last what is not known.
+ * The first stays whole if it needs at most a quarter of the room.
  */
 function shareRoom(lengths: readonly number[], room: number): readonly number[] {
   const all = [...lengths.entries()];
-  const reserved = Math.min(lengths[0] ?? 0, Math.floor(room / 4));
+  const [first = 0] = lengths;
+  const reserved = first <= room / 4 ? first : 0;
   let free = room;
   const admitted = [...all.slice(0, 1), ...all.slice(1).slice(-1), ...all.slice(1, -1)]
     .filter(
