@@ -147,10 +147,11 @@ async function runInFormat(
       ? { ...given, system: withShortNames(given.system) }
       : given;
   const isText = (parsed.format ?? 'text') === 'text' && parsed.json !== true;
-  if (command.prose === undefined || !isText) return await runWithNotices(command, context, parsed);
+  if (command.prose === undefined || !(isText || parsed.format === 'markdown'))
+    return await runWithNotices(command, context, parsed);
   const system = withRelativeNames(context.system);
   const result = await runWithNotices(command, { ...context, system }, parsed);
-  return wrapResult(system, result, command.prose);
+  return isText ? wrapResult(system, result, command.prose) : result;
 }
 
 interface DisabledOptions {

@@ -43,7 +43,7 @@ export function foldEncryptedFiles(
 ): readonly Diagnostic[] {
   if (warnings.filter(isOfEncryptedFile).length <= max) return warnings;
   const describe = (names: readonly string[]): string =>
-    `${names.length} encrypted files were not read, and may override values${max > 1 ? `: ${someNames(names)}` : ''}`;
+    countEncryptedFiles(names.length) + (max > 1 ? `: ${someNames(names)}` : '');
   return foldFindings(
     warnings.map((diagnostic) => {
       const { help = '', span } = diagnostic;
@@ -51,4 +51,8 @@ export function foldEncryptedFiles(
       return isOfEncryptedFile(diagnostic) ? { diagnostic, fold } : { diagnostic };
     }),
   );
+}
+
+export function countEncryptedFiles(count: number): string {
+  return `${count} encrypted files were not read, and may override values`;
 }

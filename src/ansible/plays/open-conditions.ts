@@ -11,7 +11,7 @@ import type { Condition, Step, Viewpoint } from './trace.js';
 export interface Doubt {
   readonly written: string;
   /** Tells those apart that a caller words in its own way. */
-  readonly kind?: 'play' | 'handler' | 'never' | 'meta' | 'repeat';
+  readonly kind?: 'play' | 'handler' | 'never' | 'meta' | 'repeat' | 'rescue' | 'once' | 'choice';
   /** A `when`, and the step whose variables it reads. */
   readonly when?: { readonly node: Node; readonly step: Step };
   /** An include that may lead elsewhere. */
@@ -60,7 +60,7 @@ function describeInclude(outer: Step, inner: Step, isOnlyWay: boolean): readonly
   const when = itemsOf(nodeAt(outer.task?.node, 'when')).map((node) => fromWhen(node, reader));
   if (isOnlyWay) return when;
   const name = inner.kind === 'role' ? inner.use?.role.name : basename(inner.path ?? '');
-  return [...when, { written: `the run includes ${name ?? ''}`, include: outer }];
+  return [...when, { kind: 'choice', written: `the run includes ${name ?? ''}`, include: outer }];
 }
 
 function listDoubtsOfPlay(
@@ -94,7 +94,9 @@ function listReasons(step: Step): readonly Doubt[] {
   const isNever =
     run.interpreter.flags === undefined && tags.includes('never') && !tags.includes('always');
   return [
-    ...(isRescue === true ? [{ written: 'a task of its block fails' }] : []),
+    ...(isRescue === true
+      ? [{ kind: 'rescue', written: 'a task of its block fails' } as const]
+      : []),
     ...(isNever ? [{ kind: 'never', written: '--tags names it' } as const] : []),
     ...(isSelected(step) === 'may' ? [{ written: 'its tags are selected' }] : []),
   ];

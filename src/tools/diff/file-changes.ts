@@ -17,6 +17,8 @@ export interface FileChange {
   readonly conditions: readonly string[];
   /** Of these, the ones that the project has written as `when`. */
   readonly guards: readonly string[];
+  /** Short names for some of the others, such as `rescue`. */
+  readonly labels: readonly string[];
   /** The `when`s that the change gives its task, also those that are known to hold. */
   readonly newGuards?: readonly string[] | undefined;
   /** If a role that starts to run writes it: the settings that the change gives that role. */

@@ -15,27 +15,33 @@ export function describeHosts(hosts: readonly string[], maxNames = 3): string {
   return count + nameHosts(hosts, maxNames);
 }
 
-/** The same without the count. */
-export function nameHosts(hosts: readonly string[], maxNames = 3): string {
-  if (!hosts.some(isStandInName)) return namesText(hosts, maxNames);
+type Quote = (names: string) => string;
+
+/** The same without the count. The project's names pass through `quote`, and our words do not. */
+export function nameHosts(hosts: readonly string[], maxNames = 3, quote: Quote = String): string {
+  if (!hosts.some(isStandInName)) return quote(namesText(hosts, maxNames));
   if (hosts.includes(anyHost))
     return hosts.includes('localhost') ? 'localhost and any host' : 'any host';
   const named = hosts.filter((host) => !isStandInName(host));
   const standIns = hosts.filter((host) => isStandInName(host) && host !== hostOfNoGroup);
   const parts = [
-    ...(named.length === 0 ? [] : [namesText(named, maxNames)]),
-    ...describeStandIns(standIns, maxNames),
+    ...(named.length === 0 ? [] : [quote(namesText(named, maxNames))]),
+    ...describeStandIns(standIns, maxNames, quote),
     ...(hosts.includes(hostOfNoGroup) ? ['a host of no group that a play names'] : []),
   ];
   return parts.join('; ');
 }
 
 /** Those that differ only in their first group share a phrase, and so do phrases that differ only in the rest. */
-function describeStandIns(names: readonly string[], maxNames: number): readonly string[] {
+function describeStandIns(
+  names: readonly string[],
+  maxNames: number,
+  quote: Quote,
+): readonly string[] {
   const standIns = names.map(readStandInName).map(({ groups: [first = '', ...others], host }) => ({
-    first,
-    host,
-    also: others.join(' and '),
+    first: first && quote(first),
+    host: host && quote(host),
+    also: others.map(quote).join(' and '),
   }));
   const byRest = groupedBy(standIns, ({ also, host }) => `${also}\n${host}`);
   const phrases = Array.from(byRest.values(), (alike) => ({

@@ -30,6 +30,8 @@ export interface CallChange {
   readonly conditions: readonly string[];
   /** Of these, the ones that the project has written as `when`. The others are in our words. */
   readonly guards?: readonly string[] | undefined;
+  /** Short names for some of the others, such as `rescue`. */
+  readonly labels?: readonly string[] | undefined;
   /** The `when`s that the change gives the task, also those that are known to hold. Unset if its lines or its file have them. */
   readonly newGuards?: readonly string[] | undefined;
   readonly isHandler?: boolean | undefined;

@@ -14,8 +14,7 @@ export function describeConditions(
 
 /** The conditions of a task that is reached in several ways. Those of each way must all hold, and one way is enough. */
 export function joinConditions(ways: readonly (readonly string[])[]): readonly string[] {
-  const [first = []] = ways;
-  const common = first.filter((condition) => ways.every((way) => way.includes(condition)));
+  const common = keepShared(ways);
   const rests = ways.map((way) => way.filter((condition) => !common.includes(condition)));
   if (rests.some((rest) => rest.length === 0)) return common;
   const alternatives = rests.map((rest) => {
@@ -27,4 +26,10 @@ export function joinConditions(ways: readonly (readonly string[])[]): readonly s
     return text.includes(' and ') ? `(${text})` : text;
   });
   return [...common, [...new Set(alternatives)].join(' or ')];
+}
+
+/** The conditions that each of the ways has. */
+export function keepShared(ways: readonly (readonly string[])[]): readonly string[] {
+  const [first = []] = ways;
+  return first.filter((condition) => ways.every((way) => way.includes(condition)));
 }

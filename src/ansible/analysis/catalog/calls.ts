@@ -95,7 +95,7 @@ export function listCalls(
   if (isFirst === 'no') return skip(job, explainOtherHost(step, host));
   const doubts = [
     ...describeDoubts({ step, host }, conditions),
-    ...(isFirst === 'may' ? [{ written: 'it is the first host' }] : []),
+    ...(isFirst === 'may' ? [{ kind: 'once', written: 'it is the first host' } as const] : []),
   ];
   const loop = engine.evaluate(() => engine.observe(() => readItems(renderer, step, host)));
   if (loop === undefined)
@@ -252,7 +252,7 @@ function describePass({ doubt, locals }: Pass<Raw>, inputs: Inputs): readonly Op
   if (doubt === undefined) return [];
   return [
     typeof path === 'string'
-      ? { written: `it finds ${basename(path)} first`, inputs }
+      ? { kind: 'choice', written: `it finds ${basename(path)} first`, inputs }
       : { kind: 'loop', written: 'its loop has items', inputs },
   ];
 }

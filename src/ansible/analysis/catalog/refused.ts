@@ -68,13 +68,16 @@ export function listRefusedCalls(step: Step, host: string): readonly Call[] {
   const role = step.use?.role.name;
   const named = { step, span: refusal.span, role, name: undefined, module, tags: listTags(step) };
   const conditions = [
-    ...describeDoubts({ step, host }, doubts).map(({ written }) => written),
-    ...(refusal.isCertain ? [] : ['the installed version refuses it']),
+    ...describeDoubts({ step, host }, doubts).map(({ written, when, kind }) => ({
+      written,
+      kind: when ? ('when' as const) : kind,
+    })),
+    ...(refusal.isCertain ? [] : [{ written: 'the installed version refuses it' }]),
   ];
   return [
     madeUpCall(named, {
       failure: describeRefusal(refusal, step.kind === 'role' ? 'the role' : 'the file'),
-      conditions: conditions.map((written) => ({ written, inputs: [] })),
+      conditions: conditions.map((condition) => ({ ...condition, inputs: [] })),
     }),
   ];
 }

@@ -70,7 +70,8 @@ function isSetNowhere({ interpreter, plays }: Catalog, name: string): boolean {
 function listConditions(step: Step): readonly OpenCondition[] {
   const all = listChain(step).flatMap((outer): readonly OpenCondition[] => {
     const loop = outer.task && findLoop(outer.task);
-    const whens = listWhens(outer).map((node) => ({
+    const whens = listWhens(outer).map((node): OpenCondition => ({
+      kind: 'when',
       written: fromWhen(node, outer).written,
       inputs: [],
     }));

@@ -71,8 +71,12 @@ export interface OpenCondition {
   readonly inputs: Inputs;
   /** Set for a `when`. Each of its inputs then stands for one operand of `and`. */
   readonly when?: Doubt['when'];
-  /** `folder`: a later task has the same destination, and so replaces this file unless that is a folder. */
-  readonly kind?: Doubt['kind'] | 'folder' | 'loop';
+  /**
+   * - `folder`: a later task has the same destination, and so replaces this file unless that is a folder.
+   * - `kept`: with `force: false`, a file that exists stays as it is.
+   * - `when`: a `when` of which only the text is kept, such as that of a task which only a run can switch on.
+   */
+  readonly kind?: Doubt['kind'] | 'folder' | 'loop' | 'kept' | 'when';
 }
 
 export interface HostFile {

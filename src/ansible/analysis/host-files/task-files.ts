@@ -73,7 +73,7 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
   const isKept = args.has('force') && isOn(args.get('force')) !== 'yes';
   const conditions = [
     ...job.conditions,
-    ...(isKept ? [{ written: 'it does not exist yet', inputs: [] }] : []),
+    ...(isKept ? [{ kind: 'kept', written: 'it does not exist yet', inputs: [] } as const] : []),
   ];
   const attributes = new Map(
     (['mode', 'owner', 'group'] as const).flatMap((key) => {
@@ -188,7 +188,9 @@ function listOrigins(
   }
   return paths.flatMap((source): readonly Origin[] => {
     const written = `its source is ${relativePath(access.root, source)}`;
-    const condition = isKnown ? undefined : { written, inputs: inputsOf(src) };
+    const condition = isKnown
+      ? undefined
+      : ({ kind: 'choice', written, inputs: inputsOf(src) } as const);
     if (access.files.system.kindOf(source) === 'file')
       return [
         {

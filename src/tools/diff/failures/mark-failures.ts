@@ -11,7 +11,7 @@ import { showCondition } from '../../render/show-content.js';
 import type { Both } from '../both.js';
 import type { FileChange } from '../file-changes.js';
 import { inHostOrder, readInventory, type PlaySide } from '../plays/play-side.js';
-import { listGuards } from '../publish/publish-conditions.js';
+import { publishGuards } from '../publish/publish-conditions.js';
 import { toUnreadChange, type CallChange } from '../task-changes.js';
 import { nameOfCall } from '../tasks/describe-calls.js';
 import type { FailingCall } from '../tasks/failing-calls.js';
@@ -167,7 +167,7 @@ function describeCalls(side: PlaySide, calls: readonly JudgedCall[]): readonly C
       role: call.role,
       playbooks: [...new Set(group.map(({ playbook }) => playbook))].filter(Boolean),
       conditions: call.conditions.map(({ written }) => showCondition(written)),
-      guards: listGuards(call.conditions),
+      ...publishGuards(call.conditions),
       isHandler: call.step.isHandler,
     };
     return asFailing(task, group[0]);

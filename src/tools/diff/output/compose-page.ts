@@ -3,7 +3,7 @@
  * changes, the changes for each set of hosts, and what is not known.
  */
 import { counted, plural } from '../../../base/text/counted.js';
-import type { Review, SeveralReviews, ShownTask, Verdict } from '../review.js';
+import type { Review, SeveralReviews, Verdict } from '../review.js';
 import { wordAssumption } from './assumptions.js';
 import { withoutEchoes } from './echoes.js';
 import { listIdleEdits } from './edit-entries.js';
@@ -20,7 +20,7 @@ import {
 } from './inventories.js';
 import { listInventorySections } from './inventory-sections.js';
 import { listLastLines } from './last-lines.js';
-import { listTaskNotices } from './notice-entries.js';
+import { createPlayTest, listTaskNotices } from './notice-entries.js';
 import {
   keepFirst,
   nameSome,
@@ -135,7 +135,7 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
     ...section('Not known', [
       ...keepFirst(unknowns, isUnfolded ? Infinity : maxUnknowns),
       ...(statesAssumptions ? assumptions : []),
-      ...(additions.ignoredPassword && (statesAssumptions || asksForPassword(pool))
+      ...(additions.ignoredPassword && (statesAssumptions || showsVault(pool))
         ? [[row('?', [additions.ignoredPassword])]]
         : []),
     ]),
@@ -151,10 +151,11 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   };
 }
 
-/** Whether an entry of "Not known" may be about a vault. */
-function asksForPassword(pool: Pool): boolean {
+/** Whether an entry of "Not known" is about a vault, even if the assumptions are only counted. */
+function showsVault(pool: Pool): boolean {
   return (
-    pool.tasks.some(({ isVault }) => isVault) || selectDoubts(pool, 'unread-values').length > 0
+    pool.tasks.some(({ isVault }) => isVault) ||
+    selectDoubts(pool, 'unread-values').some(({ encryptedFile }) => encryptedFile)
   );
 }
 
@@ -190,17 +191,4 @@ function describeHosts(pool: Pool): {
     ],
     foldedDefaults: variables.length - shown.length,
   };
-}
-
-/** Returns a test for the plays that start or stop, and of which the section "Plays" says so. */
-function createPlayTest({ reviews }: Pool): (task: ShownTask) => boolean {
-  const plays = reviews
-    .flatMap(({ changes }) => [...changes.others, ...changes.notices])
-    .filter(({ subject }) => subject === 'play');
-  const places = new Set(plays.flatMap((play) => [play.old?.place?.text, play.new?.place?.text]));
-  return ({ module, status, lines, place }) =>
-    module === 'play' &&
-    (status === 'added' || status === 'no longer run') &&
-    lines.length === 0 &&
-    places.has(place.text);
 }

@@ -1,26 +1,34 @@
 /** Says when a task runs or a file is written, and what it then notifies. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { describeConditions, joinConditions } from '../../render/describe-conditions.js';
+import {
+  describeConditions,
+  joinConditions,
+  keepShared,
+} from '../../render/describe-conditions.js';
 import { nameHosts } from '../host-words.js';
 import type { ShownTask } from '../review.js';
 import { nameSome } from './page.js';
 import { unite, type Group } from './pool.js';
 
-type Guarded = Pick<ShownTask, 'hosts' | 'conditions' | 'guards' | 'newGuards' | 'isHandler'>;
+type Guarded = Pick<
+  ShownTask,
+  'hosts' | 'conditions' | 'guards' | 'newGuards' | 'labels' | 'isHandler'
+>;
 
 /** An unchanged condition is printed up to this length. */
 const maxLength = 80;
 
 /**
  * `ways` are the entries of one task, which hosts and playbooks may reach under different conditions. Only the
- * project's own conditions are printed, and `-v` adds those in our words. `edited` is the line of the entry that
+ * project's own conditions are printed. Others get a label such as "(rescue)", or with `-v` our words.
+ * `edited` is the line of the entry that
  * shows an edited condition, which is then not repeated.
  */
 export function describeWays(
   ways: Group<Guarded>,
   isUnfolded: boolean,
   edited = '',
-): readonly string[] {
+): readonly [label: string, condition: string] {
   const byHost = groupedBy(
     ways.flatMap((way) => way.hosts.map((host) => ({ host, way }))),
     ({ host }) => host,
@@ -34,14 +42,18 @@ export function describeWays(
     ),
   }));
   const byWords = groupedBy(ofHosts, ({ words }) => words);
-  const handler = ways[0].isHandler ? '(handler)' : '';
-  if (byWords.size < 2)
-    return [handler, ofHosts[0]?.words ?? describeAny(ways, isUnfolded, edited)];
+  const labels = [
+    ...(ways[0].isHandler ? ['handler'] : []),
+    ...(isUnfolded || edited !== '' ? [] : keepShared(ways.map((way) => way.labels ?? []))),
+  ];
+  const label = labels.length === 0 ? '' : `(${labels.join(', ')})`;
+  if (byWords.size < 2) return [label, ofHosts[0]?.words ?? describeAny(ways, isUnfolded, edited)];
+  // For example, one play always runs a role, and another only with `when: tls`.
   const limits = [...byWords]
     .filter(([words]) => words !== '')
     .map(([words, alike]) => `on ${nameHosts(alike.map(({ host }) => host))} only ${words}`);
   return [
-    handler,
+    label,
     limits.length > 3 && !isUnfolded ? 'under conditions that -v lists' : limits.join('; '),
   ];
 }
@@ -61,7 +73,7 @@ function describeAny(ways: readonly Guarded[], isUnfolded: boolean, edited: stri
   const [words] = describeConditions([...short, ...added], Infinity);
   const isCut = short.length < older.length;
   if (words === undefined && isCut) return describeConditions(older, maxLength / 2).join();
-  if (words === undefined) return hasOurs && edited === '' ? 'under a condition' : '';
+  if (words === undefined) return '';
   return isCut ? `${words} and …` : words;
 }
 

@@ -4,7 +4,7 @@ import { isStandInName } from '../../../base/text/stand-in-names.js';
 import { describeHosts, nameHosts } from '../host-words.js';
 import type { ShownDerived, ShownResult } from '../review.js';
 import { aside, detail, remark, type Entry } from './page.js';
-import { pairDetails } from './part-rows.js';
+import { pairRows } from './part-rows.js';
 
 export function derivedRows(derived: ShownDerived | undefined): Entry {
   if (derived === undefined) return [];
@@ -30,5 +30,5 @@ export function resultRows(
     exampleOf === undefined && hosts.join() === ofHeading.join() ? [] : [aside(`on ${where}`)];
   return typeof words === 'string'
     ? [detail('~', [name, words, ...cells])]
-    : pairDetails(name, words, cells);
+    : pairRows(name, words, cells, { isDetail: true });
 }

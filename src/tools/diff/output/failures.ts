@@ -79,6 +79,7 @@ function listEdits(pool: Pool, group: Group<Failing>): Entry {
   return 'path' in first || !(first.isEdited || pool.isUnfolded) ? [] : first.lines.map(showLine);
 }
 
+/** A task, file or playbook that fails for another reason than an undefined name. */
 function describeOther(pool: Pool, group: Group<Failing>): Entry {
   const [first] = group;
   const playbooks = unite(group, (failing) => ('path' in failing ? [] : failing.playbooks));
@@ -104,8 +105,10 @@ function describeWhere(pool: Pool, group: Group<Failing>): readonly string[] {
   ];
 }
 
+/** The undefined names, and then their users: the tasks and files that need them. Edited ones are listed, and others counted. */
 function describeMissing(pool: Pool, group: Group<Failing>): Entry {
   const missing = group.flatMap(({ missingName }) => missingName ?? []);
+  // A user has one finding for each way on which hosts and playbooks get to it.
   const users = [...groupedBy(group, ({ place }) => place.text).values()];
   const isListed = (ways: Group<Failing>): boolean =>
     pool.isUnfolded || users.length === 1 || listEdits(pool, ways).length > 0;

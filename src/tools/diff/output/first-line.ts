@@ -7,9 +7,10 @@ import type { ChangeHead, Review, ShownFile, ShownTask, Verdict } from '../revie
 import { isCertain, isNewFailure } from '../review.js';
 import { isFailing, listFailing } from './failures.js';
 import { selectDoubts, unite, type Pool } from './pool.js';
-import { countPlaces, nounOf } from './task-entries.js';
+import { countPlaces, joinTasks, nounOf } from './task-entries.js';
 import { isUnknown } from './unknowns.js';
 import { listVariables } from './variable-entries.js';
+import { createPlayTest } from './notice-entries.js';
 
 type OnHosts = ShownTask | ShownFile;
 
@@ -19,7 +20,9 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
   const same = verdict.restsOnAssumption
     ? 'no differences in what could be read'
     : 'no differences';
-  const hosts = pool.reviews.some(({ names }) => names.new.otherSources)
+  const hosts = pool.reviews.some(
+    (review) => review.verdict.areHostsKnown || review.names.new.otherSources,
+  )
     ? 'Some hosts'
     : 'The hosts';
   const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
@@ -98,11 +101,11 @@ interface Countable {
   readonly course: 'added' | 'removed' | 'no longer applied' | 'other';
 }
 
-function countOnHosts(entry: OnHosts): Countable {
+function countOnHosts(entry: OnHosts & { readonly movedFrom?: unknown }): Countable {
   const isGone = entry.status === 'no longer run' || entry.status === 'no longer written';
   // Ansible removes nothing from the hosts.
   const ofOld = isGone ? 'no longer applied' : 'other';
-  const course = entry.status === 'added' ? 'added' : ofOld;
+  const course = entry.status === 'added' && !entry.movedFrom ? 'added' : ofOld;
   return 'path' in entry
     ? {
         noun: 'file',
@@ -144,14 +147,16 @@ const isPossible = (entry: OnHosts): boolean =>
 const isChanged = ({ status }: OnHosts): boolean => status !== 'may change' && status !== 'fails';
 
 function describeChanges(pool: Pool, verdict: Verdict, namesHosts: boolean): readonly string[] {
-  const entries = [...pool.tasks, ...pool.files];
+  const onlyGetsOtherHosts = createPlayTest(pool, (play) => Boolean(play.old && play.new));
+  const tasks = joinTasks(pool.tasks);
+  const plays = tasks.filter(onlyGetsOtherHosts);
+  const entries = [...tasks.filter((task) => !onlyGetsOtherHosts(task)), ...pool.files];
   const changed = entries.filter(isChanged).map(countOnHosts);
+  const countsPlays = plays.length > 0 || changed.some(({ noun }) => noun === 'play');
   const possible = entries.filter(isPossible).map(countOnHosts);
   const others = pool.reviews.flatMap(({ changes }) => changes.others);
   const inInventory = [
-    ...others.filter(
-      ({ subject }) => subject !== 'play' || !changed.some(({ noun }) => noun === 'play'),
-    ),
+    ...others.filter(({ subject }) => subject !== 'play' || !countsPlays),
     ...listVariables(pool).map(({ change }) => change),
   ].map(countInInventory);
   // The pool lacks the plays that only get a new address.
@@ -161,6 +166,7 @@ function describeChanges(pool: Pool, verdict: Verdict, namesHosts: boolean): rea
   const ofEntries = namesHosts ? onHosts(pool, isChanged, true) : '';
   const all = [...changed, ...inInventory];
   return [
+    ...describeOtherHosts(plays),
     ...(all.length > 0
       ? [countWithVerb(all) + (changed.length > 0 ? ofEntries : ofInventory)]
       : []),
@@ -171,6 +177,15 @@ function describeChanges(pool: Pool, verdict: Verdict, namesHosts: boolean): rea
         ]
       : []),
   ];
+}
+
+/** `plays` start or stop on some hosts, and both sides have them. */
+function describeOtherHosts(plays: readonly ShownTask[]): readonly string[] {
+  const [status, otherStatus] = new Set(plays.map((play) => play.status));
+  if (status === undefined) return [];
+  if (otherStatus !== undefined) return ['Plays gain and lose hosts'];
+  const verb = status === 'added' ? 'gain' : 'lose';
+  return [`${counted(countPlaces(plays), `play ${verb}s`, `plays ${verb}`)} hosts`];
 }
 
 /** Continues a sentence about changes of the inventory that change no task or file. */

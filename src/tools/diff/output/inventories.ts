@@ -85,7 +85,7 @@ export function describeInventories(several: SeveralReviews): readonly Section[]
   const entries = listed
     .filter((inventory) => statusOf(inventory) !== 'unaffected')
     .map((inventory) => [
-      row(statusOf(inventory) === 'changed' ? '~' : ' ', [
+      row(reviewOf(inventory)?.verdict.outcome === 'different' ? '~' : ' ', [
         `${inventory.file}: ${describeResult(inventory)}`,
       ]),
       ...[describeCauses(inventory)].filter(Boolean).map(remark),

@@ -25,7 +25,8 @@ import {
   type Section,
 } from './page.js';
 import { gather, type Group, type Pool, type Pooled } from './pool.js';
-import { pairRows, signs, valueRows, valueText } from './value-rows.js';
+import { pairRows } from './part-rows.js';
+import { signs, valueRows, valueText } from './value-rows.js';
 import { titleOfVariable } from './variable-entries.js';
 
 type VariableGroup = HostGroup<ShownChange>;

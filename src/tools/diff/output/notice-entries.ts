@@ -3,7 +3,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { plural } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { describeHosts } from '../host-words.js';
-import type { ChangeHead } from '../review.js';
+import type { ChangeHead, ShownTask } from '../review.js';
 import { aside, at, nameSome, row, showLine, type Entry } from './page.js';
 import type { Pool } from './pool.js';
 
@@ -64,4 +64,20 @@ export function listTaskNotices({ taskNotices, isUnfolded }: Pool): readonly Ent
     const skipped = `skipped in ${inventories.length === 0 ? 'this inventory' : nameSome(inventories)}`;
     return [row('~', [names, edit ? skipped : reason, at(place)]), ...(edit ?? []).map(showLine)];
   });
+}
+
+/** Returns a test for the plays that start or stop, and of which the section "Plays" says so. */
+export function createPlayTest(
+  { reviews }: Pool,
+  isWanted: (play: ChangeHead) => boolean = () => true,
+): (task: ShownTask) => boolean {
+  const plays = reviews
+    .flatMap(({ changes }) => [...changes.others, ...changes.notices])
+    .filter((change) => change.subject === 'play' && isWanted(change));
+  const places = new Set(plays.flatMap((play) => [play.old?.place?.text, play.new?.place?.text]));
+  return ({ module, status, lines, place }) =>
+    module === 'play' &&
+    (status === 'added' || status === 'no longer run') &&
+    lines.length === 0 &&
+    places.has(place.text);
 }

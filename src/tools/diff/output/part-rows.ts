@@ -3,7 +3,7 @@ import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { contrast, maxShortChange, maxValueLength } from '../change-line.js';
 import type { ItemChange, ItemChanges, PartDifference } from '../review.js';
-import { aside, detail, remark, value, type Cells, type Entry } from './page.js';
+import { aside, detail, remark, row, value, type Cells, type Entry } from './page.js';
 
 /** The maximum number of items or lines shown for one change. */
 const maxParts = 20;
@@ -25,21 +25,23 @@ function itemRows({ path, old, new: current }: ItemChange): Entry {
       ]),
     ];
   if (old === current) return [detail('~', [path, 'different value (not shown)'])];
-  return pairDetails(path, contrast(old, current), []);
+  return pairRows(path, contrast(old, current), [], { isDetail: true });
 }
 
-/** A changed value below the first row of an entry. */
-export function pairDetails(
+/** A changed value. It starts an entry, unless it is a detail of one. */
+export function pairRows(
   title: string,
   [before, after]: readonly [string, string],
   cells: Cells,
+  { isDetail = false } = {},
 ): Entry {
+  const [lead, indent] = isDetail ? [detail, '  '] : [row, ''];
   return before.length + after.length <= maxShortChange
-    ? [detail('~', [title, value(`${before} → ${after}`), ...cells])]
+    ? [lead('~', [title, value(`${before} → ${after}`), ...cells])]
     : [
-        detail('~', [title, ...cells]),
-        detail('-', [value(`  ${before}`)]),
-        detail('+', [value(`  ${after}`)]),
+        lead('~', [title, ...cells]),
+        detail('-', [value(indent + before)]),
+        detail('+', [value(indent + after)]),
       ];
 }
 

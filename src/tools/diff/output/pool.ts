@@ -126,7 +126,7 @@ export function describeScope(pool: Pool, scope: Scope, quote: Quote = String): 
   const { hosts, inventories, standIn } = scope;
   const where = inventories.length === 0 ? '' : ` in ${nameSome(inventories.map(quote))}`;
   if (areAll(pool, scope)) return `all ${hosts.length} hosts`;
-  if (hosts.length > 0) return quote(nameHosts(hosts, pool.isUnfolded ? 20 : 4)) + where;
+  if (hosts.length > 0) return nameHosts(hosts, pool.isUnfolded ? 20 : 4, quote) + where;
   if (standIn === undefined) return `no host${where || ' of the inventory'}`;
   return `a host of ${quote(standIn)}${where}${pool.areHostsKnown ? ' (there is none yet)' : ''}`;
 }

@@ -2,7 +2,7 @@
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
-import type { ShownTask } from '../review.js';
+import { isCertain, type ShownTask } from '../review.js';
 import { describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, maxLoneRows, type Effect } from './effects.js';
 import { aside, at, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
@@ -31,8 +31,9 @@ const signs: Readonly<Record<ShownTask['status'], Sign>> = {
 const maxLines = 20;
 
 export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Effect[] {
-  const joined = pairMoves(joinWays(tasks));
-  const byCause = groupedBy(joined, (task) => (pool.isUnfolded ? task : keyOfCause(task)));
+  const byCause = groupedBy(joinTasks(tasks), (task) =>
+    pool.isUnfolded ? task : keyOfCause(task),
+  );
   let room = maxLoneRows;
   const groups = [...byCause.values()].flatMap((group): readonly Group<Joined>[] => {
     // The tasks of a newly written role are news, as long as there is room for them.
@@ -42,6 +43,11 @@ export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Ef
     return group.map((task) => [task]);
   });
   return groups.map((group) => toEffect(pool, group));
+}
+
+/** One for each task and result. A task that has moved stands only where it now runs. */
+export function joinTasks(tasks: readonly Task[]): readonly Joined[] {
+  return pairMoves(joinWays(tasks));
 }
 
 function isNewlyWritten({ status, isEdited, movedFrom }: Joined): boolean {
@@ -155,6 +161,8 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   const lines = [...task.lines, ...(task.edit ?? [])];
   const shown = pool.isUnfolded || task.isEdited ? lines : lines.slice(0, maxLines);
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
+  const editedWhen = lines.find(({ key }) => key === 'when')?.text;
+  const [label, condition] = describeWays(ways, pool.isUnfolded, editedWhen);
   const namesModule = name !== undefined && nounOf(task) === 'task';
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
@@ -168,7 +176,9 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
       titleOf(task),
       namesModule ? module.replace(/^.*\./, '') : '',
       describeCourse(pool, [task]),
-      ...describeWays(ways, pool.isUnfolded, lines.find(({ key }) => key === 'when')?.text),
+      label,
+      // "no longer runs  if x" would say that it still runs otherwise.
+      status === 'no longer run' && condition !== '' ? `(it ran ${condition})` : condition,
       onlyWith && `only with --tags ${onlyWith.join(',')}`,
       status === 'no longer run' ? '' : describeNotified(ways),
       at(task.place),
@@ -227,7 +237,7 @@ function describeCourse(pool: Pool, group: Group<Joined>): string {
     return status === 'added' ? `${runs} for more items` : `no longer ${runs} for some items`;
   if (status === 'no longer run')
     return `no longer ${runs}${group.every(({ isRepeat }) => isRepeat) ? ' in this play, but another play has the role' : ''}`;
-  if (status === 'moved') return `${runs} in another order`;
+  if (status === 'moved') return `${isCertain(task) ? runs : 'may run'} in another order`;
   return status === 'works again' ? 'loads again' : '';
 }
 

@@ -1,4 +1,5 @@
 /** The section "Not known". Each entry says what is not known, why, and what to type if something helps. */
+import { countEncryptedFiles } from '../../../ansible/analysis/missing-values.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted, plural } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
@@ -31,7 +32,10 @@ import { listUnreadVersions } from './version-entries.js';
 
 type Task = Pooled<ShownTask>;
 
-/** Where each kind of doubt stands, in the order of the output. */
+/**
+ * Where each kind of doubt stands, in the order of the output. A function makes its entries in this section. Those that
+ * stand `elsewhere` are under "Fails" or "Roles", or in the closing line.
+ */
 const places: Readonly<
   Record<ShownDoubt['kind'], ((pool: Pool) => readonly Entry[]) | 'assumption' | 'elsewhere'>
 > = {
@@ -79,6 +83,7 @@ export function listAssumptions(pool: Pool): readonly Entry[] {
   return kinds.flatMap((kind) => (places[kind] === 'assumption' ? state(pool, kind) : []));
 }
 
+/** One sentence for all doubts of a kind. */
 function state(pool: Pool, kind: ShownDoubt['kind']): readonly Entry[] {
   const sentence = wordAssumption(pool, kind);
   return sentence === undefined ? [] : [[row('?', [sentence])]];
@@ -90,6 +95,7 @@ export function isUnknown({ status, module, mayRead, reason }: ShownTask): boole
   return status === 'may change' && (mayRead !== undefined || isUnread);
 }
 
+/** The tasks of a group are unknown for the same reason, such as roles that are not installed. */
 function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
   const [{ module, reason = '', place, isMissingRole, openSource, lines }] = group;
   const where = `on ${describeScope(pool, joinScopes(group))}`;
@@ -187,7 +193,7 @@ function listUnreadValues(pool: Pool): readonly Entry[] {
   return Array.from(byCause.values(), (group) => {
     const [{ warning, help }] = group;
     const files = unite(group, ({ encryptedFile = '' }) => [encryptedFile]);
-    const ofSeveral = `${files.length} encrypted files were not read, and may override values: ${nameSome(files)}`;
+    const ofSeveral = `${countEncryptedFiles(files.length)}: ${nameSome(files)}`;
     return [row('?', [files.length > 1 ? ofSeveral : shorten(warning, 400)]), ...toFindOut(help)];
   });
 }

@@ -1,9 +1,9 @@
 /** The rows of one changed value: one if both sides are short, and otherwise one more for each side or differing part. */
 import { shorten } from '../../../base/text/shorten.js';
-import { contrast, maxShortChange, maxValueLength } from '../change-line.js';
+import { contrast, maxValueLength } from '../change-line.js';
 import type { Action, ShownAspect, ShownChange } from '../review.js';
-import { detail, row, value, type Cells, type Entry, type Sign } from './page.js';
-import { partRows } from './part-rows.js';
+import { row, value, type Cells, type Entry, type Sign } from './page.js';
+import { pairRows, partRows } from './part-rows.js';
 
 export const signs: Readonly<Record<Action, Sign>> = {
   added: '+',
@@ -26,16 +26,6 @@ export function valueRows(change: ShownChange, title: string, cells: Cells): Ent
     return [row('~', [title, `different value, still shown as ${whole}`, ...cells])];
   if (parts !== undefined) return [row('~', [title, ...cells]), ...partRows(parts)];
   return pairRows(title, contrast(valueText(old), valueText(current)), cells);
-}
-
-export function pairRows(
-  title: string,
-  [before, after]: readonly [string, string],
-  cells: Cells,
-): Entry {
-  return before.length + after.length <= maxShortChange
-    ? [row('~', [title, value(`${before} → ${after}`), ...cells])]
-    : [row('~', [title, ...cells]), detail('-', [value(before)]), detail('+', [value(after)])];
 }
 
 export function valueText(aspect: ShownAspect | undefined): string {

@@ -6,7 +6,8 @@ import { resultRows } from './derived-rows.js';
 import type { Effect } from './effects.js';
 import { aside, at, remark, type Cells, type Entry } from './page.js';
 import { gather, type Pool, type Pooled } from './pool.js';
-import { pairRows, signs, valueRows } from './value-rows.js';
+import { pairRows } from './part-rows.js';
+import { signs, valueRows } from './value-rows.js';
 
 export type Variable = Pooled<
   Omit<HostGroup<ShownChange>, 'changes'> & { readonly change: ShownChange }

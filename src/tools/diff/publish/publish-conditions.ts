@@ -60,7 +60,7 @@ export function publishWhen(
   return `when  ${(isForPeople ? [old, current] : contrast(old, current)).join(' → ')}`;
 }
 
-/** The conditions of a list that come or go, and those that stay and get another result. */
+/** The conditions of a list that come or go, and those that stay and get another result. From `[a, b]` to `[a, c]`, that is `b` and `c`. */
 export function publishChecks(
   label: string,
   checks: Both<readonly Check[]>,
@@ -98,7 +98,25 @@ function cut(code: string, counterpart = ''): string {
   return code.length <= maxLength ? code : contrast(code, counterpart)[0];
 }
 
-/** The conditions that the project has written as `when`. */
-export function listGuards(conditions: readonly OpenCondition[]): readonly string[] {
-  return conditions.flatMap(({ when, written }) => (when ? showCondition(written) : []));
+/** How Ansible's users would call the conditions that no `when` states. The other kinds only appear with `-v`. */
+const labels: Readonly<Partial<Record<NonNullable<OpenCondition['kind']>, string>>> = {
+  play: 'hosts chosen during the run',
+  choice: 'file chosen during the run',
+  meta: 'after a conditional meta task',
+  rescue: 'rescue',
+  once: 'run_once',
+  kept: 'force: false',
+};
+
+/** Divides conditions into those that the project has written as `when`, and labels for the others. */
+export function publishGuards(conditions: readonly OpenCondition[]): {
+  readonly guards: readonly string[];
+  readonly labels: readonly string[];
+} {
+  return {
+    guards: conditions.flatMap(({ when, kind, written }) =>
+      when || kind === 'when' ? showCondition(written) : [],
+    ),
+    labels: [...new Set(conditions.flatMap(({ kind }) => (kind && labels[kind]) ?? []))],
+  };
 }

@@ -33,7 +33,7 @@ import { describeSuspects } from './describe-calls.js';
 import type { Details } from './details.js';
 import { type CatalogDiff, listWrites, type Difference } from './differences.js';
 import { describeRenamedSource } from './renamed-sources.js';
-import { listGuards } from '../publish/publish-conditions.js';
+import { publishGuards } from '../publish/publish-conditions.js';
 
 export function pairChangedWrites(
   sides: Both<PlaySide>,
@@ -198,7 +198,7 @@ export function describeWrites(
       path: tools.showPath(write),
       notifies,
       conditions: write.conditions.map(({ written }) => showCondition(written)),
-      guards: listGuards(write.conditions),
+      ...publishGuards(write.conditions),
       isCopy: write.content.kind === 'copy',
       ...(writes.new && details?.ofFile(host, writes.new)),
     };

@@ -28,13 +28,13 @@ import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files
 import { compareContents, describeReason, type Description } from '../files/describe-change.js';
 import type { CallChange, Finding } from '../task-changes.js';
 import { publishCall, publishPart } from '../publish/publish-arguments.js';
-import { listGuards, publishWhen } from '../publish/publish-conditions.js';
+import { publishGuards, publishWhen } from '../publish/publish-conditions.js';
 import { findLoop } from '../../../ansible/playbooks/tasks.js';
 import { publishParameters } from '../publish/publish-role-inputs.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { describeMove } from './describe-order.js';
 import type { Difference, Move } from './differences.js';
-import { listEditedConditions } from './edited-conditions.js';
+import { compareConditions } from './edited-conditions.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './refusals.js';
 import { describeRenamedSource } from './renamed-sources.js';
@@ -89,17 +89,16 @@ export function describeMoved(difference: Difference, move: Move, call: Call): C
 
 function toDescription(difference: Difference, call: Call, finding: Finding): CallDescription {
   const { step, span, module, role, tags, conditions } = call;
+  const open = conditions.filter(
+    ({ kind }) => kind !== 'never' && (kind !== 'play' || difference.host !== otherHost),
+  );
   return {
     module,
     name: nameOfCall(call),
     role,
     span,
-    conditions: conditions.flatMap(({ kind, written }) =>
-      kind === 'never' || (kind === 'play' && difference.host === otherHost)
-        ? []
-        : showCondition(written),
-    ),
-    guards: listGuards(conditions),
+    conditions: open.map(({ written }) => showCondition(written)),
+    ...publishGuards(open),
     isHandler: step.isHandler,
     isEdited: step.task && difference.comparer.isEdited(step, difference.calls.new ? 'new' : 'old'),
     onlyWith: hasNeverTag(call)
@@ -341,20 +340,4 @@ function isCertainChange(
   const isHole = (one: Argument | undefined): boolean =>
     one?.kind === 'leaf' && one.segments.length === 1 && knownText(one.segments) === undefined;
   return !isHole(old) && !isHole(current);
-}
-
-function compareConditions(
-  digests: Digests,
-  calls: Both<Call>,
-  publicity: Publicity,
-): readonly string[] {
-  if (digests.ofConditions(calls.old.conditions) === digests.ofConditions(calls.new.conditions))
-    return [];
-  const texts = mapBoth(calls, ({ conditions }) =>
-    conditions.flatMap(({ kind, written }) => (kind === 'never' ? [] : written)),
-  );
-  // Without the decided conditions, one that replaces an open one would seem to be no condition at all.
-  const edited = listEditedConditions(mapBoth(calls, ({ step }) => step));
-  const whole = mapBoth(texts, (open, key) => [...new Set([...open, ...edited[key]])]);
-  return [publishWhen(publicity.isForPeople ? whole : texts, publicity) ?? []].flat();
 }

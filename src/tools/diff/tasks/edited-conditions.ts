@@ -14,6 +14,10 @@ import type { Difference, EditedCondition } from './differences.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Publicity } from '../publish/publish-lines.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
+import { publishWhen } from '../publish/publish-conditions.js';
+import type { SideKey } from '../model.js';
 
 /** `calls` has a call on one side. */
 export type ConditionFinder = (
@@ -89,8 +93,41 @@ function whenOf({ node }: Step): string {
   return itemsOf(nodeAt(node, 'when')).map(keyOfValue).join('\n');
 }
 
+/** Says how the conditions differ under which both sides may make a call. */
+export function compareConditions(
+  digests: Digests,
+  calls: Both<Call>,
+  publicity: Publicity,
+): readonly string[] {
+  if (digests.ofConditions(calls.old.conditions) === digests.ofConditions(calls.new.conditions))
+    return [];
+  const listOpen = (key: SideKey, omitted: readonly unknown[]): readonly string[] =>
+    calls[key].conditions.flatMap(({ kind, written }) => (omitted.includes(kind) ? [] : written));
+  if (!publicity.isForPeople)
+    return [
+      publishWhen(
+        mapBoth(calls, (_call, key) => listOpen(key, ['never'])),
+        publicity,
+      ) ?? [],
+    ].flat();
+  // Without the decided conditions, one that replaces an open one would seem to be no condition at all.
+  const edited = listEditedConditions(mapBoth(calls, ({ step }) => step));
+  // An edit of `run_once` has a line of its own.
+  const whole = mapBoth(edited, (codes, key) => [
+    ...new Set([...listOpen(key, ['never', 'play', 'once']), ...codes]),
+  ]);
+  return [publishWhen(whole, publicity) ?? [], compareHostsOfPlay(calls)].flat();
+}
+
+/** For example, `hosts: web` becomes `web[0]`, and the order of the hosts is not known. */
+function compareHostsOfPlay(calls: Both<Call>): readonly string[] {
+  const isOpen = mapBoth(calls, ({ conditions }) => conditions.some(({ kind }) => kind === 'play'));
+  if (isOpen.old === isOpen.new) return [];
+  return [`may ${isOpen.new ? 'no longer' : 'newly'} run here, because the play gets other hosts`];
+}
+
 /** The conditions that only one of two steps has, with those of the blocks, includes and role entries around it. */
-export function listEditedConditions(steps: Both<Step>): Both<readonly string[]> {
+function listEditedConditions(steps: Both<Step>): Both<readonly string[]> {
   const conditions = mapBoth(steps, (step) => new Set(listConditions(step)));
   return mapBoth(conditions, (codes, key) =>
     [...codes].filter((code) => !conditions[otherOf(key)].has(code)),

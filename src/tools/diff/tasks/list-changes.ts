@@ -30,7 +30,7 @@ import {
   type CallDescription,
 } from './describe-calls.js';
 import { type CallChange, type TaskNotice, toUnreadChange } from '../task-changes.js';
-import { joinConditions } from '../../render/describe-conditions.js';
+import { joinConditions, keepShared } from '../../render/describe-conditions.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
 import { createTextTest } from './pair-playbooks.js';
 import { describePlayVariables, type PlayVariables } from './play-variables.js';
@@ -114,6 +114,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
     newGuards: newGuards.size === 0 ? undefined : [...newGuards],
     conditions: joinConditions(all.map(({ conditions }) => conditions)),
     guards: joinConditions(all.map(({ guards = [] }) => guards)),
+    labels: keepShared(all.map(({ labels = [] }) => labels)),
     notifies: [...new Set(all.flatMap(({ notifies }) => notifies))],
   };
 }

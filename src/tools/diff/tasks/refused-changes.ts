@@ -35,6 +35,8 @@ import type { EditedFile, Edits } from './edits.js';
 import { namePlaybook } from './list-changes.js';
 import { listUnmatched, type Located } from './match-refusals.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import type { OpenCondition } from '../../../ansible/analysis/host-files/model.js';
+import { publishGuards } from '../publish/publish-conditions.js';
 
 export interface RefusedChanges {
   readonly changes: readonly CallChange[];
@@ -50,7 +52,10 @@ interface Loading {
   /** The display name of the playbook. */
   readonly playbook: string;
   readonly refusals: readonly JudgedRefusal[];
-  readonly listHosts: () => readonly { readonly host: string; readonly conditions: string[] }[];
+  readonly listHosts: () => readonly {
+    readonly host: string;
+    readonly conditions: readonly OpenCondition[];
+  }[];
 }
 
 interface Finding {
@@ -265,7 +270,7 @@ function listIncludes(
         hosts.flatMap((host) =>
           listRefusedCalls(step, host).map(({ conditions }) => ({
             host,
-            conditions: conditions.map(({ written }) => showCondition(written)),
+            conditions,
           })),
         ),
     };
@@ -282,7 +287,9 @@ function describe(
   const subject = { playbook: 'the playbook', include_role: 'the role' }[module] ?? 'the file';
   const forWhat = group.every(({ isFurther }) => isFurther) ? ' for a new reason' : '';
   const reached = group.flatMap((finding) => finding.loading.listHosts());
-  const byConditions = [...groupedBy(reached, ({ conditions }) => conditions.join('\n')).values()];
+  const byConditions = [
+    ...groupedBy(reached, ({ conditions }) => showAll(conditions).join('\n')).values(),
+  ];
   const certainStatus = side === 'new' ? 'fails' : 'works again';
   const playbooks = [...new Set(group.map((finding) => finding.loading.playbook))].filter(Boolean);
   return (module === 'playbook' ? [reached] : byConditions).map((entries) => ({
@@ -301,7 +308,12 @@ function describe(
     status: refusal.isCertain ? certainStatus : 'may change',
     module,
     playbooks,
-    conditions: entries.at(0)?.conditions ?? [],
+    conditions: showAll(entries.at(0)?.conditions ?? []),
+    ...publishGuards(entries.at(0)?.conditions ?? []),
     isRefusal: true,
   }));
+}
+
+function showAll(conditions: readonly OpenCondition[]): readonly string[] {
+  return conditions.map(({ written }) => showCondition(written));
 }
