@@ -14,6 +14,7 @@
  * `--release --list` prints the parts of a release, and `--release PART…` runs only those.
  * `--records` only runs the files that keep what Ansible has answered, and renews their records.
  * Otherwise, except with `--quick`, the linter runs beside the tests, and so do the tests on the throw-away host.
+ * Each run ends with a list of its slowest files.
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -21,6 +22,7 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { startTiming } from './slowest-files.mjs';
 import { findPart, findTier, mentions, releaseParts, root, testFiles } from './test-files.mjs';
 import { findAnsibles } from './tools/ansible-core.mjs';
 import { findHostObstacle } from './tools/host-support.mjs';
@@ -49,6 +51,7 @@ const lawCases = {
   },
 };
 const orderedFiles = putFirst(testFiles, usesGit);
+const endTiming = startTiming();
 
 // Slow files start first, so that none of them runs alone at the end.
 if (options.includes('--quick')) {
@@ -66,6 +69,7 @@ if (options.includes('--quick')) {
   console.log('`npm test -- --all` also runs slow tests, and those that need other tools.');
   process.stdout.write(await lint);
 }
+process.stdout.write(endTiming());
 
 /** The words between `--release` and the next option name parts. Without any, all parts run. */
 function readArguments(words) {
@@ -203,6 +207,7 @@ async function runMocha(node, args, { isQuiet = false, omitted = [] } = {}) {
   const words = [
     fileURLToPath(import.meta.resolve('mocha/bin/mocha.js')),
     '--parallel',
+    '--require=./test/support/time-files.mjs',
     // One job more than there are cores, because many tests wait for timers or other programs.
     `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
     ...options.filter((option) => ![...modes, ...omitted].includes(option)),

@@ -5,6 +5,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      all-versions:
+        description: Run the slow tests on each version of Node.js, and not only on the oldest
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -28,6 +33,9 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - if: matrix.node == '20.19' || inputs.all-versions
+        run: .ci/run
         env:
           ALL_CORES: "1"
+      - if: matrix.node != '20.19' && !inputs.all-versions
+        run: npm ci && npm test

@@ -11,6 +11,8 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/ci.yml
+    with:
+      all-versions: true
 
   # The throw-away host of these tests needs root, cgroups and namespaces. NetBox needs Python 3.12 or newer, and micromamba.
   release-tests:

@@ -1,0 +1,2 @@
+export function startTiming(): () => string;
+export function describeSlowest(log: string): string;
