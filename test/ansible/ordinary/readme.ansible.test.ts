@@ -7,9 +7,9 @@ import { Reader } from '../../support/pages/reader.js';
 import { testedBlock } from '../../support/pages/tested-blocks.js';
 import { testRepository } from '../../support/repository.js';
 
-it('the README explains, lints and compares an existing project', async () => {
+it('the README lints and compares an existing project', async () => {
   const { root, git, commit } = testRepository();
-  cpSync(join(projectRoot, 'test/fixtures/pages/ordinary'), root, { recursive: true });
+  cpSync(join(projectRoot, 'test/fixtures/pages/readme'), root, { recursive: true });
   commit({});
   git('switch', '-qc', 'change');
   commit({ 'group_vars/web.yml': 'http_port: 8081\n', 'group_vars/wbe.yml': 'workers: 2\n' });
@@ -19,9 +19,8 @@ it('the README explains, lints and compares an existing project', async () => {
   const results = [];
   const block = testedBlock(import.meta.url, 'README.md: Try it on your project');
   for (const line of block.trim().split('\n')) results.push(await reader.run(line));
-  expect(results.map(({ exitCode }) => exitCode)).to.deep.equal([0, 0, 1]);
-  const [explained, linted, compared] = results.map(({ output }) => output);
-  expect(explained).to.match(/wins +8081 +group_vars\/web\.yml:1/);
+  expect(results.map(({ exitCode }) => exitCode)).to.deep.equal([0, 1]);
+  const [linted, compared] = results.map(({ output }) => output);
   expect(linted).to.include('group_vars/wbe.yml');
   expect(compared).to.match(/http_port.*8080.*8081/);
 }).timeout(120_000);

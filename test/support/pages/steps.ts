@@ -1,4 +1,4 @@
-/** Reads a page of the documentation as the steps that a reader follows. CONTRIBUTING.md describes the conventions. */
+/** Reads a page of the documentation as the steps that a reader follows. `docs/testing.md` describes the conventions. */
 
 export interface Command {
   readonly kind: 'command';
