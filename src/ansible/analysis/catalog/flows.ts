@@ -46,7 +46,7 @@ import { basename } from 'node:path';
 /** Every stop reads it. Tasks that change the groups or end a play write it. */
 export const courseOfRun = 'the run';
 
-/** The keys of a play or block that hold its tasks. */
+/** The keys of a play or block that hold its tasks, such as `pre_tasks` or `rescue`. */
 const inner = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers|roles)$/;
 
 /** The nodes that are written for a step itself, and around it. Of those with tasks, only the keywords count. */
@@ -56,7 +56,7 @@ export function listWritten({ kind, node, scope, task }: Step): readonly Node[] 
   ].map(withoutTasks);
 }
 
-/** The variables and hosts of a play are compared on their own. */
+/** Also drops the `vars`, `hosts` and `name` of a play. Its variables and hosts are compared on their own. */
 const withoutTasks = oncePerObject((node: Node): Node => {
   if (node.kind !== 'map' || nodeAt(node, 'role') !== undefined) return node;
   const isPlay = nodeAt(node, 'hosts') !== undefined;
@@ -76,13 +76,15 @@ const keywordReader = oncePerObject((project: Project) =>
       if (key === 'name' && !containsTemplate(value)) return [];
       const words = ofValue(
         value,
+        // Keys such as `failed_when` and `ansible.builtin.assert` hold expressions without braces.
         /(?:when|until|assert|debug)$/.test(key) ||
           (key === 'register' && value.kind === 'map') ||
           nodeAt(value, 'apply') !== undefined,
       );
-      // The result of a template in a condition is evaluated once more.
+      // The result of a template in a condition is evaluated once more, as in `changed_when: "{{ check }}"`.
       const condition = /(?:when|until)$/.test(key) ? value : nodeAt(value, 'that');
       if (condition && containsTemplate(condition)) return [...words, anyVariable];
+      // With a key such as `run_once` or `ansible.builtin.pause`, only the first host of the play runs the task.
       if (/(?:^|\.)(?:run_once|pause|add_host)$/.test(key)) return [...words, playHosts];
       return key.startsWith('with_')
         ? [...words, ...wordsOfLookup(key.slice('with_'.length), false)]
@@ -172,6 +174,7 @@ function listSourceWords(step: Step, task: Task): Words {
     ...[step.use, ...step.parents].map((use) => use?.role.path),
   ].join();
   return keep(task, `words ${place}`, () =>
+    // Each word may name a file, as in `script: setup.sh --force`.
     [...new Set(names.flatMap((name) => [name, ...name.split(/\s+/)]))]
       .flatMap((name) =>
         ['files', 'templates'].flatMap((folder) =>
@@ -248,6 +251,7 @@ export const listWrites = oncePerObject((step: Step): Writes => {
   const { task, use, kind, node } = step;
   const action = task?.action ?? '';
   const { facts, isOpen } = listFacts(step);
+  // `group_by` and `add_host` change the groups. `meta: end_host` ends a play for a host, and `meta: "{{ action }}"` may.
   const steersRun =
     isOpen ||
     /^(?:group_by|add_host)$/.test(action) ||
@@ -266,6 +270,7 @@ export const listWrites = oncePerObject((step: Step): Writes => {
       steersRun ? courseOfRun : [],
       use ? `role ${use.role.name}` : [],
     ].flat(),
+    // `add_host` and `meta: end_play` affect other hosts, while `group_by` affects only its own.
     isShared:
       (steersRun && /^(?:add_host|meta)$/.test(action)) ||
       hasFlag(step, 'run_once') ||

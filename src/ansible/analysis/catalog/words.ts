@@ -38,7 +38,7 @@ export function folderWord(name: string): string {
   return `folder ${name}`;
 }
 
-/** Anything beside a slash may be a folder, and so may a single word. */
+/** Anything beside a slash may be a folder, as in `cp certs/live .`, and so may a single word such as `conf.d`. */
 function wordsOfFolders(text: string): Words {
   if (/^[\w.-]+$/.test(text)) return [folderWord(text)];
   return (text.includes('/') ? (text.match(/[\w./-]+/g) ?? []) : []).flatMap((path) =>
@@ -107,6 +107,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
             code.includes('template') ? (path) => ofTemplate(path) : ofNamed,
           )
         : []),
+      // A computed name of a file, such as `site-{{ stage }}.conf` or `{{ role_path }}/motd`.
       ...(/(?:^|\s)[\w.-]*\{\{[^{}]*\}\}[\w./-]*\.[a-z]|role_path|playbook_dir|inventory_dir/.test(
         text,
       )
@@ -138,6 +139,7 @@ function createFileSearch({
   );
   const byRole = oncePerObject((paths: readonly string[]) => groupedBy(paths, roleOf));
   return (text, from) =>
+    // The words that may name a file, such as `app@.service` in `units/app@.service`.
     [...new Set(text.match(/[\w.@+-]+/g))].flatMap((word) => {
       const all = (word.includes('.') ? byName().get(word) : undefined) ?? [];
       const own =
@@ -148,6 +150,7 @@ function createFileSearch({
     });
 }
 
+/** Drops the text around the tags of a template: `port={{ port }};` gives `{{ port }`. */
 function codeIn(text: string): string {
   const start = text.search(/\{[{%]/);
   const parts = start < 0 ? [] : text.slice(start).split(/(?=\{[{%])/);
@@ -158,11 +161,13 @@ function codeIn(text: string): string {
     .join('\n');
 }
 
+/** A path that may lead to another role, such as `../common/a.j2` or `roles/db/a.j2`, but not `../templates/a.j2`. */
 const leavesRole = /\.\.\/(?!templates\b|files\b)|\broles\//;
 
 /** One path, such as `../roles/{{ name }}/templates/site.j2`. It can only mean the files of that name. */
 const endsWithTemplate = /^(?:[^\s{]|\{\{[^{}]*\}\})*\/[\w.-]+\.j2$/;
 
+/** Code that may read a file, such as `lookup('file', path)` or `{% include name %}`. */
 const readsFiles = /\b(?:lookup|query|q|include|import|from|extends)\b/;
 
 /** `hostvars[host].name`, `hostvars[host]['name']`, `hostvars[host].get('name')` or `map('extract', hostvars, 'name')`. */
@@ -173,12 +178,24 @@ const fixedRead =
 const extractedRead =
   /\bhostvars\)(?:\s*\|\s*(?:select|reject)attr\(["'][\w.]+["'](?:,[^|()]{0,99})?\))*\s*\|\s*map\(attribute=["'][\w.]+["']/g;
 
+/**
+ * `groups.web`, `groups['web']` or `groups.get('web')`, which capture the name, or `groups[name]`, which does not. The
+ * argument in `dict(groups=names)` is no match.
+ */
 const groupRead =
   /(?<![\w'"])groups\b(?! *[:=][^=])(?:(?:\.get\( *|\[ *)["']([^"'\n]{1,200})["'] *[\]),]|\.(\w+)\b(?!\())?/g;
 
+/**
+ * `lookup('file', 'motd.txt')` captures the plugin and its term, `query('file', path)` only the plugin, and `q(plugin)`
+ * neither.
+ */
 const lookup =
   /\b(?:lookup|query|q)\s*\(\s*(?:["']([\w.]+)["']\s*,\s*(?:["']([^"'{\n]{1,200})["']\s*[,)])?)?/g;
 
+/**
+ * `{% include 'head.j2' %}` or `{% from 'macros.j2' import row %}`, which capture the file, or `{% include name %}`,
+ * which does not.
+ */
 const include =
   /\{%[-+]?\s*(?:include|import|from|extends)\b\s*(?:["']([^"'\n]{1,200})["']\s*(?:-?%|as\b|import\b|ignore\b|with))?/g;
 
@@ -186,11 +203,13 @@ const include =
 function wordsOfCode(code: string, isFound: (name: string) => boolean): Words {
   const isFixed = (name: string | undefined): boolean => name !== undefined && isFound(name);
   return [
+    // Each name that follows no dot: `db` and `int` in `db.port | int`.
     ...new Set(code.match(/(?<![\w.])[A-Za-z_]\w*/g)),
     ...wordsOfHosts(code),
     ...(readsFiles.test(code)
       ? [...wordsOfFolders(code), ...(leavesRole.test(code) ? [anyFile] : [])]
       : []),
+    // The map of all variables, as in `vars[name]`, but not `item.vars` or `'vars/main.yml'`.
     ...(/(?<![\w.'"/])vars\b(?![/'"])/.test(code) ? [anyVariable] : []),
     ...[...code.matchAll(lookup)].flatMap(([, plugin = '', term]) =>
       plugin.endsWith('vars') && term ? [] : wordsOfLookup(plugin, isFixed(term)),
@@ -199,7 +218,7 @@ function wordsOfCode(code: string, isFound: (name: string) => boolean): Words {
   ];
 }
 
-/** What some code reads of other hosts. */
+/** What some code reads of other hosts, as through `hostvars[host]`, `groups.web` or `ansible_play_hosts`. */
 export function wordsOfHosts(code: string): Words {
   if (!/hostvars|groups|play_(?:hosts|batch)/.test(code)) return [];
   const chains = code.match(extractedRead) ?? [];
@@ -208,25 +227,31 @@ export function wordsOfHosts(code: string): Words {
     .replaceAll(fixedRead, (read) => read.slice('hostvars'.length));
   return [
     ...Array.from(code.matchAll(fixedRead), (match) => ofOtherHost(match.slice(1).join(''))),
+    // The first word of each string, such as `db` in `map(attribute='db.port')`.
     ...chains.flatMap((chain) => chain.match(/(?<=["'])\w+/g) ?? []).map(ofOtherHost),
     ...(code.includes('hostvars') ? ['hostvars'] : []),
+    // Any other use, such as `hostvars[host][name]`, may read every variable.
     ...(/\bhostvars\b/.test(rest) ? [ofOtherHost(anyVariable)] : []),
     ...Array.from(code.matchAll(groupRead), ([, quoted, name = quoted]) =>
       name === undefined ? anyGroup : groupWord(name),
     ),
+    // `ansible_play_hosts_all` or `ansible_play_batch`, for example.
     ...(/play_(?:hosts|batch)/.test(code) ? [playHosts] : []),
   ];
 }
 
+/** The lookups that count as reading only their arguments, such as `env`, `random_choice` or `indexed_items`. */
 const ofNothing =
   /^(?:env|url|dig|password|config|random_\w+|sequence|list|(?:indexed_)?items|dict|nested|cartesian|together|flattened|subelements)$/;
 
 /** `isFixed` says that it names one file of the project. A lookup that we do not know may read any variable. */
 export function wordsOfLookup(plugin: string, isFixed: boolean): Words {
+  // `ansible.builtin.file` becomes `file`.
   const name = plugin.replace(/^.*\./, '');
   if (name === 'inventory_hostnames') return [anyGroup];
   if (name === 'template') return isFixed ? [] : unknownTemplate;
   if (name === 'vars' || name === 'varnames') return [anyVariable];
+  // The lookups that may read a file of the project, such as `fileglob` or `pipe`.
   if (/^(?:file\w*|first_found|ini|csvfile|unvault|pipe|lines)$/.test(name))
     return isFixed ? [] : [nearFile];
   // A computed name may be that of a lookup which we evaluate.
