@@ -230,7 +230,10 @@ export function outlineAssertion({ checks }: Call): string {
     .join('\n');
 }
 
-/** Adds `that` to the changed parts of an `assert` whose conditions are edited, but give the same result. */
+/**
+ * Adds `that` to the changed parts of an `assert` whose conditions are edited, but give the same result. An example is
+ * `port > 0` becoming `port > 10`, where `port` is 80.
+ */
 export function withEditedAssertion(
   calls: Both<Call>,
   parts: readonly PartChange[],

@@ -87,6 +87,10 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   };
 }
 
+/**
+ * Whether only one side is typed, as when `inventory.yaml` replaces `hosts.ini`. Options, the definitions of tags and
+ * the order of hosts within groups are then not compared.
+ */
 function haveOtherFormats(old: Side, current: Side): boolean {
   const formats = new Set(
     [old, current].flatMap(({ resolved, documents }) =>

@@ -75,7 +75,10 @@ const gathering = {
   ini: ['defaults.gathering'],
 } as const;
 
-/** Whether a play gathers no facts unless it has `gather_facts: true`. */
+/**
+ * Whether a play gathers no facts unless it has `gather_facts: true`. With `gathering = explicit`, removing that line
+ * changes the play.
+ */
 export function gathersOnlyIfAsked({ run }: Step): boolean {
   return run.interpreter.project.files.all.config().get(gathering)?.value === 'explicit';
 }

@@ -141,7 +141,7 @@ function createFirstTest(step: TaskStep): (host: string) => Verdict {
     step.hasEnded === undefined &&
     inOrder.every((host) => toVerdict(findEntryDoubts(step, host)) === 'yes');
   if (size === 1) return () => 'yes';
-  // A group may be empty, so any stand-in may be the first.
+  // A group may be empty, so any stand-in may be the first, as that of `db` is for `hosts: web:db`.
   if (run.interpreter.hosts.world) return () => 'may';
   if (size > 1 && allArrive()) {
     const forOthers = followsUnevenFlush(step) ? 'may' : 'no';

@@ -103,6 +103,10 @@ function readContent(files: Both<Files>, file: ChangedFile): Content | undefined
   };
 }
 
+/**
+ * Whether a file looks like one for `-e @FILE`: it is encrypted, lies below a folder such as `extra_vars/`, or sets a
+ * variable that the project reads.
+ */
 function mayHoldVariables(project: Project, path: string, content: Content): boolean {
   const { root, files } = project;
   const folders = pathAndParents(dirname(path)).filter((folder) => !isWithin(folder, root));

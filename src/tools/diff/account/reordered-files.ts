@@ -1,4 +1,7 @@
-/** Lists a file as not compared if a play may read a map in it whose keys have moved. Tasks are not evaluated. */
+/**
+ * Lists a file as not compared if a play may read a map in it whose keys have moved. Tasks are not evaluated. For
+ * example, `loop: "{{ users | dict2items }}"` may run in another order.
+ */
 import { findUses, type Use } from '../../../ansible/analysis/uses.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once } from '../../../base/data/memo.js';

@@ -1,6 +1,7 @@
 /**
- * Finds the edits of tags that decide whether a task runs, because the settings select or skip tags.
- * The calls themselves are compared whatever their tags are.
+ * Finds the edits of tags that decide whether a task runs, because the settings select or skip tags. The calls
+ * themselves are compared whatever their tags are. With `skip = slow` under `[tags]`, a task that gains `tags: slow`
+ * stops running.
  */
 import {
   describeSelection,

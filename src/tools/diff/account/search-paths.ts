@@ -46,6 +46,8 @@ export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
     const { folder: _folder, ...shown } = needs;
     memo(doubts, [kind, name, addition].join('\n'), () => ({ kind, name, needs: shown }));
   };
+  // A role is lost if it needs an addition to the search path that it did not need before, as after a typo in
+  // `roles_path`. It is regained if Ansible finds it without one, as when that typo is corrected.
   for (const use of uses.new) {
     if (use.needs !== undefined) add(wasNeeded(use) ? 'guessed-role' : 'lost-role', use);
     else if (byKey.new.get(use.key)?.length === 1)

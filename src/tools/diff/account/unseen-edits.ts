@@ -1,4 +1,7 @@
-/** Finds the edits that change a run, but no value and no call: a file that the settings name, and an executable bit. */
+/**
+ * Finds the edits that change a run, but no value and no call: a file that the settings name, and an executable bit.
+ * Examples are the file of `ssh_args = -F ssh.cfg`, and `chmod -x` on a password script.
+ */
 import { openFileUses } from '../../../ansible/analysis/file-users.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { once } from '../../../base/data/memo.js';

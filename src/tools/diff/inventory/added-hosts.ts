@@ -1,6 +1,7 @@
 /**
  * Compares the values of the hosts that only the new side has. Such a host is compared with what the old side
  * would give a host with the same tags, so a value that both sides have is never shown.
+ * If `db2` replaces `db1` while their tag gets another `pg_version`, only that variable is listed.
  *
  * What a host sets itself counts only where it takes the place of removed hosts with the same tags, which all set
  * another value. Variables files are left to `plays/compare-files.ts`.
@@ -171,8 +172,8 @@ function createComparer(
 }
 
 /**
- * False for a text that is only new to these tags, since it may be a credential that was moved or copied. Without
- * a peer, the old files are not known, so the new ones do not count either.
+ * False for a text that is only new to these tags, since it may be a credential that was moved or copied, as from the
+ * `vars` of `db1` to the tag `db`. Without a peer, the old files are not known, so the new ones do not count either.
  */
 function isNews(
   { keys, old, new: current, deciding }: FoundDifference,

@@ -1,6 +1,7 @@
 /**
- * Finds the maps whose keys are in another order. That is a difference only if a template's result
- * depends on it, so such a change is a candidate until `derived/` has looked at it.
+ * Finds the maps whose keys are in another order. That is a difference only if a template's result depends on it, so
+ * such a change is a candidate until `derived/` has looked at it. For example, `{{ ports | first }}` depends on the
+ * order, and `{{ ports.http }}` does not.
  */
 import { pushAll } from '../../../base/data/arrays.js';
 import { asSensitive, isSensitive } from '../../../base/secrecy/secrecy.js';
@@ -25,7 +26,7 @@ export function compareValues(
   return [...changed, ...reorders.filter((each) => !shown.has(each.keys.join('\n')))];
 }
 
-/** Like `identical`, but the order and the types of keys count. */
+/** Like `identical`, but the order and the types of keys count. For Ansible, `10` and `"10"` are two keys. */
 export function isSameInOrder(old: Node, current: Node): boolean {
   return (
     identical(old, current) && sameValue(old, current) && listReorders(old, current).length === 0

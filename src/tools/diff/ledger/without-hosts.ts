@@ -1,6 +1,7 @@
 /**
- * The ledger's stricter rules if the hosts are not known. The unseen inventory can override any default, so equal
- * calls prove nothing. An edit then passes only if it is harmless by its text alone, or if no play reaches it.
+ * The ledger's stricter rules if the hosts are not known. The unseen inventory can override any default, so equal calls
+ * prove nothing. An edit then passes only if it is harmless by its text alone, or if no play reaches it. A new name of a
+ * task passes, for example, but a renamed variable does not.
  */
 import type { Files } from '../../../ansible/files/files.js';
 import { maxLength } from '../../../ansible/playbooks/project-files.js';

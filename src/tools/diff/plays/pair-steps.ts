@@ -13,7 +13,10 @@ import type { PlaySide } from './play-side.js';
 
 interface Interest {
   readonly names: readonly string[];
-  /** Whether a task that only sets or includes something can read one of the variables. */
+  /**
+   * Whether a task that only sets or includes something can read one of the variables. A default that `set_fact`
+   * replaces before any task reads it is not compared.
+   */
   readonly mayRead: (step: Step, words: readonly string[]) => boolean;
   /** The steps that stand for the tasks outside roles. */
   readonly starts: () => Both<Step>;

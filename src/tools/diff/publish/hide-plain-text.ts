@@ -1,7 +1,7 @@
 /**
- * Hides everything on one side of a diff that could be the plain text of a secret, or be computed
- * from it: strings and numbers of values, inline templates, conditions, and names of keyed groups.
- * An ordinary edit, which replaces one literal value of a variable with another, stays visible.
+ * Hides everything on one side of a diff that could be the plain text of a secret, or be computed from it: strings and
+ * numbers of values, inline templates, conditions, and names of keyed groups. An ordinary edit, which replaces one
+ * literal value of a variable with another, stays visible. An example is `port: 80` becoming `port: 81`.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../../../inventory/model/safe-name.js';

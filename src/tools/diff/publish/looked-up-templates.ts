@@ -24,7 +24,10 @@ export interface OpenedTemplates {
   readonly exact: Contents;
 }
 
-/** The lookup alone, or with filters that keep its text readable. */
+/**
+ * The lookup alone, or with filters that keep its text readable: `lookup('template', 'a.j2') | trim`, but not
+ * `| b64encode`.
+ */
 const lookup =
   /^lookup\( ?["'](?:ansible\.builtin\.)?template["'](?:[^()]|\([^()]*\))*\)((?: ?\| ?(?:trim|string|from_yaml(?:_all)?|from_json|list|indent)(?:\([^()]*\))?)*)$/;
 

@@ -37,9 +37,10 @@ export function losesNoSecret(text: string, { words, changedWords, labels }: Suc
   });
 }
 
+/** A number with a unit, such as `720h` or `512MiB`. */
 const quantity = /^\d{1,6}(?:\.\d{1,3})?(?:[mun]?s|sec|min|[hdwy%]|[kmgt](?:i?b|i)?)$/i;
 
-/** A long number may be a key, unless it is round. */
+/** A long number may be a key, unless it is round. So `8080` and `1048576` are plain, and `738291` is not. */
 function isPlainNumber(word: string): boolean {
   if (/^-?\d{1,5}(?:\.\d{1,3})?$/.test(word)) return true;
   return /^\d{6,12}$/.test(word) && (Number(word) % 100 === 0 || Number(word) % 1024 === 0);

@@ -304,6 +304,7 @@ function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): V
 }
 
 function isDump(value: Value): boolean {
+  // `{{ settings | to_nice_yaml }}` shows its changed lines, unless it reads a secret.
   return /\bto_(?:nice_)?(?:yaml|json)\b/.test(value.written) && !readsSecret(value);
 }
 

@@ -38,7 +38,10 @@ export function withFilesOfDisk(
   return { ...tree, system };
 }
 
-/** One warning for each file that is not on both sides. */
+/**
+ * One warning for each file that is not on both sides. If a change adds the file of `-e @release.yml`, the old side goes
+ * without it.
+ */
 export function checkExtraFiles(sides: Both<Files>): readonly Diagnostic[] {
   return listExtraFiles(sides.new).flatMap((path) => {
     const [lacking, other] = (['old', 'new'] as const).filter((key) => !sides[key].read(path).ok);

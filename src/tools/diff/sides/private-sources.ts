@@ -1,6 +1,7 @@
 /**
- * A private source is one that Git ignores, or that lies outside the repository. No revision has it, so both sides
- * read it from this machine, or else it is withheld from both. What Git tracks beside it comes from each revision.
+ * A private source is one that Git ignores, or that lies outside the repository. No revision has it, so both sides read
+ * it from this machine, or else it is withheld from both. What Git tracks beside it comes from each revision. With an
+ * ignored `prod/hosts`, an edit of the tracked `prod/group_vars/web.yml` therefore still shows.
  */
 import { dirname, isAbsolute, join, sep } from 'node:path';
 import { createAnalysis } from '../../../ansible/analysis/analysis.js';

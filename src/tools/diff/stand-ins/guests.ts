@@ -1,7 +1,8 @@
 /**
- * Chooses the guests: stand-ins for the groups and hosts that have variables, but that no play names. One is invited
- * if its variables have changed, or if an edit reads them. It joins only the plays that read these variables, because
- * it would otherwise show changes in combinations of groups that no host has.
+ * Chooses the guests: stand-ins for the groups and hosts that have variables, but that no play names. One is invited if
+ * its variables have changed, or if an edit reads them. It joins only the plays that read these variables, because it
+ * would otherwise show changes in combinations of groups that no host has. An edit of `group_vars/prod.yml` thus gives
+ * "a host of web that is also in prod".
  */
 import type { StandInHost } from '../../../ansible/layers/unknown-hosts.js';
 import { stringsIn } from '../../../ansible/playbooks/fields.js';

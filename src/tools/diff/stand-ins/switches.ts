@@ -50,6 +50,8 @@ export function findSwitches(
   return [...candidates].filter((name) => {
     const value = values.get(name);
     if (value === undefined || changed.has(name)) return false;
+    // A default in a guard is a switch if it is off, as `app_enabled: false` is. Any other is one only if an edited
+    // condition reads it, or an edited file compares it with a text, as in `tier == "gold"`.
     return words.has(name) ? isOff(value) || deciding.has(name) : isPlaceholder(value);
   });
 }

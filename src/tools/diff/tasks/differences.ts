@@ -34,7 +34,10 @@ export interface Difference {
   readonly isRepeat?: boolean;
   /** True if its task has other items in its loop, which both sides have. */
   readonly isOfItems?: boolean;
-  /** True for a call with the tag `never`, if both sides also get to its task through another entry of its role. */
+  /**
+   * True for a call with the tag `never`, if both sides also get to its task through another entry of its role. That
+   * happens with a dependency that two roles share. The task then only may change.
+   */
   readonly hasOtherEntry?: boolean;
   /** Set for a call without a counterpart, if the other side has its task under another `when`. */
   readonly editedCondition?: EditedCondition | undefined;

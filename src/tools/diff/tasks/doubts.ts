@@ -1,4 +1,7 @@
-/** Why a call that looks the same on both sides may differ: a part of it was not read, and a change can reach that. */
+/**
+ * Why a call that looks the same on both sides may differ: a part of it was not read, and a change can reach that. For
+ * example, an encrypted template may read a changed `port`, or include a changed file in `templates/`.
+ */
 import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
 import { mayReadAnyVariable } from '../../../ansible/analysis/catalog/compared-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';

@@ -11,7 +11,7 @@ import { type Difference, listWrites, type CatalogDiff, limitReasons } from './d
 
 /**
  * Lists the tasks that change on a host because it reads another host that has changed. Tasks that only print or check
- * count too.
+ * count too. An example is `loop: "{{ groups['edges'] }}"` after a host has joined `edges`.
  */
 export function listReaders(
   sides: Both<PlaySide>,

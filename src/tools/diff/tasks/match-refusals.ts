@@ -1,4 +1,7 @@
-/** Pairs the refusals of two sides one by one, so that an old refusal does not hide a new one in the same file. */
+/**
+ * Pairs the refusals of two sides one by one, so that an old refusal does not hide a new one in the same file. If both
+ * sides have `becom`, and the change adds `with_item`, only the latter is reported.
+ */
 import type { JudgedRefusal } from '../../../ansible/playbooks/refusals/judge.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Span } from '../../../base/source/source.js';

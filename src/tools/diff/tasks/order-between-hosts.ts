@@ -191,7 +191,10 @@ function toMove(
   };
 }
 
-/** With `serial`, the order of the hosts decides which get the whole play first. Hosts that come or go do not count. */
+/**
+ * With `serial`, the order of the hosts decides which get the whole play first, so `canary:rest` differs from
+ * `rest:canary`. Hosts that come or go do not count.
+ */
 function compareBatches({ steps, callsByHost }: Item): FoundMove | [] {
   const batches = mapBoth(steps, listBatches);
   const isInBoth = (host: string): boolean => batches.old.has(host) && batches.new.has(host);

@@ -1,4 +1,7 @@
-/** Compares the calls that have a condition which the newest versions of Ansible refuse. */
+/**
+ * Compares the calls that have a condition which the newest versions of Ansible refuse. For example, `when: packages`
+ * gives a list, and fails from ansible-core 2.19 on. If the version is not known, the task only may change.
+ */
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { needsBoolean } from '../../../ansible/analysis/catalog/refused-conditions.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';

@@ -24,12 +24,15 @@ function copiesFolder({ args }: Call): boolean {
   return textOfArgument(args.get('src'))?.endsWith('/') === true;
 }
 
-/** These folders hold only files. */
+/** A path in a folder that holds only files, such as `/usr/bin/app` or `/etc/sudoers.d/app`. */
 const inFolderOfFiles = /(?:\.d|\/s?bin|\/etc\/(?:default|sysconfig|cron\.\w+))\/[^/]+$/;
 
 const endOfFile = /\.(?:conf|cfg|cnf|ini|json|ya?ml|toml|xml|txt|html|sh|py|pem|crt|key|service)$/;
 
-/** Nobody wants a file on the host to end with `.j2`. A dot alone says nothing, as `/srv/example.com` shows. */
+/**
+ * Whether `dest` plainly is a file, as `/etc/app.conf` is. A dot alone says nothing, as `/srv/example.com` shows. A
+ * source such as `motd.j2` implies a file too, because nobody wants that name on the host.
+ */
 function isFile(dest: string, source: string): boolean {
   const extension = posix.extname(source);
   return (

@@ -20,7 +20,10 @@ import type { Publicity } from '../publish/publish-lines.js';
 
 export interface SkippedTasks {
   readonly notices: TaskNotice[];
-  /** Those that a host would run if a missing role or an unread file set a variable. */
+  /**
+   * Those that a host would run if a missing role or an unread file set a variable, as with
+   * `when: backup_key is defined`.
+   */
   readonly changes: CallChange[];
   /** The steps of these changes, on both sides. */
   readonly doubtful: Set<Step>;

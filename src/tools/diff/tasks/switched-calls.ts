@@ -1,4 +1,8 @@
-/** Compares the edited tasks that only a run can switch on, by the calls that they would make. */
+/**
+ * Compares the edited tasks that only a run can switch on, by the calls that they would make. An example is
+ * `when: reset_cache | default(false)`, if nothing in the project sets that name. A changed variable alone does not make
+ * such a task appear.
+ */
 import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { findSwitchedOff } from '../../../ansible/analysis/catalog/switched-off.js';
