@@ -41,7 +41,7 @@ describe('init --link', () => {
     expect(stdout)
       .to.match(/^wrote inventory\.yaml\nwrote ansible\.cfg\n/)
       .and.to.include(
-        `linked inventory-script to ${program}\n  ansible-playbook -i inventory-script`,
+        `linked inventory-script to ${program}\n\nnext:\n  ./inventory.yaml validate\n`,
       );
     expect(files.get(link)).to.deep.equal({ linkTo: program });
   });

@@ -106,7 +106,15 @@ export async function runInitWithLink(
   const start = await runInit(system, directory);
   if (findExisting(system, folder) === undefined) return start;
   const link = linkProgram(system, folder, scriptPath);
-  return combine(start, { ...link, stdout: link.stdout.replace('\n\nnext:\n', '\n') });
+  return { ...combine(start, link), stdout: joinReports([start.stdout, link.stdout]) };
+}
+
+/** Each report says what was done, and may end with commands to try. All commands go below one heading. */
+function joinReports(reports: readonly string[]): string {
+  const heading = '\nnext:\n';
+  const parts = reports.map((report) => report.split(heading));
+  const commands = parts.flatMap((part) => part.slice(1)).join('');
+  return parts.map(([done]) => done).join('') + (commands && heading + commands);
 }
 
 function combine(...results: readonly TextResult[]): TextResult {
