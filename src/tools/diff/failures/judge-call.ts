@@ -58,7 +58,7 @@ function findLost(
   return names.flatMap((name) => findLostName(sides, reader, name) ?? [])[0];
 }
 
-/** A fact that is no variable is not missing, but has another name. */
+/** With `inject_facts_as_vars` off, `ansible_os_family` is undefined, but no definition of it is missing. */
 const lacksFact = oncePerObject(missesFact);
 
 function listMissingNames(call: Call, host: string): readonly string[] {

@@ -2,11 +2,11 @@
  * Tells the entries that fail which name they lack, and whether they fail newly and certainly. Some failures have no such
  * entry, as that of a `when` or of a file's `mode`. They get one if a name is lost, or if the gate needs it.
  */
+import { keyOfSpan } from '../../../ansible/analysis/answers/join-answers.js';
 import { findReceiver } from '../../../ansible/analysis/catalog/files-of-hosts.js';
 import { isGuest } from '../../../ansible/analysis/plays/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';
-import type { Span } from '../../../base/source/source.js';
 import { showCondition } from '../../render/show-content.js';
 import type { Both } from '../both.js';
 import type { FileChange } from '../file-changes.js';
@@ -68,7 +68,7 @@ export function markFailures(
   return { files, tasks: [...tasks, ...describeCalls(sides.new, [...unshown])] };
 }
 
-/** A guest may be in a combination of groups that no host has. */
+/** A made-up host for a group that no play names (a guest) gets none, since no real host may have its combination of groups. */
 function needsEntry(
   { call, host, missingName, isNewFailure }: JudgedCall,
   isGate: boolean,
@@ -76,24 +76,20 @@ function needsEntry(
   return isNewFailure && (isGate || missingName?.wasAt !== undefined) && !isGuest(call.step, host);
 }
 
-function keyOf({ source, start }: Span): string {
-  return `${start} ${source.path}`;
-}
-
 /** Returns a function that gives the calls behind an entry on one of its hosts. */
 function indexCalls(
   side: PlaySide,
   judged: readonly JudgedCall[],
 ): (entry: FileChange | CallChange, host: string) => readonly JudgedCall[] {
-  const byTask = groupedBy(judged, ({ call, host }) => `${host}\n${keyOf(call.span)}`);
+  const byTask = groupedBy(judged, ({ call, host }) => `${host}\n${keyOfSpan(call.span)}`);
   const byFile = new Map<string, JudgedCall[]>();
   for (const judgedCall of judged)
     for (const write of judgedCall.call.files) {
       const receiver = findReceiver(readInventory(side).hosts, judgedCall.host, write);
-      memo(byFile, `${receiver}\n${keyOf(write.span)}`, () => []).push(judgedCall);
+      memo(byFile, `${receiver}\n${keyOfSpan(write.span)}`, () => []).push(judgedCall);
     }
   return (entry, host) => {
-    const key = `${host}\n${keyOf(entry.span)}`;
+    const key = `${host}\n${keyOfSpan(entry.span)}`;
     if ('path' in entry)
       return (byFile.get(key) ?? []).filter(({ call }) => hasSource(side, call, entry));
     return (byTask.get(key) ?? []).filter(
@@ -154,7 +150,7 @@ function asFailing(task: CallChange, failure: Failure): CallChange {
 }
 
 function describeCalls(side: PlaySide, calls: readonly JudgedCall[]): readonly CallChange[] {
-  const alike = groupedBy(calls, (judged) => keyOf(judged.call.span) + keyOfFailure(judged));
+  const alike = groupedBy(calls, (judged) => keyOfSpan(judged.call.span) + keyOfFailure(judged));
   return Array.from(alike.values(), (group) => {
     const [{ call, reason }] = group;
     const hosts = inHostOrder(

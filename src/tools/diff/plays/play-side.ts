@@ -69,7 +69,7 @@ export function openPlaySides(
         [paths.old, paths.new].map((path) => [toThisRoot(path), paths] as const),
       ),
     );
-    const own = named.map(toThisRoot).map((path) => renames.get(path)?.[key] ?? path);
+    const namedOnSide = named.map(toThisRoot).map((path) => renames.get(path)?.[key] ?? path);
     const folders = inventory
       .readSettings(undefined)
       .inventoryFolders.map((folder) => inventory.files.system.realPath(folder));
@@ -87,16 +87,16 @@ export function openPlaySides(
       once(() =>
         openPlays(openProjectOf(inventory, { root, playbooks: paths }), inventory, side.resolved),
       );
-    const plays = opener(own);
+    const plays = opener(namedOnSide);
     const isCompared = (folder: string): boolean =>
-      own.length === 0 ||
+      namedOnSide.length === 0 ||
       folders.includes(folder) ||
       plays().project.plays.some((play) => play.folder.path === folder);
     return {
       ...open,
       root,
       plays,
-      allPlays: own.length === 0 ? plays : opener([]),
+      allPlays: namedOnSide.length === 0 ? plays : opener([]),
       isCompared,
       identify,
       renamedPlaybooks,

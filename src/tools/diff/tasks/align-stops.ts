@@ -142,8 +142,8 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
   const answers = oncePerObject((_run: PlayRun) => new Map<string, readonly string[]>());
   const resolveOne = (run: PlayRun, name: string): readonly string[] => {
     const names = (byRun.get(run) ?? [])
-      .filter((one) => isNamed(one, resolveHandlerName(one), [name]))
-      .map((one) => writtenName(renamed.get(one) ?? one));
+      .filter((handler) => isNamed(handler, resolveHandlerName(handler), [name]))
+      .map((handler) => writtenName(renamed.get(handler) ?? handler));
     return names.length === 0 || names.some(isTemplated) ? [...names, `"${name}"`] : names;
   };
   return ({ run }, names) =>

@@ -110,16 +110,16 @@ function comparePlaybook(job: Job): void {
   const compare =
     edits.extent === 'readers' && skips
       ? openReaderSearch(job)
-      : (host: string, own: readonly number[]) =>
-          compareHost(job, host, chooseRows(job, host, own));
+      : (host: string, rowsOfHost: readonly number[]) =>
+          compareHost(job, host, chooseRows(job, host, rowsOfHost));
   noteTouched(job);
   const start = result.differences.length;
   for (const host of job.hosts) {
-    const own = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
-    if (own.length === 0) continue;
+    const rowsOfHost = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
+    if (rowsOfHost.length === 0) continue;
     const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);
     const limit = work.findExceeded(step, host);
-    if (limit === undefined) pushAll(result.differences, compare(host, own));
+    if (limit === undefined) pushAll(result.differences, compare(host, rowsOfHost));
     else memo(result.leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
   }
   const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);

@@ -50,7 +50,7 @@ export function listFalseAssertions({ checks }: Call): readonly string[] {
   );
 }
 
-/** It stays within the play and the role of the row, since others have other variables. */
+/** The old step of a row, or else the old start of its role or play. Other roles and plays have other variables. */
 function findStepBefore(
   { rows, catalogs }: ComparedPlaybook,
   row: number,

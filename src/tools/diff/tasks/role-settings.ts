@@ -23,7 +23,7 @@ import type { CatalogDiff, Difference } from './differences.js';
 import type { Edits } from './edits.js';
 import { describePlayVariables, findPlayVariables, type PlayVariables } from './play-variables.js';
 
-/** It holds secrets. */
+/** The roles whose tasks start to run. Their values may be secrets, so only `describeSettings` may print them. */
 export interface AddedRoles {
   /** Maps the start of each role to the differences of its new calls, with those of the roles inside it. */
   readonly differences: ReadonlyMap<Step, readonly Difference[]>;

@@ -2,6 +2,7 @@
  * Makes the differences in a bumped role possible instead of certain. Both sides have read one installed version, so a
  * side may show values that no host ever has. That also holds for the roles that the bumped one brings in.
  */
+import { keyOfSpan } from '../../../ansible/analysis/answers/join-answers.js';
 import { findReceiver } from '../../../ansible/analysis/catalog/files-of-hosts.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { otherHost, type Step } from '../../../ansible/analysis/plays/steps.js';
@@ -33,7 +34,7 @@ export function doubtBumped(
     entry: Entry,
     doubt: (entry: Entry, change: VersionChange) => Entry,
   ): readonly Entry[] => {
-    const byHost = byPlace.get(keyOf(entry.span));
+    const byHost = byPlace.get(keyOfSpan(entry.span));
     if (byHost === undefined) return [entry];
     const all = entry.hosts.length === 0 ? [otherHost] : entry.hosts;
     return Array.from(
@@ -55,10 +56,6 @@ function isRealFailure({ status }: FileChange | CallChange, { copy }: VersionCha
   return status === 'fails' && copy.kind === 'installed' && copy.fits === 'new';
 }
 
-function keyOf({ source, start }: Span): string {
-  return `${start} ${source.path}`;
-}
-
 /** Maps the place of a task, and then a host, to the bump through which the host gets there. */
 function indexPlaces(
   differences: readonly Difference[],
@@ -77,7 +74,7 @@ function indexPlaces(
     const [change] = listBumps(call.step);
     if (change === undefined) return;
     const hostsAt = (span: Span): Map<string, VersionChange> =>
-      memo(byPlace, keyOf(span), () => new Map());
+      memo(byPlace, keyOfSpan(span), () => new Map());
     hostsAt(call.span).set(host, change);
     for (const write of call.files)
       hostsAt(write.span)
