@@ -3,6 +3,7 @@ import { greets, inventory, play, writes, type GateRow } from './gate-projects.j
 
 const reads = '{debug: {msg: "to {{ depot }}"}}';
 const asserts = '{assert: {that: depot is defined}}';
+const registers = '{debug: {}, register: last}';
 const removed = { 'group_vars/all.yml': 'other: 1\n«depot: north→»' };
 const undefinedName = { gate: 'fails', error: /'depot' is undefined/ } as const;
 const lost = { ...undefinedName, missing: { wasAt: 'group_vars/all.yml:2' } };
@@ -162,6 +163,39 @@ export const nameRows: readonly GateRow[] = [
       'site.yml': play(`{debug: {}, register: last}, {block: [${reads}], when: not last.changed}`),
     },
     ...lost,
+  },
+  ...[
+    'delegate_to: "{{ depot }}"',
+    'become_user: "{{ depot }}"',
+    'environment: {DEPOT: "{{ depot }}"}',
+    'when: [not last.changed, depot == "north"]',
+    'when: not last.changed, loop: "{{ depot | list }}"',
+  ].map((keywords) => ({
+    title: `a lost name in \`${keywords}\``,
+    files: { ...removed, 'site.yml': play(`${registers}, {debug: {}, ${keywords}}`) },
+    ...lost,
+  })),
+  {
+    title: 'a lost name in one of the templates among which a run chooses',
+    files: {
+      ...removed,
+      'site.yml': play(
+        `${registers}, {template: {src: "{{ 'a.j2' if last.changed else 'b.j2' }}", dest: ./x}}`,
+      ),
+      'a.j2': 'x',
+      'b.j2': '{{ depot }}',
+    },
+    ...lost,
+  },
+  {
+    title: 'a lost name in keywords that have a default for it',
+    files: {
+      ...removed,
+      'site.yml': play(
+        `${registers}, {debug: {}, become_user: "{{ depot | d('a') }}", when: [not last.changed, depot | d('a') != 'b']}`,
+      ),
+    },
+    gate: 'passes',
   },
   {
     title: 'a lost name that a new task asks for',

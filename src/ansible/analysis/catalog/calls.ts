@@ -32,7 +32,12 @@ import { findRefusedWhen, refuseSkipped, toFailure } from './refused-conditions.
 import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
 import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
 import type { FileFailure } from '../../../inventory/expr/template-files.js';
-import { findFailingCondition, listMissingNames, listSubjects } from './failures.js';
+import {
+  findFailingCondition,
+  listMissingInConditions,
+  listMissingNames,
+  listSubjects,
+} from './failures.js';
 
 export interface CallOptions {
   /** Only these files are rendered. */
@@ -220,8 +225,21 @@ function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly
     failingCode: findFailingCode(early, open, items),
     missingNames: listMissingNames(job, listSubjects(cause), []),
   };
+  const inLoopAndWhen = renderer.engine.isCompared
+    ? [...listSubjects(items.failure), ...listMissingInConditions(job, scope, open)]
+    : [];
+  const missingInKeywords = [
+    ...(call.missingInKeywords ?? []),
+    ...listMissingNames(job, inLoopAndWhen, []),
+  ];
   return [
-    { ...call, failure, ...(isCertain && certain), notes: [...notes, ...call.notes] },
+    {
+      ...call,
+      failure,
+      missingInKeywords,
+      ...(isCertain && certain),
+      notes: [...notes, ...call.notes],
+    },
     ...listUnrendered(call),
   ];
 }
@@ -272,8 +290,9 @@ function makeCall(
     excused,
   } = renderer.engine.observe(() => readArguments(step, module, read));
   const failure = toFailure(refusal) ?? failures[0];
+  const ofKeywords = renderer.engine.observe(() => readKeywords(step, read));
   const keywords = new Map([
-    ...readKeywords(step, read),
+    ...ofKeywords.result,
     ...readAnsibleVariables(job, read, renderer.engine.isCompared),
   ]);
   const notify = keywords.get('notify');
@@ -307,6 +326,7 @@ function makeCall(
     inputs: listNamedInputs(renderer, scope, { step, module, args }),
     failure: failure ?? (pass.loopFailure === undefined ? findFailingFile(files) : undefined),
     missingNames: listMissingNames(job, [...excused], files),
+    missingInKeywords: listMissingNames(job, [...ofKeywords.excused], []),
     refusal,
     isCaught:
       isOn(keywords.get('ignore_errors')) !== 'no' ||

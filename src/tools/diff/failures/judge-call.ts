@@ -7,7 +7,7 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { MissingName } from '../task-changes.js';
-import { listFalseAssertions, type FailingCall } from '../tasks/failing-calls.js';
+import { listFalseAssertions, listNeededNames, type FailingCall } from '../tasks/failing-calls.js';
 import { asksFor } from './expected-names.js';
 import { findLostName } from './lost-names.js';
 
@@ -49,8 +49,9 @@ function findLost(
   sides: Both<PlaySide>,
   { call, old, host, findOldStep }: FailingCall,
 ): MissingName | undefined {
-  const names = listMissingNames(call, host).filter(
-    (name) => old?.missingNames?.includes(name) !== true,
+  const lackedBefore = new Set(old && listNeededNames(old));
+  const names = [...listMissingNames(call, host), ...listNeededNames(call)].filter(
+    (name) => !lackedBefore.has(name),
   );
   const oldStep = names.length === 0 ? undefined : findOldStep();
   if (oldStep === undefined) return undefined;

@@ -38,9 +38,18 @@ function mayFail(call: Call): boolean {
     return false;
   return (
     call.failure !== undefined ||
+    listNeededNames(call).length > 0 ||
     call.files[0]?.content.kind === 'missing' ||
     listFalseAssertions(call).length > 0
   );
+}
+
+/** The undefined variables that any part of a call needs, also one that a run may not get to, such as one of several sources. */
+export function listNeededNames({
+  missingNames = [],
+  missingInKeywords = [],
+}: Call): readonly string[] {
+  return [...missingNames, ...missingInKeywords];
 }
 
 /** The conditions of an `assert` that are known to be false, as they are written. */
