@@ -2,6 +2,7 @@
 import { greets, play, writes, type GateRow } from './gate-projects.js';
 
 const unparsed = { gate: 'fails', error: /YAML/ } as const;
+const onHurd = 'when: ansible_facts.system | d("") == "GNU"';
 const withRole = {
   'site.yml': play('', 'roles: [app],'),
   'roles/app/tasks/main.yml': `- ${greets}`,
@@ -110,6 +111,49 @@ export const fileRows: readonly GateRow[] = [
     files: { 'site.yml': play('{import_tasks: tasks/a.yml}'), '«tasks/a.yml→»': `- ${greets}` },
     gate: 'fails',
     error: /Could not find|not found/,
+  },
+  {
+    title: 'a deleted role with a condition of the run',
+    files: {
+      'site.yml': play('', `roles: [{role: app, ${onHurd}}],`),
+      '«roles/app/tasks/main.yml→»': `- ${greets}`,
+    },
+    gate: 'fails',
+    error: /'app' was not found/,
+  },
+  {
+    title: 'a deleted file that is imported under a condition of the run',
+    files: {
+      'site.yml': play(`{import_tasks: tasks/a.yml, ${onHurd}}`),
+      '«tasks/a.yml→»': `- ${greets}`,
+    },
+    gate: 'fails',
+    error: /Could not find|not found/,
+  },
+  {
+    title: 'a deleted file that is included under a condition of the run',
+    files: {
+      'site.yml': play(`{include_tasks: tasks/a.yml, ${onHurd}}`),
+      '«tasks/a.yml→»': `- ${greets}`,
+    },
+    gate: 'passes',
+  },
+  {
+    title: 'a renamed file that `tasks_from` still names',
+    files: {
+      'site.yml': play('{include_role: {name: app, tasks_from: a}}'),
+      'roles/app/tasks/«a→b».yml': `- ${greets}`,
+    },
+    gate: 'fails',
+    error: /Could not find specified file/,
+  },
+  {
+    title: 'a deleted file of variables whose absence is ignored',
+    files: {
+      'site.yml': play('{include_vars: a.yml, ignore_errors: true}'),
+      '«vars/a.yml→»': 'a: 1',
+    },
+    gate: 'passes',
   },
   {
     title: 'a deleted playbook that another still imports',

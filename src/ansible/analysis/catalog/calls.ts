@@ -25,7 +25,7 @@ import {
 } from '../host-files/task-files.js';
 import { readAnsibleVariables } from './ansible-variables.js';
 import { forComparison } from './compared-calls.js';
-import { callOf, listSections, readArguments, readModule, readKeywords } from './keywords.js';
+import { callOf, readArguments, readModule, readKeywords } from './keywords.js';
 import type { Call, Entry, Named, Refusal, SkipReason } from './model.js';
 import { listNamedInputs } from './named-files.js';
 import { findRefusedWhen, refuseSkipped, toFailure } from './refused-conditions.js';
@@ -35,6 +35,7 @@ import type { FileFailure } from '../../../inventory/expr/template-files.js';
 import {
   findFailingCondition,
   listMissingInConditions,
+  mayIgnoreFailure,
   listMissingNames,
   listSubjects,
 } from './failures.js';
@@ -328,10 +329,7 @@ function makeCall(
     missingNames: listMissingNames(job, [...excused], files),
     missingInKeywords: listMissingNames(job, [...ofKeywords.excused], []),
     refusal,
-    isCaught:
-      isOn(keywords.get('ignore_errors')) !== 'no' ||
-      listSections(step).includes('rescued') ||
-      keywords.has('failed_when'),
+    isCaught: mayIgnoreFailure({ keywords, step }) || keywords.has('failed_when'),
     notes: [...notes.keys()],
   };
   return renderer.engine.isCompared ? forComparison(renderer, job.host, pass.locals, call) : call;

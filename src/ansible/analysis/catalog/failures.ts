@@ -1,4 +1,4 @@
-/** Why the condition of a task fails, and which variables a failing task lacks. */
+/** Why the condition of a task fails, which variables a failing task lacks, and whether the host goes on. */
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { FileFailure } from '../../../inventory/expr/template-files.js';
@@ -8,6 +8,9 @@ import { parseWhen } from '../../templates/decide-condition.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { keepWrittenNames, type Renderer } from '../host-files/contents.js';
 import type { FileWrite } from '../host-files/model.js';
+import { isOn } from '../host-files/arguments.js';
+import { listSections } from './keywords.js';
+import type { Call } from './model.js';
 
 interface Job {
   readonly renderer: Renderer;
@@ -54,6 +57,11 @@ function findSyntaxError(
   const file = { name: '', text: `{{ ${condition.value} }}` };
   const result = renderer.engine.render(scope, file, 'argument');
   return 'kind' in result && result.kind === 'syntax' ? result : undefined;
+}
+
+/** Whether `ignore_errors` or a `rescue` may let the host go on after any failure of a task. */
+export function mayIgnoreFailure({ keywords, step }: Pick<Call, 'keywords' | 'step'>): boolean {
+  return isOn(keywords.get('ignore_errors')) !== 'no' || listSections(step).includes('rescued');
 }
 
 export function listSubjects(failure: FileFailure | undefined): readonly string[] {

@@ -133,7 +133,8 @@ export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] 
   return isList ? [] : [noteWrongKind(files, root, 'a list of tasks')];
 }
 
-function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] {
+/** The gap of a role that lacks the file which `tasks_from` names. */
+export function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] {
   const { files } = run.interpreter.project;
   const from = kind === 'role' ? textOf(nodeAt(use?.args, 'tasks_from')) : undefined;
   if (

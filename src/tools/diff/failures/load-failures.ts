@@ -1,7 +1,7 @@
 /** Finds the files and roles that Ansible can no longer load, because they cannot be parsed or are gone. */
 import { resolve } from 'node:path';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
-import { otherHost } from '../../../ansible/analysis/plays/steps.js';
+import { listChain, otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { listRoleUses } from '../../../ansible/analysis/role-uses.js';
 import { listNamedFiles } from '../../../ansible/playbooks/loaded-files.js';
@@ -15,6 +15,13 @@ import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import type { LoadFailure } from '../task-changes.js';
 import type { Difference } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/edits.js';
+import { mayIgnoreFailure } from '../../../ansible/analysis/catalog/failures.js';
+import { checkEntryPoint } from '../../../ansible/analysis/catalog/unknown.js';
+import { textOf } from '../../../ansible/playbooks/fields.js';
+import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
+import { findRoleFiles } from '../../../ansible/playbooks/roles.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
 
 export function listLoadFailures(
   sides: Both<PlaySide>,
@@ -102,7 +109,7 @@ function listLostParts(
 ): readonly LoadFailure[] {
   const needs = differences.flatMap(({ host, calls: { old, new: call }, switches }) => {
     if (call?.gap === undefined || old?.gap || switches || host === otherHost) return [];
-    return call.conditions.length === 0 ? { host, call, gap: call.gap } : [];
+    return stopsHost(call) ? { host, call, gap: call.gap } : [];
   });
   return [...groupedBy(needs, ({ gap }) => `${gap.kind} ${gap.name}`).values()].flatMap((group) => {
     const [{ call, gap }] = group;
@@ -121,6 +128,16 @@ function listLostParts(
   });
 }
 
+/** Ansible loads `roles` and imports before it decides their conditions. Only an include can be skipped. */
+function stopsHost(call: Call): boolean {
+  const { step, conditions } = call;
+  if (step.task?.action === 'include_vars' && mayIgnoreFailure(call)) return false;
+  return (
+    conditions.length === 0 ||
+    !listChain(step).some(({ task }) => task?.action.startsWith('include'))
+  );
+}
+
 /** A new role may only not be installed, and a new file of variables may be kept out of Git. */
 function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
   const old = sides.old.plays().project;
@@ -132,7 +149,19 @@ function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
       findRequirements(sides.new.plays().project, gap) === undefined
     );
   if (gap.kind !== 'missing-file') return false;
+  if (checkEntryPoint(step).length > 0)
+    return !isTemplated(gap.name) && !lacksEntryPoint(old, step.use?.role.name, gap.name);
   if (step.task?.action.endsWith('_tasks') === true)
     return !listMissing(old).some(({ name }) => name === gap.name);
   return listNamedFiles(old).some(({ text, paths }) => text === gap.name && paths.length > 0);
+}
+
+/** Whether a project names a file in `tasks_from` that the role does not have. */
+function lacksEntryPoint(project: Project, roleName: string | undefined, file: string): boolean {
+  return listRoleUses(project).some(
+    ({ role, args }) =>
+      role.name === roleName &&
+      textOf(nodeAt(args, 'tasks_from')) === file &&
+      findRoleFiles(project.files, role, 'tasks', args).length === 0,
+  );
 }

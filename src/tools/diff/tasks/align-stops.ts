@@ -26,6 +26,7 @@ import type { SideKey } from '../model.js';
 import { pairBy } from '../plays/pair-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
+import { checkEntryPoint } from '../../../ansible/analysis/catalog/unknown.js';
 
 /** A stop on both sides, or on one. */
 export type Row = Both<Stop | undefined>;
@@ -60,6 +61,7 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
           parent && keyOf(parent),
           memo(places, place, identify),
           sections,
+          checkEntryPoint(step).length,
           countEarlierTwins(step),
           listWritten(step).map(ofNode),
         ].join(' '),
