@@ -79,7 +79,7 @@ function parse(text: string): ParsedTemplate {
   return {
     ...traits,
     obstacle: isInvalid
-      ? { kind: 'error', message: `the template is invalid: ${message}` }
+      ? { kind: 'error', message: `the template is invalid: ${message}`, isSyntaxError: true }
       : { kind: kind === 'limit' ? kind : 'unsupported', message, subject: unknownPlugin?.name },
   };
 }

@@ -74,6 +74,8 @@ export interface Obstacle {
   readonly subject?: string | undefined;
   /** True if what is undefined may be set in a file that was not read. */
   readonly mayBeUnread?: true;
+  /** True if Jinja cannot parse the template. */
+  readonly isSyntaxError?: boolean;
 }
 
 /** The result of one template. */

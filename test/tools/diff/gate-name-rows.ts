@@ -225,6 +225,31 @@ export const nameRows: readonly GateRow[] = [
     gate: 'fails',
     error: /Assertion failed/,
   },
+  ...Object.entries({ 'an argument': reads, 'a template': writes }).map(
+    ([reader, task]): GateRow => ({
+      title: `broken Jinja in a variable that ${reader} reads`,
+      files: {
+        'site.yml': play(task),
+        'app.j2': '{{ depot }}',
+        'group_vars/all.yml': 'depot: "{{ 1 }«}→»"',
+      },
+      gate: 'fails',
+      error: /unexpected '\}'/,
+    }),
+  ),
+  {
+    title: 'a fact whose text only looks like broken Jinja',
+    files: {
+      'site.yml': play(`{set_fact: {depot: "«x→{% raw %}{{ .Name }}{% endraw %}»"}}, ${reads}`),
+    },
+    gate: 'passes',
+  },
+  {
+    title: 'a new name in a task with `failed_when`',
+    files: { 'site.yml': play('{command: "echo «x→{{ depot }}»", failed_when: false}') },
+    ...undefinedName,
+    missing: {},
+  },
   {
     title: 'a typo in a condition',
     files: { 'site.yml': play('{debug: {}, when: «true→depot == 1»}') },

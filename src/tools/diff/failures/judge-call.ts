@@ -7,9 +7,15 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { MissingName } from '../task-changes.js';
-import { listFalseAssertions, listNeededNames, type FailingCall } from '../tasks/failing-calls.js';
+import {
+  listFalseAssertions,
+  listNeededNames,
+  readsInvalidTemplate,
+  type FailingCall,
+} from '../tasks/failing-calls.js';
 import { asksFor } from './expected-names.js';
 import { findLostName } from './lost-names.js';
+import { mayIgnoreFailure } from '../../../ansible/analysis/catalog/failures.js';
 
 export interface Failure {
   readonly reason: string;
@@ -26,7 +32,7 @@ export function judgeCall(sides: Both<PlaySide>, failing: FailingCall): Failure 
       missingName: lost,
       isNewFailure: true,
     };
-  const reason = call.failure ?? findMissingSource(failing) ?? findBrokenAssertion(failing);
+  const reason = explainFailure(call) ?? findMissingSource(failing) ?? findBrokenAssertion(failing);
   if (reason === undefined) return undefined;
   const names = listMissingNames(call, host).map((name) => ({
     name,
@@ -37,12 +43,24 @@ export function judgeCall(sides: Both<PlaySide>, failing: FailingCall): Failure 
     unasked.find(({ name }) => old?.missingNames?.includes(name) !== true) ??
     unasked[0] ??
     names[0];
-  const isCertain = call.conditions.length === 0 && !call.isCaught;
   return {
     reason,
     missingName,
-    isNewFailure: isCertain && missingName?.isExpected !== true && !hasFailed(sides.old, old),
+    isNewFailure: stopsHost(call) && missingName?.isExpected !== true && !hasFailed(sides.old, old),
   };
+}
+
+function explainFailure(call: Call): string | undefined {
+  if (call.failure !== undefined) return call.failure;
+  return readsInvalidTemplate(call)
+    ? 'it reads a variable whose value Jinja cannot parse'
+    : undefined;
+}
+
+/** Whether a failing call certainly stops its host. `failed_when` only judges a result, so it cannot excuse an argument. */
+function stopsHost(call: Call): boolean {
+  const hasResult = call.failure === undefined || call.files.length > 0;
+  return call.conditions.length === 0 && !(hasResult ? call.isCaught : mayIgnoreFailure(call));
 }
 
 function findLost(
@@ -70,7 +88,7 @@ function listMissingNames(call: Call, host: string): readonly string[] {
 
 /** A call that only lacked what the run gives has worked. */
 function hasFailed(side: PlaySide, call: Call | undefined): boolean {
-  if (call?.failure === undefined || call.isCaught || call.conditions.length > 0) return false;
+  if (call === undefined || explainFailure(call) === undefined || !stopsHost(call)) return false;
   const { missingNames = [], step } = call;
   return missingNames.length === 0 || missingNames.some((name) => !asksFor(side, step.run, name));
 }

@@ -4,6 +4,9 @@ import { getsTo, otherHost, type Step } from '../../../ansible/analysis/plays/st
 import type { Row } from './align-stops.js';
 import type { CallComparer, CallPair } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import { listLeaves } from '../../../ansible/analysis/host-files/arguments.js';
+import { obstacleOf } from '../../../ansible/templates/obstacles.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 
 export interface FailingCall {
   readonly host: string;
@@ -39,6 +42,7 @@ function mayFail(call: Call): boolean {
   return (
     call.failure !== undefined ||
     listNeededNames(call).length > 0 ||
+    readsInvalidTemplate(call) ||
     call.files[0]?.content.kind === 'missing' ||
     listFalseAssertions(call).length > 0
   );
@@ -51,6 +55,15 @@ export function listNeededNames({
 }: Call): readonly string[] {
   return [...missingNames, ...missingInKeywords];
 }
+
+/** Whether an argument or the only file of a call needs a variable whose value Jinja cannot parse, such as `"{{ port }"`. */
+export const readsInvalidTemplate = oncePerObject(({ args, files }: Call): boolean => {
+  const content = files.length === 1 ? files[0]?.content : undefined;
+  const ofFile = content?.kind === 'text' ? content.segments : [];
+  return [...[...args.values()].flatMap(listLeaves), ofFile].some((segments) =>
+    segments.some((part) => part.kind === 'hole' && obstacleOf(part.unknown).isSyntaxError),
+  );
+});
 
 /** The conditions of an `assert` that are known to be false, as they are written. */
 export function listFalseAssertions({ checks }: Call): readonly string[] {
