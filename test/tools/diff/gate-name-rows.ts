@@ -327,6 +327,26 @@ export const nameRows: readonly GateRow[] = [
     wasBroken: true,
   },
   {
+    title: 'one more task with a name that the playbook lacked before',
+    files: { 'site.yml': play(`${reads}, «→${writes}»`), 'app.j2': '{{ depot }}' },
+    ...undefinedName,
+    gate: 'passes',
+    wasBroken: true,
+    worksWith: expected.worksWith,
+  },
+  {
+    title: 'a new task with a name that others read with a default',
+    files: { 'site.yml': play(`{debug: {msg: "{{ depot | d(1) }}"}}, «→${reads}»`) },
+    ...undefinedName,
+  },
+  {
+    title: 'a syntax error in a template that lacked a name before',
+    files: { 'site.yml': play(writes), 'app.j2': '{{ depot }}«→{% if %}»' },
+    gate: 'fails',
+    error: /Expected an expression/,
+    wasBroken: true,
+  },
+  {
     title: 'a template whose failure is ignored',
     files: {
       'site.yml': play(`{block: [${writes}], ignore_errors: true}`),

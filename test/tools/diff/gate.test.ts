@@ -58,6 +58,19 @@ describe('diff --fail-on failure, with Git', () => {
   const harmless = { 'prod/inventory.yaml': inventory('depot: b') };
   const breaking = { ...harmless, 'stage/inventory.yaml': inventory('') };
 
+  for (const [vars, gate] of [
+    ['', 'passes'],
+    ['depot: a', 'fails'],
+  ] as const)
+    it(`${gate} for a new host without a name that the others ${vars ? 'have' : 'lack too'}`, async () => {
+      const run = await diffWorkingTree(
+        { 'site.yml': site, 'inventory.yaml': inventory(vars) },
+        { 'inventory.yaml': inventory(vars).replace(']', ', {name: web2}]') },
+        [...flags, '--json'],
+      );
+      expect(parse(run).gate).to.equal(gate);
+    });
+
   it('fails if one of several inventories does', async () => {
     const { gate, inventories } = parse(
       await diffWorkingTree(project, breaking, ['-r', ...flags, '--json']),

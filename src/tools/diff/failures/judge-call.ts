@@ -46,7 +46,12 @@ export function judgeCall(sides: Both<PlaySide>, failing: FailingCall): Failure 
   return {
     reason,
     missingName,
-    isNewFailure: stopsHost(call) && missingName?.isExpected !== true && !hasFailed(sides.old, old),
+    isNewFailure:
+      stopsHost(call) &&
+      missingName?.isExpected !== true &&
+      !hasFailed(sides.old, failing) &&
+      !lackedNamesBefore(failing, unasked) &&
+      !failedOnAllHosts(failing),
   };
 }
 
@@ -86,11 +91,53 @@ function listMissingNames(call: Call, host: string): readonly string[] {
   return [...(call.unset ?? [])].filter((name) => assertions.some((text) => hasWord(text, name)));
 }
 
-/** A call that only lacked what the run gives has worked. */
-function hasFailed(side: PlaySide, call: Call | undefined): boolean {
-  if (call === undefined || explainFailure(call) === undefined || !stopsHost(call)) return false;
-  const { missingNames = [], step } = call;
-  return missingNames.length === 0 || missingNames.some((name) => !asksFor(side, step.run, name));
+/** Whether the counterpart has failed too. One that only lacked names may have worked with `-e`, so it excuses only a lack of names. */
+function hasFailed(side: PlaySide, { call, old }: FailingCall): boolean {
+  if (old === undefined || explainFailure(old) === undefined || !stopsHost(old)) return false;
+  const { missingNames = [], step } = old;
+  if (missingNames.length === 0) return true;
+  const lacksNames = (call.missingNames ?? []).length > 0;
+  return lacksNames && missingNames.some((name) => !asksFor(side, step.run, name));
+}
+
+/** Whether the playbook could not run on the host without these names before, as when one more task reads a value of `-e`. */
+function lackedNamesBefore(
+  { host, oldCalls }: FailingCall,
+  names: readonly MissingName[],
+): boolean {
+  return (
+    names.length > 0 &&
+    names.every(({ name }) =>
+      oldCalls
+        .listMentioning(host, name)
+        .some(
+          (old) => old.failure !== undefined && stopsHost(old) && old.missingNames?.includes(name),
+        ),
+    )
+  );
+}
+
+/** Whether a host or an item joins a task that has failed in the same way wherever it ran. */
+function failedOnAllHosts({ call, old, oldStop, oldCalls }: FailingCall): boolean {
+  if (old !== undefined || oldStop === undefined) return false;
+  return listCommonFaults(oldCalls.listByHost(oldStop)).has(keyOfFault(call));
+}
+
+const listCommonFaults = oncePerObject(
+  (byHost: readonly (readonly Call[])[]): ReadonlySet<string> => {
+    const [first = [], ...others] = byHost.map(
+      (calls) => new Set(calls.filter(stopsHost).map(keyOfFault)),
+    );
+    return new Set([...first].filter((key) => others.every((keys) => keys.has(key))));
+  },
+);
+
+/** Equal for calls that fail alike. */
+function keyOfFault(call: Call): string {
+  const { missingNames = [], files } = call;
+  if (missingNames.length > 0) return missingNames.join();
+  const content = files[0]?.content;
+  return content?.kind === 'missing' ? content.message : (explainFailure(call) ?? '');
 }
 
 /** A build or an earlier task may create the source of a new `copy`. */

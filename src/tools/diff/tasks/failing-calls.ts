@@ -7,6 +7,8 @@ import type { PlaybookPair } from './pair-playbooks.js';
 import { listLeaves } from '../../../ansible/analysis/host-files/arguments.js';
 import { obstacleOf } from '../../../ansible/templates/obstacles.js';
 import { oncePerObject } from '../../../base/data/memo.js';
+import type { Stop } from '../../../ansible/analysis/catalog/stops.js';
+import { openOldCalls, type OldCalls } from './old-calls.js';
 
 export interface FailingCall {
   readonly host: string;
@@ -15,9 +17,12 @@ export interface FailingCall {
   readonly old: Call | undefined;
   /** The same task on the old side, or else the nearest earlier step that the host got to there. */
   readonly findOldStep: () => Step | undefined;
+  /** Its task on the old side, unless that is edited. */
+  readonly oldStop: Stop | undefined;
+  readonly oldCalls: OldCalls;
 }
 
-interface ComparedPlaybook extends Pick<PlaybookPair, 'catalogs'> {
+interface ComparedPlaybook extends PlaybookPair {
   readonly rows: readonly Row[];
   readonly comparer: CallComparer;
 }
@@ -33,7 +38,14 @@ export function findFailingCall(
   // A call whose `when` or loop fails can look like one that works.
   if (old && old.failingCode === call.failingCode && playbook.comparer.isSame({ old, new: call }))
     return undefined;
-  return { host, call, old, findOldStep: () => old?.step ?? findStepBefore(playbook, row, host) };
+  return {
+    host,
+    call,
+    old,
+    findOldStep: () => old?.step ?? findStepBefore(playbook, row, host),
+    oldStop: playbook.rows[row]?.old,
+    oldCalls: openOldCalls(playbook),
+  };
 }
 
 function mayFail(call: Call): boolean {
