@@ -167,4 +167,26 @@ export const fileRows: readonly GateRow[] = [
     gate: 'passes',
     error: /'acme.app' was not found/,
   },
+  {
+    title: 'a deleted file that `include_vars` still names',
+    files: { 'site.yml': play('{include_vars: a.yml}'), '«vars/a.yml→»': 'a: 1' },
+    gate: 'fails',
+    error: /Could not find/,
+  },
+  {
+    title: 'a syntax error in a template that lacked a name before',
+    files: { 'site.yml': play(writes), 'app.j2': '{{ depot }}«→{% if %}»' },
+    gate: 'fails',
+    error: /Expected an expression/,
+    wasBroken: true,
+  },
+  {
+    title: 'a template whose failure is ignored',
+    files: {
+      'site.yml': play(`{block: [${writes}], ignore_errors: true}`),
+      'app.j2': '«x→{{ depot }}»',
+    },
+    gate: 'passes',
+    missing: {},
+  },
 ];

@@ -263,12 +263,6 @@ export const nameRows: readonly GateRow[] = [
     error: /Mandatory/,
   },
   {
-    title: 'a deleted file that `include_vars` still names',
-    files: { 'site.yml': play('{include_vars: a.yml}'), '«vars/a.yml→»': 'a: 1' },
-    gate: 'fails',
-    error: /Could not find/,
-  },
-  {
     title: 'a new name that nothing asks for',
     files: { 'site.yml': play(`«${greets}→${reads}»`) },
     ...undefinedName,
@@ -338,22 +332,6 @@ export const nameRows: readonly GateRow[] = [
     title: 'a new task with a name that others read with a default',
     files: { 'site.yml': play(`{debug: {msg: "{{ depot | d(1) }}"}}, «→${reads}»`) },
     ...undefinedName,
-  },
-  {
-    title: 'a syntax error in a template that lacked a name before',
-    files: { 'site.yml': play(writes), 'app.j2': '{{ depot }}«→{% if %}»' },
-    gate: 'fails',
-    error: /Expected an expression/,
-    wasBroken: true,
-  },
-  {
-    title: 'a template whose failure is ignored',
-    files: {
-      'site.yml': play(`{block: [${writes}], ignore_errors: true}`),
-      'app.j2': '«x→{{ depot }}»',
-    },
-    gate: 'passes',
-    missing: {},
   },
   {
     title: 'a template that fails only if a run decides so',

@@ -226,11 +226,12 @@ function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly
     failingCode: findFailingCode(early, open, items),
     missingNames: listMissingNames(job, listSubjects(cause), []),
   };
-  const inLoopAndWhen = renderer.engine.isCompared
-    ? [...listSubjects(items.failure), ...listMissingInConditions(job, scope, open)]
-    : [];
+  const inLoopAndWhen = [
+    ...listSubjects(items.failure),
+    ...listMissingInConditions(job, scope, open),
+  ];
   const missingInKeywords = [
-    ...(call.missingInKeywords ?? []),
+    ...call.missingInKeywords,
     ...listMissingNames(job, inLoopAndWhen, []),
   ];
   return [
@@ -363,6 +364,7 @@ export function madeUpCall(named: Named, fields: Partial<Call>): Call {
     files: [],
     inputs: [],
     notes: [],
+    missingInKeywords: [],
     used: new Set<string>(),
   };
   return { ...named, ...empty, kind: 'call', failure: undefined, isCaught: false, ...fields };

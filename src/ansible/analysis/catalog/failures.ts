@@ -32,13 +32,13 @@ export function findFailingCondition(
   return 'kind' in result && result.kind === 'undefined' ? { ...result, place } : undefined;
 }
 
-/** The undefined names on which the open conditions of a task fail, if a run gets to them. */
+/** In a comparison: the undefined names on which the open conditions of a task fail, if a run gets to them. */
 export function listMissingInConditions(
   { renderer, step }: Job,
   scope: TemplateScope,
   open: readonly Doubt[],
 ): readonly string[] {
-  if (renderer.scopes.unsetAt(step).size === 0) return [];
+  if (!renderer.engine.isCompared || renderer.scopes.unsetAt(step).size === 0) return [];
   return open.flatMap(({ when }) => {
     const expression = when?.step === step ? parseWhen(when.node) : undefined;
     const result = expression && renderer.engine.capture(scope, expression);

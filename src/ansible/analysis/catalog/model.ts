@@ -49,7 +49,7 @@ export interface Call extends Named {
   /** The variables for whose lack it fails. */
   readonly missingNames?: readonly string[] | undefined;
   /** The undefined variables that its keywords, loop and open conditions need. It fails for them only if a run gets that far. */
-  readonly missingInKeywords?: readonly string[] | undefined;
+  readonly missingInKeywords: readonly string[];
   /** The condition or the loop that fails, as it is written. An argument that fails has its code in a hole. */
   readonly failingCode?: string | undefined;
   /** Set if one of its conditions gives no boolean. */

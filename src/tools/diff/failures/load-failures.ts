@@ -149,15 +149,19 @@ function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
       findRequirements(sides.new.plays().project, gap) === undefined
     );
   if (gap.kind !== 'missing-file') return false;
-  if (checkEntryPoint(step).length > 0)
-    return !isTemplated(gap.name) && !lacksEntryPoint(old, step.use?.role.name, gap.name);
+  if (step.use && checkEntryPoint(step).length > 0) {
+    const { name, path } = step.use.role;
+    // Another version of an installed role may have the file.
+    const isInGit = sides.new.plays().project.files.isOwn(path) && !sides.new.isInstalled(path);
+    return isInGit && !isTemplated(gap.name) && !lacksEntryPoint(old, name, gap.name);
+  }
   if (step.task?.action.endsWith('_tasks') === true)
     return !listMissing(old).some(({ name }) => name === gap.name);
   return listNamedFiles(old).some(({ text, paths }) => text === gap.name && paths.length > 0);
 }
 
 /** Whether a project names a file in `tasks_from` that the role does not have. */
-function lacksEntryPoint(project: Project, roleName: string | undefined, file: string): boolean {
+function lacksEntryPoint(project: Project, roleName: string, file: string): boolean {
   return listRoleUses(project).some(
     ({ role, args }) =>
       role.name === roleName &&

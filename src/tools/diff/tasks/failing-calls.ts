@@ -61,10 +61,7 @@ function mayFail(call: Call): boolean {
 }
 
 /** The undefined variables that any part of a call needs, also one that a run may not get to, such as one of several sources. */
-export function listNeededNames({
-  missingNames = [],
-  missingInKeywords = [],
-}: Call): readonly string[] {
+export function listNeededNames({ missingNames = [], missingInKeywords }: Call): readonly string[] {
   return [...missingNames, ...missingInKeywords];
 }
 
