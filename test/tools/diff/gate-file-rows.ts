@@ -2,6 +2,7 @@
 import { greets, play, writes, type GateRow } from './gate-projects.js';
 
 const unparsed = { gate: 'fails', error: /YAML/ } as const;
+const onHurd = 'when: ansible_facts.system | d("") == "GNU"';
 const withRole = {
   'site.yml': play('', 'roles: [app],'),
   'roles/app/tasks/main.yml': `- ${greets}`,
@@ -112,6 +113,49 @@ export const fileRows: readonly GateRow[] = [
     error: /Could not find|not found/,
   },
   {
+    title: 'a deleted role with a condition of the run',
+    files: {
+      'site.yml': play('', `roles: [{role: app, ${onHurd}}],`),
+      '«roles/app/tasks/main.yml→»': `- ${greets}`,
+    },
+    gate: 'fails',
+    error: /'app' was not found/,
+  },
+  {
+    title: 'a deleted file that is imported under a condition of the run',
+    files: {
+      'site.yml': play(`{import_tasks: tasks/a.yml, ${onHurd}}`),
+      '«tasks/a.yml→»': `- ${greets}`,
+    },
+    gate: 'fails',
+    error: /Could not find|not found/,
+  },
+  {
+    title: 'a deleted file that is included under a condition of the run',
+    files: {
+      'site.yml': play(`{include_tasks: tasks/a.yml, ${onHurd}}`),
+      '«tasks/a.yml→»': `- ${greets}`,
+    },
+    gate: 'passes',
+  },
+  {
+    title: 'a renamed file that `tasks_from` still names',
+    files: {
+      'site.yml': play('{include_role: {name: app, tasks_from: a}}'),
+      'roles/app/tasks/«a→b».yml': `- ${greets}`,
+    },
+    gate: 'fails',
+    error: /Could not find specified file/,
+  },
+  {
+    title: 'a deleted file of variables whose absence is ignored',
+    files: {
+      'site.yml': play('{include_vars: a.yml, ignore_errors: true}'),
+      '«vars/a.yml→»': 'a: 1',
+    },
+    gate: 'passes',
+  },
+  {
     title: 'a deleted playbook that another still imports',
     files: { 'site.yml': `- import_playbook: a.yml`, '«a.yml→»': play(greets) },
     gate: 'fails',
@@ -122,5 +166,27 @@ export const fileRows: readonly GateRow[] = [
     files: { 'site.yml': play(greets, '«→roles: [acme.app],»') },
     gate: 'passes',
     error: /'acme.app' was not found/,
+  },
+  {
+    title: 'a deleted file that `include_vars` still names',
+    files: { 'site.yml': play('{include_vars: a.yml}'), '«vars/a.yml→»': 'a: 1' },
+    gate: 'fails',
+    error: /Could not find/,
+  },
+  {
+    title: 'a syntax error in a template that lacked a name before',
+    files: { 'site.yml': play(writes), 'app.j2': '{{ depot }}«→{% if %}»' },
+    gate: 'fails',
+    error: /Expected an expression/,
+    wasBroken: true,
+  },
+  {
+    title: 'a template whose failure is ignored',
+    files: {
+      'site.yml': play(`{block: [${writes}], ignore_errors: true}`),
+      'app.j2': '«x→{{ depot }}»',
+    },
+    gate: 'passes',
+    missing: {},
   },
 ];

@@ -3,6 +3,7 @@ import { greets, inventory, play, writes, type GateRow } from './gate-projects.j
 
 const reads = '{debug: {msg: "to {{ depot }}"}}';
 const asserts = '{assert: {that: depot is defined}}';
+const registers = '{debug: {}, register: last}';
 const removed = { 'group_vars/all.yml': 'other: 1\n«depot: north→»' };
 const undefinedName = { gate: 'fails', error: /'depot' is undefined/ } as const;
 const lost = { ...undefinedName, missing: { wasAt: 'group_vars/all.yml:2' } };
@@ -163,6 +164,39 @@ export const nameRows: readonly GateRow[] = [
     },
     ...lost,
   },
+  ...[
+    'delegate_to: "{{ depot }}"',
+    'become_user: "{{ depot }}"',
+    'environment: {DEPOT: "{{ depot }}"}',
+    'when: [not last.changed, depot == "north"]',
+    'when: not last.changed, loop: "{{ depot | list }}"',
+  ].map((keywords) => ({
+    title: `a lost name in \`${keywords}\``,
+    files: { ...removed, 'site.yml': play(`${registers}, {debug: {}, ${keywords}}`) },
+    ...lost,
+  })),
+  {
+    title: 'a lost name in one of the templates among which a run chooses',
+    files: {
+      ...removed,
+      'site.yml': play(
+        `${registers}, {template: {src: "{{ 'a.j2' if last.changed else 'b.j2' }}", dest: ./x}}`,
+      ),
+      'a.j2': 'x',
+      'b.j2': '{{ depot }}',
+    },
+    ...lost,
+  },
+  {
+    title: 'a lost name in keywords that have a default for it',
+    files: {
+      ...removed,
+      'site.yml': play(
+        `${registers}, {debug: {}, become_user: "{{ depot | d('a') }}", when: [not last.changed, depot | d('a') != 'b']}`,
+      ),
+    },
+    gate: 'passes',
+  },
   {
     title: 'a lost name that a new task asks for',
     files: { ...removed, 'site.yml': play(`«→${asserts}, ${reads}»`) },
@@ -191,6 +225,31 @@ export const nameRows: readonly GateRow[] = [
     gate: 'fails',
     error: /Assertion failed/,
   },
+  ...Object.entries({ 'an argument': reads, 'a template': writes }).map(
+    ([reader, task]): GateRow => ({
+      title: `broken Jinja in a variable that ${reader} reads`,
+      files: {
+        'site.yml': play(task),
+        'app.j2': '{{ depot }}',
+        'group_vars/all.yml': 'depot: "{{ 1 }«}→»"',
+      },
+      gate: 'fails',
+      error: /unexpected '\}'/,
+    }),
+  ),
+  {
+    title: 'a fact whose text only looks like broken Jinja',
+    files: {
+      'site.yml': play(`{set_fact: {depot: "«x→{% raw %}{{ .Name }}{% endraw %}»"}}, ${reads}`),
+    },
+    gate: 'passes',
+  },
+  {
+    title: 'a new name in a task with `failed_when`',
+    files: { 'site.yml': play('{command: "echo «x→{{ depot }}»", failed_when: false}') },
+    ...undefinedName,
+    missing: {},
+  },
   {
     title: 'a typo in a condition',
     files: { 'site.yml': play('{debug: {}, when: «true→depot == 1»}') },
@@ -202,12 +261,6 @@ export const nameRows: readonly GateRow[] = [
     files: { 'site.yml': play(writes), 'app.j2': '«x→{{ depot | mandatory }}»' },
     ...expected,
     error: /Mandatory/,
-  },
-  {
-    title: 'a deleted file that `include_vars` still names',
-    files: { 'site.yml': play('{include_vars: a.yml}'), '«vars/a.yml→»': 'a: 1' },
-    gate: 'fails',
-    error: /Could not find/,
   },
   {
     title: 'a new name that nothing asks for',
@@ -268,13 +321,17 @@ export const nameRows: readonly GateRow[] = [
     wasBroken: true,
   },
   {
-    title: 'a template whose failure is ignored',
-    files: {
-      'site.yml': play(`{block: [${writes}], ignore_errors: true}`),
-      'app.j2': '«x→{{ depot }}»',
-    },
+    title: 'one more task with a name that the playbook lacked before',
+    files: { 'site.yml': play(`${reads}, «→${writes}»`), 'app.j2': '{{ depot }}' },
+    ...undefinedName,
     gate: 'passes',
-    missing: {},
+    wasBroken: true,
+    worksWith: expected.worksWith,
+  },
+  {
+    title: 'a new task with a name that others read with a default',
+    files: { 'site.yml': play(`{debug: {msg: "{{ depot | d(1) }}"}}, «→${reads}»`) },
+    ...undefinedName,
   },
   {
     title: 'a template that fails only if a run decides so',

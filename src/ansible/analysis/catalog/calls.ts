@@ -25,14 +25,20 @@ import {
 } from '../host-files/task-files.js';
 import { readAnsibleVariables } from './ansible-variables.js';
 import { forComparison } from './compared-calls.js';
-import { callOf, listSections, readArguments, readModule, readKeywords } from './keywords.js';
+import { callOf, readArguments, readModule, readKeywords } from './keywords.js';
 import type { Call, Entry, Named, Refusal, SkipReason } from './model.js';
 import { listNamedInputs } from './named-files.js';
 import { findRefusedWhen, refuseSkipped, toFailure } from './refused-conditions.js';
 import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
 import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
 import type { FileFailure } from '../../../inventory/expr/template-files.js';
-import { findFailingCondition, listMissingNames, listSubjects } from './failures.js';
+import {
+  findFailingCondition,
+  listMissingInConditions,
+  mayIgnoreFailure,
+  listMissingNames,
+  listSubjects,
+} from './failures.js';
 
 export interface CallOptions {
   /** Only these files are rendered. */
@@ -220,8 +226,22 @@ function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly
     failingCode: findFailingCode(early, open, items),
     missingNames: listMissingNames(job, listSubjects(cause), []),
   };
+  const inLoopAndWhen = [
+    ...listSubjects(items.failure),
+    ...listMissingInConditions(job, scope, open),
+  ];
+  const missingInKeywords = [
+    ...call.missingInKeywords,
+    ...listMissingNames(job, inLoopAndWhen, []),
+  ];
   return [
-    { ...call, failure, ...(isCertain && certain), notes: [...notes, ...call.notes] },
+    {
+      ...call,
+      failure,
+      missingInKeywords,
+      ...(isCertain && certain),
+      notes: [...notes, ...call.notes],
+    },
     ...listUnrendered(call),
   ];
 }
@@ -272,8 +292,9 @@ function makeCall(
     excused,
   } = renderer.engine.observe(() => readArguments(step, module, read));
   const failure = toFailure(refusal) ?? failures[0];
+  const ofKeywords = renderer.engine.observe(() => readKeywords(step, read));
   const keywords = new Map([
-    ...readKeywords(step, read),
+    ...ofKeywords.result,
     ...readAnsibleVariables(job, read, renderer.engine.isCompared),
   ]);
   const notify = keywords.get('notify');
@@ -307,11 +328,9 @@ function makeCall(
     inputs: listNamedInputs(renderer, scope, { step, module, args }),
     failure: failure ?? (pass.loopFailure === undefined ? findFailingFile(files) : undefined),
     missingNames: listMissingNames(job, [...excused], files),
+    missingInKeywords: listMissingNames(job, [...ofKeywords.excused], []),
     refusal,
-    isCaught:
-      isOn(keywords.get('ignore_errors')) !== 'no' ||
-      listSections(step).includes('rescued') ||
-      keywords.has('failed_when'),
+    isCaught: mayIgnoreFailure({ keywords, step }) || keywords.has('failed_when'),
     notes: [...notes.keys()],
   };
   return renderer.engine.isCompared ? forComparison(renderer, job.host, pass.locals, call) : call;
@@ -345,6 +364,7 @@ export function madeUpCall(named: Named, fields: Partial<Call>): Call {
     files: [],
     inputs: [],
     notes: [],
+    missingInKeywords: [],
     used: new Set<string>(),
   };
   return { ...named, ...empty, kind: 'call', failure: undefined, isCaught: false, ...fields };

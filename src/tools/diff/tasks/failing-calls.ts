@@ -4,6 +4,11 @@ import { getsTo, otherHost, type Step } from '../../../ansible/analysis/plays/st
 import type { Row } from './align-stops.js';
 import type { CallComparer, CallPair } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import { listLeaves } from '../../../ansible/analysis/host-files/arguments.js';
+import { obstacleOf } from '../../../ansible/templates/obstacles.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { Stop } from '../../../ansible/analysis/catalog/stops.js';
+import { openOldCalls, type OldCalls } from './old-calls.js';
 
 export interface FailingCall {
   readonly host: string;
@@ -12,9 +17,12 @@ export interface FailingCall {
   readonly old: Call | undefined;
   /** The same task on the old side, or else the nearest earlier step that the host got to there. */
   readonly findOldStep: () => Step | undefined;
+  /** Its task on the old side, unless that is edited. */
+  readonly oldStop: Stop | undefined;
+  readonly oldCalls: OldCalls;
 }
 
-interface ComparedPlaybook extends Pick<PlaybookPair, 'catalogs'> {
+interface ComparedPlaybook extends PlaybookPair {
   readonly rows: readonly Row[];
   readonly comparer: CallComparer;
 }
@@ -30,7 +38,14 @@ export function findFailingCall(
   // A call whose `when` or loop fails can look like one that works.
   if (old && old.failingCode === call.failingCode && playbook.comparer.isSame({ old, new: call }))
     return undefined;
-  return { host, call, old, findOldStep: () => old?.step ?? findStepBefore(playbook, row, host) };
+  return {
+    host,
+    call,
+    old,
+    findOldStep: () => old?.step ?? findStepBefore(playbook, row, host),
+    oldStop: playbook.rows[row]?.old,
+    oldCalls: openOldCalls(playbook),
+  };
 }
 
 function mayFail(call: Call): boolean {
@@ -38,10 +53,26 @@ function mayFail(call: Call): boolean {
     return false;
   return (
     call.failure !== undefined ||
+    listNeededNames(call).length > 0 ||
+    readsInvalidTemplate(call) ||
     call.files[0]?.content.kind === 'missing' ||
     listFalseAssertions(call).length > 0
   );
 }
+
+/** The undefined variables that any part of a call needs, also one that a run may not get to, such as one of several sources. */
+export function listNeededNames({ missingNames = [], missingInKeywords }: Call): readonly string[] {
+  return [...missingNames, ...missingInKeywords];
+}
+
+/** Whether an argument or the only file of a call needs a variable whose value Jinja cannot parse, such as `"{{ port }"`. */
+export const readsInvalidTemplate = oncePerObject(({ args, files }: Call): boolean => {
+  const content = files.length === 1 ? files[0]?.content : undefined;
+  const ofFile = content?.kind === 'text' ? content.segments : [];
+  return [...[...args.values()].flatMap(listLeaves), ofFile].some((segments) =>
+    segments.some((part) => part.kind === 'hole' && obstacleOf(part.unknown).isSyntaxError),
+  );
+});
 
 /** The conditions of an `assert` that are known to be false, as they are written. */
 export function listFalseAssertions({ checks }: Call): readonly string[] {
@@ -50,7 +81,7 @@ export function listFalseAssertions({ checks }: Call): readonly string[] {
   );
 }
 
-/** It stays within the play and the role of the row, since others have other variables. */
+/** The old step of a row, or else the old start of its role or play. Other roles and plays have other variables. */
 function findStepBefore(
   { rows, catalogs }: ComparedPlaybook,
   row: number,
