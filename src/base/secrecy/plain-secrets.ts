@@ -37,12 +37,17 @@ export function canBeSecret(node: InspectedValue, key = ''): boolean {
   const { kind, value } = node;
   if (kind === 'int' || kind === 'float') return true;
   if ((kind !== 'string' && kind !== 'unsafe') || typeof value !== 'string') return false;
-  if (value === '' || (kind === 'string' && /\{[{%]/.test(value))) return false;
+  if (value === '' || (kind === 'string' && isMeantAsTemplate(value))) return false;
   if (key.startsWith('ansible_') && classifyName(key) === 'secret') return true;
   if (isSetting(key, value)) return false;
   if (key.endsWith('_pass') && key.includes('proxy') && upstreamAddress.test(value)) return false;
   if (/^https?:/.test(value)) return classifyName(key) === 'vaulted';
   return !/^(?:[~/]|\.\.?\/)/.test(value) || isBase64(value);
+}
+
+/** A random password such as `a{%Zq9` opens a tag by chance, and never closes it. */
+function isMeantAsTemplate(text: string): boolean {
+  return /\{[{%]/.test(text) && /^\{[{%]|[}%]\}|\s/.test(text);
 }
 
 /** A `proxy_pass` is either the password for a proxy, or where a web server sends requests. */
