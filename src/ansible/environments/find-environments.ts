@@ -88,10 +88,21 @@ function createStartTest(
 /** The files with hosts and a name such as `hosts` or `static_inventories/a.yml`, wherever they lie. They serve only as hints. */
 export function listUnusualInventories(files: Files, root: string): readonly string[] {
   const skipsFolder = (folder: string): boolean => isForeign(files, root, join(folder, 'any'));
-  return files.walk([root], { maxEntries: 50_000, skipsFolder }).files.filter((path) => {
+  const paths = files.walk([root], { maxEntries: 50_000, skipsFolder }).files;
+  return pickUnusualInventories(files, root, paths);
+}
+
+/** The same among some files below `root`. */
+export function pickUnusualInventories(
+  files: Files,
+  root: string,
+  paths: readonly string[],
+): readonly string[] {
+  return paths.filter((path) => {
     const source =
       /(?:^|\/)(?:hosts|inventory)\b[^/]*$|inventor[^/]*\/[^/]+$/.test(relativePath(root, path)) &&
-      !isSample(path)
+      !isSample(path) &&
+      !isForeign(files, root, path)
         ? readSibling(files, path)
         : undefined;
     return (

@@ -1,12 +1,13 @@
 /** A `diff` that names no inventory compares the default one, and its silence must not speak for the others. */
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
-import { runFolder } from '../../base/source/display-name.js';
+import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { someNames } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { affectedEnvironments } from '../../tools/discover/affected-environments.js';
 import type { PageOptions } from '../../tools/diff/output/compose-page.js';
+import { pickUnusualInventories } from '../../ansible/environments/find-environments.js';
 
 type Others = NonNullable<PageOptions['otherInventories']>;
 
@@ -32,6 +33,24 @@ export async function listOtherEnvironments(
     const isEdited = affected.get(other)?.some(({ file }) => !shared.has(file));
     return isEdited === undefined ? [] : { name: describeEnvironment(system, other), isEdited };
   });
+}
+
+/** The edited files that look like inventories, and that `--recursive` would not find, such as `prod/hosts` without `group_vars`. */
+export async function listUnfoundInventories(
+  { system, analysis }: Machine,
+  compared: Environment,
+  changed: readonly string[],
+): Promise<readonly string[]> {
+  const root = system.realPath(runFolder(system));
+  const lacks = ({ sources }: Environment, path: string): boolean =>
+    !sources.some((source) => isWithin(system.realPath(source), system.realPath(path)));
+  const inProject = changed.filter((path) => isWithin(root, path) && lacks(compared, path));
+  const edited = pickUnusualInventories(analysis.files, root, inProject);
+  if (edited.length === 0) return [];
+  const environments = await analysis.listEnvironments(runFolder(system));
+  return edited
+    .filter((path) => environments.every((environment) => lacks(environment, path)))
+    .map((path) => displayName(system, path));
 }
 
 /** A line for standard error beside JSON, or nothing. */

@@ -38,7 +38,11 @@ import type {
 } from './choice.js';
 import { chooseSides } from './choose-sides.js';
 import { diffSeveral } from './diff-several.js';
-import { listOtherEnvironments, noteOtherEnvironments } from './note-other-environments.js';
+import {
+  listOtherEnvironments,
+  listUnfoundInventories,
+  noteOtherEnvironments,
+} from './note-other-environments.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
 
 export async function runDiff(system: System, request: DiffRequest): Promise<CommandResult> {
@@ -84,6 +88,8 @@ async function runSingle(
   const page = composePage(shown, {
     isUnfolded: options.isUnfolded,
     otherInventories: others,
+    unfoundInventories:
+      onDisk && inGit.ok ? await listUnfoundInventories(machine, onDisk, inGit.value) : [],
     ignoredPassword: explainIgnoredPassword(system, [result.comparison], options),
   });
   return toResult(shown.verdict, printPage(system, request, page), stderr);

@@ -100,6 +100,7 @@ export interface MissingName {
 export interface LoadFailure {
   /** The file or role. Other entries that say that it was not read have the same name. */
   readonly name: string;
+  readonly isRole?: boolean;
   /** The error, or what names the missing part. */
   readonly span: Span;
   /** Such as "`site.yml` has an error in line 3 (syntax/invalid)". */

@@ -316,3 +316,22 @@ describe('stand-ins take the place of', () => {
     expect(stderr).to.include('using `hosts`');
   });
 });
+
+describe('an edited file with hosts that no search finds', () => {
+  for (const [path, isNamed] of [
+    ['prod/hosts.ini', true],
+    ['tests/hosts.ini', false],
+    ['prod/app.ini', false],
+  ] as const)
+    it(`is ${isNamed ? '' : 'not '}named in the first line: ${path}`, async () => {
+      const files = {
+        ...setting('stage/hosts.ini'),
+        'stage/hosts.ini': '[web]\nweb1\n',
+        [path]: '[web]\nweb2 size=1\n',
+      };
+      const { stdout } = await project(files, { [path]: '[web]\nweb2 size=2\n' }).diff();
+      const warning = `. The change also edits ${path}, which was not compared.`;
+      expect(stdout.split('\n')[0]).to.equal(`no differences${isNamed ? warning : ''}`);
+      expect(stdout.includes(`compare it with -i ${path}`)).to.equal(isNamed);
+    });
+});

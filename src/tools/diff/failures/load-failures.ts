@@ -115,9 +115,11 @@ function listLostParts(
     const [{ call, gap }] = group;
     if (!isLost(sides, call, gap)) return [];
     const { name, span, message, kind } = gap;
-    const reason = kind === 'missing-role' ? `the role \`${name}\` is no longer found` : message;
+    const isRole = kind === 'missing-role';
+    const reason = isRole ? `the role \`${name}\` is no longer found` : message;
     return {
       name,
+      isRole,
       span,
       reason,
       hosts: inHostOrder(

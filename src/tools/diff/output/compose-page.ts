@@ -3,6 +3,7 @@
  * changes, the changes for each set of hosts, and what is not known.
  */
 import { counted, plural } from '../../../base/text/counted.js';
+import { fileWord } from '../../../base/text/shell-word.js';
 import type { Review, SeveralReviews, Verdict } from '../review.js';
 import { wordAssumption } from './assumptions.js';
 import { withoutEchoes } from './echoes.js';
@@ -43,6 +44,8 @@ export interface PageOptions {
   readonly isUnfolded?: boolean;
   /** The inventories that the change can affect too, and that were not asked for. */
   readonly otherInventories?: readonly { readonly name: string; readonly isEdited: boolean }[];
+  /** The edited files that look like inventories, and that no search finds. */
+  readonly unfoundInventories?: readonly string[];
   /** Why the vault password that Ansible's settings name was not used. */
   readonly ignoredPassword?: string | undefined;
 }
@@ -54,16 +57,24 @@ export function composePage(review: Review, options: PageOptions = {}): Page {
     row('?', [`the change can also affect ${nameSome(others.map(({ name }) => name))}`]),
     ...toFindOut('add --recursive to compare all environments'),
   ];
+  // A file that the compared inventory includes or reads is none of the other files.
+  const unused = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
+  const unfound = options.unfoundInventories?.filter((name) => unused.has(name)) ?? [];
+  const ofUnfound = unfound.map((name) => [
+    row('?', [`${name} looks like another inventory`]),
+    ...toFindOut(`compare it with -i ${fileWord(name)}`),
+  ]);
   const page = compose(pool, review.verdict, {
     ...options,
-    unknowns: others.length > 0 ? [ofOthers] : [],
+    unknowns: [...(others.length > 0 ? [ofOthers] : []), ...ofUnfound],
     overview: [],
   });
   // An all-clear must not seem to speak for any of them.
-  const named = others
+  const uncompared = [...others, ...unfound.map((name) => ({ name, isEdited: true }))];
+  const named = uncompared
     .filter(({ isEdited }) => isEdited || review.verdict.exitCode === 0)
     .map(({ name }) => name);
-  const verb = others.some(({ isEdited }) => isEdited) ? 'also edits' : 'can also affect';
+  const verb = uncompared.some(({ isEdited }) => isEdited) ? 'also edits' : 'can also affect';
   const warning: Prose = (quote) =>
     `The change ${verb} ${nameSome(named.map(quote))}, which ${plural(named.length, 'was', 'were')} not compared.`;
   return named.length === 0 ? page : withWarning(page, warning);

@@ -51,8 +51,10 @@ function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
   );
   if (status === 'no longer written') return [row('-', [paths, status])];
   const isBrief = status === 'added' || (remarks.length === 1 && isHidden === true);
+  const namesSource =
+    isCopy || isUnfolded || (status === 'may change' && group[0].labels.length > 0);
   const sources = group.flatMap(({ source, path }) =>
-    isCopy || isUnfolded || path.includes('⟦') ? (source ?? []) : [],
+    namesSource || path.includes('⟦') ? (source ?? []) : [],
   );
   const below = missingName?.isExpected ? [describeExpected(missingName.name)] : remarks;
   return [

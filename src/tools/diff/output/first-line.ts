@@ -53,13 +53,16 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
 function describeFailures(pool: Pool): readonly string[] {
   const failing = listFailing(pool);
   const isSure = failing.some(isNewFailure);
-  const unloaded = unite(pool.loadFailures, ({ name }) => [name]).length;
-  const lost = unite(selectDoubts(pool, 'lost-role'), ({ name }) => [name]).length;
+  const unloaded = [
+    ...selectDoubts(pool, 'lost-role').map(({ name }) => ({ name, isRole: true })),
+    ...pool.loadFailures,
+  ];
+  const byNoun = groupedBy(unloaded, ({ isRole }) => (isRole ? 'role' : 'file'));
   return [
-    ...(lost > 0 ? [`${counted(lost, 'role fails', 'roles fail')} to load`] : []),
-    ...(unloaded > 0
-      ? [`${counted(unloaded, 'file or role fails', 'files or roles fail')} to load`]
-      : []),
+    ...Array.from(byNoun, ([noun, alike]) => {
+      const count = unite(alike, ({ name }) => [name]).length;
+      return `${counted(count, `${noun} fails`, `${noun}s fail`)} to load`;
+    }),
     ...(failing.length > 0
       ? [`${isSure ? 'Fails' : 'May fail'}${onHosts(pool, isFailing, isSure)}`]
       : []),

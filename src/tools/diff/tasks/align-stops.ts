@@ -146,7 +146,9 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
     const names = (byRun.get(run) ?? [])
       .filter((handler) => isNamed(handler, resolveHandlerName(handler), [name]))
       .map((handler) => writtenName(renamed.get(handler) ?? handler));
-    return names.length === 0 || names.some(isTemplated) ? [...names, `"${name}"`] : names;
+    return names.length === 0 || names.some(isTemplated)
+      ? [...names, keyWithoutHandler(name)]
+      : names;
   };
   return ({ run }, names) =>
     names.length === 0
@@ -154,4 +156,9 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
       : [...new Set(names.flatMap((name) => memo(answers(run), name, () => resolveOne(run, name))))]
           .sort()
           .join('\n');
+}
+
+/** What `resolve` gives for a name that no handler has. */
+export function keyWithoutHandler(name: string): string {
+  return `"${name}"`;
 }

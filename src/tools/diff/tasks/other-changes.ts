@@ -9,6 +9,7 @@ import { mapBoth, type Both } from '../both.js';
 import { listSome } from '../change-line.js';
 import { hasNeverTag, haveSameModule, partsOfCall } from '../call-parts.js';
 import type { Difference } from './differences.js';
+import { keyWithoutHandler } from './align-stops.js';
 
 export function listOtherChanges(
   { comparer: { handlersOf } }: Difference,
@@ -37,7 +38,7 @@ export function listOtherChanges(
     ...(handlersOf(old) === handlersOf(current)
       ? []
       : [
-          `notify  ${notified.old === notified.new ? 'reaches other handlers' : `${notified.old} → ${notified.new}`}`,
+          `notify  ${notified.old === notified.new ? describeReached(current, handlersOf) : `${notified.old} → ${notified.new}`}`,
         ]),
     ...(isOfGatheringSetting(calls)
       ? ['with `gathering = explicit`, a play gathers facts only if it says so']
@@ -67,4 +68,13 @@ function isOfGatheringSetting(calls: Both<Call>): boolean {
   return (
     module === 'play' && old !== current && !args.has('gather_facts') && gathersOnlyIfAsked(step)
   );
+}
+
+/** For a call whose `notify` stays as it is, while a handler is added, renamed or removed. */
+function describeReached(call: Call, handlersOf: (call: Call) => string): string {
+  const isUnanswered = (name: string): boolean =>
+    handlersOf({ ...call, notifies: [name] }) === keyWithoutHandler(name);
+  return call.notifies.some(isUnanswered)
+    ? 'names a handler that is not found'
+    : 'reaches other handlers';
 }
