@@ -44,7 +44,7 @@ export function describeWays(
   const byWords = groupedBy(ofHosts, ({ words }) => words);
   const labels = [
     ...(ways[0].isHandler ? ['handler'] : []),
-    ...(isUnfolded || edited !== '' ? [] : keepShared(ways.map((way) => way.labels ?? []))),
+    ...(isUnfolded || edited !== '' ? [] : listLabels(ways)),
   ];
   const label = labels.length === 0 ? '' : `(${labels.join(', ')})`;
   if (byWords.size < 2) return [label, ofHosts[0]?.words ?? describeAny(ways, isUnfolded, edited)];
@@ -56,6 +56,14 @@ export function describeWays(
     label,
     limits.length > 3 && !isUnfolded ? 'under conditions that -v lists' : limits.join('; '),
   ];
+}
+
+function listLabels(ways: readonly Guarded[]): readonly string[] {
+  const shared = keepShared(ways.map(({ labels = [] }) => labels));
+  const others = unite(ways, ({ labels = [] }) => labels).filter(
+    (label) => !shared.includes(label),
+  );
+  return others.length === 0 ? shared : [...shared, `in some cases ${others.join(', ')}`];
 }
 
 /** One of the ways is enough. Empty if it runs in any case. */

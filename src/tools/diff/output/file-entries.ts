@@ -21,6 +21,7 @@ const signs: Readonly<Record<ShownFile['status'], Sign>> = {
 export function listFileEffects(pool: Pool, files: readonly File[]): readonly Effect[] {
   const order = Object.keys(signs);
   return [...groupedBy(files, keyOfResult).values()]
+    .flatMap(splitOverlapping)
     .sort(([left], [right]) => order.indexOf(left.status) - order.indexOf(right.status))
     .map((group) => {
       const [{ status, path }] = group;
@@ -41,6 +42,17 @@ function keyOfResult(file: File): string {
   const { status, notifies, remarks, lines, place, conditions } = file;
   if (status === 'no longer written') return keyOfScope(file);
   return JSON.stringify([status, notifies, remarks, lines, conditions, place.text]);
+}
+
+/**
+ * Hosts that each get their own destinations may share an entry. But if `a` gains one file, and the new host `b` gains
+ * that and another, one entry would say that both gain both.
+ */
+function splitOverlapping(group: Group<File>): readonly Group<File>[] {
+  if (group.every(({ path }) => path === group[0].path)) return [group];
+  const parts = [...groupedBy(group, keyOfScope).values()];
+  const hosts = parts.flatMap(([file]) => file.hosts);
+  return new Set(hosts).size === hosts.length ? [group] : parts;
 }
 
 function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {

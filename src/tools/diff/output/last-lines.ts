@@ -102,12 +102,12 @@ function explainTemplates(
 
 const secretChanges = { old: 'a secret was added', new: 'a secret was removed' };
 
-function explainHidden({ changes, hiddenSides }: Review): string {
+function explainHidden({ changes, tasks, hiddenSides }: Review): string {
   if (hiddenSides.length === 0) return '';
   // Such an edit may have added or removed a secret.
-  const hasUnreadEdit = changes.others.some(
-    ({ subject, action }) => subject === 'file' && action === 'changed',
-  );
+  const hasUnreadEdit =
+    tasks.some(({ isVault }) => isVault) ||
+    changes.others.some(({ subject, action }) => subject === 'file' && action === 'changed');
   const reason = hasUnreadEdit
     ? 'a file that cannot be read has changed'
     : hiddenSides.map((side) => secretChanges[side]).join(' and ');

@@ -1,5 +1,5 @@
 /**
- * The playbooks and includes that Ansible refuses on only one side, or for a new reason. Each file gives at most one entry.
+ * The playbooks and includes that Ansible refuses on only one side, or for a new fault. Each file gives at most one entry.
  * Imports are only followed if a changed file has a refusal, or imports something else.
  */
 import { resolve } from 'node:path';
@@ -285,7 +285,7 @@ function describe(
   const [{ side, loading, refusal }] = group;
   const { module } = loading;
   const subject = { playbook: 'the playbook', include_role: 'the role' }[module] ?? 'the file';
-  const forWhat = group.every(({ isFurther }) => isFurther) ? ' for a new reason' : '';
+  const forWhat = group.every(({ isFurther }) => isFurther) ? ' for a new fault' : '';
   const reached = group.flatMap((finding) => finding.loading.listHosts());
   const byConditions = [
     ...groupedBy(reached, ({ conditions }) => showAll(conditions).join('\n')).values(),
