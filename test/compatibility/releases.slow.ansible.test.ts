@@ -42,6 +42,13 @@ const digests = {
 const newest = Object.keys(digests).at(-1);
 
 /**
+ * Most releases have the same plays. So only the release tests run them all; other runs take the newest,
+ * and those with the oldest state and the oldest records of files.
+ */
+const replayed =
+  process.env.ALL_RECORDS === '1' ? Object.keys(digests) : ['e76b492', 'bc254e18', newest];
+
+/**
  * Wrong results that were corrected, each with an upgrade note. On `all`, the secret sources of one
  * inventory reached the hosts of another. And `lint --strict` passed a role that includes a missing file.
  */
@@ -133,18 +140,19 @@ for (const [name, digest] of Object.entries(digests)) {
       expect({ code, stderr }).to.deep.equal({ code: 0, stderr: '' });
     });
 
-    it('its play runs on the values of its state', async () => {
-      const cwd = copyRelease(name);
-      const vault = existsSync(join(cwd, 'password')) ? ['--vault-password-file=password'] : [];
-      for (const ansible of await ansibleVersions()) {
-        const args = ['-i', 'fleet/inventory.yaml', 'play.yml', ...vault];
-        const { code, stdout, stderr } = await ansible.run('ansible-playbook', args, { cwd });
-        expect(code, stdout + stderr).to.equal(0);
-        expect(stdout.match(/^web\d +: ok=1 /gm)).to.have.length(2);
-      }
-    });
+    if (replayed.includes(name))
+      it('its play runs on the values of its state', async () => {
+        const cwd = copyRelease(name);
+        const vault = existsSync(join(cwd, 'password')) ? ['--vault-password-file=password'] : [];
+        for (const ansible of await ansibleVersions()) {
+          const args = ['-i', 'fleet/inventory.yaml', 'play.yml', ...vault];
+          const { code, stdout, stderr } = await ansible.run('ansible-playbook', args, { cwd });
+          expect(code, stdout + stderr).to.equal(0);
+          expect(stdout.match(/^web\d +: ok=1 /gm)).to.have.length(2);
+        }
+      });
 
-    if (existsSync(join(releases, name, 'deploy.yml'))) {
+    if (replayed.includes(name) && existsSync(join(releases, name, 'deploy.yml'))) {
       it('its play reads a snapshot through the plugin, and applies services with the role', async () => {
         for (const ansible of await ansibleVersions()) {
           const cwd = copyRelease(name);
