@@ -49,9 +49,12 @@ export function openRecords(name: string, version: string, settings = readSettin
     ? (JSON.parse(readFileSync(path, 'utf8')) as Record<string, string | undefined>)
     : {};
   const fresh: Record<string, string> = {};
+  const counts = { all: 0, unrecorded: 0 };
   return {
     find(question) {
       const key = digest(version, question);
+      counts.all++;
+      if (stored[key] === undefined) counts.unrecorded++;
       const isChosen = Number.parseInt(digest(commit, key).slice(0, 8), 16) % 10 === 0;
       return asksAll || renews || isChosen ? undefined : stored[key];
     },
@@ -61,6 +64,10 @@ export function openRecords(name: string, version: string, settings = readSettin
       return renews || stored[key] === answer ? undefined : stored[key];
     },
     save(isComplete) {
+      if (!renews && !asksAll && counts.unrecorded > Math.max(4, counts.all / 4))
+        console.error(
+          `${name}.json lacks ${counts.unrecorded} of ${counts.all} cases; \`npm test -- --records\` saves that time`,
+        );
       if (!renews) return;
       const all = { ...(isComplete ? {} : stored), ...fresh };
       mkdirSync(dirname(path), { recursive: true });
