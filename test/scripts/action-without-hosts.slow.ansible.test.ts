@@ -49,7 +49,7 @@ describe('without hosts in Git,', function () {
       const accepted = await runAction({ ...inputs, checks: '', 'without-hosts': 'true' }, machine);
       expect(accepted).to.deep.equal({ exitCode: 0, log: '' });
       expect(server.comments[0]?.body)
-        .to.include('a host of web')
+        .to.include('a host of `web`')
         .and.include('the hosts are not known')
         .and.not.include('--without-hosts');
     });

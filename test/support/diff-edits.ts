@@ -27,7 +27,10 @@ export function diffFoldersBelow(parent: string): DiffEdit {
       await runCommandLine(system, ['diff', old, current, ...flags]),
       parent,
     );
-    const stdout = run.stdout.replaceAll(/(?:\.\.)?\/old\//g, '');
+    const stdout = run.stdout
+      .replaceAll(/(?:\.\.)?\/old\//g, '')
+      // Markdown wraps the two places of a value if the parent makes one of them long.
+      .replaceAll(/\n {6}(\S+:\d+:\d+) →\n {6}\1$/gm, '  $1');
     return { ...run, stdout: stdout.replaceAll(/ (\S+:\d+:\d+) → \1$/gm, ' $1') };
   };
 }

@@ -15,7 +15,7 @@ export interface TestedBlock {
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 const headingOrBlock =
-  /^#+ (?<heading>.*)|<!-- tested by: ?(?<test>.*?) -->(?:\s*```\w*\n(?<text>[^]*?)^ *```$)?|^ *```\w*\n[^]*?^ *```$/gm;
+  /^#+ (?<heading>.*)|^ *<!-- tested by: ?(?<test>.*?) -->(?:\s*```\w*\n(?<text>[^]*?)^ *```$)?|^ *```\w*\n[^]*?^ *```$/gm;
 
 export function testedBlocksOf(page: string, markdown: string): TestedBlock[] {
   const blocks: TestedBlock[] = [];

@@ -29,7 +29,9 @@ describe('an inventory whose folder has only group_vars', () => {
       for (const flags of ['', '-r', '-r --markdown', '-r --without-hosts']) {
         const { exitCode, stdout } = await diff(flags);
         expect(exitCode, flags).to.equal(flags.endsWith('--without-hosts') ? 1 : 2);
-        expect(stdout).to.include('register 1 → register 2').and.include('a host of web');
+        expect(stdout)
+          .to.include('register 1 → register 2')
+          .and.match(/a host of `?web/);
         expect(stdout).not.to.match(/no inventory\W+merged/);
       }
     });

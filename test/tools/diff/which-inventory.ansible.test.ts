@@ -335,3 +335,9 @@ describe('an edited file with hosts that no search finds', () => {
       expect(stdout.includes(`compare it with -i ${path}`)).to.equal(isNamed);
     });
 });
+
+it('a comment that is made in a subfolder has no path of this machine', async () => {
+  const { diff, root } = project({ 'hosts.ini': '[web]\nweb1 site=a size=1\n', 'notes/a.md': '' });
+  const { stdout } = await diff('-i ../hosts.ini --playbook ../site.yml --markdown', 'notes');
+  expect(stdout).to.include('roles/app/tasks/main.yml:1').and.not.include(root);
+});
