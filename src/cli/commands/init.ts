@@ -30,6 +30,7 @@ import {
 } from '../init/choose-config.js';
 import { findExistingInventories, type Existing } from '../init/find-existing.js';
 import { failureMessage } from '../terminal/report-failure.js';
+import { joinReports, type Report } from '../init/report.js';
 
 export const initCommand = defineCommand({
   name: 'init',
@@ -67,7 +68,7 @@ export const initCommand = defineCommand({
     const plan = link ? planLink(system, folder, file) : 'sample';
     if (typeof plan === 'object') return plan.refusal;
     const init = async (): Promise<TextResult> => {
-      if (plan === 'link') return linkProgram(system, folder, scriptPath);
+      if (plan === 'link') return joinReports(linkProgram(system, folder, scriptPath));
       return await (link
         ? runInitWithLink(system, scriptPath, directory)
         : runInit(system, directory));
@@ -79,9 +80,9 @@ export const initCommand = defineCommand({
       choosePlayFolder(system, folder, existing !== undefined),
       existing === undefined ? chooseSettings(system, folder) : starterConfig,
     );
-    if (existing === undefined) return combine(setUp, await init());
+    if (existing === undefined) return joinReports(setUp, await init());
     const linked = link ? [linkProgram(system, folder, scriptPath)] : [];
-    return combine(setUp, ...linked, adviseOnExisting(system, existing));
+    return joinReports(setUp, ...linked, adviseOnExisting(system, existing));
   },
 });
 
@@ -102,27 +103,9 @@ export async function runInitWithLink(
   directory = '.',
 ): Promise<TextResult> {
   const folder = resolve(system.cwd, directory);
-  if (findExisting(system, folder) !== undefined) return linkProgram(system, folder, scriptPath);
-  const start = await runInit(system, directory);
-  if (findExisting(system, folder) === undefined) return start;
-  const link = linkProgram(system, folder, scriptPath);
-  return { ...combine(start, link), stdout: joinReports([start.stdout, link.stdout]) };
-}
-
-/** Each report says what was done, and may end with commands to try. All commands go below one heading. */
-function joinReports(reports: readonly string[]): string {
-  const heading = '\nnext:\n';
-  const parts = reports.map((report) => report.split(heading));
-  const commands = parts.flatMap((part) => part.slice(1)).join('');
-  return parts.map(([done]) => done).join('') + (commands && heading + commands);
-}
-
-function combine(...results: readonly TextResult[]): TextResult {
-  return {
-    exitCode: results.find(({ exitCode }) => exitCode !== 0)?.exitCode ?? 0,
-    stdout: results.map(({ stdout }) => stdout).join(''),
-    stderr: results.map(({ stderr }) => stderr).join(''),
-  };
+  const start = findExisting(system, folder) ? [] : [await writeStarters(system, directory)];
+  const link = findExisting(system, folder) ? [linkProgram(system, folder, scriptPath)] : [];
+  return joinReports(...start, ...link);
 }
 
 /** The plugin skips an inventory without the key `plugin`. */
@@ -145,6 +128,10 @@ function findExisting(system: System, folder: string): string | undefined {
 }
 
 export async function runInit(system: System, directory = '.'): Promise<TextResult> {
+  return joinReports(await writeStarters(system, directory));
+}
+
+async function writeStarters(system: System, directory: string): Promise<Report> {
   const folder = resolve(system.cwd, directory);
   const failure = system.makeFolder(folder);
   if (failure !== undefined)
@@ -197,9 +184,8 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
       (lint === undefined || lint.failure !== undefined
         ? ''
         : `added ${escapeControls(lint.added)} to exclude_paths in ${lintName}\n`) +
-      (inventory === 'written'
-        ? (ignore === 'kept' ? ignoreAdvice(system, folder) : '') + nextSteps(system, folder)
-        : ''),
+      (inventory === 'written' && ignore === 'kept' ? ignoreAdvice(system, folder) : ''),
+    next: inventory === 'written' ? nextSteps(system, folder) : [],
     stderr: warnings + otherInventory + notes.map((note) => `inventory-script: ${note}\n`).join(''),
   };
 }
@@ -244,13 +230,12 @@ function ignoreAdvice(system: System, folder: string): string {
   return `${name} already exists; to keep applied values out of Git, add these lines:\n${missing.map((line) => `${line}\n`).join('')}`;
 }
 
-function nextSteps(system: System, folder: string): string {
+function nextSteps(system: System, folder: string): readonly string[] {
   const enter = folder === system.cwd ? [] : [`cd ${shellWord(displayName(system, folder))}`];
-  const steps = [
+  return [
     ...enter,
     './inventory.yaml validate',
     './inventory.yaml explain web1',
     'ansible-inventory -i inventory.yaml --graph',
   ];
-  return `\nnext:\n${steps.map((step) => `  ${step}\n`).join('')}`;
 }

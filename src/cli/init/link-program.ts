@@ -7,13 +7,13 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import type { TextResult } from '../terminal/output.js';
 import { failureMessage } from '../terminal/report-failure.js';
+import type { Report } from './report.js';
 
 const linkName = 'inventory-script';
 
 /** Creates a link to the program at `scriptPath` in `folder`, which must be absolute. */
-export function linkProgram(system: System, folder: string, scriptPath: string): TextResult {
+export function linkProgram(system: System, folder: string, scriptPath: string): Report {
   const link = join(folder, linkName);
   const program = resolve(system.cwd, scriptPath);
   const name = escapeControls(displayName(system, link));
@@ -23,8 +23,9 @@ export function linkProgram(system: System, folder: string, scriptPath: string):
     const source = shellWord(displayName(system, link));
     return {
       exitCode: 0,
-      stdout: `linked ${name} to ${escapeControls(target)}\n\nnext:\n  ansible-playbook -i ${source} site.yml\n`,
+      stdout: `linked ${name} to ${escapeControls(target)}\n`,
       stderr: '',
+      next: [`ansible-playbook -i ${source} site.yml`],
     };
   }
   if (failure.failure !== 'exists')

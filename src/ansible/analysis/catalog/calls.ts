@@ -3,7 +3,6 @@ import { basename } from 'node:path';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Raw } from '../../../inventory/expr/expressions.js';
-import { lineOf } from '../../playbooks/model.js';
 import { isInclude, listLoopVariables, nameOfFile } from '../../playbooks/tasks.js';
 import { findEntryDoubts, hasFlag } from '../../plays/conditions.js';
 import { findTaskDoubts, type Pass } from '../../plays/loops.js';
@@ -13,46 +12,30 @@ import type { Step, TaskStep } from '../../plays/trace.js';
 import { unknownFor } from '../../templates/convert-value.js';
 import { isCommonFact } from '../../templates/run-time-names.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import { listLeaves, openArguments, segmentsOf, isOn } from '../host-files/arguments.js';
-import { describeFailure, nameOf, type Renderer } from '../host-files/contents.js';
-import type { Inputs, OpenCondition, FileWrite } from '../host-files/model.js';
+import { openArguments } from '../host-files/arguments.js';
+import { describeFailure, type Renderer } from '../host-files/contents.js';
+import type { Inputs, OpenCondition } from '../host-files/model.js';
 import { readItems, type Items } from '../host-files/read-items.js';
-import {
-  listWrites,
-  writesFiles,
-  type FileFilter,
-  type WriteJob,
-} from '../host-files/task-files.js';
-import { readAnsibleVariables } from './ansible-variables.js';
-import { forComparison } from './compared-calls.js';
-import { callOf, readArguments, readModule, readKeywords } from './keywords.js';
-import type { Call, Entry, Named, Refusal, SkipReason } from './model.js';
-import { listNamedInputs } from './named-files.js';
-import { findRefusedWhen, refuseSkipped, toFailure } from './refused-conditions.js';
+import { callOf } from './keywords.js';
+import { madeUpCall, makeCall, type CallJob } from './make-call.js';
+import type { Call, Entry, Named, SkipReason } from './model.js';
+import { findRefusedWhen, refuseSkipped } from './refused-conditions.js';
 import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
 import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
 import type { FileFailure } from '../../../inventory/expr/template-files.js';
 import {
   findFailingCondition,
   listMissingInConditions,
-  mayIgnoreFailure,
   listMissingNames,
   listSubjects,
 } from './failures.js';
 
-export interface CallOptions {
-  /** Only these files are rendered. */
-  readonly isWanted?: FileFilter | undefined;
+export interface CallOptions extends Pick<CallJob, 'isWanted'> {
   /** True to look up the values of the conditions that skip a task. */
   readonly explainsSkips?: boolean | undefined;
 }
 
-interface Job extends CallOptions {
-  readonly renderer: Renderer;
-  readonly step: TaskStep;
-  readonly host: string;
-  readonly named: Named;
-}
+type Job = CallJob & CallOptions;
 
 /** These tasks only decide what later ones do. They are entries only if they are skipped or fail. */
 export function steers({ task }: Step): boolean {
@@ -275,97 +258,4 @@ function describePass({ doubt, locals }: Pass<Raw>, inputs: Inputs): readonly Op
       ? { kind: 'choice', written: `it finds ${basename(path)} first`, inputs }
       : { kind: 'loop', written: 'its loop has items', inputs },
   ];
-}
-
-function makeCall(
-  job: Job,
-  pass: Pick<WriteJob, 'scope' | 'locals' | 'conditions' | 'loopFailure'>,
-  refusal: Refusal | undefined,
-): Call {
-  const { renderer, step, named, isWanted = () => true } = job;
-  const { scope, conditions } = pass;
-  const { read, failures } = openArguments(renderer, scope);
-  const module = readModule(step, read);
-  const {
-    result: args,
-    notes,
-    excused,
-  } = renderer.engine.observe(() => readArguments(step, module, read));
-  const failure = toFailure(refusal) ?? failures[0];
-  const ofKeywords = renderer.engine.observe(() => readKeywords(step, read));
-  const keywords = new Map([
-    ...ofKeywords.result,
-    ...readAnsibleVariables(job, read, renderer.engine.isCompared),
-  ]);
-  const notify = keywords.get('notify');
-  const notifies = (notify ? listLeaves(notify) : []).map((leaf) => nameOf(leaf)).filter(Boolean);
-  const target = segmentsOf(keywords.get('delegate_to'));
-  const files = writesFiles(step)
-    ? listWrites({
-        ...renderer,
-        ...pass,
-        step,
-        host: job.host,
-        args,
-        target,
-        notifies,
-        isPrivate: isPrivate(keywords),
-        isUnlogged: isOn(keywords.get('no_log')) !== 'no',
-        isWanted,
-      })
-    : [];
-  const call: Call = {
-    ...named,
-    kind: 'call',
-    used: renderer.sources.used,
-    unset: renderer.scopes.unsetAt(step),
-    module,
-    args,
-    keywords,
-    conditions,
-    notifies,
-    files,
-    inputs: listNamedInputs(renderer, scope, { step, module, args }),
-    failure: failure ?? (pass.loopFailure === undefined ? findFailingFile(files) : undefined),
-    missingNames: listMissingNames(job, [...excused], files),
-    missingInKeywords: listMissingNames(job, [...ofKeywords.excused], []),
-    refusal,
-    isCaught: mayIgnoreFailure({ keywords, step }) || keywords.has('failed_when'),
-    notes: [...notes.keys()],
-  };
-  return renderer.engine.isCompared ? forComparison(renderer, job.host, pass.locals, call) : call;
-}
-
-/** Whether `no_log` or `diff: false` may hide what a call changes. */
-export function isPrivate(keywords: Call['keywords']): boolean {
-  return (
-    isOn(keywords.get('no_log')) !== 'no' ||
-    (keywords.has('diff') && isOn(keywords.get('diff')) !== 'yes')
-  );
-}
-
-/** Of several candidates for the source, all must fail. An earlier task may create a source that is missing. */
-export function findFailingFile(files: readonly FileWrite[]): string | undefined {
-  const messages = files.flatMap(({ content }) =>
-    content.kind === 'fails' && content.isLimited !== true
-      ? (content.span ? `${lineOf(content.span)}: ` : '') + content.message
-      : [],
-  );
-  return messages.length === files.length ? messages[0] : undefined;
-}
-
-/** A call without a task, of which only what is given is known. */
-export function madeUpCall(named: Named, fields: Partial<Call>): Call {
-  const empty = {
-    args: new Map(),
-    keywords: new Map(),
-    conditions: [],
-    notifies: [],
-    files: [],
-    inputs: [],
-    notes: [],
-    missingInKeywords: [],
-    used: new Set<string>(),
-  };
-  return { ...named, ...empty, kind: 'call', failure: undefined, isCaught: false, ...fields };
 }

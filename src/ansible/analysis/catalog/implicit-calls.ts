@@ -14,7 +14,7 @@ import { openArguments, isOn, textArgument } from '../host-files/arguments.js';
 import type { Renderer } from '../host-files/contents.js';
 import type { Argument } from '../host-files/model.js';
 import { beforeTasks, readAnsibleVariables } from './ansible-variables.js';
-import { madeUpCall } from './calls.js';
+import { madeUpCall } from './make-call.js';
 import { playKeywords } from './keywords.js';
 import type { Call } from './model.js';
 

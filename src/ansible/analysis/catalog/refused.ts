@@ -18,7 +18,7 @@ import { placeOf } from '../../plays/find-files.js';
 import { describeDoubts } from '../../plays/open-conditions.js';
 import { listTags } from '../../plays/tags.js';
 import type { Interpreter, Step } from '../../plays/trace.js';
-import { madeUpCall } from './calls.js';
+import { madeUpCall } from './make-call.js';
 import type { Call } from './model.js';
 
 export function findRefusalsOfPlaybook(

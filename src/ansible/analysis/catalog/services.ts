@@ -12,7 +12,7 @@ import { findRefusal } from '../../plays/tags.js';
 import { unknownFor } from '../../templates/convert-value.js';
 import { textArgument } from '../host-files/arguments.js';
 import { openConfigWriter, placeConfigs } from '../host-files/service-files.js';
-import { madeUpCall, findFailingFile } from './calls.js';
+import { madeUpCall, findFailingFile } from './make-call.js';
 import { listPlay, listRuns, type Catalog } from './catalog.js';
 import type { Call, Entry, PlayEntries } from './model.js';
 import { toHole } from '../host-files/model.js';

@@ -32,7 +32,7 @@ import type { GapWrite, PlayRun, Step, TaskStep } from '../../plays/trace.js';
 import { textArgument, openArguments } from '../host-files/arguments.js';
 import { openRenderer } from '../host-files/contents.js';
 import type { Argument } from '../host-files/model.js';
-import { madeUpCall } from './calls.js';
+import { madeUpCall } from './make-call.js';
 import { isListed, type Catalog } from './catalog.js';
 import { readKeywords } from './keywords.js';
 import type { Call, Unknown } from './model.js';

@@ -21,8 +21,7 @@ const maxLength = 80;
 /**
  * `ways` are the entries of one task, which hosts and playbooks may reach under different conditions. Only the
  * project's own conditions are printed. Others get a label such as "(rescue)", or with `-v` our words.
- * `edited` is the line of the entry that
- * shows an edited condition, which is then not repeated.
+ * `edited` is the line of the entry that shows an edited condition, which is then not repeated.
  */
 export function describeWays(
   ways: Group<Guarded>,

@@ -1,5 +1,5 @@
 /** Decides what is shown of the values that an added role gets: its parameters, and the changed variables of its play. */
-import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
+import { isPrivate } from '../../../ansible/analysis/catalog/make-call.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import type { Argument } from '../../../ansible/analysis/host-files/model.js';
 import { mapBoth, type Both } from '../both.js';

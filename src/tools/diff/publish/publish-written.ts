@@ -1,5 +1,5 @@
 /** Decides what is shown of values as they are written: the edit of a task that no host runs, and the settings of a role. */
-import { madeUpCall } from '../../../ansible/analysis/catalog/calls.js';
+import { madeUpCall } from '../../../ansible/analysis/catalog/make-call.js';
 import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { isOn, textArgument } from '../../../ansible/analysis/host-files/arguments.js';

@@ -21,7 +21,7 @@ import {
   type PartChange,
 } from '../call-parts.js';
 import { conditionLine, line, listSome, remarkLine } from '../change-line.js';
-import { isPrivate } from '../../../ansible/analysis/catalog/calls.js';
+import { isPrivate } from '../../../ansible/analysis/catalog/make-call.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { inputsOf, type Inputs } from '../../../inventory/expr/template-files.js';
 import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';

@@ -2,7 +2,7 @@
  * Finds the variables that a change sets in a play to which it adds a role. The tasks of that role are unknown or
  * folded, so nothing else would show them. The result holds secrets.
  */
-import { madeUpCall } from '../../../ansible/analysis/catalog/calls.js';
+import { madeUpCall } from '../../../ansible/analysis/catalog/make-call.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listLayersAt, readVariables } from '../../../ansible/analysis/catalog/stops.js';
 import type { PlayRun, Step } from '../../../ansible/analysis/plays/steps.js';

@@ -2,7 +2,7 @@
  * Finds the settings that a change gives an installed role whose tasks start to run: the parameters and `vars` of its
  * entry or task, and the changed variables of its play. The tasks of such a role are folded, so they show no value.
  */
-import { isPrivate, madeUpCall } from '../../../ansible/analysis/catalog/calls.js';
+import { isPrivate, madeUpCall } from '../../../ansible/analysis/catalog/make-call.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listChain, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
