@@ -34,6 +34,7 @@ import { findDirectUse, listLoadedPaths } from '../../ansible/analysis/loaded-pl
 import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
 import { targetsLocalhost, type PlaySide } from './plays/play-side.js';
 import type { Extent } from './tasks/edits.js';
+import { listSourcesOfFilledGroups } from './account/filled-groups.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--all-playbooks`. */
@@ -80,6 +81,7 @@ export async function comparePlaybooks(
       notices,
       uncompared: [
         ...listLonePlaybooks(system, sides),
+        ...listSourcesOfFilledGroups(sides, options.depth),
         ...(diff.reordered.length === 0
           ? uncompared
           : addReorderedFiles(sides.new, diff.reordered, uncompared)),

@@ -1,10 +1,10 @@
-/** A project may keep an inventory whose hosts are commented out, as a sample for its users. */
+/** A group may lack hosts because the inventory is only a sample, or because a play fills it. */
 import { expect } from 'chai';
 import { importServers } from '../../support/import.js';
 import { reviewWith, setting } from '../../support/review-project.js';
 
 const [server] = await importServers(1);
-const { project } = reviewWith(server);
+const { project, runIn } = reviewWith(server);
 
 describe('an edit of group_vars that no host gets', () => {
   const sample = '[web]\n# web1\n';
@@ -37,4 +37,47 @@ describe('an edit of group_vars that no host gets', () => {
       expect(exitCode).to.equal(0);
       expect(stdout).to.include(`${name}  every host keeps its value`);
     });
+});
+
+describe('an edit of the variables that the inventory file gives a group', () => {
+  const ini = '[db]\ndb1\n[web]\n[web:vars]\nsite=here\nsize=1\n';
+  const yaml = 'db: {hosts: {db1: }}\nweb: {vars: {site: here, size: 1}}\n';
+  const overridden = `${ini}[web]\nweb1 size=9\n`;
+  const [changed, same] = ['register 1 → register 2', 'no differences'];
+  const doubt = (how: string) =>
+    `the variables of the group web change, and ${how} may put hosts into it`;
+
+  function edit(text: string, task: string) {
+    const name = text === yaml ? 'hosts.yml' : 'hosts.ini';
+    const playbook = `- {hosts: db, tasks: [{${task}}]}\n- {hosts: web, roles: [app]}\n`;
+    return project(
+      { ...setting(name), [name]: text, 'site.yml': playbook },
+      { [name]: text.replace(/(?<=size\W+)1/, '2') },
+    );
+  }
+
+  for (const [title, text, task, expected] of [
+    ['group_by fills it', ini, 'group_by: key=web', changed],
+    ['group_by fills it, in YAML', yaml, 'group_by: key=web', changed],
+    [
+      'group_by fills its child',
+      `${ini}[shop]\n[web:children]\nshop\n`,
+      'group_by: key=shop',
+      changed,
+    ],
+    ['its only member has a value of its own', overridden, 'group_by: key=web', changed],
+    ['add_host fills it', ini, 'add_host: name=new1 groups=web', doubt('add_host')],
+    ['a play fills another group', ini, 'add_host: name=new1 groups=other', same],
+    ['no play fills it', ini, 'command: date', same],
+  ] as const)
+    it(`${expected === same ? 'is idle' : 'shows'} if ${title}`, async () => {
+      const { exitCode, stdout } = await edit(text, task).diff();
+      expect(exitCode).to.equal(expected === same ? 0 : 1);
+      expect(stdout).to.include(expected);
+    });
+
+  it('is named without --tasks', async () => {
+    const { stdout } = await runIn(edit(ini, 'group_by: key=web').root, 'main~1 main');
+    expect(stdout).to.include('? hosts.ini').and.include(doubt('group_by'));
+  });
 });

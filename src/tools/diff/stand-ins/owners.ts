@@ -1,15 +1,15 @@
 /** The groups and hosts that have variables in `group_vars`, `host_vars` or a static source, with what is set on both sides. */
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
-import { rankOfAll } from '../../../ansible/vars-files/precedence.js';
 import { openVarsFolders } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { once } from '../../../base/data/memo.js';
-import type { Entry, MapNode } from '../../../formats/yaml/node.js';
+import type { Entry } from '../../../formats/yaml/node.js';
 import type { VarsKind } from '../../../inventory/resolve/layer.js';
 import { mapBoth, type Both } from '../both.js';
 import { haveSameText } from '../plays/changed-folders.js';
 import { findChangedInMaps } from '../plays/changed-names.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { listInlineVariables } from '../plays/inline-variables.js';
 
 export interface Owner {
   readonly kind: VarsKind;
@@ -70,17 +70,4 @@ export function listOwners(sides: Both<PlaySide>): readonly Owner[] {
       listEntries: () => listMaps.new().flatMap(({ entries }) => entries),
     };
   });
-}
-
-/** What the static sources set on each group. The unread source may give such a group hosts, even if it has none here. */
-function listInlineVariables({ inventory }: PlaySide): ReadonlyMap<string, readonly MapNode[]> {
-  const settings = inventory.readSettings(undefined);
-  return new Map(
-    (inventory.format === 'ansible' ? inventory.listGroups() : []).flatMap(({ name }) => {
-      const maps = inventory
-        .listGroupLayers({ ...rankOfAll, name }, settings)
-        .flatMap(({ kind, vars }) => (kind === 'group' && vars.entries.length > 0 ? vars : []));
-      return maps.length === 0 ? [] : [[name, maps] as const];
-    }),
-  );
 }

@@ -41,6 +41,7 @@ import {
 import { isPlay, type FileUse } from '../../../ansible/analysis/file-users.js';
 import type { Change, SideKey } from '../model.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
+import { listEditedGroups } from '../plays/inline-variables.js';
 
 /**
  * How much is compared.
@@ -235,7 +236,7 @@ function readVariables(
 /** Maps the name of each changed variable to the hosts that may see another value. */
 function findChangedVariables(
   sides: Both<PlaySide>,
-  { changes, owners }: EditRequest,
+  { changes, owners, extent }: EditRequest,
 ): ReadonlyMap<string, ReadonlySet<string>> {
   const variables = new Map<string, Set<string>>();
   const all = sides.new.inventory.listHosts();
@@ -266,6 +267,8 @@ function findChangedVariables(
     );
     for (const name of findChangedInMaps(maps)) add(name, kind === 'host_vars' ? [owner] : members);
   }
+  for (const { names, listFillers } of extent === 'readers' ? [] : listEditedGroups(sides))
+    if (listFillers().length > 0) for (const name of names) add(name, []);
   for (const name of findChangedInMaps(mapBoth(sides, listExtraMaps))) add(name, all);
   const places = mapBoth(sides, ({ inventory, identify }) =>
     [inventory.path, ...listInventoryPaths(inventory)].map(identify).join('\n'),
