@@ -110,7 +110,7 @@ async function search(
   const recursive = { ...request, options: { ...options, recursive: true } };
   const listed = await findPairs(machine, recursive, sorted, request);
   if ('kind' in listed) return listed.kind === 'again' ? listed : undefined;
-  const pairs = listed.map(dropEmptyFolders);
+  const pairs = listed.map((pair) => dropEmptyFolders(machine, pair));
   const [only, other] = pairs;
   if (only === undefined || (forbidsSearch(request) && !pairs.every(isAbsent))) return undefined;
   if (other !== undefined)

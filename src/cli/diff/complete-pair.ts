@@ -1,14 +1,14 @@
 /** Gives sources to an inventory that a search has come across, and that cannot be compared as the sides have it. */
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { patternOf } from '../../ansible/playbooks/model.js';
-import type { System } from '../../base/platform/system.js';
+import { overlay, type System } from '../../base/platform/system.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { locateProject } from '../../tools/diff/account/reaches-environment.js';
 import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
-import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
+import { withOtherFiles, withPrivateSources } from '../../tools/diff/sides/private-sources.js';
 import { isAbsent } from '../../tools/diff/sides/side-environments.js';
-import type { SideOrigin } from '../../tools/diff/sides/side.js';
+import { isUnlisted, type SideOrigin } from '../../tools/diff/sides/side.js';
 import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { mapBoth } from '../../tools/diff/both.js';
@@ -37,18 +37,36 @@ export function takePrivateSources(
  * Folders that have only `group_vars` on both sides lack their hosts, so they count as missing sources. Compared as
  * they are, they would pass with no host at all.
  */
-export function dropEmptyFolders(pair: InventoryPair): InventoryPair {
+export function dropEmptyFolders(machine: Machine, pair: InventoryPair): InventoryPair {
   if (!hasOnlyEmptyFolders(pair)) return pair;
   const isFolder = (path: string): boolean =>
     [pair.old, pair.new].some(({ analysis }) => analysis.files.system.kindOf(path) === 'folder');
   return {
     ...pair,
-    ...mapBoth(pair, (origin) => ({ ...origin, environment: undefined })),
+    ...mapBoth(pair, (origin, key) => ({
+      ...emptyUnlisted(machine, origin, pair.expected[key].sources),
+      environment: undefined,
+    })),
     expected: mapBoth(pair.expected, (environment) => ({
       ...environment,
       sources: environment.sources.map((path) => (isFolder(path) ? join(path, noInventory) : path)),
     })),
   };
+}
+
+/** In a submodule that is not checked out, every path passes for a folder. Below a source, none must seem to exist. */
+function emptyUnlisted(
+  machine: Machine,
+  origin: SideOrigin,
+  sources: readonly string[],
+): SideOrigin {
+  const unlisted = sources.filter((path) => isUnlisted(origin, path));
+  if (unlisted.length === 0) return origin;
+  const isBelow = (path: string): boolean =>
+    unlisted.some((source) => path.startsWith(source + sep));
+  return withOtherFiles(machine, origin, (side) =>
+    overlay(side, { kindOf: (path) => (isBelow(path) ? undefined : side.kindOf(path)) }),
+  );
 }
 
 /** Whether its folders have no source. That is no lack if all plays are for `localhost`, which needs none. */

@@ -107,7 +107,7 @@ function chooseSources(
 ): InventoryPair {
   const { system } = machine;
   const needsHosts = given.causes !== undefined || settings.standIns === 'accepted';
-  const pair = needsHosts && lacksHosts(system, given) ? dropEmptyFolders(given) : given;
+  const pair = needsHosts && lacksHosts(system, given) ? dropEmptyFolders(machine, given) : given;
   if (!needsPrivate(system, pair, settings)) return pair;
   return takePrivateSources(machine, pair, settings) ?? pair;
 }

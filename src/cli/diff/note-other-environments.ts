@@ -8,6 +8,7 @@ import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { affectedEnvironments } from '../../tools/discover/affected-environments.js';
 import type { PageOptions } from '../../tools/diff/output/compose-page.js';
 import { pickUnusualInventories } from '../../ansible/environments/find-environments.js';
+import type { System } from '../../base/platform/system.js';
 
 type Others = NonNullable<PageOptions['otherInventories']>;
 
@@ -18,10 +19,8 @@ export async function listOtherEnvironments(
   changed: readonly string[],
 ): Promise<Others> {
   if (changed.length === 0) return [];
-  const isCompared = (source: string): boolean =>
-    compared.sources.some((own) => isWithin(system.realPath(own), system.realPath(source)));
   const others = (await analysis.listEnvironments(runFolder(system))).filter(
-    ({ sources }) => !sources.every(isCompared),
+    ({ sources }) => !sources.every((source) => isInSources(system, compared, source)),
   );
   if (others.length === 0) return [];
   const affected = affectedEnvironments(analysis.files, [compared, ...others], changed, {
@@ -38,19 +37,23 @@ export async function listOtherEnvironments(
 /** The edited files that look like inventories, and that `--recursive` would not find, such as `prod/hosts` without `group_vars`. */
 export async function listUnfoundInventories(
   { system, analysis }: Machine,
-  compared: Environment,
+  compared: readonly Environment[],
   changed: readonly string[],
 ): Promise<readonly string[]> {
   const root = system.realPath(runFolder(system));
-  const lacks = ({ sources }: Environment, path: string): boolean =>
-    !sources.some((source) => isWithin(system.realPath(source), system.realPath(path)));
-  const inProject = changed.filter((path) => isWithin(root, path) && lacks(compared, path));
+  const isInNone = (environments: readonly Environment[], path: string): boolean =>
+    !environments.some((environment) => isInSources(system, environment, path));
+  const inProject = changed.filter((path) => isWithin(root, path) && isInNone(compared, path));
   const edited = pickUnusualInventories(analysis.files, root, inProject);
   if (edited.length === 0) return [];
   const environments = await analysis.listEnvironments(runFolder(system));
   return edited
-    .filter((path) => environments.every((environment) => lacks(environment, path)))
+    .filter((path) => isInNone(environments, path))
     .map((path) => displayName(system, path));
+}
+
+function isInSources(system: System, { sources }: Environment, path: string): boolean {
+  return sources.some((source) => isWithin(system.realPath(source), system.realPath(path)));
 }
 
 /** A line for standard error beside JSON, or nothing. */

@@ -89,7 +89,7 @@ async function runSingle(
     isUnfolded: options.isUnfolded,
     otherInventories: others,
     unfoundInventories:
-      onDisk && inGit.ok ? await listUnfoundInventories(machine, onDisk, inGit.value) : [],
+      onDisk && inGit.ok ? await listUnfoundInventories(machine, [onDisk], inGit.value) : [],
     ignoredPassword: explainIgnoredPassword(system, [result.comparison], options),
   });
   return toResult(shown.verdict, printPage(system, request, page), stderr);
@@ -148,7 +148,15 @@ async function runSeveral(
     return toResult(data, renderSeveralJson(data), stderr);
   }
   const shown = judge(publishSeveral(inventories, rest, 'people'));
-  const page = composeSeveral(shown, { isUnfolded: options.isUnfolded, ignoredPassword });
+  const page = composeSeveral(shown, {
+    isUnfolded: options.isUnfolded,
+    unfoundInventories: await listUnfoundInventories(
+      machine,
+      pairs.map(({ member }) => member.environment),
+      pairs[0]?.changed ?? [],
+    ),
+    ignoredPassword,
+  });
   return toResult(shown, printPage(system, request, page, listMarkers(shown)), stderr);
 }
 

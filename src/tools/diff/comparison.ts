@@ -108,7 +108,7 @@ export interface UnreadSource {
   /** The display name. */
   readonly file: string;
   /** A `private` one is kept out of Git, and is withheld from this review. */
-  readonly cause: 'not run' | 'missing' | 'private';
+  readonly cause: 'not run' | 'missing' | 'private' | 'submodule';
 }
 
 /** An edit as the ledger names it. It has no value. */

@@ -8,13 +8,15 @@ import {
   isStandInName,
   readStandInName,
 } from '../../base/text/stand-in-names.js';
-import type { Quote } from './output/page.js';
 
 /** Such as "48 hosts: web[01:48]", or "a host of web that is also in prod". */
 export function describeHosts(hosts: readonly string[], maxNames = 3): string {
   const count = hosts.some(isStandInName) ? '' : `${counted(hosts.length, 'host')}: `;
   return count + nameHosts(hosts, maxNames);
 }
+
+/** Marks text that comes from the project, so that none of it becomes markup. */
+export type Quote = (text: string) => string;
 
 /** The same without the count. The project's names pass through `quote`, and our words do not. */
 export function nameHosts(hosts: readonly string[], maxNames = 3, quote: Quote = String): string {

@@ -59,7 +59,6 @@ import {
 import type { Machine } from './sides/snapshots.js';
 import { findBumps } from './versions/find-bumps.js';
 import { withGate } from './gate.js';
-import { noInventory } from './stand-ins/replaceable-sources.js';
 
 export interface CompareSettings extends LoadOptions, StandInSettings {
   /** Folders of inventories that may use the exports; undefined if not requested. */
@@ -279,9 +278,7 @@ function outcomeOf({ name, valid, diagnostics, unreadSources }: SideOutcome): Si
 }
 
 function doubtValues(warning: Diagnostic): Doubt {
-  const { span, help } = warning;
-  // A folder without sources has a made-up one, which is no part of the user's path.
-  const message = warning.message.replace(`/${noInventory}/`, '/');
+  const { span, help, message } = warning;
   return {
     kind: 'unread-values',
     warning:

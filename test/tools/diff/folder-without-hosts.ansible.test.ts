@@ -4,7 +4,7 @@ import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { describeMachine } from '../../support/file-law/machine.js';
 import { importServers } from '../../support/import.js';
-import { writeFiles, type Files } from '../../support/repository.js';
+import { testRepository, writeFiles, type Files } from '../../support/repository.js';
 import { below, plays, reviewWith, setting } from '../../support/review-project.js';
 
 const [server] = await importServers(1);
@@ -82,4 +82,34 @@ describe('an inventory whose folder has only group_vars', () => {
       .and.include('register 1 → register 2')
       .and.not.include('On no host\n');
   });
+});
+
+describe('an inventory in a submodule that is not checked out', () => {
+  const size = (value: number): Files => ({ 'group_vars/web.yml': `site: here\nsize: ${value}\n` });
+  for (const source of ['hosts', 'private', 'private/hosts'])
+    it(`gets stand-ins, and the command that fetches it: ${source}`, async () => {
+      const { diff, git, commit } = project({
+        ...setting(source),
+        hosts: { linkTo: 'private/hosts' },
+      });
+      git(
+        'submodule',
+        '--quiet',
+        'add',
+        testRepository({ hosts: '[web]\nweb1\n' }).root,
+        'private',
+      );
+      commit(size(1));
+      commit(size(2));
+      git('submodule', '--quiet', 'deinit', '--force', 'private');
+      for (const flags of ['', '-r']) {
+        const { exitCode, stdout } = await diff(flags);
+        expect(exitCode, flags).to.equal(2);
+        expect(stdout)
+          .to.include('enrol 1 → enrol 2')
+          .and.include(`? ${source} is in a submodule that is not checked out`)
+          .and.include('to find out: git submodule update --init')
+          .and.not.match(/⟦|there is none yet/);
+      }
+    });
 });

@@ -329,11 +329,28 @@ describe('an edited file with hosts that no search finds', () => {
         'stage/hosts.ini': '[web]\nweb1\n',
         [path]: '[web]\nweb2 size=1\n',
       };
-      const { stdout } = await project(files, { [path]: '[web]\nweb2 size=2\n' }).diff();
-      const warning = `. The change also edits ${path}, which was not compared.`;
-      expect(stdout.split('\n')[0]).to.equal(`no differences${isNamed ? warning : ''}`);
-      expect(stdout.includes(`compare it with -i ${path}`)).to.equal(isNamed);
+      const { diff } = project(files, { [path]: '[web]\nweb2 size=2\n' });
+      for (const [flags, warning] of [
+        ['', `. The change also edits ${path}, which was not compared.`],
+        ['-r', `. ${path} was not compared.`],
+      ]) {
+        const { stdout } = await diff(flags);
+        expect(stdout.split('\n')[0]).to.equal(`no differences${isNamed ? warning : ''}`);
+        expect(stdout.includes(`compare it with -i ${path}`)).to.equal(isNamed);
+      }
     });
+});
+
+it('a static source counts as read, although a comment in the file of a plugin names it', async () => {
+  const files = {
+    ...setting('inventory'),
+    'inventory/aws_ec2.yml': `# The other hosts are in inventory/fixed.\n${plugin}`,
+    'inventory/fixed': '[web]\nweb1 site=a size=1\n',
+  };
+  const { stdout } = await project(files, {
+    'inventory/fixed': '[web]\nweb1 site=a size=2\n',
+  }).diff();
+  expect(stdout).to.include('register 1 → register 2').and.not.include('cannot be read');
 });
 
 it('a comment that is made in a subfolder has no path of this machine', async () => {

@@ -3,7 +3,7 @@ import { adviseOnSettings } from '../../../ansible/playbooks/needed-setting.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { listSome } from '../change-line.js';
 import type { RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } from '../review.js';
-import type { Quote } from './page.js';
+import type { Quote } from '../host-words.js';
 import { selectDoubts } from './pool.js';
 
 type Kind = ShownDoubt['kind'];
@@ -44,6 +44,10 @@ export function describeUnreadSources(
 const causeWords: Readonly<Record<UnreadSource['cause'], readonly [string, string]>> = {
   'not run': ['was not run', 'were not run'],
   missing: ['does not exist', 'do not exist'],
+  submodule: [
+    'is in a submodule that is not checked out',
+    'are in a submodule that is not checked out',
+  ],
   private: ['is kept out of Git and was not read', 'are kept out of Git and were not read'],
 };
 

@@ -57,16 +57,10 @@ export function composePage(review: Review, options: PageOptions = {}): Page {
     row('?', [`the change can also affect ${nameSome(others.map(({ name }) => name))}`]),
     ...toFindOut('add --recursive to compare all environments'),
   ];
-  // A file that the compared inventory includes or reads is none of the other files.
-  const unused = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
-  const unfound = options.unfoundInventories?.filter((name) => unused.has(name)) ?? [];
-  const ofUnfound = unfound.map((name) => [
-    row('?', [`${name} looks like another inventory`]),
-    ...toFindOut(`compare it with -i ${fileWord(name)}`),
-  ]);
+  const unfound = listUnfound(pool, options);
   const page = compose(pool, review.verdict, {
     ...options,
-    unknowns: [...(others.length > 0 ? [ofOthers] : []), ...ofUnfound],
+    unknowns: [...(others.length > 0 ? [ofOthers] : []), ...unfound.map(describeUnfound)],
     overview: [],
   });
   // An all-clear must not seem to speak for any of them.
@@ -87,7 +81,10 @@ export function composeSeveral(several: SeveralReviews, options: PageOptions = {
     return review ? { ...review, inventories: inventories.length > 1 ? [inventory.file] : [] } : [];
   });
   const pool = openPool(reviews, rest, options.isUnfolded === true);
-  const { entries: unknowns, names } = listUncomparedInventories(several);
+  const uncompared = listUncomparedInventories(several);
+  const unfound = listUnfound(pool, options);
+  const unknowns = [...uncompared.entries, ...unfound.map(describeUnfound)];
+  const names = [...uncompared.names, ...unfound];
   const overview =
     inventories.length === 1 && reviews.length === 1 && !inventories.some(isEditedLink)
       ? []
@@ -96,6 +93,19 @@ export function composeSeveral(several: SeveralReviews, options: PageOptions = {
   const warning: Prose = (quote) =>
     `${nameSome(names.map(quote))} ${plural(names.length, 'was', 'were')} not compared.`;
   return names.length === 0 ? page : withWarning(page, warning);
+}
+
+/** A file that a compared inventory includes or reads is none of the other files, and is left out. */
+function listUnfound(pool: Pool, { unfoundInventories = [] }: PageOptions): readonly string[] {
+  const unused = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
+  return unfoundInventories.filter((name) => unused.has(name));
+}
+
+function describeUnfound(name: string): Entry {
+  return [
+    row('?', [`${name} looks like another inventory`]),
+    ...toFindOut(`compare it with -i ${fileWord(name)}`),
+  ];
 }
 
 function withWarning(page: Page, warning: Prose): Page {

@@ -2,8 +2,9 @@
 import { joinWithAnd } from '../../../base/text/some-names.js';
 import type { Review, SideName } from '../review.js';
 import { describeUnreadSources } from './assumptions.js';
-import { nameSome, type Prose, type Quote, type Section } from './page.js';
+import { nameSome, type Prose, type Section } from './page.js';
 import { selectDoubts, unite, type Pool } from './pool.js';
+import type { Quote } from '../host-words.js';
 
 /** `folded` counts what only `-v` shows, such as "2 assumptions". */
 export function listLastLines(

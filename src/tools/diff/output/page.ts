@@ -14,6 +14,7 @@ import { counted } from '../../../base/text/counted.js';
 import { joinWithAnd } from '../../../base/text/some-names.js';
 import type { ChangeLine } from '../change-line.js';
 import type { Place } from '../review.js';
+import type { Quote } from '../host-words.js';
 
 export interface Page {
   readonly verdict: Prose;
@@ -23,7 +24,6 @@ export interface Page {
 
 /** Text outside the entries. It passes all that comes from the project through `quote`, so that none of it becomes markup. */
 export type Prose = (quote: Quote) => string;
-export type Quote = (text: string) => string;
 
 export interface Section {
   readonly title: Prose;

@@ -1,6 +1,6 @@
 /** Puts the findings of all compared inventories together, so that an edit which several of them have becomes one entry. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { nameHosts } from '../host-words.js';
+import { nameHosts, type Quote } from '../host-words.js';
 import type {
   Review,
   ShownDoubt,
@@ -9,7 +9,7 @@ import type {
   ShownRemainder,
   ShownTask,
 } from '../review.js';
-import { nameSome, type Quote } from './page.js';
+import { nameSome } from './page.js';
 
 /** A finding with the names of the inventories that have it. There are none if only one inventory is compared. */
 export type Pooled<Finding> = Finding & { readonly inventories: readonly string[] };

@@ -204,17 +204,24 @@ function listOwnLookups(pool: Pool): readonly Entry[] {
   return names.length === 0 ? [] : [[row('?', [`${subject} may read what changed`])]];
 }
 
+/** The first row that applies is printed. */
+const adviceByCause = [
+  ['not run', 'add --run-sources, if you trust the sources'],
+  ['private', 'leave out --markdown'],
+  ['submodule', 'git submodule update --init'],
+] as const;
+
 /** If the user has accepted them with `--without-hosts`, the closing line is enough. */
 function listUnknownHosts(pool: Pool): readonly Entry[] {
   const open = selectDoubts(pool, 'unknown-hosts').filter(({ isAccepted }) => !isAccepted);
   if (open.length === 0) return [];
   const sources = open.flatMap((doubt) => doubt.sources);
   const causes = new Set(sources.map(({ cause }) => cause));
-  const ofNames = causes.has('private') ? 'leave out --markdown' : 'name an inventory with -i';
+  const advice = adviceByCause.find(([cause]) => causes.has(cause))?.[1];
   return [
     [
       row('?', [`${describeUnreadSources(sources)}, so this compares any host of each group`]),
-      ...toFindOut(causes.has('not run') ? 'add --run-sources, if you trust the sources' : ofNames),
+      ...toFindOut(advice ?? 'name an inventory with -i'),
       remark('the exit code is 2 unless --without-hosts accepts this review'),
     ],
   ];

@@ -40,19 +40,25 @@ export function withPrivateSources<Sides extends Origins>(
   const parts = listParts(files, paths, typed);
   const isShown = (path: string): boolean =>
     areRead || !paths.some((source) => isWithin(source, path));
-  const sides = mapBoth(origins, (origin): SideOrigin => {
-    const before = origin.tree ?? { system: files.system, withUntracked: files.system };
-    const system = (areRead ? addIgnored : withhold)(before.system, scope, parts);
-    const tree = { ...before, system };
-    return {
-      ...origin,
-      tree,
-      analysis: createAnalysis(machine.system, files.atRevision(tree)),
-      environment: { ...environment, sources, typed: typed.filter(isShown) },
-      privateSources: { paths, areRead },
-    };
-  });
+  const sides = mapBoth(origins, (origin): SideOrigin => ({
+    ...withOtherFiles(machine, origin, (side) =>
+      (areRead ? addIgnored : withhold)(side, scope, parts),
+    ),
+    environment: { ...environment, sources, typed: typed.filter(isShown) },
+    privateSources: { paths, areRead },
+  }));
   return { ...origins, ...(areRead ? dropMissingSources(sides) : { ...sides, missing: [] }) };
+}
+
+/** The same side, with the files that `alter` makes of its own. */
+export function withOtherFiles(
+  { system, analysis: { files } }: Machine,
+  origin: SideOrigin,
+  alter: (side: System) => System,
+): SideOrigin {
+  const before = origin.tree ?? { system: files.system, withUntracked: files.system };
+  const tree = { ...before, system: alter(before.system) };
+  return { ...origin, tree, analysis: createAnalysis(system, files.atRevision(tree)) };
 }
 
 interface Scope {

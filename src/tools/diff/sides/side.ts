@@ -291,3 +291,8 @@ function withRevision(
     related: original.related.map((related) => ({ ...related, span: name(related.span) })),
   };
 }
+
+/** Whether a side has a folder that it cannot list, as in a submodule that is not checked out. */
+export function isUnlisted({ analysis: { files } }: SideOrigin, path: string): boolean {
+  return files.system.kindOf(path) === 'folder' && files.system.listFolder(path) === undefined;
+}

@@ -2,7 +2,7 @@
  * Loads both sides with stand-ins in the place of the sources that cannot be read. The sides are loaded twice: first
  * without any stand-in, which gives their plays and files, and then with the stand-ins that these call for.
  */
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import type { StandIn } from '../../../ansible/ask/session.js';
 import type { UnknownHosts } from '../../../ansible/layers/unknown-hosts.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -11,11 +11,11 @@ import type { GitFailure } from '../../../base/git/repository.js';
 import type { System } from '../../../base/platform/system.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { mapBoth, type Both } from '../both.js';
-import type { Doubt } from '../comparison.js';
+import type { Doubt, UnreadSource } from '../comparison.js';
 import type { SideName } from '../model.js';
 import { openLoadedSides } from '../plays/open-sides.js';
 import { loadSides } from '../sides/load-sides.js';
-import type { LoadedSide, LoadOptions, SideOrigin } from '../sides/side.js';
+import { isUnlisted, type LoadedSide, type LoadOptions, type SideOrigin } from '../sides/side.js';
 import { planStandIns } from './plan-stand-ins.js';
 import {
   findReplaceable,
@@ -72,9 +72,13 @@ export async function loadWithStandIns(
   const { leftOut, editsPlayVariables, ...hosts } = planStandIns(sides, inGit);
   const paths = replaceable.sources.map(({ path }) => path);
   const replacedFiles = [...paths, ...listNamedBySources(origins, paths, inGit)];
-  const sources = replaceable.sources.flatMap(({ path, cause }) =>
-    basename(path) === noInventory ? [] : { file: displayName(system, path), cause },
-  );
+  const sources = replaceable.sources.flatMap(({ path, cause }): UnreadSource | [] => {
+    if (basename(path) !== noInventory) return { file: displayName(system, path), cause };
+    const folder = dirname(path);
+    return isUnlisted(origins.old, folder)
+      ? { file: displayName(system, folder), cause: 'submodule' }
+      : [];
+  });
   const rename = (name: SideName): SideName =>
     basename(name.path) === noInventory ? { ...name, path: '', exists: false } : name;
   return {

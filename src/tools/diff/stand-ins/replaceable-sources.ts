@@ -98,8 +98,8 @@ function listChildren(side: SideOrigin, unread: ReadonlyMap<string, unknown>): r
 }
 
 /**
- * The changed files that a source which was not run may read: those whose name is in its text, and those beside it
- * that differ only in their extension, as `ec2.ini` does from `ec2.py`.
+ * The changed files that a source which was not run may read: those that it names outside its comments, and those
+ * beside it that differ only in their extension, as `ec2.ini` does from `ec2.py`.
  */
 export function listNamedBySources(
   origins: Both<SideOrigin>,
@@ -107,7 +107,7 @@ export function listNamedBySources(
   changed: readonly string[],
 ): readonly string[] {
   const texts = [origins.old, origins.new].flatMap(({ analysis: { files } }) =>
-    sources.map((path) => readLeniently(files.system, path).text),
+    sources.map((path) => readLeniently(files.system, path).text.replace(/^[ \t]*#.*/gm, '')),
   );
   const stemOf = (path: string): string => `${dirname(path)}/${basename(path).split('.')[0] ?? ''}`;
   const stems = new Set(sources.map(stemOf));
