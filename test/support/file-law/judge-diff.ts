@@ -33,15 +33,18 @@ function statusOf(old: RealFile | undefined, current: RealFile | undefined): str
   return current === undefined ? 'no_longer_written' : 'changed';
 }
 
-/** `no_log` names a file by its task. This finds the `dest` there, with a hole for the item of a loop. */
-function revealPath(path: string, texts: Record<string, string>): string {
+/** `no_log` names a file by its task. This finds the `dest` on the first side that has the task, with a hole for the item of a loop. */
+function revealPath(path: string, sides: readonly Record<string, string>[]): string {
   const [, file, line] = /^⟦no_log: dest of (.+):(\d+)⟧$/.exec(path) ?? [];
   if (file === undefined) return path;
-  const lines = texts[file]?.split('\n').slice(Number(line) - 1) ?? [];
-  const [task = ''] = lines.join('\n').split('\n- ');
-  const dest = /^ +dest: (.+)/m.exec(task)?.[1];
-  if (dest === undefined || !task.includes('no_log: true')) throw new Error(`no task fits ${path}`);
-  return dest.replaceAll(/\{\{.*?\}\}/g, '⟦no_log⟧');
+  for (const texts of sides) {
+    const lines = texts[file]?.split('\n').slice(Number(line) - 1) ?? [];
+    const [task = ''] = lines.join('\n').split('\n- ');
+    const dest = /^ +dest: (.+)/m.exec(task)?.[1];
+    if (dest !== undefined && task.includes('no_log: true'))
+      return dest.replaceAll(/\{\{.*?\}\}/g, '⟦no_log⟧');
+  }
+  throw new Error(`no task fits ${path}`);
 }
 
 /** A hole stands for any text. */
@@ -71,7 +74,9 @@ export async function judgeDiff(
   }
   const { host_files: files, host_sets: sets } = JSON.parse(await diff('json')) as Comparison;
   const listed = files.flatMap((file) => {
-    const path = revealPath(file.path, file.status === 'no_longer_written' ? sides.old : sides.new);
+    // A file that another task still writes may change because its own task is deleted.
+    const withTask = file.status === 'no_longer_written' ? [sides.old] : [sides.new, sides.old];
+    const path = revealPath(file.path, withTask);
     if (path !== file.path) verdict.count('law 2: destinations that no_log hides');
     return (sets[file.host_set] ?? []).map((host) => ({ ...file, place: `${host} ${path}` }));
   });
