@@ -13,9 +13,7 @@ export function listSourcesOfFilledGroups(
 ): readonly UncomparedFile[] {
   const { files, unknownHosts } = sides.new.inventory;
   const isEmpty = (group: string): boolean =>
-    [sides.old, sides.new]
-      .map(readInventory)
-      .every((read) => !read.groups.has(group) || read.membersOf(group).length === 0);
+    [sides.old, sides.new].map(readInventory).every((read) => read.membersOf(group).length === 0);
   const sources = new Map<string, UncomparedFile>();
   for (const { group, path, listFillers } of unknownHosts ? [] : listEditedGroups(sides)) {
     if (group === 'all' || sources.has(path) || !isEmpty(group)) continue;

@@ -1,11 +1,10 @@
 /** The variables that ordinary sources set on each group, as in `[web:vars]`, whether or not the group has hosts. */
 import { rankOfAll } from '../../../ansible/vars-files/precedence.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
-import type { PlaySide } from './play-side.js';
+import { readInventory, type PlaySide } from './play-side.js';
 import { canCreate, listCreated, type Created } from '../../../ansible/playbooks/run-time.js';
 import { mapBoth, type Both } from '../both.js';
 import { findChangedInMaps } from './changed-names.js';
-import { oncePerObject } from '../../../base/data/memo.js';
 import { reachableFrom } from '../../../base/data/reachable.js';
 import { haveSameText } from './changed-folders.js';
 
@@ -51,14 +50,10 @@ export function listEditedGroups(sides: Both<PlaySide>): readonly EditedGroup[] 
 }
 
 /** A host that joins a child also gets the variables of the group. */
-function findFillers({ inventory, plays }: PlaySide, group: string): readonly Created[] {
-  const all = listCreated(plays().project).filter(({ kind }) => kind === 'group');
+function findFillers(side: PlaySide, group: string): readonly Created[] {
+  const all = listCreated(side.plays().project).filter(({ kind }) => kind === 'group');
   if (all.length === 0) return [];
-  const groups = [...reachableFrom([group], (name) => childrenIn(inventory).get(name))];
+  const read = readInventory(side);
+  const groups = [...reachableFrom([group], (name) => read.groups.get(name)?.children)];
   return all.filter((created) => created.isOpen || groups.some((name) => canCreate(created, name)));
 }
-
-const childrenIn = oncePerObject(
-  (inventory: PlaySide['inventory']) =>
-    new Map(inventory.listGroups().map(({ name, children }) => [name, children])),
-);
