@@ -43,8 +43,10 @@ export async function listUnfoundInventories(
   const root = system.realPath(runFolder(system));
   const isInNone = (environments: readonly Environment[], path: string): boolean =>
     !environments.some((environment) => isInSources(system, environment, path));
-  const inProject = changed.filter((path) => isWithin(root, path) && isInNone(compared, path));
-  const edited = pickUnusualInventories(analysis.files, root, inProject);
+  const inProject = changed.filter((path) => isWithin(root, path));
+  const edited = pickUnusualInventories(analysis.files, root, inProject).filter((path) =>
+    isInNone(compared, path),
+  );
   if (edited.length === 0) return [];
   const environments = await analysis.listEnvironments(runFolder(system));
   return edited

@@ -98,8 +98,9 @@ function listChildren(side: SideOrigin, unread: ReadonlyMap<string, unknown>): r
 }
 
 /**
- * The changed files that a source which was not run may read: those that it names outside its comments, and those
- * beside it that differ only in their extension, as `ec2.ini` does from `ec2.py`.
+ * The changed files that a source which was not run may read: those whose name is in its text, and those beside it
+ * that differ only in their extension, as `ec2.ini` does from `ec2.py`. A comment that points to another source of the
+ * inventory, such as "# The other hosts are in inventory/fixed", does not count.
  */
 export function listNamedBySources(
   origins: Both<SideOrigin>,
@@ -107,10 +108,17 @@ export function listNamedBySources(
   changed: readonly string[],
 ): readonly string[] {
   const texts = [origins.old, origins.new].flatMap(({ analysis: { files } }) =>
-    sources.map((path) => readLeniently(files.system, path).text.replace(/^[ \t]*#.*/gm, '')),
+    sources.map((path) => readLeniently(files.system, path).text),
   );
   const stemOf = (path: string): string => `${dirname(path)}/${basename(path).split('.')[0] ?? ''}`;
   const stems = new Set(sources.map(stemOf));
-  const names = new Set(texts.flatMap((text) => text.match(/[\w.-]+/g) ?? []));
-  return changed.filter((path) => stems.has(stemOf(path)) || names.has(basename(path)));
+  const namesIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\w.-]+/g));
+  const anywhere = namesIn(texts.join('\n'));
+  const outsideComments = namesIn(texts.join('\n').replace(/(?<!\S)#.*/g, ''));
+  const allSources = new Set([origins.old, origins.new].flatMap(listFiles));
+  return changed.filter(
+    (path) =>
+      stems.has(stemOf(path)) ||
+      (allSources.has(path) ? outsideComments : anywhere).has(basename(path)),
+  );
 }
