@@ -121,6 +121,8 @@ export interface Cause {
   readonly over: string | undefined;
   /** How a file reaches a play, if the hosts do not simply have it: "for an added host". */
   readonly where?: string;
+  /** True if a host that `add_host` creates may get the value. The tasks of such a host are compared without its values. */
+  readonly isForCreatedHost?: boolean;
   /** The plays and roles that see the change, if the inventory alone does not show it. */
   readonly plays?: readonly string[];
 }
@@ -336,4 +338,6 @@ export interface SideName {
   readonly otherSources?: number;
   /** False if there is no inventory on this side; everything is then reported as added or removed. */
   readonly exists: boolean;
+  /** True if `path` is only the folder in which no inventory was found. */
+  readonly isSearchedFolder?: boolean;
 }

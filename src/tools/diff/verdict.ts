@@ -87,7 +87,8 @@ export function judge(comparison: Remainder & Findings): Verdict {
   // With `--tasks`, what a notice is about has been followed to the tasks.
   const isExhaustive =
     [...weights].every((weight) => weight === 'remark') &&
-    (depth === 'tasks' || notices.length === 0);
+    (depth === 'tasks' || notices.length === 0) &&
+    !changes.some(({ cause }) => cause?.isForCreatedHost);
   const quiet = isNoteworthy ? 'noteworthy' : 'equal';
   const unknownHosts = findUnknownHosts(doubts);
   const ofDifferences = isDifferent ? 1 : 0;

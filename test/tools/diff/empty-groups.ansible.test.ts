@@ -76,8 +76,36 @@ describe('an edit of the variables that the inventory file gives a group', () =>
       expect(stdout).to.include(expected);
     });
 
+  it('shows in a source beside a typed inventory', async () => {
+    const { diff } = project(
+      {
+        ...setting('inventory.yaml,hosts.ini'),
+        'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: app1}]\n',
+        'hosts.ini': ini,
+        'site.yml': '- {hosts: db, tasks: [group_by: key=web]}\n- {hosts: web, roles: [app]}\n',
+      },
+      { 'hosts.ini': ini.replace('size=1', 'size=2') },
+    );
+    expect((await diff()).stdout).to.include(changed);
+  });
+
   it('is named without --tasks', async () => {
     const { stdout } = await runIn(edit(ini, 'group_by: key=web').root, 'main~1 main');
     expect(stdout).to.include('? hosts.ini').and.include(doubt('group_by'));
   });
 });
+
+for (const file of ['group_vars/web.yml', 'host_vars/new1.yml'])
+  it(`an edit of ${file} is not said to spare the tasks of a host that add_host creates`, async () => {
+    const { diff } = project(
+      {
+        ...setting('hosts.ini'),
+        'hosts.ini': '[db]\ndb1\n[web]\n',
+        'site.yml':
+          '- {hosts: db, tasks: [add_host: name=new1 groups=web]}\n- {hosts: web, roles: [app]}\n',
+        [file]: 'size: 1\n',
+      },
+      { [file]: 'size: 2\n' },
+    );
+    expect((await diff()).stdout).to.match(/^1 variable changes.*, and no task is known to change/);
+  });

@@ -1,10 +1,12 @@
 /** The variables that ordinary sources set on each group, as in `[web:vars]`, whether or not the group has hosts. */
+import { listUnconvertedFiles } from '../../../ansible/layers/open-inventory.js';
 import { rankOfAll } from '../../../ansible/vars-files/precedence.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import { readInventory, type PlaySide } from './play-side.js';
 import { canCreate, listCreated, type Created } from '../../../ansible/playbooks/run-time.js';
 import { mapBoth, type Both } from '../both.js';
 import { findChangedInMaps } from './changed-names.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import { reachableFrom } from '../../../base/data/reachable.js';
 import { haveSameText } from './changed-folders.js';
 
@@ -13,12 +15,14 @@ export function listInlineVariables({
 }: PlaySide): ReadonlyMap<string, readonly MapNode[]> {
   const settings = inventory.readSettings(undefined);
   return new Map(
-    (inventory.format === 'ansible' ? inventory.listGroups() : []).flatMap(({ name }) => {
-      const maps = inventory
-        .listGroupLayers({ ...rankOfAll, name }, settings)
-        .flatMap(({ kind, vars }) => (kind === 'group' && vars.entries.length > 0 ? vars : []));
-      return maps.length === 0 ? [] : [[name, maps] as const];
-    }),
+    (listUnconvertedFiles(inventory).length > 0 ? inventory.listGroups() : []).flatMap(
+      ({ name }) => {
+        const maps = inventory
+          .listGroupLayers({ ...rankOfAll, name }, settings)
+          .flatMap(({ kind, vars }) => (kind === 'group' && vars.entries.length > 0 ? vars : []));
+        return maps.length === 0 ? [] : [[name, maps] as const];
+      },
+    ),
   );
 }
 
@@ -33,10 +37,13 @@ export interface EditedGroup {
 }
 
 /** The comparison of the inventories shows such an edit only if a member gets the value. A play can add other members. */
-export function listEditedGroups(sides: Both<PlaySide>): readonly EditedGroup[] {
-  const paths = mapBoth(sides, ({ inventory }) => inventory.sourceFiles.map(({ path }) => path));
-  const isTyped = [sides.old, sides.new].some(({ inventory }) => inventory.format === 'typed');
-  if (isTyped || haveSameText(sides, paths)) return [];
+export const listEditedGroups = oncePerObject((sides: Both<PlaySide>): readonly EditedGroup[] => {
+  const paths = mapBoth(sides, ({ inventory }) =>
+    listUnconvertedFiles(inventory).map(({ path }) => path),
+  );
+  // After a conversion, tags have the values of the groups.
+  const isConversion = sides.old.inventory.format !== sides.new.inventory.format;
+  if (isConversion || haveSameText(sides, paths)) return [];
   const inline = mapBoth(sides, listInlineVariables);
   return [...new Set([...inline.old.keys(), ...inline.new.keys()])].flatMap((group) => {
     const maps = mapBoth(inline, (byGroup) => byGroup.get(group) ?? []);
@@ -47,7 +54,7 @@ export function listEditedGroups(sides: Both<PlaySide>): readonly EditedGroup[] 
     const listFillers = (): readonly Created[] => findFillers(sides.new, group);
     return entry ? { group, names, path: entry.source.path, listFillers } : [];
   });
-}
+});
 
 /** A host that joins a child also gets the variables of the group. */
 function findFillers(side: PlaySide, group: string): readonly Created[] {
