@@ -35,7 +35,7 @@ export interface Tree {
   readonly folders: Map<string, Set<string>>;
   readonly blobs: Blobs;
   /** The submodules that were needed and cannot be read, each with the reason. */
-  readonly failedModules: Map<string, string>;
+  readonly failedModules: Map<string, { readonly reason: string; readonly isCheckedOut: boolean }>;
 }
 
 export function isLink({ mode }: Pick<TreeEntry, 'mode'>): boolean {
@@ -126,7 +126,7 @@ export function openModule(tree: Tree, path: string, { id }: TreeEntry): boolean
       ? `run \`git fetch origin ${id}\` there`
       : 'run `git submodule update --init`';
     const reason = `it is in the submodule \`${path}\`, whose commit ${id.slice(0, 10)} is missing locally; ${advice}`;
-    tree.failedModules.set(path, reason);
+    tree.failedModules.set(path, { reason, isCheckedOut });
     return false;
   }
   tree.entries.delete(path);

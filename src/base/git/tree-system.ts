@@ -119,6 +119,12 @@ export function isExecutable(tree: Tree, path: string): boolean | undefined {
   return location.kind === 'file' ? location.entry.mode === '100755' : undefined;
 }
 
+export function explainUnfetched(tree: Tree, path: string): string | undefined {
+  const location = locate(tree, path);
+  const failure = location.kind === 'module' ? tree.failedModules.get(location.path) : undefined;
+  return failure?.isCheckedOut === true ? failure.reason : undefined;
+}
+
 function read(tree: Tree, location: Location): FileRead {
   const failed = (failure: Unreadable['failure'], detail: string): FileRead => ({
     failure,
@@ -130,7 +136,10 @@ function read(tree: Tree, location: Location): FileRead {
     case 'cycle':
       return failed('io-error', 'its symbolic links form a cycle');
     case 'module':
-      return failed('io-error', tree.failedModules.get(location.path) ?? 'it is in a submodule');
+      return failed(
+        'io-error',
+        tree.failedModules.get(location.path)?.reason ?? 'it is in a submodule',
+      );
     case 'outside':
     case 'missing':
       return failed('missing', 'no such file');

@@ -26,6 +26,8 @@ import { assumeInventory, hasPlaybooks } from '../../tools/diff/stand-ins/no-inv
 import type { Choice, DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders } from './complete-pair.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
+import type { ChooseRepository } from '../../tools/diff/sides/revision-range.js';
+import { chooseRepository } from './choose-repository.js';
 
 export async function chooseSides(machine: Machine, request: DiffRequest): Promise<Choice> {
   const { options } = request;
@@ -127,7 +129,10 @@ async function findPairs(
   sorted: SortedOperands,
   asTyped = request,
 ): Promise<readonly InventoryPair[] | Choice> {
-  const { options } = request;
+  const { depth } = request.options.play;
+  const choose: ChooseRepository = (own, operands) =>
+    chooseRepository(machine, own, { operands, isNamed: true, depth });
+  const options = { ...request.options, chooseRepository: choose };
   const pairs = await pairInventories(machine, sorted, options, options.play.playbooks);
   if (pairs.ok) return pairs.value;
   const refusal = { kind: 'refusal', cause: pairs.error } as const;

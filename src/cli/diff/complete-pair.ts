@@ -8,12 +8,13 @@ import { locateProject } from '../../tools/diff/account/reaches-environment.js';
 import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
 import { withOtherFiles, withPrivateSources } from '../../tools/diff/sides/private-sources.js';
 import { isAbsent } from '../../tools/diff/sides/side-environments.js';
-import { isUnlisted, type SideOrigin } from '../../tools/diff/sides/side.js';
+import { isUnlisted, refuseUnfetched, type SideOrigin } from '../../tools/diff/sides/side.js';
 import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { mapBoth } from '../../tools/diff/both.js';
 import { narrowEnvironment } from '../../tools/discover/member.js';
 import type { DiffOptions } from './choice.js';
+import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 
 /** Private sources come from this machine, and those that neither side has are left for stand-ins. */
 export function completePair(
@@ -30,7 +31,13 @@ export function takePrivateSources(
   pair: InventoryPair,
   { format }: Pick<DiffOptions, 'format'>,
 ): InventoryPair | undefined {
-  return withPrivateSources(machine, pair, narrowEnvironment(pair.member), format !== 'markdown');
+  const environment = narrowEnvironment(pair.member);
+  // A search in the revisions cannot tell that an ignored source is typed.
+  const typed =
+    environment.typed.length > 0
+      ? environment.typed
+      : listTypedSources(machine.analysis.files.system, environment.sources);
+  return withPrivateSources(machine, pair, { ...environment, typed }, format !== 'markdown');
 }
 
 /**
@@ -82,8 +89,11 @@ function hasOnlyEmptyFolders(pair: InventoryPair): boolean {
   return !isAbsent(pair) && !hasSource(pair.old) && !hasSource(pair.new);
 }
 
-function hasSource({ analysis: { files }, environment }: SideOrigin): boolean {
+function hasSource(origin: SideOrigin): boolean {
+  const { environment } = origin;
+  const { files } = origin.analysis;
   if (environment === undefined) return false;
+  if (refuseUnfetched(origin).length > 0) return true;
   const { sources, config } = environment;
   const settings = files.withConfig(config).config();
   return listSourceFiles(files.system, sources, readIgnoredNames(settings)).length > 0;

@@ -10,6 +10,7 @@ import {
   type Repository,
 } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import { mapBoth, otherOf, type Both } from '../../tools/diff/both.js';
@@ -30,10 +31,13 @@ import {
   type Snapshot,
 } from '../../tools/diff/sides/snapshots.js';
 import { listNamed } from '../../ansible/environments/find-environment.js';
+import type { Depth } from '../../tools/diff/comparison.js';
+import { chooseRepository } from './choose-repository.js';
 
 export interface SingleRequest extends SideRequest {
   /** What `get` would read on this machine, if `files` is empty. */
   readonly onDisk: Environment | undefined;
+  readonly depth: Depth;
 }
 
 /** Where one side looks for its inventory. */
@@ -73,7 +77,7 @@ export async function findSides(
 async function findPlaces(
   machine: Machine,
   comparison: Comparison,
-  { files, onDisk }: SingleRequest,
+  { files, onDisk, depth }: SingleRequest,
 ): Promise<Result<Both<Place>, GitFailure>> {
   const { system } = machine;
   const operands = [comparison.old, comparison.new];
@@ -85,10 +89,20 @@ async function findPlaces(
       : await findRepository(system, target);
   if (!opened.ok) return fail(missingFile(system, operands) ?? opened.error);
   const lookup = opened.value;
-  const repository = 'repository' in lookup ? lookup.repository : lookup;
+  const repository =
+    'repository' in lookup
+      ? await chooseRepository(machine, lookup.repository, {
+          operands,
+          depth,
+          isNamed: named.length > 0,
+        })
+      : lookup;
   const { root } = repository;
   const own = mapBoth(comparison, (operand) => operandPath(system, repository, operand));
-  const shared = 'repository' in lookup ? join(root, lookup.path) : (own.old ?? own.new ?? root);
+  const shared =
+    'repository' in lookup
+      ? join(lookup.repository.root, lookup.path)
+      : (own.old ?? own.new ?? root);
   const commits = await commitsOf(repository, operands, comparison.fromMergeBase);
   if (!commits.ok) return fail(withPathHelp(system, commits.error));
   const outside = [own.old, own.new].find((path) => path !== undefined && !isWithin(root, path));
@@ -170,6 +184,9 @@ function findAt(
   { snapshot, target, others, accepts }: Place,
   request: SideRequest,
 ): Result<Environment | undefined, GitFailure> {
+  const unfetched = snapshot.tree?.explainUnfetched?.(target);
+  if (unfetched !== undefined)
+    return fail({ problem: `cannot read \`${displayName(system, target)}\`: ${unfetched}` });
   const { files } = snapshot.analysis;
   const own = accepts && findOnSide(files, { ...request, files: [] });
   if (own?.ok === false) return own;

@@ -44,14 +44,17 @@ import {
   noteOtherEnvironments,
 } from './note-other-environments.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
+import { noteOtherRepository } from './choose-repository.js';
 
 export async function runDiff(system: System, request: DiffRequest): Promise<CommandResult> {
   const machine = { system, analysis: openAnalysis(system) };
   const choice = await chooseSides(machine, request);
   switch (choice.kind) {
     case 'one':
+      await noteOtherRepository(system, choice.origins.old.repository);
       return await runSingle(machine, request, choice);
     case 'several':
+      await noteOtherRepository(system, choice.pairs[0]?.old.repository);
       return await runSeveral(machine, request, choice);
     case 'again':
       return await runDiff(choice.system, choice.request);

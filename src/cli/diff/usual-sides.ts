@@ -45,7 +45,8 @@ export async function findUsualSides(
 ): Promise<UsualSides | Refusal> {
   const { system } = machine;
   const comparison = comparisonOf(system, operands, options.git);
-  const search = { scriptPath: command.scriptPath, hasPassword: options.hasPassword, files };
+  const { depth } = options.play;
+  const search = { scriptPath: command.scriptPath, hasPassword: options.hasPassword, files, depth };
   const locate = (words: readonly string[]): Environment | Diagnostic => {
     const located = findEnvironment(system, { ...search, files: words });
     const request = { ...command, file: words[0], takesUnconverted: true };
@@ -64,7 +65,7 @@ export async function findUsualSides(
     noteLeftOutSources(system, { ...command, file });
   const hasPaths = paths.length > 0 || sides.some((side) => 'path' in side && side.path);
   const opened = await findSides(machine, comparison, { ...search, onDisk });
-  const mayBeBeside = !hasPaths && (!opened.ok || isAboutProject(onDisk, options.play.depth));
+  const mayBeBeside = !hasPaths && (!opened.ok || isAboutProject(onDisk, depth));
   const beside = mayBeBeside
     ? await findSidesBeside(machine, comparison, search, located)
     : undefined;

@@ -73,6 +73,11 @@ describe('an inventory that is kept out of Git', () => {
     ['a file in a repository without these revisions', setting(`${neighbour.root}/hosts`), ['']],
     ['a file in a repository that has these revisions too', setting(`${twin.root}/hosts`), ['']],
     ['an ignored typed one', { '.gitignore': 'own/\n', ...below('own', typed) }, ['-i own']],
+    [
+      'an ignored typed one of ansible.cfg',
+      { '.gitignore': 'own/\n', ...below('own', typed), ...setting('own/inventory.yaml') },
+      ['', '-r'],
+    ],
   ];
   for (const [title, files, lines] of rows)
     it(`is read for both sides, but not for Markdown: ${title}`, async () => {
@@ -341,16 +346,14 @@ describe('an edited file with hosts that no search finds', () => {
     });
 });
 
-it('a static source counts as read, although a comment in the file of a plugin names it', async () => {
-  const files = {
-    ...setting('inventory'),
-    'inventory/aws_ec2.yml': `# The other hosts are in inventory/fixed.\n${plugin}`,
-    'inventory/fixed': '[web]\nweb1 site=a size=1\n',
-  };
-  const { stdout } = await project(files, {
-    'inventory/fixed': '[web]\nweb1 site=a size=2\n',
-  }).diff();
-  expect(stdout).to.include('register 1 → register 2').and.not.include('cannot be read');
+it('a side that lacks the setting has no inventory, and gets no path of this machine', async () => {
+  const { diff, root } = project(
+    { ...setting('servers'), servers: planted.hosts },
+    { 'ansible.cfg': '' },
+  );
+  expect((await diff('--markdown')).stdout)
+    .to.include('with no inventory in `main`')
+    .and.not.include(root);
 });
 
 it('a comment that is made in a subfolder has no path of this machine', async () => {

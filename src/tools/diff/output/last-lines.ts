@@ -54,8 +54,9 @@ function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): s
     const base = name.includes('...') ? 'the merge base of ' : '';
     return base + quote(name) + (isUnfolded && commit ? ` (${commit.slice(0, 10)})` : '');
   };
-  const nameInventory = ({ path, exists, otherSources = 0 }: SideName): string => {
-    if (path === '') return 'no inventory';
+  const nameInventory = (side: SideName): string => {
+    const { kind, path, exists, isSearchedFolder, otherSources = 0 } = side;
+    if (path === '' || (isSearchedFolder && kind !== 'path')) return 'no inventory';
     const others = otherSources > 0 ? ` (merged with ${otherSources} more)` : '';
     return quote(path) + others + (exists ? '' : ' (does not exist)');
   };

@@ -26,7 +26,7 @@ import {
   type SearchFailure,
 } from './list-members.js';
 import { pairMembers } from './pair-members.js';
-import { resolveRange, type RevisionRange } from './revision-range.js';
+import { resolveRange, type ChooseRepository, type RevisionRange } from './revision-range.js';
 import {
   borrowEnvironment,
   dropMissingSources,
@@ -63,6 +63,7 @@ export interface PairOptions {
   /** Without a password, an encrypted `inventory.yaml` counts as ours. */
   readonly hasPassword: boolean;
   readonly assume?: Search['assume'];
+  readonly chooseRepository?: ChooseRepository;
 }
 
 export interface SortedOperands {
@@ -109,7 +110,7 @@ export async function pairInventories(
   const [oldFolder = '', newFolder = ''] = paths;
   if (areSides) return await pairFolders(machine, { old: oldFolder, new: newFolder }, options);
   const words = files.length + paths.length === 0 ? [system.project ?? '.'] : [...files, ...paths];
-  const range = await resolveRangeBeside(system, words, paths, revisions);
+  const range = await resolveRangeBeside(system, words, { paths, revisions }, options);
   if (!range.ok) return range;
   const { repository, changed } = range.value;
   const snapshots = await openSnapshots(machine, repository, range.value);
@@ -135,10 +136,10 @@ export async function pairInventories(
 async function resolveRangeBeside(
   system: System,
   words: readonly string[],
-  paths: readonly string[],
-  revisions: readonly string[],
+  { paths, revisions }: Pick<SortedOperands, 'paths' | 'revisions'>,
+  { chooseRepository }: PairOptions,
 ): Promise<Result<RevisionRange, GitFailure>> {
-  const range = await resolveRange(system, words, revisions);
+  const range = await resolveRange(system, words, revisions, chooseRepository);
   const beside = range.ok ? range : await resolveRange(system, ['.', ...paths], revisions);
   return beside.ok ? beside : range;
 }

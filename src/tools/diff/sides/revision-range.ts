@@ -24,6 +24,12 @@ export interface RevisionRange {
   readonly changed: readonly string[];
 }
 
+/** May give a repository that encloses `own`, which is that of the first path. */
+export type ChooseRepository = (
+  own: Repository,
+  operands: readonly DiffOperand[],
+) => Promise<Repository>;
+
 /**
  * Resolves at most two `revisions` in the repository that contains all `paths`, which are relative
  * to the working directory. Without revisions, compares HEAD with the working tree.
@@ -32,18 +38,20 @@ export async function resolveRange(
   system: System,
   paths: readonly string[],
   revisions: readonly string[],
+  choose?: ChooseRepository,
 ): Promise<Result<RevisionRange, GitFailure>> {
   const lookup = await findRepository(system, resolve(system.cwd, paths[0] ?? '.'));
   if (!lookup.ok)
     return fail({ ...lookup.error, help: pathHelp(system, revisions[0]) ?? lookup.error.help });
-  const { repository } = lookup.value;
+  const comparison = comparisonOf(system, revisions, true);
+  const operands = [comparison.old, comparison.new];
+  const own = lookup.value.repository;
+  const repository = choose ? await choose(own, operands) : own;
   const outside = paths.find(
     (path) => !isWithin(repository.root, system.realPath(resolve(system.cwd, path))),
   );
   if (outside !== undefined)
     return fail({ problem: `\`${outside}\` is outside the repository \`${repository.root}\`` });
-  const comparison = comparisonOf(system, revisions, true);
-  const operands = [comparison.old, comparison.new];
   if (revisions.length > 2)
     return fail({ problem: `expected at most two revisions, got ${revisions.join(', ')}` });
   if (operands.some((operand) => operand.kind === 'revision' && operand.path !== undefined))

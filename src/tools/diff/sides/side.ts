@@ -88,12 +88,14 @@ export async function loadSide(
   const first = environment?.typed[0] ?? environment?.sources[0] ?? target;
   const path = describeEnvironment(system, { sources: [first] });
   const otherSources = (environment?.sources.length ?? 1) - 1;
+  const exists = environment !== undefined;
+  const isSearchedFolder = !exists && origin.analysis.files.system.kindOf(target) === 'folder';
   const describe = (
     { value, diagnostics }: Outcome<Pick<LoadedSide, 'side' | 'inventory'>>,
     unreadSources: readonly Diagnostic[],
   ): LoadedSide => ({
     ...value,
-    name: { kind, name, commit, path, otherSources, exists: environment !== undefined },
+    name: { kind, name, commit, path, otherSources, exists, isSearchedFolder },
     diagnostics: [...new Set([...unreadSources, ...diagnostics])].map((each) =>
       tree === undefined || kind !== 'revision' ? each : withRevision(each, name, tree),
     ),
@@ -142,7 +144,8 @@ function listUnread(inventory: OpenInventory, { sources }: Environment): readonl
 /** The errors that are certain before Ansible starts. A part of an environment is not compared. */
 export function listRefusals(origin: SideOrigin, options: OpenOptions): readonly Diagnostic[] {
   const { environment, analysis } = origin;
-  if (environment?.typed.length !== 0) return [];
+  const unfetched = refuseUnfetched(origin);
+  if (unfetched.length > 0 || environment?.typed.length !== 0) return unfetched;
   const withheld = listWithheld(origin).filter((path) => options.standIns?.[path] === undefined);
   if (withheld.length === 0)
     return findUnreadSources(analysis.files.system, environment.sources, options);
@@ -292,7 +295,26 @@ function withRevision(
   };
 }
 
-/** Whether a side has a folder that it cannot list, as in a submodule that is not checked out. */
+/** Whether a side has a folder that it cannot list, because it is in a submodule that is not checked out. */
 export function isUnlisted({ analysis: { files } }: SideOrigin, path: string): boolean {
   return files.system.kindOf(path) === 'folder' && files.system.listFolder(path) === undefined;
+}
+
+/** A source in a submodule whose commit is not fetched, as in a shallow clone, would pass for a folder without hosts. */
+export function refuseUnfetched({
+  environment,
+  target,
+  tree,
+  analysis,
+}: SideOrigin): readonly Diagnostic[] {
+  return (environment?.sources ?? [target]).flatMap((path) => {
+    const reason = tree?.explainUnfetched?.(path);
+    if (reason === undefined) return [];
+    const span = fileStart(analysis.files.system, path);
+    return diagnostic(
+      'import/ansible-failed',
+      span,
+      `cannot read \`${span.source.name}\`: ${reason}`,
+    );
+  });
 }
