@@ -116,6 +116,11 @@ export async function mergeBase(
   });
 }
 
+export async function isShallow(repository: Repository): Promise<boolean> {
+  const result = await repository.run(['rev-parse', '--is-shallow-repository']);
+  return result.ok && result.value.stdout.trim() === 'true';
+}
+
 function isOption(revision: string): boolean {
   return revision === '' || revision.startsWith('-') || revision.includes('\0');
 }
@@ -168,7 +173,7 @@ async function explainUnknownRevision(
     };
   }
   const problem = `unknown revision \`${revision}\` in \`${repository.root}\``;
-  if ((await lines(['rev-parse', '--is-shallow-repository']))[0] === 'true')
+  if (await isShallow(repository))
     return {
       unknown: revision,
       problem,

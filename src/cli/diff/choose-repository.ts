@@ -1,12 +1,9 @@
-/** Decides whose revisions `diff` compares if the inventory is a Git repository of its own inside that of the project. */
+/** Decides whose revisions `diff` compares if the inventory is in another Git repository than the working directory. */
 import { listSubmodules } from '../../base/git/changed-files.js';
-import { openRepository, type Repository } from '../../base/git/repository.js';
-import { readIgnored } from '../../base/git/unignored-tree.js';
-import { notify } from '../../base/platform/notices.js';
+import { isShallow, openRepository, type Repository } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
-import { displayName, runFolder } from '../../base/source/display-name.js';
-import { isWithin } from '../../base/source/relative-path.js';
-import type { Depth } from '../../tools/diff/comparison.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import type { Depth, Remainder } from '../../tools/diff/comparison.js';
 import type { DiffOperand } from '../../tools/diff/sides/operands.js';
 import { commitsOf } from '../../tools/diff/sides/revision-range.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
@@ -20,51 +17,50 @@ interface Request {
 }
 
 /**
- * `own` is the repository of the inventory. The project's is meant if the question is about its tasks. It is also the
- * default for a submodule, since its revisions record both. If the meant one lacks the revisions, the other is taken,
- * except for the tasks of a project that names its inventory itself: a gate in a shallow clone must not pass that way.
+ * A submodule gives way to the project, whose revisions record both. One that the user names does so only for a question
+ * about tasks, and only if the playbooks are outside it. If just one of the two has the revisions, that one is taken.
  */
 export async function chooseRepository(
   { system, analysis: { files } }: Machine,
-  own: Repository,
+  ofInventory: Repository,
   { operands, isNamed, depth }: Request,
 ): Promise<Repository> {
-  if (operands.some((operand) => operand.kind === 'revision' && operand.path !== undefined))
-    return own;
-  const project = await findOtherRepository(system, own);
-  if (project === undefined || !isWithin(project.root, own.root)) return own;
-  const submodules = await listSubmodules(system, project);
-  const isSubmodule = submodules.some(({ root }) => isWithin(root, own.root));
-  // To the project, a clone that it neither records nor ignores would look like an added inventory.
-  if (!isSubmodule && (await readIgnored(system, project))?.(own.root) !== true) return own;
-  const isAboutTasks =
-    depth !== 'values' &&
-    hasPlaybooks(files, system.realPath(runFolder(system))) &&
-    !(isNamed && hasPlaybooks(files, own.root));
-  if (isAboutTasks && !isNamed) return project;
-  const [meant, other] =
-    isAboutTasks || (isSubmodule && !isNamed) ? [project, own] : [own, project];
+  const hasPath = operands.some((operand) => 'path' in operand && operand.path !== undefined);
+  const project = hasPath ? undefined : await findOtherRepository(system, ofInventory);
+  const submodules = project ? await listSubmodules(system, project) : [];
+  if (project === undefined || !submodules.some(({ root }) => isWithin(root, ofInventory.root)))
+    return ofInventory;
+  const isAboutProject =
+    !isNamed ||
+    (depth !== 'values' &&
+      !hasPlaybooks(files, ofInventory.root) &&
+      hasPlaybooks(files, project.root));
+  // A shallow clone lacks `HEAD~1`, and the submodule's would let any edit of the project pass.
+  if (isAboutProject && (await isShallow(project))) return project;
+  const [meant, other] = isAboutProject ? [project, ofInventory] : [ofInventory, project];
   for (const repository of [meant, other])
     if ((await commitsOf(repository, operands, false)).ok) return repository;
   return meant;
 }
 
 /** "No differences" in the inventory's repository must not seem to speak for the one that the user is in. */
-export async function noteOtherRepository(
+export async function doubtOtherRepository<Findings extends Remainder>(
   system: System,
   compared: Repository | undefined,
-): Promise<void> {
-  if (compared === undefined || (await findOtherRepository(system, compared)) === undefined) return;
-  const name = displayName(system, compared.root);
-  notify(system, `using the Git repository \`${name}\`; edits outside it are not compared`);
+  findings: Findings,
+): Promise<Findings> {
+  if (compared === undefined || (await findOtherRepository(system, compared)) === undefined)
+    return findings;
+  const name = relativePath(system.realPath(system.cwd), compared.root);
+  return { ...findings, doubts: [...findings.doubts, { kind: 'other-repository', name }] };
 }
 
-/** That of the working directory, unless this is inside `own`. */
+/** The repository of the working directory, unless that directory is inside the given one. */
 async function findOtherRepository(
   system: System,
-  own: Repository,
+  { root }: Repository,
 ): Promise<Repository | undefined> {
-  if (isWithin(own.root, system.realPath(system.cwd))) return undefined;
+  if (isWithin(root, system.realPath(system.cwd))) return undefined;
   const opened = await openRepository(system, system.cwd);
   return opened.ok ? opened.value : undefined;
 }

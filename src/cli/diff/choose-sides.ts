@@ -130,6 +130,7 @@ async function findPairs(
   asTyped = request,
 ): Promise<readonly InventoryPair[] | Choice> {
   const { depth } = request.options.play;
+  // A search starts in another repository only if the user names a path there.
   const choose: ChooseRepository = (own, operands) =>
     chooseRepository(machine, own, { operands, isNamed: true, depth });
   const options = { ...request.options, chooseRepository: choose };

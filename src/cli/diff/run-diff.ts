@@ -44,17 +44,15 @@ import {
   noteOtherEnvironments,
 } from './note-other-environments.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
-import { noteOtherRepository } from './choose-repository.js';
+import { doubtOtherRepository } from './choose-repository.js';
 
 export async function runDiff(system: System, request: DiffRequest): Promise<CommandResult> {
   const machine = { system, analysis: openAnalysis(system) };
   const choice = await chooseSides(machine, request);
   switch (choice.kind) {
     case 'one':
-      await noteOtherRepository(system, choice.origins.old.repository);
       return await runSingle(machine, request, choice);
     case 'several':
-      await noteOtherRepository(system, choice.pairs[0]?.old.repository);
       return await runSeveral(machine, request, choice);
     case 'again':
       return await runDiff(choice.system, choice.request);
@@ -77,9 +75,15 @@ async function runSingle(
   ]);
   if (compared === undefined) throw new Error('neither side has the chosen inventory');
   if (!compared.ok) return refuse(system, request, compared.error);
-  const { sides, compared: result } = compared.value;
+  const { sides, compared: findings } = compared.value;
   const stderr = sideMessages(system, sides, { ...options, colour: command.colour });
-  if (result === undefined) return { exitCode: 2, stdout: '', stderr };
+  if (findings === undefined) return { exitCode: 2, stdout: '', stderr };
+  const comparison = await doubtOtherRepository(
+    system,
+    origins.old.repository,
+    findings.comparison,
+  );
+  const result = { ...findings, comparison };
   const others =
     onDisk && inGit.ok ? await listOtherEnvironments(machine, onDisk, inGit.value) : [];
   if (options.format === 'json') {
@@ -144,7 +148,8 @@ async function runSeveral(
   const settings = { ...options, colour, mainSources, isImplied };
   const compared = await diffSeveral(machine, pairs, settings);
   if (!compared.ok) return refuse(system, request, compared.error);
-  const { inventories, rest, stderr, ignoredPassword } = compared.value;
+  const { inventories, stderr, ignoredPassword } = compared.value;
+  const rest = await doubtOtherRepository(system, pairs[0]?.old.repository, compared.value.rest);
   const judge: typeof withGates = (reviews) => (options.play.isGate ? withGates(reviews) : reviews);
   if (options.format === 'json') {
     const data = judge(publishSeveral(inventories, rest, 'programs'));

@@ -28,6 +28,8 @@ export interface Comparison extends Diff, Remainder {
   readonly names: Both<SideName>;
   /** What a reviewer should know about plays and definitions, but does not count as a difference. */
   readonly notices: readonly Change[];
+  /** True if a host that `add_host` creates may get a changed variable. Its tasks are compared without its values. */
+  readonly mayReachCreatedHosts?: boolean;
   readonly files: readonly FileChange[];
   readonly tasks: readonly CallChange[];
   readonly loadFailures: readonly LoadFailure[];
@@ -74,6 +76,8 @@ export type Doubt =
     }
   /** A source that is kept out of Git, and that both sides have read from this machine. */
   | { readonly kind: 'private-source'; readonly name: string }
+  /** The repository whose revisions were compared, which is not that of the working directory. */
+  | { readonly kind: 'other-repository'; readonly name: string }
   /** A group or host whose variables the change may concern, and that got no stand-in because there are too many. */
   | { readonly kind: 'left-out-guest'; readonly name: string }
   /** A warning that values are missing, as for a file that cannot be decrypted. */

@@ -121,8 +121,6 @@ export interface Cause {
   readonly over: string | undefined;
   /** How a file reaches a play, if the hosts do not simply have it: "for an added host". */
   readonly where?: string;
-  /** True if a host that `add_host` creates may get the value. The tasks of such a host are compared without its values. */
-  readonly isForCreatedHost?: boolean;
   /** The plays and roles that see the change, if the inventory alone does not show it. */
   readonly plays?: readonly string[];
 }

@@ -59,6 +59,7 @@ import {
 import type { Machine } from './sides/snapshots.js';
 import { findBumps } from './versions/find-bumps.js';
 import { withGate } from './gate.js';
+import { mayReachCreatedHosts } from './plays/possible-changes.js';
 
 export interface CompareSettings extends LoadOptions, StandInSettings {
   /** Folders of inventories that may use the exports; undefined if not requested. */
@@ -230,6 +231,8 @@ async function compareProjects(
     depth: options.depth,
     comparesPlays,
     notices,
+    mayReachCreatedHosts:
+      options.depth !== 'values' && mayReachCreatedHosts(sides.new, diff.changes),
     doubts: [
       ...doubts,
       ...(readsRoles ? compareSearchPaths(sides) : []),

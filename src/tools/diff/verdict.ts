@@ -39,6 +39,7 @@ const fixedWeights = {
   'assumed-undefined': 'assumption',
   'unknown-hosts': 'assumption',
   'left-out-guest': 'assumption',
+  'other-repository': 'assumption',
   'left-out-source': 'caveat',
   'own-lookup': 'caveat',
   'unread-reader': 'caveat',
@@ -77,7 +78,10 @@ function isUnreadSource({ kind }: UncomparedFile, doubts: readonly Doubt[]): boo
   return kind === 'source' && findUnknownHosts(doubts) !== undefined;
 }
 
-type Findings = Pick<Comparison, 'changes' | 'notices' | 'files' | 'tasks' | 'taskNotices'>;
+type Findings = Pick<
+  Comparison,
+  'changes' | 'notices' | 'files' | 'tasks' | 'taskNotices' | 'mayReachCreatedHosts'
+>;
 
 export function judge(comparison: Remainder & Findings): Verdict {
   const { depth, doubts, changes, notices, files, tasks, taskNotices } = comparison;
@@ -88,7 +92,7 @@ export function judge(comparison: Remainder & Findings): Verdict {
   const isExhaustive =
     [...weights].every((weight) => weight === 'remark') &&
     (depth === 'tasks' || notices.length === 0) &&
-    !changes.some(({ cause }) => cause?.isForCreatedHost);
+    comparison.mayReachCreatedHosts !== true;
   const quiet = isNoteworthy ? 'noteworthy' : 'equal';
   const unknownHosts = findUnknownHosts(doubts);
   const ofDifferences = isDifferent ? 1 : 0;

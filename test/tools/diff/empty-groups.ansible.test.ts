@@ -95,7 +95,7 @@ describe('an edit of the variables that the inventory file gives a group', () =>
   });
 });
 
-for (const file of ['group_vars/web.yml', 'host_vars/new1.yml'])
+for (const file of ['group_vars/all.yml', 'group_vars/web.yml', 'host_vars/new1.yml'])
   it(`an edit of ${file} is not said to spare the tasks of a host that add_host creates`, async () => {
     const { diff } = project(
       {

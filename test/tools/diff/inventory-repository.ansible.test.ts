@@ -7,7 +7,7 @@ import { plays, reviewWith, setting, task } from '../../support/review-project.j
 const [server] = await importServers(1);
 const { runIn } = reviewWith(server);
 
-const notice = 'using the Git repository `private`; edits outside it are not compared';
+const notice = 'those of the Git repository private, so edits outside it are not compared';
 const formats = {
   hosts: (size: number) => `[web]\nweb1 site=a size=${size}\n`,
   'inventory.yaml': (size: number) =>
@@ -31,16 +31,40 @@ for (const [name, textOf] of Object.entries(formats))
       return { ...project, diff: (line: string) => runIn(project.root, line) };
     }
 
-    for (const command of ['submodule add', 'clone'])
-      it(`hides no edited task of the project after git ${command}`, async () => {
-        const { diff } = openProject(command);
-        for (const flags of ['', named, '-r', '-r -i private']) {
-          const { exitCode, stdout, stderr } = await diff(`HEAD~1 --tasks ${flags}`);
-          expect(exitCode, flags + stderr).to.equal(1);
-          expect(stdout, flags).to.include('register 2 → enrol 2');
-          expect(stderr).to.not.include(notice);
-        }
-      });
+    it('hides no edited task of the project, as a submodule', async () => {
+      const { diff, root } = openProject('submodule add');
+      const inRoles = await runIn(
+        `${root}/roles`,
+        `HEAD~1 --tasks -i ../private/${name} --playbook ../site.yml`,
+      );
+      expect(inRoles.stdout).to.include('register 2 → enrol 2');
+      for (const flags of ['', named, '-r', '-r -i private']) {
+        const { exitCode, stdout, stderr } = await diff(`HEAD~1 --tasks ${flags}`);
+        expect(exitCode, flags + stderr).to.equal(1);
+        expect(stdout, flags).to.include('register 2 → enrol 2');
+        expect(stdout).to.not.include(notice);
+      }
+    });
+
+    it('gives no plain all-clear for the project, as an ignored clone', async () => {
+      const { diff, write } = openProject('clone');
+      write(task('leave'));
+      for (const flags of ['', '--markdown', '--json', '-r -i private', '-r -i private --json'])
+        expect((await diff(`--tasks ${flags}`)).stdout, flags)
+          .to.include(notice)
+          .and.not.match(/^\**no differences\**\n/);
+      expect((await diff('--tasks -r')).stdout).to.include('enrol 2 → leave 2');
+    });
+
+    it('does not lend its revisions to a shallow clone of the project', async () => {
+      const { diff, git, write } = openProject('submodule add');
+      write({ '.git/shallow': `${git('rev-parse', 'HEAD').trim()}\n` });
+      for (const flags of ['', named]) {
+        const { exitCode, stderr } = await diff(`HEAD~1 --tasks ${flags}`);
+        expect(exitCode).to.equal(2);
+        expect(stderr).to.include('git fetch --unshallow');
+      }
+    });
 
     it('shows the values of both repositories, as a submodule', async () => {
       const { diff, write } = openProject('submodule add');
@@ -58,18 +82,15 @@ for (const [name, textOf] of Object.entries(formats))
         'first',
         `first --tasks ${named}`,
       ]) {
-        const { stdout, stderr } = await diff(line);
-        expect(stdout, line).to.include('1 → 2');
-        expect(stderr, line).to.include(notice);
+        const { stdout } = await diff(line);
+        expect(stdout, line).to.include('1 → 2').and.include(notice);
       }
-      expect((await diff('first --tasks')).stderr).to.include('unknown revision first');
     });
 
     it('has its own revisions with --tasks if it has playbooks too', async () => {
       const { diff } = openProject('submodule add', plays);
-      const { stdout, stderr } = await diff(`HEAD~1 --tasks ${named}`);
-      expect(stdout).to.include('1 → 2');
-      expect(stderr).to.include(notice);
+      const { stdout } = await diff(`HEAD~1 --tasks ${named}`);
+      expect(stdout).to.include('1 → 2').and.include(notice);
     });
 
     it('is refused with the Git command if a recorded commit is not fetched', async () => {

@@ -109,6 +109,7 @@ describe('a review', () => {
       const origins = await findSides(machine, comparisonOf(system, [], false), {
         ...request,
         onDisk: undefined,
+        depth: 'tasks',
       });
       if (!origins.ok) throw new Error('The sides were not found');
       const flags = readPlayFlags(system, { 'playbook-dir': undefined });

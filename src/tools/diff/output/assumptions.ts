@@ -57,6 +57,8 @@ const wordings: { readonly [Each in Kind]?: Wording<Each> } = {
     `${describeUnreadSources(doubts.flatMap(({ sources }) => sources))}, so this compares any host of each group, with the variables in Git`,
   'private-source': (doubts) =>
     `Both sides read ${listSome(doubts.map(({ name }) => name))} from outside Git, so ${doubts.length === 1 ? 'its' : 'their'} own changes are not compared`,
+  'other-repository': (doubts) =>
+    `The revisions are those of the Git repository ${listSome(doubts.map(({ name }) => name))}, so edits outside it are not compared`,
   'lost-role': (doubts) => `After this change, ${describeGuess(doubts)}`,
   'regained-role': naming(
     'Ansible now finds what was outside its search path, and was only guessed',

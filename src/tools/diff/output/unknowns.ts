@@ -52,6 +52,7 @@ const places: Readonly<
   'left-out-guest': (pool) => state(pool, 'left-out-guest'),
   'guessed-role': (pool) => state(pool, 'guessed-role'),
   'private-source': (pool) => state(pool, 'private-source'),
+  'other-repository': (pool) => state(pool, 'other-repository'),
   'own-lookup': listOwnLookups,
   'unknown-hosts': listUnknownHosts,
   'missing-code': 'assumption',

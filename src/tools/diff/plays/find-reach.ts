@@ -31,7 +31,7 @@ export function findReach(
   added: ReadonlySet<string>,
   followsTasks: boolean,
 ): ReachedFiles | undefined {
-  const { kind, owner, parent } = files;
+  const { kind, owner, parent, paths } = files;
   const plays = side.plays();
   const { project } = plays;
   const isBeside = (folder: string): boolean =>
@@ -40,6 +40,18 @@ export function findReach(
     isBeside(side.inventory.files.system.realPath(folder)),
   );
   const readers = project.plays.filter(({ folder }) => isOwn || isBeside(folder.path));
+  const reach = (hosts: readonly string[], where: string): ReachedFiles => ({
+    paths,
+    hosts,
+    cause: {
+      kind,
+      name: kind === 'group_vars' ? owner : undefined,
+      order: undefined,
+      reason: 'edited',
+      over: undefined,
+      where,
+    },
+  });
   const read = readInventory(side);
   const members =
     kind === 'group_vars' ? read.membersOf(owner) : [owner].filter((host) => read.hosts.has(host));
@@ -47,11 +59,7 @@ export function findReach(
     isOwn || readers.some((play) => plays.appliesTo(play, host) !== 'no');
   const addedHosts = members.filter((host) => added.has(host) && isInAPlay(host));
   if (addedHosts.length > 0)
-    return reach(
-      files,
-      addedHosts,
-      `for ${addedHosts.length === 1 ? 'an added host' : 'added hosts'}`,
-    );
+    return reach(addedHosts, `for ${addedHosts.length === 1 ? 'an added host' : 'added hosts'}`);
   const created =
     readers.length === 0
       ? undefined
@@ -64,41 +72,18 @@ export function findReach(
             ...(followsTasks && kind === 'group_vars' ? listCertain(side, readers) : []),
           ]),
         );
-  if (created !== undefined)
-    return reach(files, created.hosts, created.where, created.mayCreateHost);
+  if (created !== undefined) return reach(created.hosts, created.where);
   const isLocal =
     !read.hosts.has('localhost') && owner === (kind === 'group_vars' ? 'all' : 'localhost');
   const local = isLocal ? readers.find(targetsLocalhost) : undefined;
-  if (local !== undefined) return reach(files, [], `for localhost in ${describePlay(local)}`);
+  if (local !== undefined) return reach([], `for localhost in ${describePlay(local)}`);
   const unread = project.gaps.find(
     (gap) =>
       gap.kind === 'invalid' && !hasWrongShape(gap) && isBeside(dirname(gap.span.source.path)),
   );
   return unread && !isOwn
-    ? reach(files, members, `beside ${unread.name}, which cannot be read`)
+    ? reach(members, `beside ${unread.name}, which cannot be read`)
     : undefined;
-}
-
-function reach(
-  { kind, owner, paths }: OwnerFiles,
-  hosts: readonly string[],
-  where: string,
-  isForCreatedHost = false,
-): ReachedFiles {
-  const name = kind === 'group_vars' ? owner : undefined;
-  return {
-    paths,
-    hosts,
-    cause: {
-      kind,
-      name,
-      order: undefined,
-      reason: 'edited',
-      over: undefined,
-      where,
-      isForCreatedHost,
-    },
-  };
 }
 
 /** The hosts whose groups are known in all these plays, so that their layers show every change. */
@@ -114,21 +99,13 @@ function listCertain(side: PlaySide, readers: readonly Play[]): readonly string[
   );
 }
 
-/** What a `group_by` or `add_host` does for a file of variables. */
-interface Creator {
-  /** The hosts of the inventory that may join its group. */
-  readonly hosts: readonly string[];
-  readonly where: string;
-  readonly mayCreateHost: boolean;
-}
-
 /** A host that joins a group also joins its parents. */
 function findCreator(
   side: PlaySide,
   { kind, owner }: OwnerFiles,
   readers: readonly Play[],
   members: ReadonlySet<string>,
-): Creator | undefined {
+): { readonly hosts: readonly string[]; readonly where: string } | undefined {
   const plays = side.plays();
   const read = readInventory(side);
   const created = listCreated(plays.project);
@@ -139,7 +116,7 @@ function findCreator(
       (each) =>
         each.kind === 'host' && members.size === 0 && (each.isOpen || canCreate(each, owner)),
     );
-    return task && { hosts: [], where: describe(task), mayCreateHost: true };
+    return task && { hosts: [], where: describe(task) };
   }
   if (created.length === 0) return undefined;
   const groups = new Set([owner]);
@@ -155,18 +132,18 @@ function findCreator(
         }
       return [];
     });
-  const addHost = created.find(
-    (each) =>
-      each.how === 'add_host' &&
-      (owner === 'all' ||
-        (each.kind === 'group' &&
-          [...groups].some(
-            (group) => canCreate(each, group) || (each.isOpen && !read.groups.has(group)),
-          ))),
-  );
-  const task = joins[0]?.task ?? addHost;
-  const hosts = joins.map(({ host }) => host);
-  return task && { hosts, where: describe(task), mayCreateHost: addHost !== undefined };
+  const task =
+    joins[0]?.task ??
+    created.find(
+      (each) =>
+        each.how === 'add_host' &&
+        (owner === 'all' ||
+          (each.kind === 'group' &&
+            [...groups].some(
+              (group) => canCreate(each, group) || (each.isOpen && !read.groups.has(group)),
+            ))),
+    );
+  return task && { hosts: joins.map(({ host }) => host), where: describe(task) };
 }
 
 /** A file that plays load by its name. */

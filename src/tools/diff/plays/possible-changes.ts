@@ -41,6 +41,16 @@ export function listPossiblyChanged(
   return mapBoth(changed, (maps) => [...maps]);
 }
 
+/** Whether `add_host` may create a host that gets a changed variable. It gets none that is set on a host of the inventory. */
+export function mayReachCreatedHosts(side: PlaySide, changes: readonly Change[]): boolean {
+  const isShared = ({ subject, cause, hosts }: Change): boolean =>
+    subject === 'variable' &&
+    (hosts?.length === 0 || (cause?.kind !== 'host' && cause?.kind !== 'host_vars'));
+  return (
+    changes.some(isShared) && listCreated(side.plays().project).some(({ kind }) => kind === 'host')
+  );
+}
+
 /** A host that the inventory lacks may see a value that all of its hosts override. */
 function mayHaveOtherHosts(side: PlaySide, play: Play): boolean {
   const { project } = side.plays();
