@@ -97,11 +97,13 @@ export function pickUnusualInventories(
   files: Files,
   root: string,
   paths: readonly string[],
+  isWanted: (path: string) => boolean = () => true,
 ): readonly string[] {
   return paths.filter((path) => {
     const source =
       /(?:^|\/)(?:hosts|inventory)\b[^/]*$|inventor[^/]*\/[^/]+$/.test(relativePath(root, path)) &&
       !isSample(path) &&
+      isWanted(path) &&
       !isForeign(files, root, path)
         ? readSibling(files, path)
         : undefined;

@@ -27,9 +27,9 @@ export async function chooseRepository(
 ): Promise<Repository> {
   const hasPath = operands.some((operand) => 'path' in operand && operand.path !== undefined);
   const project = hasPath ? undefined : await findOtherRepository(system, ofInventory);
-  const submodules = project ? await listSubmodules(system, project) : [];
-  if (project === undefined || !submodules.some(({ root }) => isWithin(root, ofInventory.root)))
-    return ofInventory;
+  if (project === undefined) return ofInventory;
+  const submodules = await listSubmodules(system, project);
+  if (!submodules.some(({ root }) => isWithin(root, ofInventory.root))) return ofInventory;
   const isAboutProject =
     !isNamed ||
     (depth !== 'values' &&

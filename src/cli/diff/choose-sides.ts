@@ -131,8 +131,8 @@ async function findPairs(
 ): Promise<readonly InventoryPair[] | Choice> {
   const { depth } = request.options.play;
   // A search starts in another repository only if the user names a path there.
-  const choose: ChooseRepository = (own, operands) =>
-    chooseRepository(machine, own, { operands, isNamed: true, depth });
+  const choose: ChooseRepository = (ofInventory, operands) =>
+    chooseRepository(machine, ofInventory, { operands, isNamed: true, depth });
   const options = { ...request.options, chooseRepository: choose };
   const pairs = await pairInventories(machine, sorted, options, options.play.playbooks);
   if (pairs.ok) return pairs.value;

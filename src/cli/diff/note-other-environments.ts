@@ -44,7 +44,7 @@ export async function listUnfoundInventories(
   const isInNone = (environments: readonly Environment[], path: string): boolean =>
     !environments.some((environment) => isInSources(system, environment, path));
   const inProject = changed.filter((path) => isWithin(root, path));
-  const edited = pickUnusualInventories(analysis.files, root, inProject).filter((path) =>
+  const edited = pickUnusualInventories(analysis.files, root, inProject, (path) =>
     isInNone(compared, path),
   );
   if (edited.length === 0) return [];

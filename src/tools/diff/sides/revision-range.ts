@@ -24,9 +24,9 @@ export interface RevisionRange {
   readonly changed: readonly string[];
 }
 
-/** May give a repository that encloses `own`, which is that of the first path. */
+/** May give a repository that encloses `ofInventory`, which is that of the first path. */
 export type ChooseRepository = (
-  own: Repository,
+  ofInventory: Repository,
   operands: readonly DiffOperand[],
 ) => Promise<Repository>;
 
@@ -45,8 +45,8 @@ export async function resolveRange(
     return fail({ ...lookup.error, help: pathHelp(system, revisions[0]) ?? lookup.error.help });
   const comparison = comparisonOf(system, revisions, true);
   const operands = [comparison.old, comparison.new];
-  const own = lookup.value.repository;
-  const repository = choose ? await choose(own, operands) : own;
+  const ofInventory = lookup.value.repository;
+  const repository = choose ? await choose(ofInventory, operands) : ofInventory;
   const outside = paths.find(
     (path) => !isWithin(repository.root, system.realPath(resolve(system.cwd, path))),
   );

@@ -113,8 +113,9 @@ export function listNamedBySources(
   const stemOf = (path: string): string => `${dirname(path)}/${basename(path).split('.')[0] ?? ''}`;
   const stems = new Set(sources.map(stemOf));
   const namesIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\w.-]+/g));
-  const anywhere = namesIn(texts.join('\n'));
-  const outsideComments = namesIn(texts.join('\n').replace(/(?<!\S)#.*/g, ''));
+  const allText = texts.join('\n');
+  const anywhere = namesIn(allText);
+  const outsideComments = namesIn(allText.replace(/(?<!\S)#.*/g, ''));
   const allSources = new Set([origins.old, origins.new].flatMap(listFiles));
   return changed.filter(
     (path) =>
