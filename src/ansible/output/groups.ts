@@ -1,6 +1,6 @@
 /**
  * The groups that Ansible receives (`docs/ansible.md`, "Groups and variables"):
- * - a group for each tag, containing the hosts that list the tag;
+ * - a group for each tag, containing the hosts that the tag lists, and then those that name it;
  * - groups for each service, containing the hosts where it is present or absent;
  * - the groups created by expressions;
  * - `all` and `ungrouped`.
@@ -18,7 +18,7 @@ import { definitionData } from '../../inventory/model/definition-data.js';
 
 export interface Group {
   readonly name: string;
-  /** Host names in file order. */
+  /** Host names in file order, after those that a tag lists. */
   readonly hosts: string[];
   /** Child groups, in the order of `child_order`. */
   readonly children: readonly string[];
@@ -34,20 +34,7 @@ export function buildGroups({
   groups: expressionGroups,
   withDisabled,
 }: ResolvedInventory): Group[] {
-  const children = childGroups(inventory);
-  const tags = new Map<string, Group>();
-  for (const tag of inventory.tags.keys()) {
-    const name = tagGroup(tag, inventory.ansible);
-    tags.set(tag, {
-      name,
-      hosts: [],
-      children: orderChildren(inventory, [
-        ...(children.get(tag) ?? []),
-        ...(expressionGroups.get(name)?.children.keys() ?? []),
-      ]),
-      vars: undefined,
-    });
-  }
+  const tags = tagGroups(inventory, expressionGroups);
   const services = serviceGroups(inventory);
   const tagGroupNames = new Set([...tags.values()].map((group) => group.name));
   const constructed = [...expressionGroups.values()].filter(
@@ -65,6 +52,10 @@ export function buildGroups({
     }
     for (const assignment of assigned) services.get(keyOfGroup(assignment))?.hosts.push(host.name);
     if (!grouped && !placed.has(host.name)) ungrouped.hosts.push(host.name);
+  }
+  for (const [tag, listed] of inventory.listedHosts ?? []) {
+    const group = tags.get(tag);
+    if (group !== undefined) tags.set(tag, { ...group, hosts: putFirst(listed, group.hosts) });
   }
   // The groups of a disabled host stay.
   const kept = new Set(
@@ -84,6 +75,35 @@ export function buildGroups({
   return [...tags.values(), ...present, ...constructedGroups, ungrouped].sort((a, b) =>
     byCodePoint(a.name, b.name),
   );
+}
+
+/** Maps each tag to its group, which has no hosts yet. */
+function tagGroups(
+  inventory: Inventory,
+  expressionGroups: ResolvedInventory['groups'],
+): Map<string, Group> {
+  const children = childGroups(inventory);
+  const tags = new Map<string, Group>();
+  for (const tag of inventory.tags.keys()) {
+    const name = tagGroup(tag, inventory.ansible);
+    tags.set(tag, {
+      name,
+      hosts: [],
+      children: orderChildren(inventory, [
+        ...(children.get(tag) ?? []),
+        ...(expressionGroups.get(name)?.children.keys() ?? []),
+      ]),
+      vars: undefined,
+    });
+  }
+  return tags;
+}
+
+/** Moves the listed hosts to the front, in their order. Those that are disabled or not selected are no members. */
+function putFirst(listed: readonly string[], members: readonly string[]): string[] {
+  const others = new Set(members);
+  const first = listed.filter((name) => others.delete(name));
+  return [...first, ...others];
 }
 
 /** The group `all`: every host, and every group without a parent. */

@@ -1,6 +1,6 @@
 /**
- * Turns the definitions of all files into one checked inventory. A host first gets its default tags
- * and its amendments, because all its tags must be known before its transport is completed.
+ * Turns the definitions of all files into one checked inventory. A host first gets its default tags,
+ * its amendments and the tags that list it, because all its tags must be known before its transport is completed.
  */
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { checkInventory } from '../check/rules.js';
@@ -12,6 +12,7 @@ import type { Inventory } from '../model/inventory.js';
 import { amendHosts } from './amend-hosts.js';
 import { completeTransports } from './complete-transports.js';
 import { addHostDefaults } from './host-defaults.js';
+import { addListingTags } from './tag-lists.js';
 
 /** The result still has the disabled hosts. `sourced` is undefined without host sources. */
 export function assembleInventory(
@@ -32,18 +33,22 @@ export function assembleInventory(
           hasAllWritten: workspace.complete,
           completeSources: sourced?.completeSources ?? new Set(),
         });
-  const withTags = { ...combined.value, hosts: amended?.value ?? combined.value.hosts };
+  const withAmendments = { ...combined.value, hosts: amended?.value ?? combined.value.hosts };
+  const hasAllHosts = workspace.complete && sourced?.hostSources.isComplete !== false;
+  const listed = files.some(({ tags }) => tags.some((tag) => tag.hosts))
+    ? addListingTags(withAmendments, { hasAllHosts, hasSources: sourced !== undefined })
+    : undefined;
+  const withTags = listed?.value ?? withAmendments;
   const hasLayers =
     defaults.size > 0 ||
     amendments.some(transportLayerOf) ||
     files.some(({ tags }) => tags.some((tag) => tag.transportLayer));
   const completed = hasLayers ? completeTransports(withTags, defaults) : undefined;
   const inventory = { ...withTags, hosts: completed?.value ?? withTags.hosts };
-  const hasAllHosts = workspace.complete && sourced?.hostSources.isComplete !== false;
   const diagnostics = checkInventory(inventory, files, workspace, hasAllHosts);
   return {
     value: inventory,
-    diagnostics: [combined, defaulted, amended, completed, { diagnostics }].flatMap(
+    diagnostics: [combined, defaulted, amended, listed, completed, { diagnostics }].flatMap(
       (step) => step?.diagnostics ?? [],
     ),
   };

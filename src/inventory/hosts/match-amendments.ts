@@ -4,16 +4,15 @@
  * time, so that is only a warning.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { counted } from '../../base/text/counted.js';
-import { didYouMean, nearest } from '../../base/text/suggest.js';
 import { unknownNameHelp, writeText } from '../../formats/yaml/advice.js';
 import { expandAddresses, hasAddressRange } from '../model/build-hosts.js';
-import { expandRange } from '../model/host-range.js';
 import { describeRecord, type SourceEntry } from '../model/host-source.js';
-import type { Host, HostDefinition, Name } from '../model/inventory.js';
+import type { Host, HostDefinition } from '../model/inventory.js';
 import { hasFields } from '../model/transport.js';
+import { adviseOnLostHost, expandName } from './named-hosts.js';
 
 /** A host is only reported as missing if all hosts of its kind are known. */
 export interface KnownHosts {
@@ -64,15 +63,6 @@ function expandAmendment(
     ? expandAddresses(amendment, names.length, diagnostics)
     : undefined;
   return names.map((name, index) => [name, withAddress(amendment, addresses?.[index])]);
-}
-
-function expandName(name: Name, diagnostics: Diagnostic[]): readonly string[] {
-  const expansion = expandRange(name.name);
-  if (expansion.ok) return name.name === '' ? [] : expansion.value;
-  diagnostics.push(
-    diagnostic('check/host-range', name, `\`${name.name}\` cannot be expanded: ${expansion.error}`),
-  );
-  return [];
 }
 
 function withAddress(amendment: HostDefinition, address: string | undefined): HostDefinition {
@@ -144,18 +134,5 @@ function adviseOnGone(name: string, hosts: ReadonlyMap<string, Host>): string {
   const namesake = hosts.get(name)?.definition;
   if (namesake !== undefined)
     return `write \`amends: ${namesake.record?.hostSource.name ?? 'true'}\` to amend the host that has this name`;
-  // A rename often only adds or drops the domain.
-  const near = indexByLabel(hosts).get(firstLabel(name)) ?? nearest(name, hosts);
-  const removal = 'remove the amendment if the host has gone for good';
-  return near === undefined ? removal : `${didYouMean(near)} Otherwise, ${removal}`;
-}
-
-const indexByLabel = oncePerObject(
-  (hosts: ReadonlyMap<string, Host>) =>
-    new Map([...hosts.keys()].map((name) => [firstLabel(name), name])),
-);
-
-/** `app2` for `app2.example.org`. An IP address stays whole. */
-function firstLabel(name: string): string {
-  return name.replace(/^([a-z][^.]*)\..*/i, '$1');
+  return adviseOnLostHost(name, hosts, 'the amendment');
 }

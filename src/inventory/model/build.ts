@@ -195,6 +195,7 @@ function buildTag(entry: Entry): Tag {
   const orderNode = map && findEntry(map, 'order')?.value;
   const order = orderOf(orderNode);
   const transport = map && findEntry(map, 'transport');
+  const hosts = map && findEntry(map, 'hosts')?.value;
   return {
     name,
     source,
@@ -206,6 +207,8 @@ function buildTag(entry: Entry): Tag {
     services: map ? entriesOf(map, 'services').map(buildTagService) : [],
     vars: map && childMap(map, 'vars'),
     transportLayer: transport && buildTagTransport(name, order ?? 0, transport),
+    hosts: hosts && (hosts.kind === 'list' ? nameListOf(hosts) : noNames),
+    hasOnlyHosts: hosts !== undefined && map?.entries.length === 1,
   };
 }
 

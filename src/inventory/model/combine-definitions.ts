@@ -1,10 +1,11 @@
 /**
  * Combines all files into one inventory. The first definition of a name is used; a second is an
- * error.
+ * error. The exception is a tag, which one other file may name again with nothing but `hosts`.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { buildAnsible } from './build-ansible.js';
-import type { FileDefinitions, Inventory, Name } from './inventory.js';
+import type { FileDefinitions, Inventory, Name, Tag } from './inventory.js';
+import { nameList, noNames } from './read.js';
 import { expandHosts } from './build-hosts.js';
 
 /** Combines files in reading order. The `ansible` options come from the entry file. */
@@ -18,8 +19,7 @@ export function combineDefinitions(
     path,
     vars: files.flatMap((file) => file.vars ?? []),
     hosts: hosts.value,
-    tags: firstOfEach(
-      'tag',
+    tags: combineTags(
       files.flatMap((file) => file.tags),
       diagnostics,
     ),
@@ -61,18 +61,50 @@ function firstOfEach<T extends Name>(
   for (const definition of definitions) {
     const before = first.get(definition.name);
     if (before === undefined) first.set(definition.name, definition);
-    else {
-      diagnostics.push(
-        diagnostic(
-          'check/duplicate-definition',
-          definition,
-          `the ${kind} \`${definition.name}\` is defined twice`,
-          {
-            related: [{ span: before, message: 'first defined here' }],
-          },
-        ),
-      );
-    }
+    else diagnostics.push(reportDuplicate(kind, definition, before));
   }
   return first;
+}
+
+/** A tag keeps the position of its first entry, even if that one only lists hosts. */
+function combineTags(entries: readonly Tag[], diagnostics: Diagnostic[]): ReadonlyMap<string, Tag> {
+  const tags = new Map<string, Tag>();
+  const namedTwice = new Set<string>();
+  for (const entry of entries) {
+    const { name } = entry;
+    const before = tags.get(name);
+    if (before === undefined) tags.set(name, entry);
+    else if (namedTwice.has(name) || !(before.hasOnlyHosts === true || entry.hasOnlyHosts === true))
+      diagnostics.push(reportDuplicate('tag', entry, before, adviseOnRepeatedTag(entry, before)));
+    else {
+      namedTwice.add(name);
+      tags.set(name, entry.hasOnlyHosts ? withHostsOf(before, entry) : withHostsOf(entry, before));
+    }
+  }
+  return tags;
+}
+
+/** The hosts that the definition lists itself come first. */
+function withHostsOf(definition: Tag, { hosts: added = noNames }: Tag): Tag {
+  const { hosts: own = noNames } = definition;
+  const hosts = nameList([...own.names, ...added.names], () => [
+    ...own.withSpans(),
+    ...added.withSpans(),
+  ]);
+  return { ...definition, hosts };
+}
+
+function adviseOnRepeatedTag(entry: Tag, before: Tag): string | undefined {
+  return (entry.hosts ?? before.hosts) === undefined
+    ? undefined
+    : 'only one other file may name a tag again, and with nothing but `hosts`';
+}
+
+function reportDuplicate(kind: string, definition: Name, before: Name, help?: string): Diagnostic {
+  return diagnostic(
+    'check/duplicate-definition',
+    definition,
+    `the ${kind} \`${definition.name}\` is defined twice`,
+    { related: [{ span: before, message: 'first defined here' }], help },
+  );
 }

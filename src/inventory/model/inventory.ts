@@ -26,6 +26,7 @@ export interface NameList {
 export interface HostDefinition {
   /** Empty if it is missing, which `inventory/schema/` has reported. */
   readonly name: Name;
+  /** For a tag that the host has through that tag's `hosts`, the span is the item of that list. */
   readonly tags: NameList;
   readonly transport: Transport | undefined;
   readonly vars: MapNode | undefined;
@@ -33,7 +34,7 @@ export interface HostDefinition {
   readonly optOut: OptOut | undefined;
   /** The value of `disabled`: true, false or the reason. */
   readonly disabled?: Spanned<boolean | string> | undefined;
-  /** The definition as it is written; undefined if defaults and the transports of tags changed nothing. */
+  /** The definition as it is written; undefined if defaults, and the lists and transports of tags, changed nothing. */
   readonly written: HostDefinition | undefined;
   /** The transports of `host_defaults` and of its tags, lowest first. They are part of `transport`. */
   readonly inherited?: readonly TransportLayer[] | undefined;
@@ -81,6 +82,10 @@ export interface Tag extends Name {
   readonly services: readonly TagService[];
   readonly vars: MapNode | undefined;
   readonly transportLayer?: TransportLayer | undefined;
+  /** The items of `hosts` as they are written, so with ranges. Undefined without that key. */
+  readonly hosts?: NameList | undefined;
+  /** True if `hosts` is its only key. Such an entry may repeat a tag of another file. */
+  readonly hasOnlyHosts?: boolean | undefined;
 }
 
 export type ServiceState = 'present' | 'absent';
@@ -325,6 +330,8 @@ export interface Inventory {
   /** Set if disabled hosts are left out of `hosts`: all hosts in file order, including those. */
   readonly allHosts?: readonly Host[] | undefined;
   readonly tags: ReadonlyMap<string, Tag>;
+  /** Maps each tag with `hosts` to the hosts that it lists: in that order, each once, also disabled ones. */
+  readonly listedHosts?: ReadonlyMap<string, readonly string[]> | undefined;
   readonly services: ReadonlyMap<string, Service>;
   readonly secretSources: ReadonlyMap<string, SecretSource>;
   readonly upstreams: readonly Upstream[];

@@ -31,7 +31,13 @@ export function habitValueHelp(
 ): string | undefined {
   if (fitsPointer('/ansible/groups/*', pointer) && (node.kind === 'map' || node.kind === 'list'))
     return `\`ansible.groups\` takes only conditions; ${describeAsTag(name, node)}`;
-  if (fitsPointer('/tags/*', pointer) && node.kind === 'list') return tagFieldHelp(name, 'hosts');
+  if (fitsPointer('/tags/*', pointer) && node.kind === 'list') return listedHostsHelp;
+  if (node.kind === 'map' && fitsPointer('/tags/*/hosts/*', pointer)) return onlyNamesHelp;
+  if (
+    fitsPointer('/tags/*/hosts', pointer) &&
+    entriesOf(node).some(({ value }) => entriesOf(value).length > 0)
+  )
+    return onlyNamesHelp;
   if (node.kind === 'string' && fitsPointer('/hosts/*', pointer)) return iniHostHelp(node.value);
   return name === 'vars' && (node.kind === 'list' || node.kind === 'string')
     ? 'write each variable as `name: value`, without a dash or `=`'
@@ -100,12 +106,18 @@ function describeAsTag(name: string, group: Node): string {
 /** What else has to change when a group becomes a tag. */
 function listMemberHelp(name: string, group: Node): readonly string[] {
   const fields = group.kind === 'list' ? ['hosts'] : entriesOf(group).map(({ key }) => key);
-  return fields.flatMap((field) => tagFieldHelp(name, field) ?? []);
+  return fields.flatMap((field) =>
+    field === 'hosts' ? listedHostsHelp : (tagFieldHelp(name, field) ?? []),
+  );
 }
 
+const listedHostsHelp =
+  'a tag lists its hosts as `hosts: [NAME, …]`, and each of them is defined below the top-level `hosts`';
+
+const onlyNamesHelp =
+  'a tag lists only the names of its hosts: define each host and its `vars` below the top-level `hosts`';
+
 function tagFieldHelp(tag: string, field: string): string | undefined {
-  if (field === 'hosts')
-    return `a tag does not list its hosts: write \`tags: [${tag}]\` on each of them, below the top-level \`hosts\``;
   if (field === 'children')
     return `a tag does not list its children: write \`includes: [${tag}]\` in each of them`;
   return field === 'disabled'

@@ -50,7 +50,7 @@ function listHelp(node: Node, schema: Schema, name: string): Help | undefined {
     return items && writeText(`[${items.join(', ')}]`, { lead: `${name}: ` });
   }
   const valueText = node.kind === 'string' ? inlineText(node) : undefined;
-  const item = name === 'hosts' ? `{name: ${valueText ?? ''}}` : valueText;
+  const item = definesHosts(schema, name) ? `{name: ${valueText ?? ''}}` : valueText;
   return (
     valueText &&
     writeText(`[${item ?? ''}]`, { lead: `${name}: `, isCertain: /^[\w./-]+$/.test(valueText) })
@@ -59,7 +59,7 @@ function listHelp(node: Node, schema: Schema, name: string): Help | undefined {
 
 function itemsOf(node: MapNode, schema: Schema, name: string): readonly string[] | undefined {
   if (node.entries.length === 0) return [];
-  if (name === 'hosts')
+  if (definesHosts(schema, name))
     return allDefined(node.entries.map(({ key, value }) => hostItem(key, value)));
   const isSet = node.entries.every(({ value }) => isEmpty(value));
   if (schema.items?.type === 'string')
@@ -68,6 +68,11 @@ function itemsOf(node: MapNode, schema: Schema, name: string): readonly string[]
       : undefined;
   const valueText = inlineText(node);
   return valueText === undefined ? undefined : [valueText];
+}
+
+/** The `hosts` of a tag only name them. */
+function definesHosts(schema: Schema, name: string): boolean {
+  return name === 'hosts' && schema.items?.type !== 'string';
 }
 
 function allDefined(items: readonly (string | undefined)[]): readonly string[] | undefined {

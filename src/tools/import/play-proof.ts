@@ -12,9 +12,9 @@ import {
   type AnsibleDocument,
   type PlayFacts,
   type Variables,
-  numberSteps,
 } from '../../ansible/ask/ansible-document.js';
 import { buildGroupTree } from './group-tree.js';
+import { findReorderedGroups } from './host-order.js';
 import type { Sources } from './read-sources.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { hostValueSpan, spanIn } from './source-spans.js';
@@ -25,19 +25,8 @@ import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 export function comparePlays(sources: Sources, actual: PlayFacts): Diagnostic[] {
   const expected = sources.inventory.plays;
   if (expected === undefined) return [];
-  const reordered = [...expected.members].filter(([group, order]) => {
-    const steps = numberSteps(order);
-    const now = (actual.members.get(group) ?? []).map((hosts) =>
-      hosts.flatMap((host) => steps.get(host) ?? []),
-    );
-    // Hosts that come in any order now must have done so before.
-    return (
-      now.some((each) => new Set(each).size > 1) ||
-      now.flat().some((step, index, all) => step < (all[index - 1] ?? 0))
-    );
-  });
   return [
-    ...reordered.map(([name]) =>
+    ...findReorderedGroups(expected, actual).map((name) =>
       diagnostic(
         'import/host-order',
         spanIn(sources, { kind: 'group', name }),

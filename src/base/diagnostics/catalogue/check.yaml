@@ -15,7 +15,8 @@ check/state:
 
 check/duplicate-definition:
   cause: >-
-    The same name is defined twice, usually in two included files. Neither definition takes precedence.
+    The same name is defined twice, usually in two included files. Neither definition takes precedence. Only a tag may be
+    named again, by one other file and with nothing but `hosts`.
   example:
     inventory.yaml: |
       include: [web.yaml]
@@ -81,6 +82,22 @@ check/amended-host:
     hosts:
       - {name: "web[01:10]"}
       - {name: web03, amends: true, vars: {channel: canary}}
+
+check/listed-host:
+  cause: >-
+    The `hosts` of a tag name a host that the inventory does not have. The list never creates a host.
+  example: |
+    tags:
+      queue: {hosts: [mq2, mq01]}
+    hosts:
+      - {name: "mq[1:2]"}
+  fix: >-
+    Correct the name, remove it from the list, or define the host below the top-level `hosts`.
+  corrected: |
+    tags:
+      queue: {hosts: [mq2, mq1]}
+    hosts:
+      - {name: "mq[1:2]"}
 
 check/disabled:
   cause: >-

@@ -275,9 +275,10 @@ import/play-differs:
 
 import/host-order:
   cause: >-
-    The hosts of a group are in a different order than in the sources. No single order of all hosts fits every group.
+    The hosts of a group are in a different order than in the sources. A tag keeps the order of its own hosts, but all groups
+    share one order of child groups.
   situation: >-
-    One group lists `a` before `b`, another one `b` before `a`.
+    One group has the child `a` before `b`, another one `b` before `a`.
   fix: >-
     No action is needed unless a play depends on the order, for example with `serial` or `groups['web'][0]`.
 
