@@ -12,7 +12,7 @@ import type { Inventory } from '../model/inventory.js';
 import { amendHosts } from './amend-hosts.js';
 import { completeTransports } from './complete-transports.js';
 import { addHostDefaults } from './host-defaults.js';
-import { addListingTags } from './tag-lists.js';
+import { addListingTags, type ListOptions } from './tag-lists.js';
 
 /** The result still has the disabled hosts. `sourced` is undefined without host sources. */
 export function assembleInventory(
@@ -33,12 +33,12 @@ export function assembleInventory(
           hasAllWritten: workspace.complete,
           completeSources: sourced?.completeSources ?? new Set(),
         });
-  const withAmendments = { ...combined.value, hosts: amended?.value ?? combined.value.hosts };
   const hasAllHosts = workspace.complete && sourced?.hostSources.isComplete !== false;
-  const listed = files.some(({ tags }) => tags.some((tag) => tag.hosts))
-    ? addListingTags(withAmendments, { hasAllHosts, hasSources: sourced !== undefined })
-    : undefined;
-  const withTags = listed?.value ?? withAmendments;
+  const listed = applyLists(
+    { ...combined.value, hosts: amended?.value ?? combined.value.hosts },
+    { hasAllHosts, hasSources: sourced !== undefined },
+  );
+  const withTags = listed.value;
   const hasLayers =
     defaults.size > 0 ||
     amendments.some(transportLayerOf) ||
@@ -52,4 +52,10 @@ export function assembleInventory(
       (step) => step?.diagnostics ?? [],
     ),
   };
+}
+
+function applyLists(inventory: Inventory, options: ListOptions): Outcome<Inventory> {
+  return [...inventory.tags.values()].some((tag) => tag.hosts)
+    ? addListingTags(inventory, options)
+    : { value: inventory, diagnostics: [] };
 }
