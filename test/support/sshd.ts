@@ -18,13 +18,32 @@ export interface SshServer {
 /** As root, sshd needs a system user and a folder below `/run`, so it runs as `nobody` instead. */
 const owner = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : undefined;
 
-/** Starts a server for each name, which is also its user and the alias of its host key. */
-export async function startSshServers<Name extends string>(names: readonly Name[]) {
+/** The login that leads to another machine behind each jump host. */
+export const privateLogin = { host: 'app.internal', user: 'deploy' };
+
+interface Placement {
+  readonly user: string;
+  readonly address: string;
+  readonly port: number;
+  /** The address that `privateLogin.host` has for this server. */
+  readonly forwardsTo: string | undefined;
+}
+
+/**
+ * Starts a server for each name, which is also its user, the alias of its host key and `$MACHINE` in its
+ * sessions. `behind` maps jump hosts to servers, which all have `privateLogin` and one port instead.
+ */
+export async function startSshServers<Name extends string>(
+  names: readonly Name[],
+  behind: Partial<Record<Name, Name>> = {},
+) {
   const folder = fs.mkdtempSync(join(tmpdir(), 'sshd-'));
   const programs = join(folder, 'openssh');
   execFileSync('cp', ['-R', await findOpenSsh(), programs]);
   const { uid, gid } = owner ?? { uid: process.getuid?.(), gid: process.getgid?.() };
-  const users = names.map((name) => `${name}:x:${uid}:${gid}::${folder}:/bin/sh\n`);
+  const users = [...names, privateLogin.user].map(
+    (name) => `${name}:x:${uid}:${gid}::${folder}:/bin/sh\n`,
+  );
   fs.writeFileSync(join(folder, 'passwd'), users.join(''));
   fs.writeFileSync(join(folder, 'group'), `users:x:${gid}:\n`);
   const knownHosts = join(folder, 'known_hosts');
@@ -37,7 +56,18 @@ export async function startSshServers<Name extends string>(names: readonly Name[
     fs.appendFileSync(knownHosts, `${name} ${hostKey}`);
   }
   if (owner !== undefined) execFileSync('chown', ['-R', `${uid}:${gid}`, folder]);
-  const started = await Promise.all(names.map((name) => startServer(name, folder, programs)));
+  const privatePort = await freePort();
+  const addressOf = (name: Name) => `127.0.0.${names.indexOf(name) + 2}`;
+  const place = async (name: Name): Promise<Placement> => {
+    const target = behind[name];
+    const forwardsTo = target && addressOf(target);
+    return Object.values(behind).includes(name)
+      ? { user: privateLogin.user, address: addressOf(name), port: privatePort, forwardsTo }
+      : { user: name, address: '127.0.0.1', port: await freePort(), forwardsTo };
+  };
+  const started = await Promise.all(
+    names.map(async (name) => startServer(name, await place(name), folder, programs)),
+  );
   return {
     servers: Object.fromEntries(started.map(({ name, server }) => [name, server])) as Record<
       Name,
@@ -55,17 +85,20 @@ export async function startSshServers<Name extends string>(names: readonly Name[
   };
 }
 
-async function startServer(name: string, folder: string, programs: string) {
+async function startServer(name: string, placement: Placement, folder: string, programs: string) {
+  const { user, address, port, forwardsTo } = placement;
   const files = fs.readdirSync(programs, { recursive: true, encoding: 'utf8' });
   const find = (file: string) =>
     files.filter((path) => path.endsWith(`/${file}`)).map((path) => join(programs, path));
   const libraries = files.filter((path) => /\.so\b/.test(path));
-  const port = await freePort();
+  const hosts = join(folder, `${name}.hosts`);
+  if (forwardsTo !== undefined) fs.writeFileSync(hosts, `${forwardsTo} ${privateLogin.host}\n`);
   const options = [
-    `ListenAddress=127.0.0.1:${port}`,
+    `ListenAddress=${address}:${port}`,
     `HostKey=${join(folder, `${name}.host`)}`,
     `AuthorizedKeysFile=${join(folder, `${name}.pub`)}`,
-    `AllowUsers=${name}`,
+    `AllowUsers=${user}`,
+    `SetEnv=MACHINE=${name}`,
     ...['PidFile=none', 'StrictModes=no', 'PasswordAuthentication=no'],
     ...find('sshd-session').map((path) => `SshdSessionPath=${path}`),
     ...find('sshd-auth').map((path) => `SshdAuthPath=${path}`),
@@ -83,6 +116,7 @@ async function startServer(name: string, folder: string, programs: string) {
         ),
         NSS_WRAPPER_PASSWD: join(folder, 'passwd'),
         NSS_WRAPPER_GROUP: join(folder, 'group'),
+        ...(forwardsTo && { NSS_WRAPPER_HOSTS: hosts }),
       },
     },
   );
@@ -96,7 +130,7 @@ async function startServer(name: string, folder: string, programs: string) {
       if (log.includes('Server listening')) resolve();
     });
   });
-  const logins = () => log.split(`Accepted publickey for ${name} `).length - 1;
+  const logins = () => log.split(`Accepted publickey for ${user} `).length - 1;
   return { name, child, server: { port, key: join(folder, name), logins } };
 }
 

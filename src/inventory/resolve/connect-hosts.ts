@@ -6,11 +6,19 @@
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isConnectionVariable } from '../model/connection.js';
 import type { Host, Inventory } from '../model/inventory.js';
-import { connectionReader, type ReadConnection } from './connection-settings.js';
+import type { Node } from '../../formats/yaml/node.js';
 import {
-  findEndpoint,
-  separateSockets,
+  connectionReader,
+  type ReadConnection,
+  type WrittenConnection,
+} from './connection-settings.js';
+import { controlPathVariable } from './control-path.js';
+import {
+  findWrittenEndpoint,
+  reportSharedSockets,
+  separateSocket,
   sharedAddressTester,
+  socketSeparator,
   type Endpoint,
 } from './control-sockets.js';
 import { hostDescriber } from './host-list.js';
@@ -52,30 +60,44 @@ export function connectHosts(
     return imply(host, overrideAliases(host, read(host), warn));
   });
   const withJumps = addJumpArguments(withAliases, read, { composed, omitsDisabled }, warn);
-  const endpoints: Endpoint[] = [];
-  const mayShareSocket = hasVariables ? () => true : sharedAddressTester(withJumps);
-  for (const host of withJumps) {
-    if (!needsReading(host) && !mayShareSocket(host)) continue;
-    const connection = read(host);
-    // Only now does the transport have the arguments for a jump through another host.
-    if (host.definition.transport !== undefined)
-      reportLostValues(
-        host,
-        host.implied ? read({ ...host, implied: undefined }) : connection,
-        warn,
-      );
-    reportEarlierOptions(host, connection, warn);
-    const endpoint = findEndpoint(host, connection, composed);
-    if (endpoint !== undefined) endpoints.push(endpoint);
-  }
-  const sockets = separateSockets(endpoints, warn);
-  const addSocket = (host: Host): Host => {
-    const value = sockets.get(host);
-    return value === undefined ? host : imply(host, [{ name: 'ansible_control_path', value }]);
-  };
-  const keepsSockets = sockets.size === 0 || composed.has('ansible_control_path');
-  const hosts = keepsSockets ? withJumps : withJumps.map(addSocket);
+  const readEndpoint = (host: Host): Endpoint | undefined =>
+    findWrittenEndpoint(host, read(host), composed);
+  const separateUnread = socketSeparator(readEndpoint);
+  const sharing: Endpoint[] = [];
+  const unread: Host[] = [];
+  const hosts = withJumps.map((host) => {
+    if (!needsReading(host)) {
+      const socket = separateUnread(host);
+      if (socket === undefined) unread.push(host);
+      return withSocket(host, socket);
+    }
+    const endpoint = findWrittenEndpoint(host, readAndCheck(host, read, warn), composed);
+    const socket = endpoint && separateSocket(endpoint);
+    if (endpoint !== undefined && socket === undefined) sharing.push(endpoint);
+    return composed.has(controlPathVariable) ? host : withSocket(host, socket);
+  });
+  const withoutSocket = unread.length === 0 ? [] : [...unread, ...sharing.map(({ host }) => host)];
+  const mayShareSocket = sharedAddressTester(withoutSocket);
+  const others = unread.filter(mayShareSocket).flatMap((host) => readEndpoint(host) ?? []);
+  reportSharedSockets([...sharing, ...others], warn);
   return { value: { ...inventory, hosts }, diagnostics: diagnostics() };
+}
+
+/** Reads a connection whose transport has the arguments of its jump, and warns of what is lost. */
+function readAndCheck(host: Host, read: ReadConnection, warn: Warn): WrittenConnection {
+  const connection = read(host);
+  if (host.definition.transport !== undefined)
+    reportLostValues(host, host.implied ? read({ ...host, implied: undefined }) : connection, warn);
+  reportEarlierOptions(host, connection, warn);
+  return connection;
+}
+
+/** Names each field, because a copy with `...` makes large inventories noticeably slower. */
+function withSocket(host: Host, value: Node | undefined): Host {
+  if (value === undefined) return host;
+  const { name, definition, address, jump, implied } = host;
+  const socket = { name: controlPathVariable, value };
+  return { name, definition, address, jump, implied: implied ? [...implied, socket] : [socket] };
 }
 
 /** Gives the value of the transport to aliases that `compose` has set. */

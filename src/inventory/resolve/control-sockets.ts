@@ -4,10 +4,10 @@
  * the connection to the first. A host with `proxy_jump` gets a socket of its own; for others, and
  * where the inventory chooses the socket, there is a warning.
  */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { shortHash } from '../../base/data/short-hash.js';
-import { identifyPlugin } from '../model/connection.js';
+import { identifyPlugin, type Connection } from '../model/connection.js';
 import { findField } from '../model/transport.js';
 import { ownJump } from '../model/jumps.js';
 import type { Host } from '../model/inventory.js';
@@ -16,47 +16,124 @@ import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { findOption, isRoute } from '../../base/text/ssh-options.js';
 import { publicText, writtenOptions, type WrittenConnection } from './connection-settings.js';
+import { controlPathFor, type Login, type Route } from './control-path.js';
 import type { Warn } from './host-warnings.js';
 
 /** What decides which machine a host is, and which socket it gets. */
-export interface Endpoint {
+export interface Endpoint extends Login {
   readonly host: Host;
-  /** Undefined if only a play can tell it. */
-  readonly address: string | undefined;
   readonly port: string;
-  /** Empty for a direct connection. */
-  readonly route: string;
-  readonly isRouteSecret: boolean;
-  /** The path that the inventory chooses, if any. */
+  readonly route: Route;
+  /** The path that the inventory chooses, if any. Empty if only a play can read it. */
   readonly socket: string | undefined;
 }
 
-/** Returns `ansible_control_path` for the hosts that need it. */
-export function separateSockets(
-  endpoints: readonly Endpoint[],
-  warn: Warn,
-): ReadonlyMap<Host, Node> {
-  const paths = new Map<Host, Node>();
-  const taken = new Set<number>();
-  /** Gives the host a socket if it can have one. */
-  const separate = (endpoint: Endpoint): boolean => {
-    const jump = ownJump(endpoint.host.definition);
-    if (jump === undefined || endpoint.route === '' || endpoint.socket !== undefined) return false;
-    const { source, start, end } = jump.value;
-    const value = socketPath(endpoint, taken);
-    paths.set(endpoint.host, { kind: 'string', value, source, start, end });
-    return true;
+/** The endpoint of a host by its layers. `composed` names the computed variables. */
+export function findWrittenEndpoint(
+  host: Host,
+  connection: WrittenConnection,
+  composed: ReadonlySet<string>,
+): Endpoint | undefined {
+  const endpoint = findEndpoint(host, {
+    plugin: connection.plugin,
+    get: (setting) => connection.get(setting)?.value,
+  });
+  const isComposed =
+    connection.variables.address?.some((name) => composed.has(name)) === true &&
+    connection.get('address')?.layer !== 'transport';
+  return endpoint && isComposed ? { ...endpoint, address: undefined } : endpoint;
+}
+
+/** Undefined for a host that shares no ssh connection. */
+export function findEndpoint(
+  host: Host,
+  { plugin, get }: Pick<Connection<Node>, 'plugin' | 'get'>,
+): Endpoint | undefined {
+  if (plugin !== 'ssh') return undefined;
+  const args = argumentSettings.map(get).filter((value) => value !== undefined);
+  const options = args.map(readSharing);
+  if (options.find(({ master }) => master)?.master === 'no') return undefined;
+  const route = options.find(({ route }) => route)?.route ?? direct;
+  const controlPath = get('controlPath');
+  return {
+    host,
+    address: readAddress(host, get('address')),
+    user: publicText(get('user')),
+    port: publicText(get('port')) ?? '22',
+    // An encrypted argument may have a route too.
+    route: args.some(isSensitive) ? { ...route, isRelative: true } : route,
+    socket: options.find(({ path }) => path)?.path ?? (controlPath && (textOf(controlPath) ?? '')),
   };
-  if (haveSeveralRoutes(endpoints.filter(({ route }) => route !== '')))
-    for (const endpoint of endpoints) if (endpoint.address === undefined) separate(endpoint);
-  const byAddress = groupedBy(endpoints, ({ address, port }) => address && `${address} ${port}`);
-  for (const twins of byAddress.values()) {
-    if (!haveSeveralRoutes(twins)) continue;
-    const rest = twins.filter((endpoint) => !separate(endpoint));
-    for (const sharing of groupedBy(rest, ({ socket = '' }) => socket).values())
-      if (haveSeveralRoutes(sharing)) reportSharing(sharing, warn);
-  }
-  return paths;
+}
+
+function readAddress({ name }: Host, written: Node | undefined): string | undefined {
+  return (written === undefined ? name : publicText(written))?.toLowerCase();
+}
+
+const argumentSettings = ['sshArgs', 'commonArgs', 'extraArgs'] as const;
+
+const direct: Route = { text: '', isSecret: false, isRelative: false };
+
+/** The options in a list of arguments that concern routes and shared connections. */
+const readSharing = oncePerObject((args: Node) => {
+  const text = textOf(args) ?? '';
+  const options = writtenOptions(args);
+  const isTemplate = args.kind === 'string' && holdsTemplate(text);
+  // The spaces and quotes in a template would cut an option short, so the whole text counts.
+  const inTemplate = isTemplate && /(?:^|[\s"'}])-J|Proxy(?:Jump|Command)/i.test(text);
+  const written = options.find(isRoute)?.value;
+  const jumps = inTemplate && written !== 'none' ? text : (written ?? 'none');
+  const route: Route = { text: jumps, isSecret: isSensitive(args), isRelative: isTemplate };
+  return {
+    route: jumps === 'none' ? undefined : route,
+    path: findOption(options, 'ControlPath'),
+    master: findOption(options, 'ControlMaster'),
+  };
+});
+
+/** The route for which a host gets a socket; undefined if it gets none from us. */
+function findSeparatedRoute(endpoint: Endpoint | undefined): Route | undefined {
+  return endpoint?.socket === undefined && endpoint?.route.text !== ''
+    ? endpoint?.route
+    : undefined;
+}
+
+/** `ansible_control_path` for a host with `proxy_jump`, unless the inventory chooses the socket. */
+export function separateSocket(endpoint: Endpoint): Node | undefined {
+  return socketNode(endpoint.host, findSeparatedRoute(endpoint), endpoint);
+}
+
+function socketNode(host: Host, route: Route | undefined, login: Login): Node | undefined {
+  const jump = ownJump(host.definition);
+  if (jump === undefined || route === undefined) return undefined;
+  const { source, start, end } = jump.value;
+  return { kind: 'string', value: controlPathFor(host.name, route, login), source, start, end };
+}
+
+/**
+ * Like `separateSocket`, for hosts whose variables have no connection setting. It reads the connection
+ * only once for all hosts with the same `proxy_jump` and `extra_args`.
+ */
+export function socketSeparator(
+  read: (host: Host) => Endpoint | undefined,
+): (host: Host) => Node | undefined {
+  const routes = new Map<unknown, Map<unknown, { readonly route: Route | undefined }>>();
+  const keyOf = (value: Node | undefined): unknown =>
+    value?.kind === 'string' && !isSensitive(value) ? value.value : value;
+  return (host) => {
+    const { transport } = host.definition;
+    const jump = host.jump ?? ownJump(host.definition)?.value;
+    if (jump === undefined) return undefined;
+    const { route } = memo(
+      memo(routes, keyOf(jump), () => new Map()),
+      keyOf(findField(transport, 'extra_args')?.value),
+      () => ({ route: findSeparatedRoute(read(host)) }),
+    );
+    return socketNode(host, route, {
+      address: host.address ?? readAddress(host, findField(transport, 'host')?.value),
+      user: publicText(findField(transport, 'user')?.value),
+    });
+  };
 }
 
 /**
@@ -83,87 +160,34 @@ export function sharedAddressTester(hosts: readonly Host[]): (host: Host) => boo
   return (host) => sharing.has(host);
 }
 
+/** Equal for endpoints that get the same socket. Undefined if no other is known to get it. */
+export function socketKey({ host, address, port, socket }: Endpoint): string | undefined {
+  const path = socket?.replace(/\{\{ *inventory_hostname *\}\}/g, () => host.name);
+  // Such a path turns sharing off, or differs by jump host or by a template.
+  if (address === undefined || (path !== undefined && /^(?:none)?$|%j|\{\{/.test(path)))
+    return undefined;
+  return `${address} ${port} ${path ?? ''}`;
+}
+
+/** Warns about the hosts of one inventory that share a socket, but not their route. */
+export function reportSharedSockets(endpoints: readonly Endpoint[], warn: Warn): void {
+  for (const sharing of groupedBy(endpoints, socketKey).values())
+    if (haveSeveralRoutes(sharing)) reportSharing(sharing, warn);
+}
+
 /** A route with a template may differ from host to host. */
 function haveSeveralRoutes(endpoints: readonly Endpoint[]): boolean {
   const [first] = endpoints;
   return endpoints.some(
-    ({ route, host }) =>
-      route !== first?.route ||
-      (host !== first.host && host.jump === undefined && route.includes('{{')),
+    ({ route: { text }, host }) =>
+      text !== first?.route.text ||
+      (host !== first.host && host.jump === undefined && text.includes('{{')),
   );
-}
-
-/** Undefined for a host whose socket no other host can get. `composed` names computed variables. */
-export function findEndpoint(
-  host: Host,
-  connection: WrittenConnection,
-  composed: ReadonlySet<string>,
-): Endpoint | undefined {
-  if (connection.plugin !== 'ssh') return undefined;
-  const args = argumentSettings
-    .map((setting) => connection.get(setting)?.value)
-    .filter((value) => value !== undefined);
-  const options = args.map(readSharing);
-  const socket =
-    options.find(({ path }) => path)?.path ?? textOf(connection.get('controlPath')?.value);
-  if (options.find(({ master }) => master)?.master === 'no') return undefined;
-  if (isOwnSocket(socket)) return undefined;
-  const written = connection.get('address');
-  if (isMadeFromName(written?.value)) return undefined;
-  const isComposed =
-    written?.layer !== 'transport' &&
-    connection.variables.address?.some((name) => composed.has(name)) === true;
-  const address = written === undefined ? host.name : publicText(written.value);
-  return {
-    host,
-    address: isComposed ? undefined : address?.toLowerCase(),
-    port: publicText(connection.get('port')?.value) ?? '22',
-    route: options.find(({ route }) => route)?.route ?? '',
-    isRouteSecret: args.some(isSensitive),
-    socket,
-  };
-}
-
-/** Whether a path turns sharing off, or differs by jump host or by a template. */
-function isOwnSocket(path = ''): boolean {
-  return /^none$|%j|\{\{/.test(path);
-}
-
-function isMadeFromName(address: Node | undefined): boolean {
-  return textOf(address)?.includes('inventory_hostname') === true;
-}
-
-const argumentSettings = ['sshArgs', 'commonArgs', 'extraArgs'] as const;
-
-/** The options in a list of arguments that concern routes and shared connections. */
-const readSharing = oncePerObject((args: Node) => {
-  const text = textOf(args) ?? '';
-  const options = writtenOptions(args);
-  const route = options.find(isRoute)?.value ?? 'none';
-  // The spaces in a template would cut the option short.
-  const whole = text.includes('{{') ? text : route;
-  return {
-    route: route === 'none' ? undefined : whole,
-    path: findOption(options, 'ControlPath'),
-    master: findOption(options, 'ControlMaster'),
-  };
-});
-
-/** Longer addresses are hashed by ssh (`%C`), since the path of a socket has about 100 bytes. */
-const maxPlainAddress = 24;
-
-/** ssh fills in address, port and user, because a play can still change them. */
-function socketPath({ host, address, route, isRouteSecret }: Endpoint, taken: Set<number>): string {
-  let hash = shortHash(`${host.name} ${isRouteSecret ? '' : route}`);
-  while (taken.has(hash)) hash = (hash + 1) >>> 0;
-  taken.add(hash);
-  const tokens = (address?.length ?? Infinity) > maxPlainAddress ? '%%C' : '-%%h-%%p-%%r';
-  return `%(directory)s/${hash.toString(36)}${tokens}`;
 }
 
 function reportSharing(sharing: readonly Endpoint[], warn: Warn): void {
   const [first, second] = sharing;
-  const other = sharing.find(({ route }) => route !== first?.route) ?? second;
+  const other = sharing.find(({ route }) => route.text !== first?.route.text) ?? second;
   if (first === undefined || other === undefined) return;
   for (const { host } of sharing)
     warn(host, {

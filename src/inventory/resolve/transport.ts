@@ -4,6 +4,7 @@ import { sshVariables } from '../model/transport-names.js';
 import { findField, type PluginTransport, type Transport } from '../model/transport.js';
 import type { MapNode, Node, StringNode, UnsafeNode } from '../../formats/yaml/node.js';
 import type { Span } from '../../base/source/source.js';
+import { countBefore } from '../../base/data/arrays.js';
 import { byCodePoint } from '../../base/data/order.js';
 import {
   holdsTemplate,
@@ -25,8 +26,13 @@ export interface TransportVariable {
 export function transportVariables(host: Host): readonly TransportVariable[] {
   const variables = writtenVariables(host.definition.transport, host);
   if (host.implied === undefined) return variables;
-  const byName = new Map([...host.implied, ...variables].map((entry) => [entry.name, entry]));
-  return sorted([...byName.values()]);
+  const all = variables.slice();
+  for (const entry of host.implied) {
+    const index = countBefore(all, ({ name }) => byCodePoint(name, entry.name) < 0);
+    if (all[index]?.name !== entry.name) all.splice(index, 0, entry);
+    else if (!variables.includes(all[index])) all[index] = entry;
+  }
+  return all;
 }
 
 /** The fields of ssh in the order of their variables, all of which sort after `ansible_connection`. */

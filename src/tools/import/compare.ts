@@ -8,6 +8,7 @@
 import { carrierPrefix } from '../../ansible/output/carriers.js';
 import { textOf } from '../../inventory/model/read.js';
 import { nodeToJson } from '../../inventory/model/json.js';
+import { controlPathVariable, looksLikeDerivedPath } from '../../inventory/resolve/control-path.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { holdsRedacted } from '../../base/secrecy/secrecy.js';
@@ -115,9 +116,9 @@ function variableDifferences(
   return differences;
 }
 
-/** Whether this is the socket that a host gets if another has its address behind other jump hosts. */
+/** Whether this is the socket that a host gets for its `proxy_jump`. */
 function isOwnSocket(name: string, value: Node | undefined): boolean {
-  return name === 'ansible_control_path' && /^%\(directory\)s\/\w+-?%%/.test(textOf(value) ?? '');
+  return name === controlPathVariable && looksLikeDerivedPath(textOf(value) ?? '');
 }
 
 /**

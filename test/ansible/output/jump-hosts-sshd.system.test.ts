@@ -4,12 +4,14 @@
  */
 import { expect } from 'chai';
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { ansibleVersions, temporaryFolder, tool, toolPath } from '../../support/ansible.js';
-import { startSshServers } from '../../support/sshd.js';
+import { enabledPlugins, withCollection } from '../../support/plugin.js';
+import { privateLogin, startSshServers } from '../../support/sshd.js';
 import { writeInventory } from '../../support/tool.js';
+import { vaultText } from '../../support/vault.js';
 
 const execute = promisify(execFile);
 const versions = await ansibleVersions();
@@ -142,4 +144,95 @@ hosts:
       expect(code, stdout + stderr).to.equal(0);
       expect(logins().map((count, index) => count - (before[index] ?? 0))).to.deep.equal([1, 1, 2]);
     });
+});
+
+describe('two inventories whose hosts have the same name, address and user', () => {
+  type Site = 'live' | 'stage';
+  let network: Awaited<ReturnType<typeof startSshServers<Site | `${Site}gate`>>>;
+  const folder = temporaryFolder();
+
+  const login = (name: Site | `${Site}gate`) =>
+    `type: ssh, identity_file: ${network.servers[name].key}, extra_args: -F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${network.knownHosts} -o HostKeyAlias=${name}`;
+  /** Apart from the literal route, only the values in `vars` differ in the jumps of the two sites. */
+  const gates = {
+    literal: (site: Site) =>
+      `transport: {${login(`${site}gate`)}, host: 127.0.0.1, user: ${site}gate, port: ${network.servers[`${site}gate`].port}}`,
+    templated: (site: Site) => gateOf(site, '"{{ site }}gate"'),
+    encrypted: (site: Site) =>
+      gateOf(site, `!vault ${JSON.stringify(vaultText(`${site}gate`, 'secret'))}`),
+  };
+  const gateOf = (site: Site, user: string) =>
+    `vars: {site: ${site}, door: ${network.servers[`${site}gate`].port}, ansible_port: "{{ door }}"}, transport: {type: ssh, host: 127.0.0.1, user: ${user}, identity_file: "${network.folder}/%r", extra_args: "-F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${network.knownHosts} -o HostKeyAlias={{ site }}gate"}`;
+
+  function writeSite(name: string, site: Site, gate: string): string {
+    const { host, user } = privateLogin;
+    mkdirSync(join(folder, name, site), { recursive: true });
+    return writeInventory(
+      join(folder, name, site),
+      `
+tags:
+  web: {transport: {${login(site)}, user: ${user}, port: ${network.servers[site].port}, proxy_jump: {host: gate}}}
+hosts:
+  - {name: gate, ${gate}}
+  - {name: web1, tags: [web], transport: {host: ${host}}}
+`,
+    );
+  }
+
+  before(async () => {
+    network = await startSshServers(['live', 'stage', 'livegate', 'stagegate'], {
+      livegate: 'live',
+      stagegate: 'stage',
+    });
+    writeFileSync(join(folder, 'password'), 'secret');
+    writeFileSync(
+      join(folder, 'play.yml'),
+      `
+- hosts: web
+  gather_facts: false
+  tasks:
+    - {raw: 'echo "on $MACHINE"'}
+`,
+    );
+  });
+  after(() => {
+    network.stop();
+  });
+
+  const readers = {
+    script: {},
+    plugin: { ...withCollection, ANSIBLE_INVENTORY_ENABLED: enabledPlugins[0] ?? '' },
+  };
+  const cases = [
+    ['literal', 'script'],
+    ['templated', 'script'],
+    ['templated', 'plugin'],
+    ['encrypted', 'script'],
+  ] as const;
+  for (const ansible of versions)
+    for (const [route, reader] of cases)
+      it(`each reach their own machine with a ${route} route, the ${reader} and ${ansible.label}`, async () => {
+        const name = `${route}-${reader}-${ansible.version}`;
+        const env = {
+          ...sharedConnections(
+            network,
+            `${cases.findIndex(([a, b]) => a === route && b === reader)}-${ansible.version}`,
+          ),
+          ANSIBLE_SSH_ARGS: '-o ControlMaster=auto -o ControlPersist=30s',
+          ...readers[reader],
+        };
+        const before = network.servers.live.logins();
+        for (const site of ['live', 'stage', 'live'] as const) {
+          const inventory = writeSite(name, site, gates[route](site));
+          const { code, stdout, stderr } = await ansible.run(
+            'ansible-playbook',
+            ['-v', '-i', inventory, '--vault-password-file=password', 'play.yml'],
+            { cwd: folder, env },
+          );
+          expect(code, stdout + stderr).to.equal(0);
+          expect(stdout, stdout + stderr).to.include(`"on ${site}"`);
+        }
+        // The first connection was still open during the play on the other inventory.
+        expect(network.servers.live.logins() - before).to.equal(1);
+      });
 });

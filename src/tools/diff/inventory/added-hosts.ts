@@ -26,8 +26,8 @@ import { differences, nameOfDifference, sameValue, type Difference } from './nod
 const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);
 const hostKinds = new Set<Layer['kind']>(['host', ...transportKinds, 'host_vars']);
 
-/** An address belongs to one host, and the path of a key file to one folder. */
-const incomparable = /^ansible_(?:(?:ssh_)?host|ssh_private_key_file)$/;
+/** An address and a socket belong to one host, and the path of a key file to one folder. */
+const incomparable = /^ansible_(?:(?:ssh_)?host|control_path|ssh_private_key_file)$/;
 
 /** What the old side gives a host with certain tags. */
 interface Baseline {

@@ -11,6 +11,7 @@ import { safeName } from '../../../inventory/model/safe-name.js';
 import { pathText } from '../../../base/text/path-text.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
+import { derivedControlPath } from '../../../inventory/resolve/control-path.js';
 import { ownValues } from '../../../inventory/resolve/received-values.js';
 import type { Variable } from '../../../inventory/resolve/variables.js';
 import { memoizePairs, namesOf } from './host-sets.js';
@@ -243,9 +244,14 @@ function withHostValues(
     const valueOf = (values: ReadonlyMap<string, Node>, host: ResolvedHost): Node | undefined =>
       values.get(name) ??
       host.variables().find((variable) => safeName(variable.name) === name)?.value;
-    const ownDifferences = compareValues(valueOf(before, old), valueOf(after, current), [
-      name,
-    ]).filter((difference) => !isEquivalent(name, difference));
+    const oldValue = valueOf(before, old);
+    const newValue = valueOf(after, current);
+    // The socket for a jump follows the name and the route, whose changes are reported themselves.
+    if (oldValue === derivedControlPath(old.host) && newValue === derivedControlPath(current.host))
+      continue;
+    const ownDifferences = compareValues(oldValue, newValue, [name]).filter(
+      (difference) => !isEquivalent(name, difference),
+    );
     pushAll(
       variableDifferences,
       ownDifferences.map((difference) => ({
