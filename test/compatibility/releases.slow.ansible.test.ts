@@ -37,6 +37,7 @@ const digests = {
   bc254e18: 'd2eb961046c67a28c05f81a8828a239e',
   '5ed37c89': '11413bc7675cdb1147254c7a769382c9',
   '0595ac76': '30752b89a66e32adf64804079d519802',
+  bb91f34f: '7d9e84c98d72eac9242a4111de3a1519',
 };
 
 const newest = Object.keys(digests).at(-1);
