@@ -56,7 +56,8 @@ export const importCommand = defineCommand({
     },
     split: {
       kind: 'switch',
-      description: 'write tags and hosts to tags/*.yaml and hosts/*.yaml next to the result',
+      description:
+        'write tags and hosts to tags/*.yaml and hosts/*.yaml next to the result; a name that is taken gets .d',
     },
     check: {
       kind: 'switch',

@@ -12,7 +12,7 @@ import {
   importInventory,
   type ImportResult,
 } from '../../tools/import/import.js';
-import { splitFolders } from '../../tools/import/write/split.js';
+import { chooseFolders, type SplitFolders } from '../../tools/import/write/split.js';
 import { withSignalsHeld } from '../../base/platform/replace-file.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -29,10 +29,12 @@ import { shellWord } from '../../base/text/shell-word.js';
 /** The exit code is 0 if the inventory matches the sources and all files are written, otherwise 1. */
 export async function runImport(system: System, options: ImportOptions): Promise<CommandResult> {
   const target = resolve(system.cwd, options.output ?? '');
-  const obstacles = findObstacles(system, options, target);
+  const folders = options.split ? findFreeFolders(system, target) : undefined;
+  const obstacles = findObstacles(system, options, target, folders);
   if (obstacles.length > 0) return print(system, options, failedImport(obstacles));
   let result = await importInventory(system, {
     ...options,
+    folders,
     check: options.check ? target : undefined,
   });
   const faults =
@@ -47,10 +49,18 @@ export async function runImport(system: System, options: ImportOptions): Promise
   });
 }
 
+function findFreeFolders(system: System, target: string): SplitFolders {
+  return chooseFolders((name) => {
+    const path = join(dirname(target), name);
+    return path === target || system.kindOf(path) !== undefined;
+  });
+}
+
 function findObstacles(
   system: System,
-  { output, check, split, report }: ImportOptions,
+  { output, check, report }: ImportOptions,
   target: string,
+  folders: SplitFolders | undefined,
 ): Diagnostic[] {
   const ifExisting = (path: string, help: string): Diagnostic[] =>
     system.kindOf(path) === undefined ? [] : [notWritten(system, path, 'it already exists', help)];
@@ -58,7 +68,7 @@ function findObstacles(
   return [
     ...(output === undefined || check ? [] : ifExisting(target, rename)),
     ...(report === undefined ? [] : ifExisting(resolve(system.cwd, report), rename)),
-    ...(split ? splitFolders : []).flatMap((name) =>
+    ...(folders ? [folders.tags, folders.hosts] : []).flatMap((name) =>
       ifExisting(
         join(dirname(target), name),
         'write to a new folder, for example with `-o fleet/inventory.yaml`',

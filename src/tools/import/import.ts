@@ -24,6 +24,7 @@ import { planImport, type Plan } from './plan.js';
 import { proveEqual, type Proof } from './proof.js';
 import { readSources, type Sources, type SourcesRequest } from './read-sources.js';
 import { findRetypedVariables } from './retyped-keys.js';
+import type { SplitFolders } from './write/split.js';
 import { writeInventory, type WrittenInventory } from './write/write-inventory.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { loadInventory } from '../../pipeline.js';
@@ -44,6 +45,8 @@ export interface ImportRequest extends SourcesRequest {
   readonly allowDecrypted: boolean;
   readonly dropLosing: boolean;
   readonly split: boolean;
+  /** The folders for the files of `split`, if they are not the usual ones. */
+  readonly folders?: SplitFolders | undefined;
   /** The command line that starts this program. */
   readonly program: readonly string[];
 }
@@ -210,7 +213,8 @@ async function convert(
   const { system, sources } = proof;
   const { hashBehaviour } = proof.session.settings;
   const plan = planImport(sources.inventory, hashBehaviour, request.dropLosing);
-  const layout = { sources: request.sources.concat(request.json ?? []), split: request.split };
+  const { split, folders } = request;
+  const layout = { sources: request.sources.concat(request.json ?? []), split, folders };
   const inventory = writeInventory(plan, sources.outline, layout);
   const differences = await completeProof(proof, request, await proveEqual(proof, inventory));
   const findings = [findingsOf(plan, sources), overwrittenValues(sources, hashBehaviour)];

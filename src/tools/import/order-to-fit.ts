@@ -1,6 +1,6 @@
 /**
- * Decides the order in which hosts or tags are written. Starts from the source order and adjusts it
- * so that, as far as possible, every group keeps the order of its hosts or children.
+ * Decides the order in which tags are written. Starts from the source order and adjusts it
+ * so that, as far as possible, every group keeps the order of its children.
  */
 import { memo } from '../../base/data/memo.js';
 

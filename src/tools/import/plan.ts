@@ -41,12 +41,15 @@ export interface PlannedVariable {
 export interface PlannedTag {
   readonly name: string;
   readonly order: number;
+  /** The direct members of its group, in Ansible's order. */
+  readonly hosts: readonly string[];
   readonly includes: readonly string[];
   readonly vars: readonly PlannedVariable[];
 }
 
 export interface PlannedHost {
   readonly name: string;
+  /** The tags that list it. */
   readonly tags: readonly string[];
   /** The host's effective variables, whether set on the host or on a group. */
   readonly effective: ReadonlyMap<string, Node> | undefined;
@@ -65,7 +68,7 @@ export interface MovedVariable {
   readonly reason: 'ungrouped' | 'no-order' | 'vanished';
 }
 
-/** Tags and hosts are in the order in which they are written. */
+/** Tags and hosts are in the order in which they are written, which for hosts is that of `groups.all`. */
 export interface Plan {
   readonly vars: readonly PlannedVariable[];
   readonly tags: readonly PlannedTag[];
@@ -114,6 +117,7 @@ function planLayers(
   const [allGroup, ...tags] = tree.groups.map((group): PlannedTag => ({
     name: group.name,
     order: orders.get(group) ?? 0,
+    hosts: inventory.groups.get(group.name)?.hosts ?? [],
     includes: group.parents,
     vars: retainedVariables(group, retained, layers),
   }));
@@ -123,10 +127,7 @@ function planLayers(
   const hostVariablesOf = ownVariables(inventory, layers, behaviour, moved);
   const groups = [...inventory.groups.values()].filter(({ name }) => name !== 'all');
   const steps = numberSteps(inventory.plays?.members.get('all') ?? []);
-  const hosts = orderToFit(
-    inventory.hosts.toSorted((a, b) => (steps.get(a) ?? 0) - (steps.get(b) ?? 0)),
-    groups.map((group) => group.hosts),
-  );
+  const hosts = inventory.hosts.toSorted((a, b) => (steps.get(a) ?? 0) - (steps.get(b) ?? 0));
   const tagNames = orderToFit(
     [...inventory.groups.keys()],
     groups.map(({ children }) => children),

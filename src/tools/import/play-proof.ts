@@ -30,11 +30,21 @@ export function comparePlays(sources: Sources, actual: PlayFacts): Diagnostic[] 
       diagnostic(
         'import/host-order',
         spanIn(sources, { kind: 'group', name }),
-        `the order of the hosts in group \`${name}\` changes: no single order fits all groups`,
+        `the order of the hosts in group \`${name}\` changes`,
+        { help: explainOrder(sources, name) },
       ),
     ),
     ...compareAddedHosts(sources, expected, actual),
   ];
+}
+
+/** Says what decides the order of a group's hosts in a typed inventory. */
+function explainOrder({ inventory }: Sources, group: string): string {
+  if (group === 'all' || group === 'ungrouped')
+    return '`all` and `ungrouped` both have the order of the top-level `hosts`';
+  return (inventory.groups.get(group)?.children.length ?? 0) === 0
+    ? 'to keep it, list them in the `hosts` of the tag'
+    : 'its children have the order of `tags`, which all parents share; hosts that its tag lists in `hosts` come before theirs';
 }
 
 export function compareAddedHosts(

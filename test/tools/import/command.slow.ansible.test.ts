@@ -217,18 +217,18 @@ describe('the import command', () => {
     expect(terminal.shown()).to.not.match(/horse|hunter2|918273/);
   });
 
-  it('does not split into a folder that already has `hosts`', async () => {
-    const { exitCode, stderr } = await runImport(
-      sources(),
-      '-i',
-      'hosts',
-      '-o',
-      'new.yaml',
-      '--split',
-    );
-    expect(exitCode).to.equal(1);
-    expect(stderr).to.include(
-      '`hosts` cannot be written: it already exists (write to a new folder',
+  it('splits beside a source that is called `hosts`, but never into an existing folder', async () => {
+    const folder = sources();
+    const before = textOf(folder, 'hosts');
+    const first = await runImport(folder, ...'-i hosts -o new.yaml --split'.split(' '));
+    expect(first.stdout, first.stderr).to.include('; verified');
+    expect(textOf(folder, 'hosts')).to.equal(before);
+    expect(textOf(folder, 'new.yaml')).to.include('  - tags/*.yaml\n  - hosts.d/all.yaml\n');
+    expect(textOf(folder, 'tags/web.yaml')).to.include('hosts: [');
+    const second = await runImport(folder, ...'-i hosts -o other.yaml --split'.split(' '));
+    expect(second.exitCode).to.equal(1);
+    expect(second.stderr).to.include(
+      '`hosts.d` cannot be written: it already exists (write to a new folder',
     );
   });
 

@@ -32,7 +32,7 @@ w1 → name: w1
 wx ansible_connection=ssh ansible_host=192.0.2.1 note="a # b" → name: wx
 n[1:3]:2222 → n[1:3]
 [canary] → canary:
-wx → canary
+wx → - wx
 [web:vars] → vars:
 workers=4 → workers: 4
 motto="a # b" → motto:

@@ -1,23 +1,25 @@
 /**
- * Builds the host entries: folds identical hosts into ranges, and extracts the settings that all
+ * Builds the host entries: folds identical hosts into ranges, and extracts the transport that all
  * hosts share.
  */
 import { entriesToYaml } from '../../../inventory/model/yaml.js';
 import { identical } from '../../../inventory/resolve/unify.js';
 import { foldRanges, type Foldable } from '../../../base/text/fold-ranges.js';
-import { commentsIn, isCommented, type Item } from '../../../formats/inventory-text/item.js';
+import { commentsIn, type Item } from '../../../formats/inventory-text/item.js';
 import {
   hostsOf,
   patternOf,
   type Outline,
   type OwnerOutline,
 } from '../../../ansible/ask/outline/outline.js';
-import type { PlannedHost } from '../plan.js';
+import type { PlannedHost, PlannedVariable } from '../plan.js';
+import { listMemberships } from './members.js';
 import { splitConnection, type Connection } from './transport.js';
 
-/** One item of `hosts`. For a range, `outline` is that of its first host. */
+/** One item of `hosts`. For a range, `tags` and `outline` are those of its first host. */
 export interface HostEntry extends Connection {
   readonly name: string;
+  /** The tags that list it. They are not written here. */
   readonly tags: readonly string[];
   readonly outline: OwnerOutline;
 }
@@ -36,39 +38,27 @@ export function hostEntries(hosts: readonly PlannedHost[], outline: Outline): Ho
       ({ key = '' }) => outline.variableOf(owner, key) === undefined,
     );
     const hostOutline = { mentions, variables: [...variables, ...inherited] };
-    return {
+    const entry = {
       name: host.name,
-      signature: fingerprintOf(host, hostOutline),
-      host,
+      tags: host.tags,
       outline: hostOutline,
+      ...splitConnection(host),
     };
+    return { name: host.name, signature: fingerprintOf(entry), entry };
   });
-  return foldNumbers(keepSourceRanges(runs)).map((run) => ({
-    name: run.name,
-    tags: run.host.tags,
-    outline: run.outline,
-    ...splitConnection(run.host),
-  }));
+  return foldNumbers(keepSourceRanges(runs)).map(({ name, entry }) => ({ ...entry, name }));
 }
 
 /**
- * Returns the tags and transport that all entries share, except those with a comment. Variables stay
+ * Returns the settings of the transport that all entries share, except those with a comment. Variables stay
  * on the hosts: in `vars`, they would also reach `localhost` and the hosts that a play adds.
  */
-export function sharedByAll(entries: readonly HostEntry[]): HostEntry | undefined {
+export function sharedTransport(entries: readonly HostEntry[]): readonly PlannedVariable[] {
   const [first] = entries;
-  if (first === undefined || entries.length < minEntriesForDefaults) return undefined;
+  if (first === undefined || entries.length < minEntriesForDefaults) return [];
   const commented = new Set(
     entries.flatMap(({ outline }) =>
       outline.variables.filter((item) => commentsIn(item).length > 0).map(({ key }) => key),
-    ),
-  );
-  const commentedTags = new Set(
-    entries.flatMap(({ outline }) =>
-      outline.mentions
-        .slice(1)
-        .filter(({ item }) => isCommented(item))
-        .map(({ group }) => group),
     ),
   );
   const transport = entries.reduce(
@@ -82,41 +72,33 @@ export function sharedByAll(entries: readonly HostEntry[]): HostEntry | undefine
     first.transport.filter(({ name }) => !commented.has(name)),
   );
   const savesLines = transport.length > 1 || entries.some((entry) => entry.transport.length === 1);
-  return {
-    ...first,
-    tags: first.tags.filter(
-      (tag) => !commentedTags.has(tag) && entries.every((entry) => entry.tags.includes(tag)),
-    ),
-    transport: transport[0]?.name === 'ansible_connection' && savesLines ? transport : [],
-    vars: [],
-  };
+  return transport[0]?.name === 'ansible_connection' && savesLines ? transport : [];
 }
 
 /** Removes the shared settings from an entry. A transport that still has fields keeps its type. */
-export function withoutShared(entry: HostEntry, shared: HostEntry): HostEntry {
-  const names = new Set(shared.transport.map(({ name }) => name));
+export function withoutShared(entry: HostEntry, shared: readonly PlannedVariable[]): HostEntry {
+  const names = new Set(shared.map(({ name }) => name));
   const transport = entry.transport.filter(({ name }, index) => index === 0 || !names.has(name));
-  return {
-    ...entry,
-    tags: entry.tags.filter((tag) => !shared.tags.includes(tag)),
-    transport: shared.transport.length > 0 && transport.length === 1 ? [] : transport,
-  };
+  return { ...entry, transport: shared.length > 0 && transport.length === 1 ? [] : transport };
 }
 
 /** Consecutive hosts that are alike, represented by the first. */
 interface HostRun extends Foldable {
-  readonly host: PlannedHost;
-  readonly outline: OwnerOutline;
+  readonly entry: HostEntry;
 }
 
-/** Returns a key that is equal for hosts with the same tags, variables and comments. */
-function fingerprintOf({ tags, vars }: PlannedHost, { mentions }: OwnerOutline): string {
-  const commented = mentions.filter(({ item }) => commentsIn(item).length > 0);
+/** Returns a key that is equal for entries with the same transport, variables and comments. */
+function fingerprintOf({ transport, vars, outline }: HostEntry): string {
+  const inLists = new Set(listMemberships(outline));
+  const commented = outline.mentions.filter(
+    (mention) => !inLists.has(mention) && commentsIn(mention.item).length > 0,
+  );
   return JSON.stringify([
-    tags,
-    entriesToYaml(
-      vars.map(({ name, value }) => ({ key: name, value })),
-      '',
+    ...[transport, vars].map((variables) =>
+      entriesToYaml(
+        variables.map(({ name, value }) => ({ key: name, value })),
+        '',
+      ),
     ),
     commented.map(({ item }) => [item.source.path, item.start]),
   ]);
@@ -131,7 +113,7 @@ function keepSourceRanges(runs: readonly HostRun[]): HostRun[] {
   let end = 0;
   return runs.flatMap((run, index) => {
     if (index < end) return [];
-    const item = run.outline.mentions[0]?.item;
+    const item = run.entry.outline.mentions[0]?.item;
     if (item === undefined || tried.has(item)) return [run];
     tried.add(item);
     const names = hostsOf(item);

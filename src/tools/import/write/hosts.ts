@@ -8,8 +8,8 @@ import {
   spaced,
   type OutputField,
 } from './field.js';
+import type { PlannedVariable } from '../plan.js';
 import type { HostEntry } from './host-entries.js';
-import { membershipFields } from './members.js';
 import { transportFields } from './transport.js';
 import { flowText, varsFields, type ValueWriter } from './values.js';
 
@@ -25,7 +25,10 @@ export function hostFields(writer: ValueWriter, entries: readonly HostEntry[]): 
   const startsGroup = (index: number): boolean => items[index]?.parent !== items[index - 1]?.parent;
   const isSingleLine = fields.map(
     (field, index) =>
-      startsGroup(index) && startsGroup(index + 1) && !hasComments(field) && isOneLine(field, 2),
+      startsGroup(index) &&
+      startsGroup(index + 1) &&
+      !hasComments(field) &&
+      (field.children.length === 1 || isOneLine(field, 2)),
   );
   return fields.map((field, index) => {
     const isSeparate = startsGroup(index)
@@ -35,21 +38,20 @@ export function hostFields(writer: ValueWriter, entries: readonly HostEntry[]): 
   });
 }
 
-/** Writes `host_defaults`, or nothing if the hosts share neither tags nor a transport. */
-export function defaultsFields(writer: ValueWriter, { tags, transport }: HostEntry): OutputField[] {
-  const children = [
-    ...membershipFields(writer, 'tags:', tags, []),
-    ...transportFields(writer, transport, []),
-  ];
+/** Writes `host_defaults`, or nothing if the hosts share no transport. */
+export function defaultsFields(
+  writer: ValueWriter,
+  transport: readonly PlannedVariable[],
+): OutputField[] {
+  const children = transportFields(writer, transport, []);
   return children.length === 0 ? [] : [createField('host_defaults:', { children })];
 }
 
 function hostField(
   writer: ValueWriter,
-  { name, tags, transport, vars, outline }: HostEntry,
+  { name, transport, vars, outline }: HostEntry,
 ): OutputField {
   const members = outline.mentions.filter(({ role }) => role === 'member');
-  const laterMembers = members.slice(1).filter(({ item }) => item.children.length === 0);
   const files = outline.mentions.filter(({ role }) => role === 'file');
   const fileHead = files.length === 1 ? (files[0]?.item.above ?? []) : [];
   // A commented-out variable at the start of the file stays among the variables.
@@ -58,7 +60,6 @@ function hostField(
   );
   const children = [
     createField('name:', { text: ` ${textToYaml(name)}`, inline: flowText(name) }),
-    ...membershipFields(writer, 'tags:', tags, laterMembers),
     ...transportFields(writer, transport, outline.variables),
     ...varsFields(writer, vars, outline),
   ];

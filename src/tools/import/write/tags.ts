@@ -1,4 +1,4 @@
-/** Writes a tag with the comments of its group. */
+/** Writes a tag with the members and comments of its group. */
 import { textToYaml } from '../../../inventory/model/yaml.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import type { Comment } from '../../../formats/inventory-text/item.js';
@@ -13,12 +13,12 @@ import {
   wordField,
   type OutputField,
 } from './field.js';
-import { membershipFields } from './members.js';
+import { includesFields, listedHostFields } from './members.js';
 import { commentFields, varsFields, type ValueWriter } from './values.js';
 
 export interface TagContext {
-  /** Tag → the lines of its commented-out members. */
-  readonly formerMembers: ReadonlyMap<string, readonly string[]>;
+  /** Tag → the lines of its commented-out children. */
+  readonly formerChildren: ReadonlyMap<string, readonly string[]>;
   /** Whether to add a comment that lists each group's source files. */
   readonly namesFiles: boolean;
 }
@@ -72,7 +72,7 @@ function tagField(writer: ValueWriter, tag: PlannedTag, context: TagContext): Ou
     : variables.filter(({ key }) => isPriority(key));
   const sections = headings.filter(({ role }) => role !== 'definition');
   const members = [
-    ...(context.formerMembers.get(tag.name) ?? []),
+    ...(context.formerChildren.get(tag.name) ?? []),
     ...comments.take(sections.flatMap(({ item }) => item.below)),
   ];
   const notes = comments.notesOf(headings.map(({ item }) => item));
@@ -80,7 +80,8 @@ function tagField(writer: ValueWriter, tag: PlannedTag, context: TagContext): Ou
   const head = [
     ...description,
     ...(tag.order === 0 && !hasComments(order) ? [] : [order]),
-    ...membershipFields(writer, 'includes:', tag.includes, mentions),
+    ...includesFields(writer, tag.includes, mentions),
+    ...listedHostFields(writer, tag),
     ...commentFields(members.length === 0 ? [] : ['# In its list of members:', ...members]),
   ];
   const vars = varsFields(writer, tag.vars, outline);

@@ -7,10 +7,10 @@ import type { Plan } from '../plan.js';
 import { someNames } from '../../../base/text/some-names.js';
 import { CommentLedger } from './comment-ledger.js';
 import { createField, fieldsToYaml, spaced, wordField, type OutputField } from './field.js';
-import { hostEntries, sharedByAll, withoutShared, type HostEntry } from './host-entries.js';
+import { hostEntries, sharedTransport, withoutShared, type HostEntry } from './host-entries.js';
 import { defaultsFields, hostFields } from './hosts.js';
-import { formerMembers } from './members.js';
-import { hostFiles, tagFiles } from './split.js';
+import { formerChildren } from './members.js';
+import { hostFiles, tagFiles, usualFolders, type SplitFolders } from './split.js';
 import { fileComment, tagFields, type TagContext } from './tags.js';
 import { commentFields, varsFields, type ValueWriter } from './values.js';
 import { edited } from '../../../base/source/edits.js';
@@ -21,6 +21,8 @@ export interface OutputLayout {
   readonly sources: readonly string[];
   /** Write tags and hosts to files of their own. */
   readonly split: boolean;
+  /** The folders for those files, if they are not the usual ones. */
+  readonly folders?: SplitFolders | undefined;
   /** An additional comment at the start of the file. */
   readonly warning?: string;
 }
@@ -43,20 +45,21 @@ export function writeInventory(
   const comments = new CommentLedger();
   const writer: ValueWriter = { outline, comments, anchors: new Map() };
   const allEntries = hostEntries(plan.hosts, outline);
-  const shared = sharedByAll(allEntries);
-  const entries = shared ? allEntries.map((entry) => withoutShared(entry, shared)) : allEntries;
-  const members = formerMembers(plan, outline);
+  const shared = sharedTransport(allEntries);
+  const entries = allEntries.map((entry) => withoutShared(entry, shared));
+  const children = formerChildren(plan, outline);
   const context: TagContext = {
-    formerMembers: new Map(
-      plan.tags.map(({ name }) => [name, comments.take(members.get(name) ?? [])]),
+    formerChildren: new Map(
+      plan.tags.map(({ name }) => [name, comments.take(children.get(name) ?? [])]),
     ),
     namesFiles: layout.sources.length > 1,
   };
-  const { pathsByTag, includes } = tagFiles(layout.split ? plan.tags : []);
-  const hostsByPath = hostFiles(layout.split ? entries : []);
+  const { split, folders = usualFolders } = layout;
+  const { pathsByTag, includes } = tagFiles(split ? plan.tags : [], folders.tags);
+  const hostsByPath = hostFiles(split ? entries : [], folders.hosts);
   const included = new Map<string, string>();
-  const addFile = (path: string, label: string, children: readonly OutputField[]): unknown =>
-    included.set(path, format(fieldsToYaml([createField(label, { children })])));
+  const addFile = (path: string, label: string, fields: readonly OutputField[]): unknown =>
+    included.set(path, format(fieldsToYaml([createField(label, { children: fields })])));
   for (const [tag, path] of pathsByTag)
     addFile(path, 'tags:', tagFields({ ...writer, anchors: new Map() }, [tag], context));
   for (const [path, hosts] of hostsByPath)
@@ -82,8 +85,8 @@ export function writeInventory(
         itemsOf(outline, 'all', 'children'),
       ),
     ],
-    shared ? defaultsFields(writer, shared) : [],
-    hostsSection(writer, layout.split ? [] : entries),
+    defaultsFields(writer, shared),
+    hostsSection(writer, split ? [] : entries),
     entries.length === 0 ? [wordField('hosts:', '[]')] : [],
     commentFields(comments.take(outline.files.flatMap(({ root }) => commentsIn(root)))),
   ];
