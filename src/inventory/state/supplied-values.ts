@@ -126,7 +126,7 @@ function listsOutputs(nodes: readonly Node[]): boolean {
 }
 
 /** Other keys, such as `deprecated`, are ignored. `exports --json` omits `value` for secrets. */
-function isOutput(node: Node): node is MapNode {
+export function isOutput(node: Node): node is MapNode {
   if (node.kind !== 'map' || findEntry(node, 'type') === undefined) return false;
   if (findEntry(node, 'value') !== undefined) return true;
   return node.entries.length === 2 && findEntry(node, 'sensitive') !== undefined;

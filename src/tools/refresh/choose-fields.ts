@@ -42,15 +42,10 @@ const settingKey = /^ansible_(?!(?:ssh_)?(?:host|port|user)$|connection$|facts$)
 /** With more keys than this, a source is an API whose keys are mostly of no interest. */
 const maxVariables = 16;
 
-/**
- * `declared` has the keys that the author has named for `name` and `address`, and `declaredSeparators`
- * what the author has said about a column of lists. Undefined without a name.
- */
-export function chooseFields(
-  survey: Survey,
-  declared: (field: string) => SurveyedKey | undefined,
-  declaredSeparators: (key: SurveyedKey) => Separators | undefined,
-): ChosenFields | undefined {
+/** Every key that a field of the draft reads is among them. Undefined without a name. */
+export function chooseFields(survey: Survey): ChosenFields | undefined {
+  const declared = (name: string): SurveyedKey | undefined =>
+    survey.keys.find(({ field }) => field?.name === name);
   const name = chooseName(survey, declared('name'));
   if (name === undefined) return undefined;
   const hostNames = new Set(name.key.values.map(textOf));
@@ -63,37 +58,38 @@ export function chooseFields(
     chooseSetting(rest, 'user', /^(?:ansible_)?(?:ssh_)?user(?:_?name)?$|^login$/),
     chooseConnection(rest),
   ].filter((field) => field !== undefined);
-  const tags = chooseTags(rest, hostNames, declaredSeparators).map((choice) => ({
+  const tags = chooseTags(rest, hostNames).map((choice) => ({
     ...describe(survey, choice.key, 'tag', choice.type),
     ...choice,
   }));
   const used = new Set([...settings, ...tags].map(({ key }) => key));
-  const topLevel = survey.keys.filter(({ path }) => path.length === 1);
-  const variables = [
-    ...survey.keys.filter(
-      ({ word, path }) => settingKey.test(word) && typeof path.at(-1) === 'string',
-    ),
-    ...(topLevel.length > maxVariables ? [] : topLevel).filter(
-      ({ word }) => !/^(?:inventory_|ansible_|group_names$|record_key$|id$)/.test(word),
-    ),
-  ].filter((key) => !used.has(key) && /^[a-z]\w*$/.test(key.word));
+  const variables = listVariables(survey).filter((key) => !used.has(key));
   return {
     fields: [
       ...settings,
       ...tags,
-      ...[...groupedBy(variables, ({ word }) => word).values()].map(([key]) =>
-        chooseVariable(survey, key, declaredSeparators(key)),
+      ...[...groupedBy(variables, ({ field, word }) => field?.name ?? word).values()].map((keys) =>
+        chooseVariable(survey, keys.find(({ field }) => field) ?? keys[0]),
       ),
     ],
     otherAddresses: address === undefined ? seen : [],
   };
 }
 
-function chooseVariable(
-  survey: Survey,
-  key: SurveyedKey,
-  separators: Separators | undefined,
-): ChosenField {
+/** The keys that may become variables: Ansible's settings, the top level of a small record, and the fields of the draft. */
+function listVariables({ keys }: Survey): SurveyedKey[] {
+  const topLevel = keys.filter(({ path }) => path.length === 1);
+  const found = [
+    ...keys.filter(({ word, path }) => settingKey.test(word) && typeof path.at(-1) === 'string'),
+    ...(topLevel.length > maxVariables ? [] : topLevel).filter(
+      ({ word }) => !/^(?:inventory_|ansible_|group_names$|record_key$|id$)/.test(word),
+    ),
+  ].filter(({ word }) => /^[a-z]\w*$/.test(word));
+  return [...found, ...keys.filter(({ field }) => field)];
+}
+
+function chooseVariable(survey: Survey, key: SurveyedKey): ChosenField {
+  const separators = key.field?.separators;
   const type = separators === undefined ? inferType(survey, key) : 'list<string>';
   const isSetting = settingKey.test(key.word);
   const isPlain = (value: Node): boolean => {
@@ -102,6 +98,7 @@ function chooseVariable(
     return text === undefined || (plainWords.test(text) && !(isSetting && /[ ()]/.test(text)));
   };
   const isHarmless =
+    key.field !== undefined ||
     !/string|any/.test(type) ||
     ((isSetting || harmlessKey.test(key.words)) && key.values.every(isPlain));
   return { ...describe(survey, key, isHarmless ? 'variable' : 'text', type), separators };
@@ -116,7 +113,7 @@ function describe(
   return { use, key, type, isOptional: key.values.length < count };
 }
 
-/** Ansible's own variable wins over a column that is only called `port`. */
+/** An expression of the draft wins over Ansible's own variable, and that over a column that is only called `port`. */
 function chooseSetting(
   survey: Survey,
   use: 'port' | 'user',
@@ -124,7 +121,8 @@ function chooseSetting(
 ): ChosenField | undefined {
   const type = use === 'port' ? 'port' : 'string';
   const named = survey.keys.filter((each) => word.test(each.word));
-  const [key, ...rivals] = [
+  const [key, ...rivals] = new Set([
+    ...survey.keys.filter(({ field }) => field?.name === use && field.from !== undefined),
     ...named.filter((each) => each.word.startsWith('ansible_')),
     ...named.filter((each) => each.word.startsWith('ssh_')),
     ...named.filter(
@@ -133,7 +131,7 @@ function chooseSetting(
         !/^(?:ansible|ssh)_/.test(each.word) &&
         countFitting(each, type, true) * 2 > each.values.length,
     ),
-  ];
+  ]);
   if (key === undefined) return undefined;
   const invalid = key.values.length - countFitting(key, type, true);
   const hasText =
@@ -166,7 +164,9 @@ function chooseConnection(survey: Survey): ChosenField | undefined {
 }
 
 function inferType({ isText }: Survey, key: SurveyedKey): string {
-  if (key.values.every(({ kind }) => kind === 'list')) return 'list<string>';
+  const isTextList = (value: Node): boolean =>
+    value.kind === 'list' && value.items.every(({ kind }) => kind === 'string');
+  if (key.values.every(isTextList)) return 'list<string>';
   const texts = key.values.map((value) => textOf(value) ?? '');
   // As numbers, `007` and `1.10` would lose digits.
   if (isText && texts.every((text) => /^(?:0|-?[1-9]\d*)$/.test(text))) return 'integer';

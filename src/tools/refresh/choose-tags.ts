@@ -4,6 +4,7 @@
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { tagOfValue } from '../../inventory/host-sources/data-tags.js';
 import { findMarks, splitCell, type Separators } from '../../inventory/host-sources/split-cell.js';
 import { textOf } from '../../inventory/model/read.js';
@@ -33,16 +34,14 @@ const maxLabelLength = 64;
 const reservedGroups = ['all', 'ungrouped'];
 const maxChoices = 40;
 
-/** `declaredSeparators` gives those that the author has set for a column. */
 export function chooseTags(
   { keys, isText }: Survey,
   hostNames: ReadonlySet<string | undefined>,
-  declaredSeparators: (key: SurveyedKey) => Separators | undefined,
 ): TagChoice[] {
   const usable = keys
     .filter(isLikelyTag)
     .sort((a, b) => a.path.length - b.path.length)
-    .flatMap((key) => (isText ? readColumn(key, declaredSeparators(key)) : readKey(key)) ?? [])
+    .flatMap((key) => (isText && key.values.every(isCell) ? readColumn(key) : readKey(key)) ?? [])
     .filter((choice) => hasUsableGroups(choice, hostNames));
   return keepApart([...groupedBy(usable, ({ key }) => key.word).values()].map(([first]) => first));
 }
@@ -64,9 +63,15 @@ function listGroups(choice: TagChoice): string[] {
   return listTagNames(choice).map(safeName);
 }
 
-function readColumn(key: SurveyedKey, declared: Separators | undefined): TagChoice | undefined {
+/** An expression over a table may also give a list. */
+function isCell({ kind }: Node): boolean {
+  return kind === 'string';
+}
+
+function readColumn(key: SurveyedKey): TagChoice | undefined {
   const cells = [...new Set(key.values.map((value) => textOf(value)?.toLowerCase() ?? ''))];
-  const separators = declared ?? (placeKey.test(key.word) ? [] : guessSeparators(cells));
+  const separators =
+    key.field?.separators ?? (placeKey.test(key.word) ? [] : guessSeparators(cells));
   const choices = sortedSet(cells.flatMap((cell) => splitCell(cell, separators)));
   if (!choices.every((choice) => choice.length <= maxLabelLength && label.test(choice)))
     return undefined;
@@ -80,7 +85,7 @@ function guessSeparators(cells: readonly string[]): Separators {
   return [...findMarks(cells), ...(cells.some((cell) => cell.includes('|')) ? ['|'] : [])];
 }
 
-/** Reads a key of any source other than a table. */
+/** Reads a key of any source other than a table, or the lists that an expression gives. */
 function readKey(key: SurveyedKey): TagChoice | undefined {
   const lists = key.values.filter(({ kind }) => kind === 'list').length;
   const items = key.values.flatMap((value) => (value.kind === 'list' ? value.items : [value]));

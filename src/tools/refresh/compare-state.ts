@@ -23,7 +23,8 @@ export function hasOtherRecords(
   const opened = openSnapshot(context, hostSource);
   if (!state.ok || !opened.ok || opened.value?.state === undefined) return false;
   const { state: stored, records } = opened.value;
-  if (state.value.lineage !== stored.lineage || state.value.serial <= stored.serial) return false;
+  const { version } = state.value;
+  if (version?.lineage !== stored.lineage || version.serial <= stored.serial) return false;
   const answer = listStateRecords(state.value, hostSource).value;
   // There is no answer if the last resource of the type, or the output, is gone.
   if (answer === undefined) return records.length > 0;

@@ -30,7 +30,7 @@ export function findSecrets(root: MapNode): HoldsSecret {
     .flatMap((resource) => (resource.kind === 'map' ? itemsOf(resource, 'instances') : []))
     .filter((instance) => instance.kind === 'map');
   const outputs = entriesOf(root, 'outputs').flatMap(({ value: output }) =>
-    boolOf(followKeys(output, ['sensitive'])) === true ? (followKeys(output, ['value']) ?? []) : [],
+    isSensitiveOutput(output) ? (followKeys(output, ['value']) ?? []) : [],
   );
   const marked = [
     ...instances.flatMap((each) => listMarked(unwrapAttributes(each), each)),
@@ -56,6 +56,12 @@ export function findSecrets(root: MapNode): HoldsSecret {
         if (secrets.has(text.slice(at, at + length))) return true;
     return secrets.has(text);
   };
+}
+
+/** A flag that is no boolean, such as `"true"` in an edited file, counts as true. */
+export function isSensitiveOutput(output: Node): boolean {
+  const flag = followKeys(output, ['sensitive']);
+  return flag !== undefined && flag.kind !== 'null' && boolOf(flag) !== false;
 }
 
 /** The attributes of an instance. Within it, even a short copy of a marked string is marked. */

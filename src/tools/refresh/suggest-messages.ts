@@ -1,7 +1,11 @@
 /** Why `refresh --suggest` has no suggestion, and what a suggestion lacks. */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { RawRecord } from '../../inventory/host-sources/answer.js';
-import { describeRecord, type HostSource } from '../../inventory/model/host-source.js';
+import {
+  describeRecord,
+  type HostSource,
+  type SourceField,
+} from '../../inventory/model/host-source.js';
 import { listKeys, sortedByDepth, type Survey } from './survey-records.js';
 
 export function warnOfOmitted(
@@ -11,6 +15,13 @@ export function warnOfOmitted(
   const message = `the hosts of \`${hostSource.name}\` get nothing from these resources of the state: ${first ?? ''}${rest.length === 0 ? '' : ' (and more)'}`;
   return diagnostic('source/not-suggested', hostSource, message, {
     help: 'write their groups and variables as tags; a comment in the suggestion lists them',
+  });
+}
+
+export function warnOfDropped(field: SourceField, reason: string): Diagnostic {
+  const message = `the suggestion leaves out the field \`${field.name}\`: ${reason}`;
+  return diagnostic('source/not-suggested', field.from?.span ?? field, message, {
+    help: 'to keep it, correct it and run this command again',
   });
 }
 

@@ -3,16 +3,11 @@
  * inventory. Of the values of records, it shows only those that it proposes as tags or connections.
  */
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
-import { foldColumn } from '../../inventory/host-sources/check-paths.js';
 import { compileReader } from '../../inventory/host-sources/pick-fields.js';
 import type { Answer, RawRecord } from '../../inventory/host-sources/answer.js';
 import { reportUnreadable } from '../../inventory/host-sources/read-file-answer.js';
 import { chooseRecords } from '../../inventory/host-sources/list-records.js';
-import {
-  hasSpacedWords,
-  writeSeparators,
-  type Separators,
-} from '../../inventory/host-sources/split-cell.js';
+import { hasSpacedWords, writeSeparators } from '../../inventory/host-sources/split-cell.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
 import { nodeToJson } from '../../inventory/model/json.js';
 import type { System } from '../../base/platform/system.js';
@@ -23,6 +18,7 @@ import { literalText } from '../../inventory/types/type.js';
 import { chooseFields, type ChosenField, type ChosenFields } from './choose-fields.js';
 import { mapsNamesToAddresses } from './choose-identity.js';
 import { isLikelyTag, listTagNames } from './choose-tags.js';
+import { addDeclaredKeys } from './declared-keys.js';
 import { fetchAnswer } from './source-types.js';
 import { suggestWhere } from './suggest-where.js';
 import { reportEmpty, reportNameless, warnOfOmitted } from './suggest-messages.js';
@@ -35,7 +31,6 @@ import {
   withSingleQuotes,
   writeReference,
 } from './survey-records.js';
-import { parseKeyPath, writeKeyPath } from '../../inventory/host-sources/key-path.js';
 
 /** The lines below each top-level key. */
 export interface SuggestedSections {
@@ -67,8 +62,9 @@ export async function suggestSource(
   hostSource: HostSource,
   defined: DefinedNames,
 ): Promise<Outcome<SuggestedSections | undefined>> {
-  const { value: answer, diagnostics } = await fetchAnswer(system, { ...hostSource, fields: [] });
-  if (answer === undefined) return { value: undefined, diagnostics };
+  const fetched = await fetchAnswer(system, { ...hostSource, fields: [] });
+  const answer = fetched.value;
+  if (answer === undefined) return { value: undefined, diagnostics: fetched.diagnostics };
   if (answer.conflict !== undefined)
     return { value: undefined, diagnostics: [reportUnreadable(hostSource, answer.conflict)] };
   const where = hostSource.where && compileReader(hostSource.where);
@@ -81,12 +77,14 @@ export async function suggestSource(
         (selected.ok && selected.value.kind === 'bool' && selected.value.value))
     );
   });
-  const survey = surveyRecords(records, answer.columns !== undefined);
-  const chosen = chooseFields(
-    survey,
-    (name) => findDeclaredKey(hostSource, survey, name),
-    (key) => findDeclaredSeparators(hostSource, key),
+  const declared = addDeclaredKeys(
+    hostSource,
+    { ...answer, records },
+    surveyRecords(records, answer.columns !== undefined),
   );
+  const survey = declared.value;
+  const diagnostics = [...fetched.diagnostics, ...declared.diagnostics];
+  const chosen = chooseFields(survey);
   if (chosen === undefined) {
     const obstacle =
       survey.count === 0 ? reportEmpty(hostSource, all) : reportNameless(hostSource, survey);
@@ -112,28 +110,6 @@ function listSuggested(hostSource: HostSource, answer: Answer): readonly RawReco
   return mapsNamesToAddresses(surveyRecords(records, false)) ? plainRecords : records;
 }
 
-/** The key that a field of the draft reads. */
-function findDeclaredKey(
-  { fields }: HostSource,
-  { keys, isText }: Survey,
-  name: string,
-): SurveyedKey | undefined {
-  const from = fields.find((field) => field.name === name)?.from?.value;
-  const path = from === undefined ? undefined : parseKeyPath(from);
-  return keys.find((key) => {
-    if (path === undefined) return withSingleQuotes(key.from) === from;
-    return isText ? key.word === foldColumn(path[0]) : key.from === writeKeyPath(path);
-  });
-}
-
-/** The separators of the field of the draft that reads a column. */
-function findDeclaredSeparators({ fields }: HostSource, key: SurveyedKey): Separators | undefined {
-  return fields.find(({ name, from, separators }) => {
-    const column = from === undefined ? name : parseKeyPath(from.value)?.[0];
-    return separators !== undefined && column !== undefined && foldColumn(column) === key.word;
-  })?.separators;
-}
-
 export function joinSuggestions(suggestions: readonly SuggestedSections[]): string {
   return (['types', 'host_sources', 'tags', 'hosts'] as const)
     .flatMap((key) => {
@@ -152,10 +128,10 @@ function writeSections(
   { fields: chosen, otherAddresses }: ChosenFields,
   defined: DefinedNames,
 ): SuggestedSections {
-  const names = new Set<string>();
+  const names = new Set(chosen.flatMap(({ key }) => key.field?.name ?? []));
   const fields = chosen.map((field) => ({
     ...field,
-    name: claimName(fieldNames[field.use] ?? field.key.word, names),
+    name: field.key.field?.name ?? claimName(fieldNames[field.use] ?? field.key.word, names),
     enumName: field.choices && claimName(capitalize(field.key.word), defined.types),
   }));
   const tags = [
@@ -207,7 +183,8 @@ function mentionSpaces(fields: readonly NamedField[]): string[] {
   const example = spaced.find(({ key }) => key.word.endsWith('s')) ?? spaced[0];
   if (example === undefined) return [];
   const { name, key, separators = [] } = example;
-  const from = name === key.word ? '' : `, from: ${key.word}`;
+  const column = key.isComputed ? JSON.stringify(key.from) : key.word;
+  const from = name === column ? '' : `, from: ${column}`;
   return [
     `a value with spaces is one tag in: ${spaced.map((field) => field.name).join(', ')}`,
     'if spaces separate the tags of a column, say so in the draft, and run `refresh --suggest` again:',
@@ -274,7 +251,9 @@ function writeField(
   const item = type === 'list' ? `list<${enumName ?? ''}>` : (enumName ?? type);
   const written = isOptional && item !== 'any' ? `${item} | null` : item;
   const column = writeReference(key, isText);
-  const filtered = filter && `${column} | ${filter}${isOptional ? ` if ${column} else none` : ''}`;
+  const operand = key.isComputed ? `(${column})` : column;
+  const filtered =
+    filter && `${operand} | ${filter}${isOptional ? ` if ${operand} else none` : ''}`;
   const expression = filtered ?? column;
   const from = /^[\w.]+$/.test(expression)
     ? quote(expression)

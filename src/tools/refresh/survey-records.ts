@@ -9,6 +9,7 @@ import {
 } from '../../inventory/host-sources/field-values.js';
 import { writeKeyPath, type KeyPath } from '../../inventory/host-sources/key-path.js';
 import { valueField } from '../../inventory/host-sources/list-records.js';
+import type { SourceField } from '../../inventory/model/host-source.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { builtIn, type BuiltInName } from '../../inventory/types/type.js';
@@ -24,6 +25,10 @@ export interface SurveyedKey {
   readonly words: string;
   /** One for each record that has a value. */
   readonly values: Node[];
+  /** The field of the draft that reads it. */
+  readonly field?: SourceField;
+  /** True if the values are those of that field's expression. The path is then only the field's name. */
+  readonly isComputed?: true;
 }
 
 export interface Survey {
@@ -107,7 +112,11 @@ export function listKeys(keys: readonly SurveyedKey[], limit = 60): string {
 }
 
 /** The shortest expression that reads a key. In a table, `host_name` finds the column `Host Name`. */
-export function writeReference({ path, word, from }: SurveyedKey, isText: boolean): string {
+export function writeReference(
+  { path, word, from, isComputed }: SurveyedKey,
+  isText: boolean,
+): string {
+  if (isComputed) return from;
   return isText && /^[a-z]\w*$/.test(foldColumn(path[0])) && word !== 'record' ? word : from;
 }
 

@@ -1,6 +1,7 @@
 /**
  * The records in a Terraform or OpenTofu state (version 4): the instances of one type of resource,
- * or the items of one output. Values that the state marks as sensitive are marked here too.
+ * or the items of one output, which may also come from `terraform output -json`. Values that either
+ * marks as sensitive are marked here too.
  */
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -8,6 +9,7 @@ import {
   createRecord,
   type Answer,
   type RawRecord,
+  type StateVersion,
   type TextFault,
 } from '../../inventory/host-sources/answer.js';
 import { nullNode, textNode } from '../../inventory/host-sources/field-values.js';
@@ -18,14 +20,8 @@ import {
   listItems,
 } from '../../inventory/host-sources/list-records.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
-import {
-  boolOf,
-  childMap,
-  entriesOf,
-  itemsOf,
-  textAt,
-  textOf,
-} from '../../inventory/model/read.js';
+import { childMap, entriesOf, itemsOf, textAt, textOf } from '../../inventory/model/read.js';
+import { isOutput } from '../../inventory/state/supplied-values.js';
 import type { System } from '../../base/platform/system.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
 import {
@@ -41,7 +37,13 @@ import { suggestion } from '../../base/text/suggest.js';
 import { ansibleTypes, describeAnsibleResources, type Instance } from './ansible-resources.js';
 import { failedFetch, type Fetched } from './fetcher.js';
 import { readInput } from './read-input.js';
-import { findSecrets, markSecrets, readAttributes, type HoldsSecret } from './state-secrets.js';
+import {
+  findSecrets,
+  isSensitiveOutput,
+  markSecrets,
+  readAttributes,
+  type HoldsSecret,
+} from './state-secrets.js';
 
 export async function fetchTerraform(system: System, hostSource: HostSource): Promise<Fetched> {
   const text = await readInput(system, hostSource);
@@ -52,7 +54,7 @@ export async function fetchTerraform(system: System, hostSource: HostSource): Pr
 }
 
 export function listStateRecords(
-  { root, ...version }: StateDocument,
+  { root, version }: StateDocument,
   hostSource: HostSource,
 ): Fetched {
   const output = textAt(hostSource.options, 'output');
@@ -67,23 +69,30 @@ export function listStateRecords(
     ...chooseRecords(hostSource, records.value),
     listOmitted: () => describeAnsibleResources(readInstances(root, isOmitted, holdsSecret)),
     isBlankNull: true,
-    state: version,
+    ...(version && { state: version }),
   };
   return { value, diagnostics: [] };
 }
 
 interface StateDocument {
   readonly root: MapNode;
-  readonly lineage: string;
-  readonly serial: number;
+  /** Undefined for what `terraform output -json` prints, which is read as a state that has only outputs. */
+  readonly version: StateVersion | undefined;
 }
 
 const pullHelp =
   'use `command: [tofu, state, pull]`, or the same with `terraform`, instead of `file`';
 
-export function readState(source: Source, declaration: Span): Result<StateDocument, TextFault> {
+const outputsHelp =
+  'use a state, or what `terraform output -json` prints without the name of an output; a bare value needs `type: json`';
+
+export function readState(
+  source: Source,
+  hostSource: HostSource,
+): Result<StateDocument, TextFault> {
   const failed = (message: string, help?: string): Result<never, TextFault> =>
-    fail({ span: declaration, message, help });
+    fail({ span: hostSource, message, help });
+  const wantsOutput = textAt(hostSource.options, 'output') !== undefined;
   if (source.text.trim() === '')
     return failed(
       'there is no state',
@@ -95,6 +104,15 @@ export function readState(source: Source, declaration: Span): Result<StateDocume
       span: read.error.span,
       message: `the state is not valid JSON: ${read.error.message}`,
     });
+  // This comes first, because an output may have any name, such as `version` or `backend`.
+  if (read.value.kind === 'map' && read.value.entries.every(({ value }) => isOutput(value))) {
+    if (wantsOutput) return ok({ root: createMap([['outputs', read.value]]), version: undefined });
+    if (read.value.entries.length > 0)
+      return failed(
+        'this is the output of `output -json`, which has no resources',
+        'write `output: NAME` instead of `resource`, or use the state file, or the output of `state pull`',
+      );
+  }
   const root: MapNode =
     read.value.kind === 'map' ? read.value : { kind: 'map', entries: [], ...startOf(source) };
   if (findEntry(root, 'encrypted_data')) return failed('the state is encrypted', pullHelp);
@@ -113,8 +131,11 @@ export function readState(source: Source, declaration: Span): Result<StateDocume
   if (version !== undefined && version !== 4)
     return failed(`the state has version ${version}, but only version 4 is supported`);
   return version === undefined || serial === undefined || lineage === undefined
-    ? failed('it is not a state: it lacks `version`, `serial` or `lineage`')
-    : ok({ root, lineage, serial });
+    ? failed(
+        'it is not a state: it lacks `version`, `serial` or `lineage`',
+        wantsOutput ? outputsHelp : undefined,
+      )
+    : ok({ root, version: { lineage, serial } });
 }
 
 type Records = Result<Answer, TextFault>;
@@ -138,7 +159,7 @@ function listOutput(
       help: suggestion(name, names),
     });
   }
-  if (boolOf(findEntry(output, 'sensitive')?.value) === true)
+  if (isSensitiveOutput(output))
     return fail({
       span,
       message: `the output \`${name}\` is sensitive`,

@@ -81,6 +81,46 @@ describe('a Terraform source', () => {
       }
     });
 
+  describe('with what `terraform output -json` prints', () => {
+    const output = (value: unknown, sensitive: unknown = false) => ({
+      sensitive,
+      type: 'dynamic',
+      value,
+    });
+    const printed = JSON.stringify({
+      version: output('1.2'),
+      backend: output('s3'),
+      vms: output([{ name: 'web1', rack: 'example-secret' }]),
+      password: output('example-secret', true),
+      edited: output(['example-secret'], 'true'),
+    });
+
+    it('reads the output, whatever the others are called', async () => {
+      const project = withState(printed, 'output: vms, fields: {name: hostname}');
+      const { exitCode, stderr } = await project.run('refresh');
+      expect(exitCode, stderr).to.equal(0);
+      expect(await project.hosts()).to.deep.equal(['web1']);
+    });
+
+    for (const [text, options, message] of [
+      [printed, 'output: password', 'the output `password` is sensitive'],
+      [printed, 'output: edited', 'the output `edited` is sensitive'],
+      [printed, 'output: vms', '[source/sensitive]'],
+      [printed, 'output: vm', 'did you mean `vms`?'],
+      [printed, 'resource: server', 'write `output: NAME` instead of `resource`'],
+      ['{}', 'output: vms', 'has no output `vms`'],
+      ['{"web1": "192.0.2.1"}', 'output: vms', 'without the name of an output'],
+    ] as const)
+      it(`reports for ${options}: ${message}`, async () => {
+        const project = withState(text, `${options}, fields: {name: hostname, rack: string}`);
+        const { exitCode, stdout, stderr } = await project.run('refresh');
+        expect(exitCode).to.equal(1);
+        expect(stdout + stderr)
+          .to.include(message)
+          .and.not.include('example-secret');
+      });
+  });
+
   it('refuses a plain value that is a copy of a secret', async () => {
     const outputs = {
       vms: { value: { web1: 'example-secret' } },
